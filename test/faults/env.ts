@@ -1,4 +1,4 @@
-/** `FAULTS=4` kills four times; `FAULT_SEED` repeats a run that failed. */
+/** `FAULTS=4` kills four times; `FAULT_SEED` repeats a run that failed; `CLEAN_UPGRADES=50`: sites without any fault or kill. */
 const number = (name: string, fallback: number): number => {
   const text = process.env[name];
   const value = Number(text ?? fallback);
@@ -7,4 +7,8 @@ const number = (name: string, fallback: number): number => {
   return value;
 };
 
-export const readFaults = () => ({ faults: number('FAULTS', 4), seed: number('FAULT_SEED', 20_261_124) });
+export const readFaults = () => ({
+  faults: number('FAULTS', 4),
+  seed: number('FAULT_SEED', 20_261_124),
+  clean: number('CLEAN_UPGRADES', 4),
+});

@@ -3,6 +3,7 @@ import { mysqlSource } from '@perennial/connectors/database/mysql/source';
 import type { SourcePort } from '@perennial/connectors/database/ports';
 import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
 import { postgresSource } from '@perennial/connectors/database/postgres/source';
+import { sampleTexts } from '@perennial/connectors/database/probe/sample-texts';
 import {
   mariadbMissing,
   mariadbTitle,
@@ -11,8 +12,10 @@ import {
 } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
 import { checkPlan } from '@perennial/domain/migration/check/check';
+import type { TextSample } from '@perennial/domain/migration/check/rules';
 import { parsePlan } from '@perennial/domain/migration/plan/read';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Flavour, flavours, type PlantedFault } from './faults/fault.ts';
@@ -79,12 +82,28 @@ const migrate = async (flavour: Flavour, faults: FaultChoice) => {
   }
 };
 
+const sampled = (source: SourcePort, { tables }: SchemaInfo): Promise<TextSample[]> =>
+  sampleTexts(
+    source,
+    new Map(
+      tables.map(({ name, columns }) => [
+        name,
+        columns.filter(({ kind }) => kind === 'text').map((column) => column.name),
+      ]),
+    ),
+  );
+
 const findingsOf = async (flavour: Flavour, source: SourcePort): Promise<string[]> => {
   const target = await postgresSource({ connectionString: await openErp() });
   const plan = await planOf(flavour);
-  const findings = checkPlan(plan, await source.introspect(), await target.introspect(), {});
+  const info = await source.introspect();
+  // MariaDB says of each column how it is written.
+  const facts = flavour === 'postgres' ? { sourceTexts: await sampled(source, info) } : {};
+  const findings = checkPlan(plan, info, await target.introspect(), facts);
   await target.close();
-  return findings.filter(({ level }) => level === 'error').map(({ path, message }) => `${path} ${message}`);
+  return findings
+    .filter(({ level, code }) => level === 'error' || code === 'encoding')
+    .map(({ path, message }) => `${path} ${message}`);
 };
 
 /** How a held-back row is called in the answer key. */
@@ -101,8 +120,8 @@ for (const flavour of flavours) {
       spoilt = await migrate(flavour, 'default');
     }, 120_000);
 
-    test('the plan fits both schemas', async () => {
-      const { source } = await openLegacy(flavour, 'none');
+    test.each(['none', 'default'] as const)('the plan fits both databases; faults: %s', async (faults) => {
+      const { source } = await openLegacy(flavour, faults);
       expect(await findingsOf(flavour, source)).toEqual([]);
       await source.close();
     });

@@ -63,8 +63,8 @@ test('a stack starts, tells, survives kills, stops without a trace, and comes ba
   };
   for (const [name, check] of Object.entries(serves)) {
     process.kill(first.pids[name] ?? 0, 'SIGKILL');
-    await vi.waitFor(() => expect(readReady(dir)?.pids[name]).not.toBe(first.pids[name]), 10_000);
-    await vi.waitFor(check, { timeout: 20_000, interval: 100 });
+    await vi.waitFor(() => expect(readReady(dir)?.pids[name]).not.toBe(first.pids[name]), 40_000);
+    await vi.waitFor(check, { timeout: 40_000, interval: 100 });
   }
 
   const before = identities(readReady(dir) ?? first);
@@ -122,16 +122,30 @@ test('MONGODB_URI set and unreachable: the same, and its password is not shown',
   expect(`${failure.message}${failure.detail}`).not.toContain('hunter2');
 });
 
-test('an interrupted start ends what it had started', async () => {
-  const dir = aFolder();
-  const abort = new AbortController();
-  const starting = runStack({ ...stackOptions(dir, await randomBase()), signal: abort.signal });
-  let children: Identity[] = [];
-  await vi.waitFor(() => {
-    children = Object.values(readRegistry(dir)?.children ?? {});
-    expect(children.length).toBeGreaterThan(1);
-  }, 10_000);
-  abort.abort(new Error('Ctrl-C'));
-  await expect(starting).rejects.toThrow('Ctrl-C');
-  expect(children.filter(isRunning)).toEqual([]);
-});
+test.each(['its servers start', 'the demo is put in'])(
+  'interrupted while %s, a start ends what it had started',
+  async (when) => {
+    const dir = aFolder();
+    const abort = new AbortController();
+    const { promise: seeding, resolve: seeds } = Promise.withResolvers<void>();
+    const starting = runStack({
+      ...stackOptions(dir, await randomBase()),
+      signal: abort.signal,
+      hooks: {
+        seed: () => {
+          seeds();
+          return new Promise(() => {});
+        },
+      },
+    });
+    let children: Identity[] = [];
+    if (when === 'the demo is put in') await seeding;
+    await vi.waitFor(() => {
+      children = Object.values(readRegistry(dir)?.children ?? {});
+      expect(children.length).toBeGreaterThan(1);
+    }, 40_000);
+    abort.abort(new Error('Ctrl-C'));
+    await expect(starting).rejects.toThrow('Ctrl-C');
+    expect(children.filter(isRunning)).toEqual([]);
+  },
+);

@@ -99,6 +99,22 @@ const wipe = (dir: string) => {
   for (const name of data) rmSync(join(dir, name), { recursive: true, force: true });
 };
 
+/** Whoever interrupts the start does not wait for the demo. @throws the signal's reason */
+const unlessAborted = async <T>(
+  signal: AbortSignal,
+  work: Promise<T> | undefined,
+): Promise<T | undefined> => {
+  const { promise, reject } = Promise.withResolvers<never>();
+  const stop = () => reject(signal.reason);
+  signal.addEventListener('abort', stop);
+  try {
+    if (signal.aborted) stop();
+    return await Promise.race([work, promise]);
+  } finally {
+    signal.removeEventListener('abort', stop);
+  }
+};
+
 /** Resolves when everything serves. Throws StartFailure, AlreadyRunning or the signal's reason, and leaves nothing behind. */
 export const runStack = async (options: StackOptions): Promise<Stack> => {
   const { place, env, signal, hooks = {} } = options;
@@ -165,8 +181,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
       family.add(serviceSpec(s, place, ports, s.name === 'intake' ? { ...shared, ...secret } : shared)),
     );
     await Promise.all(running.map((child) => awaitReady(child, signal)));
-    const demo = (await hooks.seed?.(addresses)) ?? {};
-    signal.throwIfAborted();
+    const demo = (await unlessAborted(signal, hooks.seed?.(addresses))) ?? {};
     const ready = (): Ready => ({ ...addresses, ...demo, pids: family.pids() });
     family.onChange(() => writeReady(place.dir, ready()));
     return { ready: ready(), pids: family.pids, stop };

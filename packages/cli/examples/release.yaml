@@ -18,6 +18,8 @@ platforms: [{ name: postgresql, range: ">=15" }]
 interfaces: []
 dependsOn: [] # [{ product: gateway, range: ">=2.1.0" }]
 artefacts: [] # [{ name: erp-8.5.0.tar.gz, sha256: ... }]
+# What it is made of: `release add release.yaml --sbom erp.cdx.json` (CycloneDX or SPDX 2), or its hash alone:
+# sbom: { format: cyclonedx, sha256: ... }
 migrations: [{ id: lots, title: Expiry becomes a column of its own, reversible: true }]
 knownIssues: []
 training: []

@@ -11,7 +11,7 @@
   customer: acme
   timeZone: Asia/Shanghai
   ring: general # canary, general, ...: plans take sites by it
-  installed: [{ product: erp, version: 8.4.2 }]
+  installed: [{ product: erp, version: 8.4.2 }] # upgrades keep it true; left out when this is imported again, it stays as it is
   platforms: [{ name: postgresql, version: "16.3" }]
   # 维护窗口，按现场时间 · By the site's own clock; without a window it is never upgraded by itself
   maintenance:

@@ -5,7 +5,8 @@
 #   perennial upgrade start upgrade.yaml
 #
 # 时长写成 90s、10m、2h · Scripts run in the folder of the site's target. They see PERENNIAL_SITE, PERENNIAL_FROM and
-# PERENNIAL_TO, and whatever the target's `env` gives them.
+# PERENNIAL_TO, and whatever the target's `env` gives them. `printf %s "$PERENNIAL_SHA256SUMS" | sha256sum -c` proves that the
+# release's artefacts are the ones that were registered.
 
 version: 1
 name: erp-8.5
@@ -69,4 +70,5 @@ soakMs: 10m # each site is watched for so long once users are back
 # noticeMs: 240h # longer than the contract says, never shorter
 # preflight: { freeBytes: 5000000000, maxBackupAgeMs: 24h }
 # stages: { migrate: { plannedMs: 20m } } # what takes longer is reported as late; else what the rehearsal took
+# phases: { approval: { workingDays: 2 } } # the same of the upgrade itself; where people are waited for, only the hours count in which they work
 # approvals: { passFreeze: fleet } # with `risk: emergency` and these signatures, it may pass a freeze that allows it

@@ -65,6 +65,11 @@ test('a refusal is told in Chinese as far as its words are known; codes and name
   expect(err).toBe('运行已结束，不再接受任何操作 (migration.refused)\n尚缺：M-7.rows-1.1\nrequest r-7\n');
 });
 
+test('a login that has ended is begun anew, whatever else a 401 asks for', async () => {
+  api.reply(problem(401, 'auth.expired'));
+  expect((await perennial('ticket', 'list')).err).toContain('sign in again with `perennial login`');
+});
+
 test('an answer that is no problem document still ends cleanly', async () => {
   api.reply({ status: 502, body: '<html>bad gateway</html>' });
   const { code, err } = await perennial('ticket', 'show', 'T-1001');

@@ -55,8 +55,11 @@ export const httpStatus = {
 
 export type ErrorCode = keyof typeof httpStatus;
 
-/** One faulty field: a JSON pointer into the request, a stable code and a remedy in words; in a file also its line, from 1. */
-export type FieldFault = { path: string; code: string; message: string; line?: number };
+/**
+ * One faulty field: a JSON pointer into the request, a stable code and a remedy in words; in a file also its line, from 1.
+ * `zh`: the same in Chinese, where whoever found it has said it so.
+ */
+export type FieldFault = { path: string; code: string; message: string; line?: number; zh?: string };
 
 export type ErrorDetails = {
   errors?: FieldFault[];

@@ -1,4 +1,5 @@
 /** The letter about one event of an approval, to one reader. */
+import { reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { formatInstant } from './format.ts';
 import type { Locale } from './locales.ts';
@@ -23,6 +24,8 @@ const en: Words = {
   'escalated': (f) => `The deadline has passed, and signatures are missing (${f.missing}):\n${f.statement}`,
   'glass-broken': (f) =>
     `Emergency: ${f.actor} approved alone. Please review it by ${f.due}:\n${f.statement}${f.reason}`,
+  'review-due': (f) =>
+    `Begun as an emergency, which needs fewer signatures. Whoever neither signed nor carries it out reviews it by ${f.due}:\n${f.statement}`,
   'review-overdue': (f) =>
     `The review of an emergency approval was due ${f.due} and is missing:\n${f.statement}`,
 };
@@ -38,6 +41,7 @@ const zh: Words = {
   'revoked': (f) => `${f.actor} 撤回了签名：\n${f.statement}${f.reason}`,
   'escalated': (f) => `已过期限，仍缺签名（${f.missing}）：\n${f.statement}`,
   'glass-broken': (f) => `紧急放行：${f.actor} 单独批准，请于 ${f.due} 前复核：\n${f.statement}${f.reason}`,
+  'review-due': (f) => `已按紧急审批开始执行，请由未签署且不执行的人员于 ${f.due} 前复核：\n${f.statement}`,
   'review-overdue': (f) => `紧急放行的复核应于 ${f.due} 完成，至今未做：\n${f.statement}`,
 };
 
@@ -62,18 +66,21 @@ const nameOf = (record: ApprovalRecord, id: string): string =>
   record.delegations.find((d) => d.from.id === id)?.from.name ??
   (record.author.id === id ? record.author.name : id);
 
+const reviews: readonly ApprovalEventKind[] = ['glass-broken', 'review-due', 'review-overdue'];
+
 export const approvalText = (event: ApprovalEvent, record: ApprovalRecord, locale: Locale): NoticeText => {
   const { event: texts, reason, footer } = words[locale];
-  const { breakGlass, missing, statement } = record;
+  const { missing, statement } = record;
+  const review = reviewOf(record);
   const facts: Facts = {
     statement: statement[locale],
     actor: nameOf(record, event.actor.id),
     reason: event.reason ? reason(event.reason) : '',
     missing: missing.map((s) => `${s.count} ${s.role}`).join(', '),
-    due: breakGlass ? formatInstant(breakGlass.reviewDueAt, timeZone) : '',
+    due: review ? formatInstant(review.reviewDueAt, timeZone) : '',
   };
   return {
     subject: `[${record.no}] ${record.title.replace(/\s+/g, ' ')}`,
-    text: `${(texts[event.kind]?.(facts) ?? '').trimEnd()}\n\n${footer(record.no)}\n`,
+    text: `${(texts[event.kind]?.(facts) ?? '').trimEnd()}\n\n${footer(reviews.includes(event.kind) ? `${record.no} --review` : record.no)}\n`,
   };
 };

@@ -2,13 +2,14 @@
 import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { UpgradeEvent, UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteEvent, SiteEventKind, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { formatInstant } from './format.ts';
 import type { Locale } from './locales.ts';
 import type { NoticeText } from './notice.ts';
 import { type Pair, siteStageNames, upgradePhaseNames } from './upgrade-names.ts';
 
 const of = (pair: Pair, locale: Locale): string => pair[locale === 'en' ? 1 : 0];
 
-/** `{phase}`, `{stage}` and `{what}` stand for what the event is about. */
+/** `{phase}`, `{stage}`, `{wave}`, `{what}`, `{at}` and `{no}` stand for what the event is about. */
 const ofRun: Partial<Record<UpgradeEventKind, Pair>> = {
   'blocked': ['阶段“{phase}”需要人工处理：{what}', 'It waits for somebody in the phase "{phase}": {what}'],
   'phase-warning': [
@@ -19,6 +20,19 @@ const ofRun: Partial<Record<UpgradeEventKind, Pair>> = {
   'phase-escalated': [
     '阶段“{phase}”已超出计划时间一半以上。',
     'The phase "{phase}" has taken half as long again as planned.',
+  ],
+  'start-missed': [
+    '原定于 {at} 开始，但方案尚未签署。请完成签署（perennial upgrade approve {no}；尚未启动的先执行 perennial upgrade start {no}）：预告期结束且维护窗口开放后即开始。也可改期（perennial upgrade replan {no}），或取消（perennial upgrade abort {no}）。',
+    'It was to begin at {at}, and its plan is not signed. Sign it (perennial upgrade approve {no}; where it was never started, perennial upgrade start {no} comes first): it begins once the notice is over and a window opens. Or give it another date (perennial upgrade replan {no}), or call it off (perennial upgrade abort {no}).',
+  ],
+  'wave-late-start': [
+    '批次“{wave}”本应已经开始，但前面的批次尚未结束，或有事项待人工处理。',
+    'The wave "{wave}" should have begun: the one before has not ended, or something waits for a person.',
+  ],
+  'wave-late': ['批次“{wave}”已超时。', 'The wave "{wave}" is late.'],
+  'wave-escalated': [
+    '批次“{wave}”已超出计划时间一半以上。',
+    'The wave "{wave}" has taken half as long again as planned.',
   ],
   'wave-stopped': ['有批次因站点失败而停止：{what}', 'A wave has stopped because sites failed: {what}'],
   'rollback-called': ['正在回退：{what}', 'Sites are being rolled back: {what}'],
@@ -70,6 +84,9 @@ export const upgradeText = (event: UpgradeEvent, record: UpgradeRecord, locale: 
     fill(ofRun[event.kind], locale, {
       phase: of(nameOf(upgradePhaseNames, event.data.phase) ?? upgradePhaseNames[record.phase], locale),
       what: whatOf(event),
+      wave: textOf(event.data.name),
+      at: formatInstant(event.at, 'Asia/Shanghai'),
+      no: record.no,
     }),
   );
 

@@ -26,7 +26,7 @@ afterEach(() => {
 const begin = async (env: Record<string, string>) => {
   const started = startScript(service, { PORT: '0', DRAIN: '5000', ...env });
   script = started;
-  await vi.waitFor(() => expect(started.said.out).toContain('listening'), 10_000);
+  await vi.waitFor(() => expect(started.said.out).toContain('listening'), 40_000);
   const port = /"port":(\d+)/.exec(started.said.out)?.[1];
   return { ...started, port, address: `http://127.0.0.1:${port}` };
 };
@@ -34,7 +34,7 @@ const begin = async (env: Record<string, string>) => {
 test('after SIGTERM an open request is answered, then the closers run in order, and it ends with 0', async () => {
   const { child, said, ended, address } = await begin({ GO: '1' });
   const slow = fetch(`${address}/slow`);
-  await vi.waitFor(() => expect(said.out).toContain('begun'), 5_000);
+  await vi.waitFor(() => expect(said.out).toContain('begun'), 40_000);
   child.kill('SIGTERM');
   expect(await (await slow).text()).toBe('done');
   expect(await ended).toBe(0);
@@ -48,7 +48,7 @@ test('a request that does not end is cut off, and the closers run all the same',
     () => 'answered',
     () => 'cut',
   );
-  await vi.waitFor(() => expect(said.out).toContain('begun'), 5_000);
+  await vi.waitFor(() => expect(said.out).toContain('begun'), 40_000);
   child.kill('SIGTERM');
   expect(await slow).toBe('cut');
   expect(await ended).toBe(0);

@@ -43,12 +43,12 @@ test('a workflow that ended or never was reads as archived', () => {
   });
 });
 
-test.each([1, 2, 4, 7, 8, 10, 13, 14, 16])('gRPC status %d is worth another attempt', (code) => {
+test.each([1, 2, 4, 7, 8, 9, 10, 13, 14, 16])('gRPC status %d is worth another attempt', (code) => {
   expect(isTransient(grpc(code))).toBe(true);
   expect(asDomainError(grpc(code))).toMatchObject({ code: 'flow.unavailable', details: { retryAfterS: 5 } });
 });
 
-test.each([3, 5, 6, 9, 11, 12])('gRPC status %d is a verdict on the request', (code) => {
+test.each([3, 5, 6, 11, 12])('gRPC status %d is a verdict on the request', (code) => {
   expect(isTransient(grpc(code))).toBe(false);
 });
 

@@ -10,10 +10,11 @@ import {
 import { ApplicationFailure, NamespaceNotFoundError } from '@temporalio/common';
 
 /**
- * gRPC status codes that judge the request itself: invalid argument, not found, already exists, failed precondition, out
- * of range, unimplemented. Any other code says that the server could not be reached, is too busy or refuses us.
+ * gRPC status codes that judge the request itself: invalid argument, not found, already exists, out of range, unimplemented.
+ * Any other code says that the server could not be reached, is too busy or refuses us; a failed precondition, that the
+ * workflow is not ready: its last tasks have failed or run out of time, as they do while workers die.
  */
-const verdicts = new Set([3, 5, 6, 9, 11, 12]);
+const verdicts = new Set([3, 5, 6, 11, 12]);
 
 /** The failure would befall any request now; the same request may well succeed later. */
 export const isTransient = (e: unknown): boolean => {

@@ -1,5 +1,6 @@
 import type { JobRef } from '@perennial/domain/migration/job/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
+import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { SiteAllow } from '@perennial/domain/net/allow';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
@@ -32,6 +33,8 @@ export type MigrationDeps = {
   command: (workflowId: string, command: MigrationCommand) => Promise<unknown>;
   /** Has a worker do a job; the store holds its answer once this answers. Throws DomainErrors. */
   runJob: (ref: JobRef) => Promise<void>;
+  /** What holds up its copies now. */
+  holdUps: (record: MigrationRecord) => Promise<HoldUp[]>;
   /** Ends the streams of those who watch. */
   stopping?: AbortSignal;
 };

@@ -11,6 +11,7 @@ import { commandTicket } from '@perennial/temporal/command-ticket';
 import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { isTransient } from '@perennial/temporal/failures';
+import { watchHoldUps } from '@perennial/temporal/hold-ups';
 import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { listWorkers } from '@perennial/temporal/workers';
 import { createIntake, type IntakeOptions } from './app.ts';
@@ -84,6 +85,7 @@ const deps: IntakeOptions = {
   migrations: {
     command: (workflowId, given) => commandMigration(client, workflowId, given),
     runJob: (job) => runMigrationJob(client, job),
+    holdUps: watchHoldUps(client),
     stopping: stopping.signal,
   },
   upgrades: {

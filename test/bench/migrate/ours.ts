@@ -1,4 +1,7 @@
 /** A whole table through the engine: chunks, mapping with rules, two lanes, and the checksums of both sides. */
+import { applyDelta } from '@perennial/connectors/database/delta/apply-delta';
+import { openDelta } from '@perennial/connectors/database/delta/open-delta';
+import { sameKey } from '@perennial/connectors/database/delta/target-key';
 import { beginTable } from '@perennial/connectors/database/ledger/begin-table';
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
 import { runLane } from '@perennial/connectors/database/load/run-lane';
@@ -6,7 +9,9 @@ import { mysqlSource } from '@perennial/connectors/database/mysql/source';
 import { introspect } from '@perennial/connectors/database/postgres/introspect';
 import { openSession } from '@perennial/connectors/database/postgres/session';
 import { postgresSource } from '@perennial/connectors/database/postgres/source';
-import { verifyTable } from '@perennial/connectors/database/verify/verify-table';
+import { type VerifyTable, verifyTable } from '@perennial/connectors/database/verify/verify-table';
+import { verifyTouched } from '@perennial/connectors/database/verify/verify-touched';
+import { verifyWhole } from '@perennial/connectors/database/verify/verify-whole';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf } from '@perennial/domain/migration/row/mapper';
 import { verdictOf } from '@perennial/domain/migration/verdict/rules';
@@ -99,14 +104,11 @@ export const migrateTable = async ({ source: from, target, mode, verify }: Job):
   }
 };
 
-/** Seconds from the question to the row and column, after one digit was changed. */
-export const findDigit = async (world: World): Promise<{ seconds: number; evidence: string }> => {
+/** The gate as it looks at the copied table, down to rows and columns. */
+const withGate = async <T>(world: World, work: (gate: VerifyTable) => Promise<T>): Promise<T> => {
   const target = await openSession({ connectionString: world.urls.target, name: 'bench', schema: 'public' });
   const source = await postgresSource({ connectionString: world.urls.source });
   try {
-    await world.target.query('UPDATE item SET price = price + 0.01 WHERE id = $1', [
-      Math.floor(world.rows * 0.77),
-    ]);
     const [from] = (await source.introspect()).tables.filter((one) => one.name === 'item');
     if (from === undefined) throw new Error('there is no table to read');
     const mapper = mapperOf({
@@ -116,8 +118,7 @@ export const findDigit = async (world: World): Promise<{ seconds: number; eviden
       engine: 'postgres',
     });
     const [main] = mapper.writes;
-    const began = performance.now();
-    const checks = await verifyTable({
+    return await work({
       run: 'bench',
       name: 'item',
       level: 'L2',
@@ -130,8 +131,45 @@ export const findDigit = async (world: World): Promise<{ seconds: number; eviden
       merges: false,
       signal: never,
     });
-    return { seconds: (performance.now() - began) / 1000, evidence: checks.at(-1)?.evidence ?? '' };
   } finally {
     await Promise.all([target.end(), source.close()]);
   }
 };
+
+/** Seconds from the question to the row and column, after one digit was changed. */
+export const findDigit = (world: World): Promise<{ seconds: number; evidence: string }> =>
+  withGate(world, async (gate) => {
+    await world.target.query('UPDATE item SET price = price + 0.01 WHERE id = $1', [
+      Math.floor(world.rows * 0.77),
+    ]);
+    const began = performance.now();
+    const checks = await verifyTable(gate);
+    return { seconds: (performance.now() - began) / 1000, evidence: checks.at(-1)?.evidence ?? '' };
+  });
+
+/** Seconds that the table takes while everybody waits, after one row in `every` was changed; and before, when it is read whole. */
+export const behindFreeze = (
+  world: World,
+  every: number,
+): Promise<{ wholeS: number; touchedS: number; evidence: string }> =>
+  withGate(world, async (gate) => {
+    const began = performance.now();
+    await verifyWhole(gate);
+    const wholeS = (performance.now() - began) / 1000;
+    const { rows } = await world.source.query<{ id: string }>(
+      'UPDATE item SET price = price + 1 WHERE id % $1 = 0 RETURNING id',
+      [every],
+    );
+    const changes = rows.map(({ id }) => ({ table: 'item', key: [`${id}`], op: 'update' }) as const);
+    const { run, name, schema, source, signal } = gate;
+    const table = { ...gate, from: ['item'], keyOf: sameKey, collisions: 'quarantine' } as const;
+    const delta = await openDelta(gate.target, { run, schema, owner: name, tables: [table] });
+    await applyDelta(delta, { source, signal }, changes);
+    const frozen = performance.now();
+    const checks = await verifyTouched(gate);
+    return {
+      wholeS,
+      touchedS: (performance.now() - frozen) / 1000,
+      evidence: checks.at(-1)?.evidence ?? '',
+    };
+  });

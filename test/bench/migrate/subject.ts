@@ -1,12 +1,12 @@
-/** The copy engine beside what everybody has: `COPY out | COPY in` by psql, and one row at a time. */
+/** The copy engine beside what everybody has: `pg_dump | psql` or `COPY out | COPY in`, and one row at a time. */
 
 import { mariadbMissing } from '@perennial/connectors/testing/mariadb';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import { type Measured, runParts, type Say } from '../part.ts';
 import { migrateApart } from './apart.ts';
-import { copyPipe, rowAtATime } from './baseline.ts';
+import { choosePipe, rowAtATime, runPipe } from './baseline.ts';
 import { startMariadbItems } from './mariadb.ts';
-import { findDigit } from './ours.ts';
+import { behindFreeze, findDigit } from './ours.ts';
 import { hasPgloader, pgloaderTable } from './pgloader.ts';
 import { startWorld, type World } from './world.ts';
 
@@ -15,7 +15,9 @@ const sample = 5_000;
 
 const against = async (world: World, reps: number, say: Say): Promise<Result[]> => {
   const { rows, urls } = world;
-  const pipe: number[] = [];
+  const { pipe, why } = await choosePipe(urls.source);
+  say(`migrate is measured against ${pipe.name}${why === undefined ? '' : `: ${why}`}`);
+  const piped: number[] = [];
   const ratios: Record<'copy' | 'upsert', number[]> = { copy: [], upsert: [] };
   const rates: Record<'copy' | 'upsert', number[]> = { copy: [], upsert: [] };
   const single: number[] = [];
@@ -23,8 +25,8 @@ const against = async (world: World, reps: number, say: Say): Promise<Result[]> 
   const peaks: number[] = [];
   for (let rep = 0; rep < reps; rep += 1) {
     await world.fresh();
-    const seconds = await copyPipe(urls.source, urls.target, 'item');
-    pipe.push(rows / seconds);
+    const seconds = await runPipe(pipe, urls.source, urls.target, 'item');
+    piped.push(rows / seconds);
     for (const mode of ['copy', 'upsert'] as const) {
       await world.fresh();
       const { loadS, verifyS, verdict, peakMb } = await migrateApart({ ...urls, mode, verify: true });
@@ -33,7 +35,7 @@ const against = async (world: World, reps: number, say: Say): Promise<Result[]> 
       ratios[mode].push(seconds / (loadS + verifyS));
       peaks.push(peakMb);
       say(
-        `migrate ${rep + 1}/${reps} ${mode}: load ${loadS.toFixed(1)} s, checksums ${verifyS.toFixed(1)} s; pipe ${seconds.toFixed(1)} s`,
+        `migrate ${rep + 1}/${reps} ${mode}: load ${loadS.toFixed(1)} s, checksums ${verifyS.toFixed(1)} s; ${pipe.name} ${seconds.toFixed(1)} s`,
       );
     }
     await world.fresh();
@@ -41,7 +43,7 @@ const against = async (world: World, reps: number, say: Say): Promise<Result[]> 
     times.push((rates.upsert.at(-1) ?? 0) / (single.at(-1) ?? 1));
   }
   return [
-    resultOf('pipe_rate', pipe, 'rows/s'),
+    resultOf(pipe.id, piped, 'rows/s'),
     resultOf('copy_rate', rates.copy, 'rows/s'),
     resultOf('copy_ratio', ratios.copy, 'x', { op: '>=', target: 0.6 }),
     resultOf('upsert_rate', rates.upsert, 'rows/s'),
@@ -52,13 +54,25 @@ const against = async (world: World, reps: number, say: Say): Promise<Result[]> 
   ];
 };
 
+/** One row in so many is changed after the load. */
+const changedEvery = 2_000;
+
 const oneDigit = async (world: World, _: number, say: Say): Promise<Result[]> => {
   await world.fresh();
   await migrateApart({ ...world.urls, mode: 'copy', verify: false });
+  const freeze = await behindFreeze(world, changedEvery);
+  say(
+    `behind the freeze ${freeze.touchedS.toFixed(2)} s, read whole ${freeze.wholeS.toFixed(1)} s: ${freeze.evidence}`,
+  );
+  if (!freeze.evidence.includes('read again')) throw new Error('the table was read whole behind the freeze');
   const { seconds, evidence } = await findDigit(world);
   say(`one changed digit, named after ${seconds.toFixed(1)} s: ${evidence}`);
   if (!evidence.includes('price')) throw new Error(`the changed digit was not named: ${evidence}`);
-  return [resultOf('one_digit_named', [seconds], 's', { op: '<=', target: 30 })];
+  return [
+    resultOf('verified_whole', [freeze.wholeS], 's'),
+    resultOf('verified_behind_freeze', [freeze.touchedS], 's'),
+    resultOf('one_digit_named', [seconds], 's', { op: '<=', target: 30 }),
+  ];
 };
 
 /** Enough to know the rate. */

@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import { liveBare } from './bare.ts';
@@ -9,6 +10,12 @@ import type { World } from './world.ts';
 const count = 16;
 const lanes = 8;
 
+/** Temporal's lists follow up to half a minute later, which would slow down whatever is measured next. */
+const listed = async ({ client }: World, workflowId: string): Promise<void> => {
+  const phase = async () => (await client.workflow.getHandle(workflowId).describe()).searchAttributes.Phase;
+  while ((await phase())?.[0] !== 'closed') await wait(500);
+};
+
 /** Whole tickets against whole bare workflows, and how long the history of a ticket gets. */
 export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]> => {
   const { client } = world;
@@ -19,6 +26,7 @@ export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]
   say(`lifecycle: both take ${assertSameWork(work, bareWork)}`);
   const ratios: number[] = [];
   const events: number[] = [];
+  let last = '';
   const round = (name: string, rep: number, lived: string[]) =>
     inTurns(
       rep,
@@ -34,8 +42,10 @@ export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]
     const lengths: number[] = [];
     for (const id of lived) lengths.push((await client.workflow.getHandle(id).describe()).historyLength);
     events.push(Math.max(...lengths));
+    last = lived.at(-1) ?? '';
     say(`lifecycle ${rep + 1}/${reps}: ours ${took.ours.toFixed(2)} s, bare ${took.bare.toFixed(2)} s`);
   }
+  await listed(world, last);
   return [
     resultOf('lifecycle_ratio', ratios, 'x', { op: '<=', target: 1.25 }),
     resultOf('events_typical', events, 'events', { op: '<=', target: 130 }),

@@ -73,7 +73,7 @@ export const ticketJourneys = (its: Its): void => {
 
   let answered = '';
   test('I answer inside the hour', async () => {
-    const { desk, visits, ticket, attributes } = its();
+    const { desk, visits, ticket } = its();
     const { page } = desk;
     await visits.open('/');
     const no = await openP1(its, 'Acme 上海工厂');
@@ -102,9 +102,6 @@ export const ticketJourneys = (its: Its): void => {
     const record = await ticket(no);
     const response = record?.clocks.find(({ name }) => name === 'response');
     expect([record?.state, response?.state]).toEqual(['responded', 'met']);
-    await eventually(async () =>
-      expect(await attributes(`ticket/demo-vendor/${no}`)).toMatchObject({ Phase: 'responded' }),
-    );
     answered = no;
   });
 
@@ -171,4 +168,10 @@ export const ticketJourneys = (its: Its): void => {
     expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN');
     await press(page, page.getByRole('button', { name: 'English' }));
   });
+
+  // Last: its lists may follow half a minute later.
+  test('Temporal finds by its phase what I have answered', () =>
+    eventually(async () =>
+      expect(await its().attributes(`ticket/demo-vendor/${answered}`)).toMatchObject({ Phase: 'responded' }),
+    ));
 };

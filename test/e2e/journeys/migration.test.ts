@@ -38,9 +38,9 @@ test('rehearsed, signed, loaded, verified, followed, cut over; taken back with w
   for (const { name, balanced } of report.ledger.tables) expect([name, balanced]).toEqual([name, true]);
   for (const { name, verdict } of report.verification.tables)
     expect([name, verdict]).toEqual([name, 'passed']);
-  // Behind the freeze every row of the source was counted again.
+  // Behind the freeze every row of the source was counted again, and of the target whatever was written since it was verified.
   for (const { checks } of report.verification.tables)
-    expect(checks.map(({ id }) => id)).toEqual(['counts', 'checksum', 'rows', 'source-count']);
+    expect(checks.map(({ id }) => id)).toEqual(['counts', 'checksum', 'rows', 'touched', 'source-count']);
   // Rows left out and findings accepted are signed for, too, as often as the demo's faults ask for it.
   const signed = report.approvals.flatMap(({ no, state }) => (state === 'approved' ? [no] : []));
   for (const { approval } of report.quarantine) expect(signed).toContain(approval);

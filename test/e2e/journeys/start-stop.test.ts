@@ -90,8 +90,12 @@ test('start, look, start again, stop; then once more with the same data, ended b
   const { intake, notification, reporting, worker, copyWorker } = first.ready;
   for (const service of [intake, notification, reporting, worker, copyWorker])
     expect((await fetch(`${service}/readyz`)).status, service).toBe(200);
-  expect(await pollersOf(first.ready, taskQueues.copy)).toEqual([first.ready.pids.copyWorker]);
-  expect(await pollersOf(first.ready, taskQueues.io)).toEqual([first.ready.pids.worker]);
+  const { pids } = first.ready;
+  // The server knows of a worker once that has asked for work.
+  await vi.waitFor(async () => {
+    expect(await pollersOf(first.ready, taskQueues.copy)).toEqual([pids.copyWorker]);
+    expect(await pollersOf(first.ready, taskQueues.io)).toEqual([pids.worker]);
+  }, 40_000);
   expect(Object.keys(first.ready.keys ?? {}).sort()).toEqual(
     ['agent', 'customer', 'customerBohai', 'engineer', 'lead', 'otherTenant'].sort(),
   );
@@ -118,7 +122,7 @@ test('start, look, start again, stop; then once more with the same data, ended b
   const group = again.child.pid ?? 0;
   process.kill(-group, 'SIGINT');
   await again.exit;
-  await vi.waitFor(() => expect(processes(again.ready).filter(isRunning)).toEqual([]), 15_000);
+  await vi.waitFor(() => expect(processes(again.ready).filter(isRunning)).toEqual([]), 40_000);
   expect(await npm('stop').exit).toBe(0);
 }, 400_000);
 

@@ -81,8 +81,12 @@ const payloadsIn = (answers: string[]): string =>
     .map(([, data = '']) => Buffer.from(data, 'base64').toString('utf8'))
     .join('\n');
 
-/** The run as somebody sees it, once all of this is shown. */
-const lookAt = async (role: 'agent' | 'customer' | undefined, shown: string[]): Promise<Look> => {
+/** The run as somebody sees it, once all of this is shown, and payloads were to be decoded more than `asked` times. */
+const lookAt = async (
+  role: 'agent' | 'customer' | undefined,
+  shown: string[],
+  asked: number,
+): Promise<Look> => {
   const context = await browser.newContext({ viewport: { width: 1360, height: 1200 }, locale: 'en-GB' });
   try {
     if (role !== undefined) await signIn(context, stack.ready.intake, people[role]);
@@ -112,6 +116,7 @@ const lookAt = async (role: 'agent' | 'customer' | undefined, shown: string[]): 
       async () => {
         text = await textOf(page);
         for (const part of shown) expect(text).toContain(part);
+        expect(decodes.length).toBeGreaterThan(asked);
       },
       { timeout: 30_000, interval: 200 },
     );
@@ -125,17 +130,13 @@ const trail = async (person: string) =>
   (await aside.store.audit.stream(scope, `codec/${person}`, { limit: 500 })).items;
 
 test('an agent who has signed in reads summary, details and current details; each decode is on record', async () => {
-  const { text, decodes, stored } = await lookAt('agent', [
-    `${no} · P1 · acme · ${title}`,
-    'at site acme-shanghai, module inventory',
-    'Clock response',
-  ]);
+  const shown = [`${no} · P1 · acme · ${title}`, 'at site acme-shanghai, module inventory', 'Clock response'];
+  const { text, decodes, stored } = await lookAt('agent', shown, 3);
   expect(text).not.toContain('/sign-in');
   expect(stored.length).toBeGreaterThan(1_000);
   expect(stored.includes(title)).toBe(false);
 
   const events = await trail(personOf.agent);
-  expect(decodes.length).toBeGreaterThan(3);
   expect(new Set(decodes.map((d) => d.status))).toEqual(new Set([200]));
   // A page that is closed may have asked once more than it was answered.
   expect(events.map((event) => event.record.id)).toEqual(
@@ -153,11 +154,8 @@ test.each([
   { who: 'nobody', role: undefined, status: 401 },
   { who: "a customer's user", role: 'customer', status: 403 },
 ] as const)('$who reads ciphertext, and where to sign in', async ({ role, status }) => {
-  const { text, decodes } = await lookAt(role, [
-    "sign in as the vendor's staff",
-    `${stack.ready.intake}/sign-in`,
-  ]);
-  expect(decodes.length).toBeGreaterThan(0);
+  const shown = ["sign in as the vendor's staff", `${stack.ready.intake}/sign-in`];
+  const { text, decodes } = await lookAt(role, shown, 0);
   expect(new Set(decodes.map((d) => d.status))).toEqual(new Set([status]));
   for (const clear of [title, 'acme-shanghai', 'Clock response', 'Wang Fang'])
     expect(text).not.toContain(clear);

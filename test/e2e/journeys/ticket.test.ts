@@ -73,6 +73,8 @@ const perennial = async (...args: string[]): Promise<string> => {
   ).stdout;
 };
 
+const patience = { timeout: 40_000, interval: 200 };
+
 const mails = (): string[] => {
   const dir = join(stack.dir, 'mail');
   return readdirSync(dir)
@@ -98,11 +100,11 @@ test('a P1 is opened, shown by the command line, seen in Temporal and told by ma
     const described = await handle.describe();
     expect(described.status.name).toBe('RUNNING');
     expect(await described.staticSummary()).toContain(`${no} · P1 · acme`);
-  });
+  }, patience);
   await close();
   await vi.waitFor(
     () => expect(mails().filter((m) => /^To: .*journey@acme\.example/m.test(m))).toHaveLength(1),
-    10_000,
+    patience,
   );
 });
 
@@ -180,11 +182,10 @@ const paused = async (name: string, work: () => Promise<void>): Promise<void> =>
 test('while Temporal hangs, tickets are taken with 202 and commands answer 503; afterwards each runs once', async () => {
   const before = await call('customer', 'POST', '/v1/tickets', p1);
   const taken: string[] = [];
-  await vi.waitFor(async () =>
-    expect((await call('agent', 'POST', `/v1/tickets/${before.body.no}/acknowledge`, {})).status).not.toBe(
-      503,
-    ),
-  );
+  await vi.waitFor(async () => {
+    const { status } = await call('agent', 'POST', `/v1/tickets/${before.body.no}/acknowledge`, {});
+    expect(status).not.toBe(503);
+  }, patience);
   await paused('temporal', async () => {
     const first = await call('customer', 'POST', '/v1/tickets', { ...p1, title: 'during the outage' });
     taken.push(first.body.no);

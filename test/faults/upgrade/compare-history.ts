@@ -1,11 +1,12 @@
 /** What the workflows of an upgrade say of it and of its sites, held against the store. */
-import { masterKeyOf } from '@perennial/devstack/master-key';
-import { readReady } from '@perennial/devstack/ready';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { onceOf, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '@perennial/store/ports';
 import { siteUpgradeWorkflowId, upgradeWorkflowId } from '@perennial/temporal/ids';
 import { openAside } from '@perennial/testkit/stack/aside';
+import type { TestStack } from '@perennial/testkit/stack/start';
 
 const scope: Scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'faults' };
 
@@ -16,18 +17,24 @@ const ofSite = ({ outcome, seq, attempt, steps, begun, rollback }: SiteUpgrade) 
   ...[outcome, seq, attempt, steps, begun, rollback],
 ];
 
-/** `dir`: of the stack. Answers what differs, in words. */
+/** What a site's trail tells twice, though it happened once. */
+const toldTwice = async ({ audit }: Pick<Store, 'audit'>, no: string, site: string): Promise<string[]> => {
+  const trail = await everyItem((page) => audit.stream(scope, `site-upgrade/${no}/${site}`, page));
+  const once = trail.flatMap(({ action, changes }) => {
+    const data = changes[0]?.new;
+    const isObject = data !== null && typeof data === 'object' && !Array.isArray(data);
+    return (isObject && onceOf({ kind: action.replace('site-upgrade.', ''), data })) || [];
+  });
+  return once.filter((name, i) => once.indexOf(name) !== i);
+};
+
+/** Answers what differs, in words. */
 export const compareHistory = async (
-  dir: string,
+  stack: TestStack,
   no: string,
   sites: readonly string[],
 ): Promise<string[]> => {
-  const ready = readReady(dir);
-  if (ready === undefined) throw new Error('the stack is down');
-  const { store, temporal, close } = await openAside({
-    ready,
-    masterKey: Buffer.from(masterKeyOf(dir), 'base64'),
-  });
+  const { store, temporal, close } = await openAside(stack);
   const recordOf = <T>(id: string): Promise<T> => temporal.client.workflow.getHandle(id).query<T>('record');
   const differing: string[] = [];
   const compare = (what: string, told: unknown, held: unknown): void => {
@@ -41,6 +48,8 @@ export const compareHistory = async (
       const stored = await store.siteUpgrades.get(scope, no, site);
       const told = await recordOf<SiteUpgrade>(siteUpgradeWorkflowId(scope.tenant, no, site));
       compare(`${no} ${site}`, ofSite(told), stored && ofSite(stored));
+      for (const name of await toldTwice(store, no, site))
+        differing.push(`${no} ${site}: the trail tells "${name}" twice`);
     }
     return differing;
   } finally {

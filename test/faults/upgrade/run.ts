@@ -1,81 +1,123 @@
 /** Sites are upgraded while whoever works on them is killed; answers what became of each. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { readyFile } from '@perennial/demo-erp/demo/stack';
 import { planFor } from '@perennial/demo-site/demo/plan-for';
 import { fileReport, type Report } from '@perennial/demo-site/demo/report';
 import { upgrade } from '@perennial/demo-site/demo/run';
-import { stagingId } from '@perennial/demo-site/demo/sites';
-import { type DemoWorld, openWorld } from '@perennial/demo-site/demo/world';
+import { openWorld } from '@perennial/demo-site/demo/world';
+import { stateOf } from '@perennial/demo-site/testing/look';
+import { seedDemo } from '@perennial/devstack/demo/seed';
+import type { Step, UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { mostSites } from '@perennial/domain/upgrade/waves/rules';
+import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { seeded } from '../random.ts';
-import { killAndWait, killInStack, orderOf } from '../victims.ts';
+import { cast } from './cast.ts';
 import { compareHistory } from './compare-history.ts';
+import { keepDiary } from './hold.ts';
+import { judge, type Watched } from './judge.ts';
+import { killAll, type Victim } from './kill.ts';
+import { startUsers } from './users.ts';
 
-export const victims = ['worker', 'agent', 'temporal', 'store'] as const;
-export type Victim = (typeof victims)[number];
+/** Besides the sites that are held. */
+const atOnce = 2;
 
-/** Between two kills. */
-const pause = { least: 1_000, most: 9_000 };
-
-type Killing = { dir: string; kills: number; seed: number; over: AbortSignal };
-
-const killAll = async (
-  { agents: [agent] }: Pick<DemoWorld, 'agents'>,
-  { dir, kills, seed, over }: Killing,
-  say: (text: string) => void,
-): Promise<Victim[]> => {
-  const random = seeded(seed);
-  const killed: Victim[] = [];
-  for (const victim of orderOf(victims, random, kills)) {
-    await wait(pause.least + random() * (pause.most - pause.least), undefined, { signal: over }).catch(
-      () => undefined,
-    );
-    if (over.aborted) break;
-    say(`kill ${killed.length + 1}: ${victim}`);
-    await (victim === 'agent' ? killAndWait(() => agent?.identity()?.pid ?? 0) : killInStack(dir, victim));
-    killed.push(victim);
-  }
-  return killed;
-};
+/**
+ * All in one wave if they fit, with steps that may be held for as long as it takes. A larger one runs as several parts, and
+ * one that is held would wait for sites of the next.
+ */
+const patient =
+  (held: number) =>
+  (plan: UpgradePlan): UpgradePlan => {
+    const { sites = [] } = plan.select;
+    const at = { parallel: held + atOnce, maxFailed: held };
+    const longer = (step: Step): Step => ({ ...step, timeoutMs: 10 * step.timeoutMs });
+    const { backup, restoreCheck, drain, snapshot, apply, migrate } = plan.recipe;
+    return {
+      ...plan,
+      waves: [
+        { name: 'held', take: { sites: sites.slice(0, mostSites) }, ...at },
+        ...(sites.length > mostSites ? [{ name: 'others', take: { rest: true } as const, ...at }] : []),
+      ],
+      recipe: {
+        ...{ backup: longer(backup), restoreCheck: longer(restoreCheck) },
+        ...(drain ? { drain: longer(drain) } : {}),
+        ...(snapshot ? { snapshot: longer(snapshot) } : {}),
+        ...{ apply: apply.map(longer), migrate: migrate.map(longer) },
+      },
+    };
+  };
 
 export type Faulted = {
   outcome: string;
   killed: Victim[];
   report: Report;
-  /** Where a site, its journal, the register, the workflows or the store say something else than the report. */
-  differing: string[];
+  /** What is not as it should be: at a site, in its journal, the register, the workflows or the store. */
+  wrong: string[];
 };
 
-/** Three sites; the second has a fault, and an agent that does its steps. */
+type Asked = {
+  kills: number;
+  seed: number;
+  /** Sites at which nothing happens. */
+  clean: number;
+  minutes: number;
+};
+
 export const upgradeUnderKills = async (
-  { kills, seed, minutes }: { kills: number; seed: number; minutes: number },
+  { kills, seed, clean, minutes }: Asked,
   say: (text: string) => void,
 ): Promise<Faulted> => {
-  const dir = mkdtempSync(join(tmpdir(), 'upgrade-faults-'));
   const closing: (() => Promise<unknown>)[] = [];
   const over = new AbortController();
+  const random = seeded(seed);
   let killing: Promise<Victim[]> | undefined;
   try {
-    const sites = { count: 3, faulty: 2, fault: 'wrong-totals', agent: 2 };
-    const world = await openWorld({ dir, sites, say }, closing);
-    const { people, places } = world;
-    const ids = places.map(({ id }) => id);
-    const told = (line: string): void => {
-      say(line);
-      if (!killing && line.includes('wave 1 "canary": running'))
-        killing = killAll(world, { dir, kills, seed, over: over.signal }, say);
+    const parts = cast(random, clean);
+    const faults = parts.map(({ fault }) => fault);
+    let stack: TestStack | undefined;
+    const start = async (serviceEnv: Record<string, string>) => {
+      stack = await startStack({
+        ...{ services: ['intake', 'worker'], serviceEnv },
+        seed: (addresses, dir) => seedDemo({ ...addresses, dir, stories: false }),
+      });
+      return { ready: readyFile.parse(stack.ready), stop: stack.stop };
     };
-    const plan = await planFor(ids.filter((id) => id !== stagingId));
-    const { no, outcome } = await upgrade(people, plan, { say: told, until: Date.now() + minutes * 60_000 });
+    const world = await openWorld({ start, sites: { faults, agent: 1 }, say }, closing);
+    if (!stack) throw new Error('the stack was not started');
+    const { people, places } = world;
+    const sites: Watched[] = [];
+    for (const [i, part] of parts.entries()) {
+      const place = places[i + 1];
+      if (!place) throw new Error(`there is no site ${i + 1}`);
+      await keepDiary(place, part.hold);
+      const before = await stateOf(place);
+      const users = part.hasUsers ? startUsers(`http://127.0.0.1:${place.site.port}`) : undefined;
+      if (users) closing.push(users.stop);
+      sites.push({ place, part, before, ...(users ? { users } : {}) });
+    }
+    killing = killAll(sites, world, { dir: stack.dir, kills, random, over: over.signal, say });
+    // Whether it went well is asked at the end.
+    killing.catch(() => undefined);
+    const held = parts.filter(({ hold }) => hold).length;
+    const plan = await planFor(
+      sites.map(({ place }) => place.id),
+      patient(held),
+    );
+    const story = { say, until: Date.now() + minutes * 60_000, isPatient: true } as const;
+    const { no, outcome } = await upgrade(people, plan, story);
     over.abort();
-    const killed = (await killing) ?? [];
-    const { report, differing } = await fileReport(people.lead, no, places, join(dir, 'report.json'));
-    return { outcome, killed, report, differing: [...differing, ...(await compareHistory(dir, no, ids))] };
+    const killed = await killing;
+    // Users work on.
+    await wait(300);
+    await Promise.all(sites.map(({ users }) => users?.stop()));
+    const { report, differing } = await fileReport(people.lead, no, places, join(stack.dir, 'report.json'));
+    const ids = places.map(({ id }) => id);
+    const wrong = [...differing, ...(await compareHistory(stack, no, ids)), ...(await judge(report, sites))];
+    return { outcome, killed, report, wrong };
   } finally {
     over.abort();
     await killing?.catch(() => undefined);
     for (const close of closing.reverse()) await close();
-    rmSync(dir, { recursive: true, force: true });
   }
 };

@@ -44,7 +44,7 @@ const packages = zod.slice(0, zod.indexOf('/zod/'));
 // Webpack's account of a failed bundle is long, and the failure is what the tests are about.
 const quiet = new DefaultLogger('ERROR', () => undefined);
 
-type Devtool = 'inline-source-map' | 'inline-nosources-source-map';
+type Devtool = 'inline-source-map' | 'inline-nosources-cheap-module-source-map';
 
 const bundleOf = async (source: string, devtool: Devtool = 'inline-source-map'): Promise<string> => {
   const folder = mkdtempSync(join(tmpdir(), 'bundle-'));
@@ -102,7 +102,7 @@ test.each([
 test('a source map that only names its sources serves as well: they are read from the disk', async () => {
   const code = await bundleOf(
     `let calls = 0; export const bad = async () => calls;`,
-    'inline-nosources-source-map',
+    'inline-nosources-cheap-module-source-map',
   );
   expect(faultsOfBundle(code).map((fault) => fault.what)).toEqual(['let at module level']);
 });

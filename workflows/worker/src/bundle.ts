@@ -10,8 +10,8 @@ const bundle = (): Promise<{ code: string }> =>
     failureConverterPath,
     workflowsPath: fileURLToPath(import.meta.resolve('@perennial/definitions/workflows')),
     logger: new DefaultLogger('WARN'),
-    // Stack traces need the map; the sources themselves lie on the disk of whoever reads one.
-    webpackConfigHook: (config) => ({ ...config, devtool: 'inline-nosources-source-map' }),
+    // Stack traces need the map, and file and line of it; the sources themselves lie on the disk of whoever reads one.
+    webpackConfigHook: (config) => ({ ...config, devtool: 'inline-nosources-cheap-module-source-map' }),
   });
 
 /** All workflows as one script for the sandbox; bundled where they have changed. */

@@ -6,9 +6,13 @@ import { textRows } from '@perennial/connectors/database/postgres/session';
 import { CopyWorld } from '@perennial/connectors/database/testing/copy-world';
 import { type CopyTableInput, copyTableWorkflow } from '@perennial/definitions/copy-table/contract';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { TableRun } from '@perennial/domain/migration/run/rules';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
 import { openStore } from '@perennial/store/open';
+import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { connectTemporal } from '@perennial/temporal/connect';
+import { watchHoldUps } from '@perennial/temporal/hold-ups';
+import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { DefaultLogger, NativeConnection, Runtime, Worker } from '@temporalio/worker';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -24,8 +28,10 @@ const startWorld = async () => {
   const name = freshName('copy');
   const databases = await CopyWorld.start();
   const store = openStore({ uri: freshDatabase(), masterKey: randomBytes(32) });
-  const temporal = await connectTemporal({ address, namespace });
+  const dataConverter = encryptingConverter(store.dataKeys);
+  const temporal = await connectTemporal({ address, namespace, dataConverter });
   const connection = await NativeConnection.connect({ address });
+  const holdUpsOf = watchHoldUps(temporal.client);
   const plans = new Map<string, Plan>();
   const plan = async (_: string, hash: string) => {
     const found = plans.get(hash);
@@ -37,12 +43,13 @@ const startWorld = async () => {
   };
   const workers = await Promise.all([
     Worker.create({
-      ...{ connection, namespace, taskQueue: `${name}-flow`, workflowBundle: await bundleWorkflows() },
+      ...{ connection, namespace, dataConverter },
+      ...{ taskQueue: `${name}-flow`, workflowBundle: await bundleWorkflows() },
       shutdownGraceTime: '1s',
     }),
     createCopyWorker(
       {
-        ...{ connection, namespace },
+        ...{ connection, namespace, dataConverter },
         store: { ...store, migrations: { ...store.migrations, plan } },
         connectors: { resolveSecret: async (secret) => urls[secret] ?? '', commands: {}, siteAllow: [] },
       },
@@ -72,7 +79,15 @@ const startWorld = async () => {
           taskQueue: `${name}-flow`,
           args: [input],
         });
-      return { run: runName({ tenant: 'north', no }), handle: await start(), again: start };
+      const { record } = aMigration({ tenant: 'north', no });
+      const run: TableRun = {
+        ...{ name: table, wave: 0, rows, state: 'copying', attempt: 1, rate: 0 },
+        ...{ read: 0, written: 0, quarantined: 0, merged: 0 },
+      };
+      /** As whoever follows the run is told. */
+      const heldUp = () =>
+        holdUpsOf({ ...record, tenant: 'north', no, state: 'running', phase: 'load', tables: [run] });
+      return { run: runName({ tenant: 'north', no }), handle: await start(), again: start, heldUp };
     },
     stop: async (): Promise<void> => {
       for (const worker of workers) worker.shutdown();
@@ -123,20 +138,22 @@ test('given up while a chunk is being written, it ends at once; the ledger holds
 
 test('all lanes together keep to the rate that is set by hand, until it is lifted', async () => {
   const { target } = world.databases;
-  const { run, handle } = await world.copy('slowed', 30_000, { throttle: { rowsPerSecond: 10 } });
+  const { run, handle, heldUp } = await world.copy('slowed', 30_000, { throttle: { rowsPerSecond: 10 } });
   await waitFor('a first chunk', async () => (await chunksOf(run, 'done')).length > 0);
   // At the plan's rate it would take an hour, and at this one five minutes.
   await setPace(target, run, { rowsPerSecond: 100, lanes: 1 });
   const before = (await chunksOf(run, 'done')).length;
   await waitFor('another chunk', async () => (await chunksOf(run, 'done')).length > before + 1);
   expect((await handle.describe()).status.name).toBe('RUNNING');
+  const reason = '100 rows a second are set by hand';
+  await waitFor('its lanes to say so', async () => (await heldUp())[0]?.reason === reason);
   for (const [read] of await chunksOf(run, 'done')) expect(Number(read)).toBeLessThanOrEqual(100);
   await setPace(target, run, { rowsPerSecond: 10_000_000 });
   expect(await handle.result()).toMatchObject({ read: 30_000, written: 30_000 });
 });
 
 test('lanes never have more sessions with the source than the plan allows', async () => {
-  const { legacy } = world.databases;
+  const { legacy, target } = world.databases;
   const sessions = async () => {
     const rows = await textRows(
       legacy,
@@ -145,13 +162,23 @@ test('lanes never have more sessions with the source than the plan allows', asyn
     return rows.map(([pid]) => pid);
   };
   const others = await sessions();
+  // As long as nothing can be written no lane comes to its end before the others have begun.
+  const holder = await world.databases.connect();
+  await target.query('CREATE TABLE few_sessions (id int PRIMARY KEY, name text)');
+  await holder.query('BEGIN; LOCK TABLE few_sessions IN SHARE MODE');
   const { handle } = await world.copy('few_sessions', 60_000, { throttle: { maxSourceSessions: 3 } });
   let most = 0;
+  const look = async (): Promise<number> => {
+    most = Math.max(most, (await sessions()).filter((pid) => !others.includes(pid)).length);
+    return most;
+  };
+  await waitFor('all lanes to have a session', async () => (await look()) > 1);
+  await holder.query('ROLLBACK');
   let ended = false;
   const result = handle.result().finally(() => {
     ended = true;
   });
-  while (!ended) most = Math.max(most, (await sessions()).filter((pid) => !others.includes(pid)).length);
+  while (!ended) await look();
   expect(await result).toMatchObject({ read: 60_000, written: 60_000 });
   expect(most).toBe(2);
 });

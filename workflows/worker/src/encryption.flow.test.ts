@@ -11,9 +11,9 @@ import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aCommand, aPlan } from '@perennial/testkit/flow/command';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { Client } from '@temporalio/client';
-import type { Payload } from '@temporalio/common';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type FlowWorld, startFlowWorld } from './testing/flow-world.ts';
+import { payloadsIn } from './testing/payloads-in.ts';
 
 let world: FlowWorld;
 let plain: Client;
@@ -79,13 +79,6 @@ const lived = async () => {
     30_000,
   );
   return { workflowId, tenant };
-};
-
-/** Every payload there is in a structure, wherever it stands. */
-const payloadsIn = (value: unknown): Payload[] => {
-  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return [];
-  if ('metadata' in value && 'data' in value && value.data instanceof Uint8Array) return [value as Payload];
-  return Object.values(value).flatMap(payloadsIn);
 };
 
 const everythingOf = async (client: Client, workflowId: string) => {

@@ -1,10 +1,13 @@
 /** What a migration survives: workers that go in the middle, many tables and turns, days of waiting. */
+
+import { mostTables } from '@perennial/domain/migration/plan/rules';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { Context } from '@temporalio/activity';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { drive } from './testing/migration/drive.ts';
-import { historyLengths } from './testing/migration/histories.ts';
+import { historiesOf, historyLengths } from './testing/migration/histories.ts';
 import { type MigrationWorld, startMigrationWorld } from './testing/migration/world.ts';
+import { payloadsIn } from './testing/payloads-in.ts';
 
 vi.setConfig({ testTimeout: 400_000 });
 let world: MigrationWorld;
@@ -71,4 +74,47 @@ test('a long table and 39 others: no history reaches 500 events', async () => {
   // The long one went on in other runs.
   expect(lengths.length).toBeGreaterThan(41);
   expect(Math.max(...lengths)).toBeLessThan(500);
+});
+
+test('as many tables as a run may have, long names, findings at each: no payload reaches 64 KB, and nothing is left out', async () => {
+  const names = Array.from({ length: mostTables }, (_, i) => `${i}-${'批'.repeat(58)}`);
+  const findings = ['L0.held-back', 'L1.checksum'].map((id) => ({
+    ...{ id, verdict: 'failed' as const },
+    evidence: `${id} ${'有 1 行被隔离，"'.repeat(40)}`.slice(0, 300),
+  }));
+  const open = 70;
+  const m = await world.open(undefined, undefined, ({ record, ...state }) => {
+    world.script.on(record.no, 'verifyTable', () => ({ verdict: 'failed', findings }));
+    const now = Date.now();
+    return {
+      ...state,
+      record: {
+        ...record,
+        ...{ state: 'running', phase: 'verify', delta: { startedAt: now, applied: 0, caughtUp: true } },
+        phases: [{ phase: 'verify', plannedMs: 3_600_000, startedAt: now, pausedMs: 0 }],
+        tables: names.map((name) => ({
+          ...{ name, wave: 0, rows: 1_000_000, read: 1_000_000, written: 999_999, quarantined: 1, merged: 0 },
+          ...{ state: 'copied', attempt: 1, rate: 50_000, startedAt: now, endedAt: now, heardAt: now },
+        })),
+        // Of the others a few are looked at here.
+        blockers: names.slice(open).flatMap((table) =>
+          findings.map(({ id, verdict, evidence }) => ({
+            ...{ step: 'verifyTable', table, finding: id, verdict, reason: evidence, since: now },
+            waivable: true,
+          })),
+        ),
+      },
+    };
+  });
+  await m.until('all findings', () => m.record().blockers.length === names.length * findings.length);
+  await m.blocked();
+  expect(new Set(m.record().blockers.map(({ table }) => table))).toEqual(new Set(names));
+  expect(m.record().blockers.every(({ reason }) => reason.length === 300)).toBe(true);
+  const histories = await historiesOf(world.client, m.workflowId);
+  const sizes = histories.flatMap((history) => payloadsIn(history).map(({ data }) => data?.length ?? 0));
+  // What it carries is larger, and went on into another run.
+  expect(histories.length).toBeGreaterThan(1);
+  expect(Math.max(...sizes)).toBeGreaterThan(50_000);
+  expect(Math.max(...sizes)).toBeLessThan(65_536);
+  await m.handle.terminate('seen');
 });

@@ -102,7 +102,7 @@ test('a shorter day moves the due of running tickets once, with old due, new due
   });
   const logger = createLogger('runner', 'silent');
   const command = vi.fn((workflowId: string, envelope: Parameters<typeof commandTicket>[2]) =>
-    commandTicket(temporal.client, workflowId, envelope),
+    commandTicket(temporal.client, workflowId, envelope, 20_000),
   );
   // Two intakes at once.
   const runners = [1, 2].map(() => startRunner({ store, command, now: Date.now, logger }, 50));

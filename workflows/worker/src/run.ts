@@ -17,6 +17,7 @@ import type { ConnectorHost } from '@perennial/connectors/ports';
 import type { Store } from '@perennial/store/ports';
 import type { DataConverter } from '@temporalio/common';
 import { type NativeConnection, Worker, type WorkflowBundleOption } from '@temporalio/worker';
+import { openPlaces } from './places.ts';
 
 export type WorkerDeps = {
   connection: NativeConnection;
@@ -115,13 +116,22 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
   ]);
 };
 
+/** Each copy holds connections of two databases, and two cores carry no more lanes. */
+const copiesAtOnce = 4;
+
 export const createCopyWorker = (deps: WorkerDeps, taskQueue: string): Promise<Worker> => {
-  const steps = stepDepsOf(deps);
+  const { supplier, aside } = openPlaces(copiesAtOnce);
+  const steps = { ...stepDepsOf(deps), aside };
+  const none = { type: 'fixed-size', numSlots: 1 } as const;
   return Worker.create({
     ...baseOf(deps),
     taskQueue,
     activities: { ...copyActivities(steps), ...migrationSteps(steps) },
-    // Each holds connections of two databases, and two cores carry no more lanes.
-    maxConcurrentActivityTaskExecutions: 4,
+    tuner: {
+      activityTaskSlotSupplier: supplier,
+      workflowTaskSlotSupplier: none,
+      localActivityTaskSlotSupplier: none,
+      nexusTaskSlotSupplier: none,
+    },
   });
 };

@@ -2,6 +2,7 @@
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { historiesOf } from './testing/migration/histories.ts';
 import { startUpgradeWorld, type UpgradeWorld } from './testing/upgrade/world.ts';
 import { waitFor } from './testing/wait-for.ts';
 
@@ -108,12 +109,67 @@ test('a command that cannot be taken is refused at once, with its rule', async (
     seq: expect.any(Number),
   });
   expect(await site.handle.result()).toEqual({ site: 'acme', outcome: 'rolled-back' });
-  // Of all that was written, only the command was left to the server: it has to be in the history first.
+  // Of all that was written, only the command and the end were left to the server: they have to be in the history first.
   const { events } = await site.handle.fetchHistory();
   const written = (events ?? []).filter(
     (e) => e.activityTaskScheduledEventAttributes?.activityType?.name === 'projectSite',
   );
-  expect(written).toHaveLength(1);
+  expect(written).toHaveLength(2);
+});
+
+test('each of its workflows goes on as another run when its history is full: nothing it knew is lost, and no command', async () => {
+  const u = await world.open(['a'], aPlan({ soakMs: day }));
+  const ids = { run: u.handle.workflowId, site: u.siteHandle('a').workflowId };
+  const wave = `wave/${u.tenant}/${u.no}/1`;
+  /** Signals that say nothing new, and a command, while no worker is there: all of it is found at once in a history that is full. */
+  const fill = async (
+    signals: [workflowId: string, times: number, signal: string, told?: object][],
+    give: () => Promise<unknown>,
+  ) => {
+    const hire = await world.dismiss();
+    const given = give();
+    await Promise.all(
+      signals.map(async ([workflowId, times, signal, told]) => {
+        const handle = world.client.workflow.getHandle(workflowId);
+        const args = told ? [told] : [];
+        for (let sent = 0; sent < times; sent += 50)
+          await Promise.all(Array.from({ length: 50 }, () => handle.signal(signal, ...args)));
+      }),
+    );
+    await hire();
+    await given;
+  };
+  const runsOf = async (id: string): Promise<number> => (await historiesOf(world.client, id)).length;
+
+  await u.say('start', {});
+  await u.until('its approval', () => u.run()?.approvals[0]?.state === 'pending');
+  const before = u.run();
+  await fill([[ids.run, 400, 'reflush']], () => u.say('pause', { reason: 'month end' }));
+  await waitFor('another run of the upgrade', async () => (await runsOf(ids.run)) > 1);
+  expect(await u.say('resume', {})).toMatchObject({ state: 'running' });
+  expect(u.run()).toMatchObject({ phase: 'approval', approvals: before?.approvals, waves: before?.waves });
+  // The approval tells whoever answers for the upgrade now.
+  await u.sign();
+
+  await u.until('its site to soak', () => u.site('a')?.stage === 'soak');
+  const soaking = u.site('a');
+  const told = { site: 'a', attempt: 1, status: 'working' };
+  const longer = { until: Date.now() + day, reason: 'a free weekend' };
+  await fill(
+    [
+      [wave, 600, 'site', told],
+      [ids.site, 700, 'reflush'],
+    ],
+    () => u.sayTo('a', 'extend-window', longer),
+  );
+  await waitFor('another run of its wave', async () => (await runsOf(wave)) > 1);
+  await waitFor('another run of its site', async () => (await runsOf(ids.site)) > 1);
+  const { begun, before: measured, baseline, stages = [] } = soaking ?? {};
+  expect(u.site('a')).toMatchObject({ stage: 'soak', begun, before: measured, baseline });
+  expect(u.site('a')?.stages).toHaveLength(stages.length);
+  await u.say('rollback', { reason: 'prices are wrong', now: true });
+  expect(await u.handle.result()).toEqual({ no: u.no, outcome: 'rolled-back' });
+  expect(u.site('a')).toMatchObject({ outcome: 'rolled-back', rollback: { verdict: 'passed' } });
 });
 
 test('workers that go in the middle of a step take nothing with them', async () => {

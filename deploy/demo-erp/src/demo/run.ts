@@ -147,8 +147,11 @@ const drive = async (people: People, no: string, story: Story, done: (run: Run) 
     if (others.length > 0) throw new Error(`it waits for somebody: ${JSON.stringify(others, null, 2)}`);
     if (heldBack.length > 0) {
       await waiveAll(people, no, story);
-      for (const { table } of heldBack)
-        await people.engineer.call('POST', `/v1/migrations/${no}/retry`, z.unknown(), { table });
+      await Promise.all(
+        heldBack.map(({ table }) =>
+          people.engineer.call('POST', `/v1/migrations/${no}/retry`, z.unknown(), { table }),
+        ),
+      );
     }
     await rest(500);
   }

@@ -1,12 +1,26 @@
 /** `code.ts ROLE`: password and a fresh code of one of the demo's people, a line each, as `perennial approve` takes them. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { readyFile } from '@perennial/demo-erp/demo/stack';
 import { nextCode } from '@perennial/devstack/demo/login';
+import { z } from 'zod';
 
-const file = fileURLToPath(new URL('../../../../.devstack/demo-upgrade/ready.json', import.meta.url));
-const { people } = readyFile.parse(JSON.parse(readFileSync(file, 'utf8')));
+const fileOf = (name: string): string =>
+  fileURLToPath(new URL(`../../../../.devstack/demo-upgrade/${name}`, import.meta.url));
+
+const { people } = readyFile.parse(JSON.parse(readFileSync(fileOf('ready.json'), 'utf8')));
 const [role = ''] = process.argv.slice(2);
 const person = people[role];
 if (!person) throw new Error(`the demo has nobody for "${role}"; it has: ${Object.keys(people).join(', ')}`);
-process.stdout.write(`${person.password}\n${await nextCode(person)}\n`);
+
+// Each command runs this anew: whoever signs twice within half a minute would type a code that has signed,
+// and five of those lock the account.
+const given = fileOf('codes.json');
+const used = new Map(
+  existsSync(given)
+    ? z.array(z.tuple([z.string(), z.int()])).parse(JSON.parse(readFileSync(given, 'utf8')))
+    : [],
+);
+const code = await nextCode(person, used);
+writeFileSync(given, JSON.stringify([...used]));
+process.stdout.write(`${person.password}\n${code}\n`);

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { runDemo, say } from '@perennial/demo-erp/demo/program';
+import { startStack } from '@perennial/demo-erp/demo/stack';
 import { toldToStop } from '@perennial/demo-erp/demo/told-to-stop';
+import { environment } from '../env.ts';
 import { commandsFor } from './by-hand.ts';
 import { planFor } from './plan-for.ts';
 import { fileReport, summaryOf } from './report.ts';
@@ -47,12 +49,14 @@ const main = async (): Promise<void> => {
   const stopped = toldToStop();
   const closing: (() => Promise<unknown>)[] = [];
   const work = async (): Promise<void> => {
-    const sites = {
-      ...{ count: Number(values.sites), faulty: Number(values.faulty), fault: values.fault },
-      agent: Number(values.agent),
-    };
+    const faulty = Number(values.faulty) - 1;
+    const faults = Array.from({ length: Number(values.sites) }, (_, i) =>
+      i === faulty ? values.fault : 'none',
+    );
+    const sites = { faults, agent: Number(values.agent) };
     const dir = join(root, '.devstack', 'demo-upgrade');
-    const world = await openWorld({ dir, sites, say }, closing);
+    const start = (settings: Record<string, string>) => startStack(dir, settings, environment);
+    const world = await openWorld({ start, sites, say }, closing);
     const plan = await planFor(world.places.map(({ id }) => id).filter((id) => id !== stagingId));
     if (values['by-hand']) {
       const file = join(dir, 'erp-1.3.yaml');

@@ -12,13 +12,13 @@ const levels = (['P1', 'P2', 'P3'] as const).map((level, i) => [
 ]);
 const urgencies = { critical: 'P1', high: 'P2', normal: 'P3', low: 'P3' };
 
-/** A real one gives ten working days' notice of a feature; the demo's customers have agreed to be surprised. */
+/** A real one gives ten working days' notice of a feature, a day's of an emergency; the demo's customers have agreed to be surprised. */
 const contractOf = (customer: string, year: number) => ({
   ...{ id: `${customer}-service`, customer, from: `${year}-01-01`, to: `${year + 1}-12-31` },
   matrix: { site: urgencies, module: urgencies, department: urgencies, user: urgencies },
   levels: Object.fromEntries(levels),
   ...{ autoCloseAfter: '120h', reopenWithin: '336h' },
-  changeNotice: { feature: '1s' },
+  changeNotice: { feature: '1s', emergency: '1s' },
 });
 
 const targetOf = ({ id, site, hasAgent }: DemoPlace) =>

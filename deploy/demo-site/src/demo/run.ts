@@ -31,7 +31,12 @@ const progress = z.looseObject({
 });
 type Progress = z.output<typeof progress>;
 
-export type Story = { say: (text: string) => void; until: number };
+export type Story = {
+  say: (text: string) => void;
+  until: number;
+  /** The engineer takes up a site that waits for somebody, as one does whose step was cut off; else the story ends there. */
+  isPatient?: true;
+};
 export type People = { engineer: Session; lead: Session; qa: Session };
 type Signers = { engineer: Session; lead: Signer; qa: Signer };
 
@@ -59,7 +64,7 @@ const stuck = ({ blockers, atWork }: Progress): string[] => [
 const follow = async (
   { engineer, lead, qa }: Signers,
   no: string,
-  { say, until }: Story,
+  { say, until, isPatient }: Story,
 ): Promise<string> => {
   const said = new Set<string>();
   const signed = new Set<string>();
@@ -68,9 +73,14 @@ const follow = async (
     for (const line of linesOf(now)) if (!said.has(line)) say(line);
     for (const line of linesOf(now)) said.add(line);
     if (now.outcome !== undefined) return now.outcome;
-    const waits = stuck(now);
+    const waits = stuck(isPatient ? { ...now, atWork: [] } : now);
     if (waits.length > 0) throw new Error(`it waits for somebody: ${waits.join('; ')}`);
     if (Date.now() > until) throw new Error(`it takes too long: ${linesOf(now).join('\n')}`);
+    for (const { site, blockers } of now.atWork) {
+      if (blockers.length === 0) continue;
+      say(`${site} is taken up again: ${blockers.map(({ reason }) => reason).join('; ')}`);
+      await engineer.call('POST', `/v1/upgrades/${no}/sites/${site}/retry`, z.unknown(), {});
+    }
     for (const approval of now.waitingFor)
       if (!signed.has(approval) && (await isThere(qa, approval))) {
         await sign(qa, approval);

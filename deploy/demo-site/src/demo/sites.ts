@@ -1,31 +1,31 @@
 /** The sites of the demo: each an ERP of its own in a folder of its own, with users' data in it, in service. */
 import { join } from 'node:path';
-import { freePort } from '@perennial/connectors/testing/free-port';
 import { createSite } from '../create-site.ts';
 import type { Site } from '../erp/place.ts';
 import { healthOf, startServer } from '../erp/process.ts';
 
 export type DemoPlace = { id: string; site: Site; fault: string | undefined; hasAgent: boolean };
 
-/** By their places in the list: the one whose release breaks something, and the one whose agent does its steps. */
-export type DemoSites = { count: number; faulty: number; fault: string; agent: number };
+/** `faults`: what the release breaks at each site, `none` for nothing. `agent`: the site whose agent does its steps, from 1. */
+export type DemoSites = { faults: readonly string[]; agent: number };
 
 export const stagingId = 'demo-staging';
 
 export const createPlaces = async (
   home: string,
   server: string,
-  { count, faulty, fault, agent }: DemoSites,
+  claimPort: () => Promise<number>,
+  { faults, agent }: DemoSites,
 ): Promise<DemoPlace[]> => {
-  const ids = [stagingId, ...Array.from({ length: count }, (_, i) => `demo-${i + 1}`)];
   const places: DemoPlace[] = [];
-  for (const [i, id] of ids.entries()) {
-    const planted = i === faulty && fault !== 'none' ? fault : undefined;
+  for (const [i, planted] of ['none', ...faults].entries()) {
+    const id = i === 0 ? stagingId : `demo-${i}`;
+    const fault = planted === 'none' ? undefined : planted;
     const site = await createSite({
-      ...{ folder: join(home, id), server, name: id, port: await freePort(), version: '1.0.0' },
-      faults: planted === undefined ? [] : [planted],
+      ...{ folder: join(home, id), server, name: id, port: await claimPort(), version: '1.0.0' },
+      faults: fault === undefined ? [] : [fault],
     });
-    places.push({ id, site, fault: planted, hasAgent: i > 0 && i === agent });
+    places.push({ id, site, fault, hasAgent: i > 0 && i === agent });
   }
   await Promise.all(places.map(({ site }) => startServer(site)));
   return places;

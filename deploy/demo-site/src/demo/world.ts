@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { signInAs } from '@perennial/demo-erp/demo/run';
-import { type Ready, startStack } from '@perennial/demo-erp/demo/stack';
+import type { Ready, Stack } from '@perennial/demo-erp/demo/stack';
 import type { Supervised } from '@perennial/devstack/process/supervised';
-import { environment } from '../env.ts';
 import { stopServer } from '../erp/process.ts';
+import { sitePorts } from '../ports.ts';
 import { startAgent } from './agents.ts';
 import { enterAll } from './registers.ts';
 import type { People } from './run.ts';
@@ -16,26 +16,28 @@ import { createPlaces, type DemoPlace, type DemoSites, settingOf } from './sites
 export type DemoWorld = { places: DemoPlace[]; ready: Ready; people: People; agents: Supervised[] };
 
 type Of = {
-  /** Where the stack keeps its data. */
-  dir: string;
+  /** Starts Perennial; its worker needs these settings. */
+  start: (settings: Record<string, string>) => Promise<Stack>;
   sites: DemoSites;
   say: (text: string) => void;
 };
 
 /** What was opened stands in `closing`, also when something fails. */
 export const openWorld = async (
-  { dir, sites, say }: Of,
+  { start, sites, say }: Of,
   closing: (() => Promise<unknown>)[],
 ): Promise<DemoWorld> => {
   const home = await mkdtemp(join(tmpdir(), 'perennial-upgrade-'));
   closing.push(() => rm(home, { recursive: true, force: true }));
   const server = await startPostgres();
   closing.push(server.stop);
-  const places = await createPlaces(home, server.url, sites);
+  const { claim, release } = sitePorts();
+  closing.push(async () => release());
+  const places = await createPlaces(home, server.url, claim, sites);
   closing.push(() => Promise.all(places.map(({ site }) => stopServer(site.place))));
   say(`${places.length - 1} sites and a staging system with the demo ERP 1.0.0, each in service`);
   const settings = Object.fromEntries(places.map(({ id, site }) => [settingOf(id), site.database]));
-  const { ready, stop } = await startStack(dir, { ...settings, PERENNIAL_SITE_FOLDERS: home }, environment);
+  const { ready, stop } = await start({ ...settings, PERENNIAL_SITE_FOLDERS: home });
   closing.push(stop);
   say(`Perennial is up: ${ready.temporalUi}`);
   const people = {

@@ -14,15 +14,22 @@ export type Health = { version: string; closed: boolean; busy: number };
 const isHealth = (value: unknown): value is Health =>
   typeof value === 'object' && value !== null && 'version' in value && 'busy' in value;
 
-/** Undefined while it does not answer, or not well. */
-export const healthOf = async (port: number): Promise<Health | undefined> => {
+const isStarting = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && 'starting' in value;
+
+const ask = async (port: number): Promise<unknown> => {
   try {
     const response = await fetch(`http://127.0.0.1:${port}/health`, { signal: AbortSignal.timeout(5_000) });
-    const health: unknown = await response.json();
-    return response.ok && isHealth(health) ? health : undefined;
+    return await response.json();
   } catch {
     return undefined;
   }
+};
+
+/** Undefined while it does not answer, or not well. */
+export const healthOf = async (port: number): Promise<Health | undefined> => {
+  const health = await ask(port);
+  return isHealth(health) ? health : undefined;
 };
 
 const isIdentity = (value: unknown): value is Identity =>
@@ -40,9 +47,11 @@ export const stopServer = async (place: Place): Promise<void> => {
 };
 
 const main = fileURLToPath(new URL('./main.ts', import.meta.url));
-const patienceMs = 30_000;
+const patienceMs = 50_000;
+/** Answers that it is not ready yet. Counted, not timed: on a busy machine it says so less often, and has longer for it. */
+const mostStarting = 20;
 
-/** Resolves once the installed version answers. Rejects where it does not within 30 s, or ends. */
+/** Resolves once the installed version is ready. Rejects where it gets up but not ready, does not answer, or ends. */
 export const startServer = async ({ place, database, port }: Site): Promise<void> => {
   const version = await place.version();
   if ((await healthOf(port))?.version === version) return;
@@ -59,8 +68,12 @@ export const startServer = async ({ place, database, port }: Site): Promise<void
   if (!server) throw new Error('the server did not start; see server.log');
   await writeFile(place.at('server.json'), JSON.stringify(server));
   child.unref();
+  let starting = 0;
   for (const until = Date.now() + patienceMs; Date.now() < until; await rest(50)) {
-    if ((await healthOf(port))?.version === version) return;
+    const seen = await ask(port);
+    if (isHealth(seen) && seen.version === version) return;
+    if (isStarting(seen)) starting += 1;
+    if (starting > mostStarting) throw new Error(`${version} is up, but does not get ready`);
     if (!isRunning(server)) throw new Error('the server ended; see server.log');
   }
   throw new Error(`${version} does not answer after ${patienceMs / 1_000} s`);

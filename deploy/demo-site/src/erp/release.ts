@@ -22,7 +22,7 @@ export type Release = {
   tables: readonly string[];
   /** The columns of `stock` and `movement` that say where, with their values. */
   where: (place: string) => Record<string, string>;
-  /** Before it answers; `faults` are the planted ones. */
+  /** Gets it ready; `faults` are the planted ones. */
   start?: (faults: readonly string[]) => Promise<unknown>;
   /** The regression pack: each name with a query that answers the rows that are wrong. */
   functions: Readonly<Record<string, string>>;

@@ -52,13 +52,13 @@ const movementOf = (body: unknown): Movement | undefined => {
 const isRefusal = (error: unknown): boolean =>
   error instanceof pg.DatabaseError && /^2[23]/.test(error.code ?? '');
 
-/** Answers once it listens. */
+/** Answers from the start that it is not ready yet, and resolves once it is. */
 export const serve = async (
   place: Place,
   { database, port }: { database: string; port: number },
 ): Promise<void> => {
   const release = await place.release(await place.version());
-  await release.start?.(await place.faults());
+  let isReady = false;
   const pool = new pg.Pool({
     connectionString: database,
     application_name: 'erp',
@@ -95,6 +95,7 @@ export const serve = async (
     const json = (status: number, body: object): void => {
       response.writeHead(status, { 'Content-Type': 'application/json' }).end(JSON.stringify(body));
     };
+    if (!isReady) return json(503, { starting: release.version });
     if (request.method === 'POST' && request.url === '/movements') return json(...(await post(request)));
     if (request.url === '/health') {
       await pool.query('SELECT 1');
@@ -119,4 +120,6 @@ export const serve = async (
     server.closeIdleConnections();
     pool.end().finally(() => process.exit(0));
   });
+  await release.start?.(await place.faults());
+  isReady = true;
 };

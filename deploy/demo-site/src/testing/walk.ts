@@ -16,14 +16,9 @@ export type Walk = {
   orders: string[];
 };
 
-type Hooks = {
-  /** Called when an order is given, and not waited for. */
-  onOrder?: (key: string) => void;
-};
-
 const waiting = () => ({ signal: AbortSignal.timeout(120_000) });
 
-export const walk = async ({ target, probed, plan }: DemoSite, { onOrder }: Hooks = {}): Promise<Walk> => {
+export const walk = async ({ target, probed, plan }: DemoSite): Promise<Walk> => {
   const { recipe } = plan;
   const orders: string[] = [];
   let givenAt = Date.now();
@@ -44,7 +39,6 @@ export const walk = async ({ target, probed, plan }: DemoSite, { onOrder }: Hook
     givenAt += 1;
     const key = `U-1/${probed.id}/${attempt}/${step.id}/${direction}`;
     const { planHash, env } = probed;
-    onOrder?.(key);
     const { result, output } = await persist({ key, step, direction, planHash, givenAt, env });
     orders.push(`${step.id}/${direction} ${result}${result === 'done' ? '' : `: ${output.slice(-300)}`}`);
     return result === 'done';

@@ -3,7 +3,6 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { localDeps } from '@perennial/connectors/testing/deps';
-import { freePort } from '@perennial/connectors/testing/free-port';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import type { ProbedSite } from '@perennial/connectors/upgrade/health/site';
 import { openTarget } from '@perennial/connectors/upgrade/open-target';
@@ -16,12 +15,15 @@ import { createSite } from '../create-site.ts';
 import type { Site } from '../erp/place.ts';
 import { startServer, stopServer } from '../erp/process.ts';
 import { planText } from '../plan.ts';
+import { sitePorts } from '../ports.ts';
 
 export type DemoSite = { site: Site; target: UpgradeTarget; probed: ProbedSite; plan: UpgradePlan };
 
 /** How a site runs the ERP, and is worked on. */
 export type Hosting = {
   plan: Parameters<typeof planText>[0];
+  /** Besides the address of its database. */
+  secrets?: Record<string, string>;
   target: (of: ScriptHost & { id: string }) => TargetRef;
   /** In service once it resolves. */
   start: (demo: DemoSite) => Promise<unknown>;
@@ -43,14 +45,16 @@ export const startWorld = async ({ plan: name, ...hosting }: Hosting = onMachine
   ]);
   const plan: UpgradePlan = parse(text);
   const opened: DemoSite[] = [];
+  const ports = sitePorts();
   let made = 0;
   return {
     /** With 1.0.0 in service. */
     open: async (faults: readonly string[] = []): Promise<DemoSite> => {
       made += 1;
-      const [id, folder, port] = [`demo-${made}`, join(home, `demo-${made}`), await freePort()];
+      const [id, folder, port] = [`demo-${made}`, join(home, `demo-${made}`), await ports.claim()];
       const site = await createSite({ folder, server: server.url, name: id, port, version: '1.0.0', faults });
-      const host = { resolveSecret: async () => site.database, allow: ['127.0.0.1'], folders: [home] };
+      const resolveSecret = async (name: string) => hosting.secrets?.[name] ?? site.database;
+      const host = { resolveSecret, allow: ['127.0.0.1'], folders: [home] };
       const env = { ERP_DATABASE_URL: 'secret:ERP', ERP_PORT: String(port) };
       const target = await openTarget(hosting.target({ id, folder, env }), host);
       const demo: DemoSite = {
@@ -76,6 +80,7 @@ export const startWorld = async ({ plan: name, ...hosting }: Hosting = onMachine
         await hosting.stop(demo);
         await demo.target.close();
       }
+      ports.release();
       await server.stop();
       await rm(home, { recursive: true, force: true });
     },

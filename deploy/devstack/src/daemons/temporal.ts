@@ -24,12 +24,19 @@ export const pingTemporal = async (
 /** Time skipping is for tests, fairness for tenants; both are off in a server by default. */
 const dynamicConfig = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
 
+/**
+ * A write waits for no disk: a killed server loses nothing, and a power cut the last moment at most. Without these each
+ * transaction is synced twice, which makes a run half as slow again. Source: SQLite, "Write-Ahead Logging".
+ */
+const sqlite = ['journal_mode=wal', 'synchronous=normal'];
+
 export const temporalSpec = (place: Place, ports: Ports): ChildSpec => ({
   name: 'temporal',
   command: daemonBinary(place.root, 'temporal'),
   args: [
     ...['server', 'start-dev', '--ip', '127.0.0.1', '--log-level', 'warn', '--ui-disable-news-fetch'],
     ...['--db-filename', join(place.dir, 'temporal.db')],
+    ...sqlite.flatMap((pragma) => ['--sqlite-pragma', pragma]),
     ...['--port', `${ports.temporal}`, '--ui-port', `${ports.temporalUiBehind}`],
     // The browser asks it, not the server.
     ...['--ui-codec-endpoint', `http://localhost:${ports.intake}/codec`],

@@ -31,15 +31,18 @@ export const totpCode = (totpSecret: string, timestamp: number): string =>
 /** Of each login, the last step whose code was given out here. */
 const usedSteps = new Map<string, number>();
 
-/** A code that nobody has used: each counts once, so whoever has used the coming one waits for the next. */
-export const nextCode = async ({
-  email,
-  totpSecret,
-}: Pick<DemoPerson, 'email' | 'totpSecret'>): Promise<string> => {
+/**
+ * A code that nobody has used: each counts once, so whoever has used the coming one waits for the next.
+ * `used` has the last step given out, by email, and is moved on.
+ */
+export const nextCode = async (
+  { email, totpSecret }: Pick<DemoPerson, 'email' | 'totpSecret'>,
+  used: Map<string, number> = usedSteps,
+): Promise<string> => {
   const now = Math.floor(Date.now() / stepMs);
   // The step before went with the enrolment; the one ahead is taken, too, so that there is little waiting.
-  const step = Math.max(now, (usedSteps.get(email) ?? 0) + 1);
-  usedSteps.set(email, step);
+  const step = Math.max(now, (used.get(email) ?? 0) + 1);
+  used.set(email, step);
   if (step > now + 1) await rest((step - 1) * stepMs - Date.now());
   return totpCode(totpSecret, step * stepMs);
 };

@@ -58,6 +58,8 @@ export const seedRegisters = async (store: Store, intake: string, now: number): 
 
 /** What is there so far; a start that dies goes on from it. */
 type Begun = Pick<Demo, 'keys' | 'sites'> & {
+  /** When it began, epoch ms: what is sent again has to say the same, to the letter. */
+  since?: number;
   people?: Partial<DemoPeople>;
   complete?: DemoPeople;
   /** Numbers of the tickets that are over. */
@@ -80,9 +82,11 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
     const { stories = true } = target;
     if (known && (before.played || !stories) && before.complete)
       return { keys: before.keys, sites: before.sites, people: before.complete };
-    const now = Date.now();
+    const now = (known ? before.since : undefined) ?? Date.now();
     const sites = await seedRegisters(store, target.intake, now);
-    let begun: Begun = known ? { ...before, sites } : { keys: await createDemoKeys(store, now), sites };
+    let begun: Begun = known
+      ? { ...before, sites, since: now }
+      : { keys: await createDemoKeys(store, now), sites, since: now };
     const remember = (more: Partial<Begun>): void => {
       begun = { ...begun, ...more };
       writeJson(file, begun);

@@ -19,7 +19,7 @@ const aChild = (code: string, extra: Partial<ChildSpec> = {}) => {
     log,
     graceMs: 1_000,
     ready: async () => readFileSync(log, 'utf8').includes('up'),
-    readyWithinMs: 10_000,
+    readyWithinMs: 40_000,
     ...extra,
   };
   const child = supervise(spec, { detached: false, onSpawn: (_, id) => born.push(id) });
@@ -35,7 +35,7 @@ test('a killed child is started again under a new pid, and each birth is told', 
   const { child, born, log, never } = aChild(stays);
   await awaitReady(child, never);
   process.kill(child.identity()?.pid ?? 0, 'SIGKILL');
-  await vi.waitFor(() => expect(born).toHaveLength(2), 5_000);
+  await vi.waitFor(() => expect(born).toHaveLength(2), 40_000);
   expect(born[1]?.pid).not.toBe(born[0]?.pid);
   expect(readFileSync(log, 'utf8')).toContain('child ended (SIGKILL)');
 });

@@ -31,9 +31,12 @@ const remedies: Partial<Record<number, string>> = {
   503: 'repeat with --wait 60; the same --idempotency-key never does it twice',
 };
 
-/** Where the status alone would send people the wrong way. */
+/** Where the status alone would send people the wrong way: by the code of the first fault, or of the problem. */
 const remediesByCode: Readonly<Record<string, string>> = {
   'signature.stepUp': 'check the password; a code counts once, so wait for the next one',
+  'replayed-totp': 'this code was used before: wait for the next one',
+  'auth.expired': 'sign in again with `perennial login`, or pass a key with --key or PERENNIAL_KEY',
+  locked: 'too many attempts failed: the account is locked for 15 minutes; try again then',
 };
 
 /** Turns a problem document (RFC 9457), or any other refusal, into what the person at the terminal needs. */
@@ -53,7 +56,8 @@ export const failureOf = (status: number, body: string, idempotencyKey?: string)
   const missing = listAt(problem, 'missing');
   if (allowed.length > 0) lines.push(`allowed now: ${words(allowed)}`);
   if (missing.length > 0) lines.push(`still missing: ${words(missing)}`);
-  const remedy = remediesByCode[code] ?? remedies[status];
+  const fault = textAt(listAt(problem, 'errors')[0], 'code');
+  const remedy = remediesByCode[fault] ?? remediesByCode[code] ?? remedies[status];
   if (remedy) lines.push(remedy);
   if (status === 503 && idempotencyKey) lines.push(`idempotency key of this request: ${idempotencyKey}`);
   const requestId = textAt(problem, 'requestId');

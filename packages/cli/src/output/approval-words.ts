@@ -9,6 +9,7 @@ export const approvalWords = {
   author: ['编制人', 'Author'],
   statement: ['签署声明', 'Statement'],
   emergency: ['紧急放行', 'Emergency'],
+  reviewBy: ['事后复核', 'Review'],
   signedLater: [
     '签名已保存；流程引擎恢复后自动生效',
     'the signature is kept; it counts as soon as the workflow service answers',

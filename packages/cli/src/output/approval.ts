@@ -1,5 +1,5 @@
 /** Approvals 审批 as the API answers them, for people. */
-import { type Json, listAt, textAt } from '../json.ts';
+import { at, type Json, listAt, textAt } from '../json.ts';
 import { renderFitted } from './fit.ts';
 import { headingsOf } from './reader.ts';
 import { renderFacts } from './table.ts';
@@ -61,6 +61,12 @@ const signaturesTable = (approval: Json, reader: Reader): string =>
     }),
   );
 
+/** Who has reviewed an emergency, or until when somebody has to. */
+const reviewOf = (approval: Json, reader: Reader): string => {
+  const due = at(approval, 'breakGlass') ?? at(approval, 'retrospective') ?? null;
+  return textAt(due, 'review', 'by', 'name') || shownAt(due, 'reviewDueAt', reader);
+};
+
 export const approvalSheet = (approval: Json, reader: Reader): string => {
   const fact = (word: Word, value: string): [string, string] => [say(reader.lang, word), value];
   const signed = listAt(approval, 'signatures').length > 0;
@@ -77,6 +83,7 @@ export const approvalSheet = (approval: Json, reader: Reader): string => {
       fact('missing', seats(approval)),
       fact('due', shownAt(approval, 'deadline', reader)),
       fact('emergency', textAt(approval, 'breakGlass', 'reason')),
+      fact('reviewBy', reviewOf(approval, reader)),
     ]),
     ...(signed ? ['', signaturesTable(approval, reader)] : []),
   ].join('\n');

@@ -19,10 +19,16 @@ export const blockerLine = (blocker: Json, lang: Lang): string => {
 
 const heldBack = 'L0.held-back';
 
+/** Found behind the freeze: the old system has other rows than were copied, and nothing told of them. */
+const isUnfollowed = (blocker: Json): boolean =>
+  textAt(blocker, 'step') === 'lastDelta' && textAt(blocker, 'finding').endsWith('.source');
+
 const remediesOf = (no: string, blocker: Json): string[] => {
   const [table, finding] = [textAt(blocker, 'table'), textAt(blocker, 'finding')];
   const of = table === '' ? '' : ` --table ${table}`;
   if (finding === heldBack) return [`perennial migrate quarantine list ${no}${of} --state open`];
+  if (isUnfollowed(blocker))
+    return [`perennial migrate retry ${no}${of}`, `perennial migrate abort ${no} --reason TEXT`];
   if (at(blocker, 'waivable') !== true) return [`perennial migrate retry ${no}${of}`];
   return [
     // Whoever accepts that rows stay behind looks at them first.
@@ -38,6 +44,7 @@ export const blockerSheet = (run: Json, lang: Lang): string[] => {
   return [
     ...blockers.flatMap((one) => [
       `! ${blockerLine(one, lang)}`,
+      ...(isUnfollowed(one) ? [`    ${say(lang, 'copiedOnce')}`] : []),
       ...remediesOf(no, one).map((remedy) => `    ${remedy}`),
     ]),
     ...(settled ? [`${say(lang, 'thenRetry')}: perennial migrate retry ${no}`] : []),

@@ -33,6 +33,16 @@ export const shownLimits = (run: Json, lang: Lang): string =>
     .map(([name, word]) => `${shownCount(run, 'throttle', name)} ${say(lang, word)}`)
     .join(', ');
 
+/** `item: more than 20 sessions are at work on the source`; tables with the same reason stand together. */
+export const heldUpLines = (run: Json, lang: Lang): string[] => {
+  const colon = lang === 'en' ? ': ' : '：';
+  const byReason = Map.groupBy(listAt(run, 'heldUp'), (one) => textAt(one, 'reason'));
+  return [...byReason].map(([reason, ones]) => {
+    const tables = ones.map((one) => textAt(one, 'table')).filter(Boolean);
+    return `${tables.length === 0 ? '' : `${tables.join(', ')}${colon}`}${findingIn(lang, reason)}`;
+  });
+};
+
 /** The first of them: `show` has them all. */
 const blockersOf = (run: Json, { lang }: Reader): string => {
   const [first, ...more] = listAt(run, 'blockers');
@@ -81,6 +91,7 @@ const ticketsOf = (run: Json, reader: Reader): string =>
 const nextStep = (run: Json, lang: Lang): string => {
   const no = textAt(run, 'no');
   const next = listAt(run, 'next');
+  if (textAt(run, 'state') === 'paused') return `perennial migrate resume ${no}`;
   if (textAt(run, 'state') !== 'running') return '';
   if (next.includes('finish-hypercare')) return `perennial migrate finish-hypercare ${no}`;
   const signed = listAt(run, 'approvals').some(
@@ -98,6 +109,27 @@ export const isCutOverAhead = (run: Json): boolean =>
     (path) => textAt(run, ...path) === '',
   );
 
+/** Where people are sent, as `perennial.alias` of the target has it; nothing before a cut-over has changed that. */
+const inService = (run: Json, lang: Lang): string => {
+  const wentBack =
+    listAt(run, 'rollback', 'done').includes('unflip') ||
+    (at(run, 'cutover', 'backOut') !== undefined && !listAt(run, 'cutover', 'undo').includes('unflip'));
+  if (textAt(run, 'cutover', 'flippedAt') === '') return '';
+  return say(lang, wentBack ? 'oldSystem' : 'newSystem');
+};
+
+/** When the phase is late. The run's own next instant may be a mere look at changes, and past. */
+const phaseDue = (run: Json, { timeZone }: Reader): string => {
+  const phase = listAt(run, 'phases').at(-1);
+  if (phase === undefined || at(phase, 'endedAt') !== undefined || at(run, 'pausedAt') !== undefined)
+    return '';
+  // By hours only the SLA engine knows.
+  const due = textAt(phase, 'due', 'dueAt');
+  if (due !== '' || at(phase, 'hours') !== undefined) return due && shownInstant(due, timeZone);
+  const taken = (numberAt(phase, 'plannedMs') ?? 0) + (numberAt(phase, 'pausedMs') ?? 0);
+  return shownInstant(new Date(Date.parse(textAt(phase, 'startedAt')) + taken).toISOString(), timeZone);
+};
+
 export const runSheet = (run: Json, reader: Reader): string => {
   const when = (...path: string[]): string => {
     const text = textAt(run, ...path);
@@ -114,10 +146,11 @@ export const runSheet = (run: Json, reader: Reader): string => {
     fact('author', textAt(run, 'author', 'name')),
     fact('migrationPlan', `${textAt(run, 'planHash').slice(0, 12)} v${textAt(run, 'planVersion')}`),
     fact('runOpenedAt', when('openedAt')),
-    fact('due', when('nextDeadline')),
+    fact('due', phaseDue(run, reader)),
     fact('waitingForApproval', pending.map((one) => `perennial approve ${textAt(one, 'no')}`).join(', ')),
     fact('goesOnBy', nextStep(run, reader.lang)),
     fact('limits', shownLimits(run, reader.lang)),
+    fact('copyHeldUp', heldUpLines(run, reader.lang).join('; ')),
     ...(isCutOverAhead(run)
       ? [
           fact('freezesAt', when('cutover', 'freezeAt')),
@@ -125,6 +158,7 @@ export const runSheet = (run: Json, reader: Reader): string => {
         ]
       : []),
     fact('downtime', shownSpan(run, 'cutover', 'downtimeMs')),
+    fact('inService', inService(run, reader.lang)),
   ]);
   const blockers = blockerSheet(run, reader.lang);
   const parts = [
@@ -134,6 +168,14 @@ export const runSheet = (run: Json, reader: Reader): string => {
     ...(listAt(run, 'tickets').length === 0 ? [] : [ticketsOf(run, reader)]),
   ];
   return parts.join('\n\n');
+};
+
+/** `about 25 s`, and which tables nobody can say it of. */
+export const shownDowntime = (summary: Json, lang: Lang): string => {
+  const span = shownSpan(summary, 'downtime', 'ms');
+  if (span === '') return '';
+  const unknown = listAt(summary, 'downtime', 'unknown').join(', ');
+  return `${say(lang, 'roughly')} ${span}${unknown === '' ? '' : ` + ${unknown}`}`;
 };
 
 /** What `migrate plan` says would happen. */
@@ -161,6 +203,7 @@ export const summarySheet = (summary: Json, reader: Reader): string => {
   const facts = renderFacts([
     [say(reader.lang, 'wave'), waves.join(' → ')],
     [say(reader.lang, 'estimate'), shownSpan(summary, 'totalMs')],
+    [say(reader.lang, 'downtime'), shownDowntime(summary, reader.lang)],
   ]);
   return `${tables}\n\n${facts}`;
 };

@@ -1,7 +1,10 @@
 /** What stands in the way of an upgrade or of one of its sites, each with the commands that deal with it. */
-import { upgradeStepNames } from '@perennial/i18n/upgrade-names';
+import { heldUpBy } from '@perennial/domain/upgrade/site/rules';
+import { heldUpIn, upgradeStepNames } from '@perennial/i18n/upgrade-names';
 import { at, type Json, listAt, textAt } from '../json.ts';
 import { plain } from './table.ts';
+import type { Reader } from './ticket.ts';
+import { shownInstant } from './time.ts';
 import { type Lang, say, type Word } from './words.ts';
 
 /** A command, and what it does where that is not plain. */
@@ -49,6 +52,36 @@ export const siteBlockerSheet = (no: string, site: Json, lang: Lang): string[] =
     blockers.map((one) => `${textAt(site, 'site')}: ${blockerSaid(one, lang)}`),
     [[`perennial upgrade retry ${of}`, 'tryAgain'], ...blockers.flatMap((one) => acceptOf(of, one)), ...last],
     lang,
+  );
+};
+
+/** Why a step at a site does not go on by itself yet; empty while it does. */
+export const heldUpSaid = (site: Json, lang: Lang): string => {
+  const by = heldUpBy.find((one) => one === textAt(site, 'heldUp', 'by'));
+  return by === undefined ? '' : heldUpIn(lang, { by, what: textAt(site, 'heldUp', 'what') });
+};
+
+export const heldUpSheet = (sites: readonly Json[], lang: Lang): string[] =>
+  sites.flatMap((site) => {
+    const said = heldUpSaid(site, lang);
+    return said === '' ? [] : [plain(`… ${textAt(site, 'site')}: ${said}`)];
+  });
+
+/** Sites whose window has yet to open, a line for each instant. `now`: epoch ms. */
+export const windowSheet = (
+  sites: readonly Json[],
+  { lang, timeZone }: Pick<Reader, 'lang' | 'timeZone'>,
+  now: number,
+): string[] => {
+  const ahead = sites.filter(
+    (site) =>
+      ['waiting', 'parked'].includes(textAt(site, 'state')) &&
+      Date.parse(textAt(site, 'window', 'from')) > now,
+  );
+  return [...Map.groupBy(ahead, (site) => textAt(site, 'window', 'from'))].map(([from, waiting]) =>
+    plain(
+      `… ${waiting.map((site) => textAt(site, 'site')).join(', ')}: ${say(lang, 'windowOpens')} ${shownInstant(from, timeZone)}`,
+    ),
   );
 };
 

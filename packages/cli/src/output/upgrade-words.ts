@@ -13,6 +13,8 @@ export const upgradeWords = {
   openSites: ['未结束', 'Open'],
   rollbacks: ['回退', 'Rollbacks'],
   ofRollbacks: ['次中经验证与升级前一致', 'proven equal to before'],
+  planWarnings: ['方案检查的提示，签署前请阅读', 'Warnings of the plan’s check, to be read before signing'],
+  moreWarnings: ['条未列出', 'more'],
   signatures: ['签名', 'Signatures'],
   unknownVersion: ['未知', 'not known'],
   letPass: ['接受此项', 'lets it pass'],
@@ -27,6 +29,7 @@ export const upgradeWords = {
   notBegun: ['尚未启动', 'it has not begun'],
   isPaused: ['已暂停', 'it is paused'],
   needed: ['需要处理', 'Waits for somebody'],
+  heldUp: ['暂时无法继续', 'Held up'],
   rehearsal: ['预演', 'rehearsal'],
   result: ['结果', 'Result'],
 } as const;

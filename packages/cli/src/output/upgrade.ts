@@ -8,7 +8,8 @@ import { headingsOf } from './reader.ts';
 import { renderFacts } from './table.ts';
 import type { Reader } from './ticket.ts';
 import { shownInstant } from './time.ts';
-import { siteBlockerSheet, upgradeBlockerSheet } from './upgrade-blockers.ts';
+import { heldUpSaid, heldUpSheet, siteBlockerSheet, upgradeBlockerSheet } from './upgrade-blockers.ts';
+import { upgradeWarningSheet } from './upgrade-warnings.ts';
 import { say, type Word } from './words.ts';
 
 const blockersOf = (run: Json): string =>
@@ -77,9 +78,12 @@ export const upgradeSheet = (run: Json, reader: Reader, atWork: readonly Json[] 
     ...upgradeBlockerSheet(run, reader.lang),
     ...atWork.flatMap((site) => siteBlockerSheet(no, site, reader.lang)),
   ];
+  const heldUp = heldUpSheet(atWork, reader.lang);
   return [
     facts,
     ...(listAt(run, 'waves').length === 0 ? [] : [wavesTable(run, reader)]),
+    ...upgradeWarningSheet(at(run, 'warnings'), reader.lang),
+    ...(heldUp.length === 0 ? [] : [[say(reader.lang, 'heldUp'), ...heldUp].join('\n')]),
     ...(needed.length === 0 ? [] : [[say(reader.lang, 'needed'), ...needed].join('\n')]),
   ].join('\n\n');
 };
@@ -94,6 +98,7 @@ const offFor = (site: Json, { lang, timeZone }: Reader): string => {
 /** Why it is not on the new version; that a rehearsal goes back again is no news. */
 const whyNot = (site: Json, { lang, timeZone }: Reader): string =>
   blockersOf(site) ||
+  heldUpSaid(site, lang) ||
   (['waiting', 'parked'].includes(textAt(site, 'state')) && textAt(site, 'window', 'from') !== ''
     ? `${say(lang, 'windowOpens')} ${shownInstant(textAt(site, 'window', 'from'), timeZone)}`
     : '') ||
@@ -176,5 +181,6 @@ export const upgradeReportSheet = (report: Json, reader: Reader): string => {
       [textAt(site, 'rollback', 'verdict'), textAt(site, 'rollback', 'reason')].filter(Boolean).join(': '),
     ]),
   );
-  return [facts, approvals, sites].join('\n\n');
+  const warnings = listAt(report, 'warnings').flatMap((one) => upgradeWarningSheet(one, lang));
+  return [facts, approvals, ...warnings, sites].join('\n\n');
 };

@@ -70,17 +70,23 @@ test('what stands in the way, what is waited for and the cut-over stand below', 
   const blocker = { step: 'verify-table', table: 'items', reason: 'L1 differs\u001b[2J' };
   const cutover = { freezeAt: '2026-01-05T10:00:00+08:00', deadlineAt: '2026-01-05T12:00:00+08:00' };
   const late = { ...run.phases[0], lateness: 'late' };
+  const reason = 'outside 22:00 to 06:00 the plan allows 2000 rows a second';
+  const heldUp = ['items', 'lots'].map((table) => ({ table, reason }));
   const text = renderRun(
-    { ...run, blockers: [blocker], waitingFor: ['M-1001.load.1'], cutover, phases: [late] },
+    { ...run, blockers: [blocker], waitingFor: ['M-1001.load.1'], cutover, phases: [late], heldUp },
     view,
   );
   expect(text.split('\n')[0]).toContain('late');
   expect(text.split('\n').slice(3)).toEqual([
     '! In the way: verify-table items: L1 differs [2J',
     '! waits for approval: M-1001.load.1',
+    `Held up: items, lots: ${reason}`,
     'Freezes at 2026-01-05 10:00:00',
     'Back in service by 2026-01-05 12:00:00',
   ]);
+  expect(renderRun({ ...run, heldUp }, { ...view, lang: 'zh-CN' })).toContain(
+    '进度受限: items, lots：22:00 至 06:00 以外，方案限速为每秒 2000 行',
+  );
   const over = { ...cutover, backOut: { reason: 'r', endedAt: '2026-01-05T10:01:00+08:00' } };
   expect(renderRun({ ...run, cutover: over }, view)).not.toContain('Back in service');
 });

@@ -2,7 +2,7 @@
 import { at, type Json, listAt, numberAt, textAt } from '../json.ts';
 import { blockerLine } from '../output/blockers.ts';
 import { placesOf } from '../output/fit.ts';
-import { isCutOverAhead, shownCount, shownLimits, shownSpan } from '../output/migration.ts';
+import { heldUpLines, isCutOverAhead, shownCount, shownLimits, shownSpan } from '../output/migration.ts';
 import { named, phaseNamed } from '../output/named.ts';
 import { plain } from '../output/table.ts';
 import { shownInstant } from '../output/time.ts';
@@ -55,6 +55,13 @@ const lineOf = (name: string, share: Json, width: number, lang: Lang): string =>
 
 const phaseOf = (run: Json): Json | undefined => listAt(run, 'phases').at(-1);
 
+/** What the phase has taken of its time, and when that is over; nothing of the latter while it is paused. */
+export const phaseTimes = (phase: Json | undefined, { lang, timeZone }: RunView): string => {
+  const due = textAt(phase, 'ended') === 'true' ? '' : textAt(phase, 'dueAt');
+  const times = `${shownSpan(phase, 'elapsedMs')} / ${shownSpan(phase, 'plannedMs')}`;
+  return due === '' ? times : `${times} · ${say(lang, 'due')} ${shownInstant(due, timeZone)}`;
+};
+
 const notesOf = (run: Json, { lang, timeZone }: RunView): string[] => {
   const ahead = isCutOverAhead(run) ? at(run, 'cutover') : undefined;
   const freeze = textAt(ahead, 'freezeAt');
@@ -65,6 +72,7 @@ const notesOf = (run: Json, { lang, timeZone }: RunView): string[] => {
     ...listAt(run, 'blockers').map((one) => `! ${say(lang, 'inTheWay')}: ${blockerLine(one, lang)}`),
     ...(approvals.length > 0 ? [`! ${say(lang, 'waitingForApproval')}: ${approvals.join(', ')}`] : []),
     ...(limits === '' ? [] : [`${say(lang, 'limits')}: ${limits}`]),
+    ...heldUpLines(run, lang).map((one) => `${say(lang, 'copyHeldUp')}: ${one}`),
     ...(freeze === '' ? [] : [`${say(lang, 'freezesAt')} ${shownInstant(freeze, timeZone)}`]),
     ...(deadline === '' ? [] : [`${say(lang, 'backInServiceBy')} ${shownInstant(deadline, timeZone)}`]),
   ].map(plain);
@@ -95,7 +103,7 @@ export const renderRun = (run: Json, view: RunView): string => {
     [
       textAt(run, 'no'),
       textAt(run, 'title'),
-      `${phaseNamed(lang, textAt(run, 'phase'))} ${shownSpan(phase, 'elapsedMs')} / ${shownSpan(phase, 'plannedMs')}`,
+      `${phaseNamed(lang, textAt(run, 'phase'))} ${phaseTimes(phase, view)}`,
       ...(lateness === '' || lateness === 'in-time' ? [] : [named(lang, 'lateness', lateness)]),
       named(lang, 'run', textAt(run, 'state')),
       ...(view.state === 'live' ? [] : [say(lang, view.state)]),

@@ -50,3 +50,14 @@ test('on a small screen sites are left out and counted', () => {
   expect(text.split('\n').length).toBeLessThanOrEqual(10);
   expect(text).toMatch(/… \d not shown/);
 });
+
+test('what holds up a step at a site is told in the language of the reader', () => {
+  const heldUp = (by: string, what: string) => ({ ...run, atWork: [{ ...site, heldUp: { by, what } }] });
+  const other = heldUp('upgrade', 'U-1000');
+  for (const text of [renderUpgrade(other, view), renderUpgradeLine(other, view)])
+    expect(text).toContain('acme: waits for U-1000, which is at work at the site');
+  const refused = heldUp('site', 'erp@10.0.0.7:22: connect ECONNREFUSED 10.0.0.7:22');
+  expect(renderUpgrade(refused, { ...view, lang: 'zh-CN' })).toContain(
+    'acme: 站点没有响应，正在重试：erp@10.0.0.7:22: connect ECONNREFUSED 10.0.0.7:22',
+  );
+});

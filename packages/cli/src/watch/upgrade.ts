@@ -1,12 +1,12 @@
 /** How far an upgrade is: waves and the sites at work for a terminal, one line for everything else. Pure. */
 import { type Json, listAt, numberAt, textAt } from '../json.ts';
 import { placesOf } from '../output/fit.ts';
-import { shownSpan } from '../output/migration.ts';
 import { named, upgradeNamed } from '../output/named.ts';
 import { plain } from '../output/table.ts';
 import { shownInstant } from '../output/time.ts';
+import { heldUpSheet } from '../output/upgrade-blockers.ts';
 import { type Lang, say } from '../output/words.ts';
-import { bar, cut, padded, percent, type RunView } from './run.ts';
+import { bar, cut, padded, percent, phaseTimes, type RunView } from './run.ts';
 
 const countsOf = (of: Json): string =>
   `${textAt(of, 'sites', 'done')}/${textAt(of, 'sites', 'total')}${
@@ -23,6 +23,7 @@ const notesOf = (run: Json, { lang, timeZone }: RunView): string[] => {
     ),
   ];
   return [
+    ...heldUpSheet(listAt(run, 'atWork'), lang),
     ...blockers.map((one) => `! ${say(lang, 'inTheWay')}: ${one}`),
     ...(waiting.length > 0 ? [`! ${say(lang, 'waitingForApproval')}: ${waiting.join(', ')}`] : []),
     ...(notice === '' ? [] : [`${say(lang, 'noticeUntil')} ${shownInstant(notice, timeZone)}`]),
@@ -40,13 +41,23 @@ const siteLine = (site: Json, width: number, lang: Lang): string => {
   return `  ${padded(plain(textAt(site, 'site')), width)}  ${bar(done)} ${percent(done)}  ${plain(about.join(' · '))}`;
 };
 
+const waveLine = (wave: Json, { lang, timeZone }: RunView): string => {
+  const due = textAt(wave, 'dueAt');
+  return plain(
+    [
+      `${textAt(wave, 'number')} ${textAt(wave, 'name')}: ${upgradeNamed(lang, 'wave', textAt(wave, 'state'))}, ${countsOf(wave)}`,
+      ...(due === '' ? [] : [`${say(lang, 'due')} ${shownInstant(due, timeZone)}`]),
+    ].join(' · '),
+  );
+};
+
 export const renderUpgrade = (run: Json, view: RunView): string => {
   const { lang, screen } = view;
   const phase = listAt(run, 'phases').at(-1);
   const lateness = textAt(phase, 'lateness');
   const head = [
     ...[textAt(run, 'no'), textAt(run, 'title')],
-    `${upgradeNamed(lang, 'phase', textAt(run, 'phase'))} ${shownSpan(phase, 'elapsedMs')} / ${shownSpan(phase, 'plannedMs')}`,
+    `${upgradeNamed(lang, 'phase', textAt(run, 'phase'))} ${phaseTimes(phase, view)}`,
     ...(lateness === '' || lateness === 'in-time' ? [] : [named(lang, 'lateness', lateness)]),
     upgradeNamed(lang, 'run', textAt(run, 'state')),
     ...(view.state === 'live' ? [] : [say(lang, view.state)]),
@@ -55,11 +66,7 @@ export const renderUpgrade = (run: Json, view: RunView): string => {
   const width = Math.min(32, Math.max(0, ...sites.map((one) => placesOf(textAt(one, 'site')))));
   const notes = notesOf(run, view);
   const done = numberAt(run, 'done');
-  const waves = listAt(run, 'waves').map((wave) =>
-    plain(
-      `${textAt(wave, 'number')} ${textAt(wave, 'name')}: ${upgradeNamed(lang, 'wave', textAt(wave, 'state'))}, ${countsOf(wave)}`,
-    ),
-  );
+  const waves = listAt(run, 'waves').map((wave) => waveLine(wave, view));
   const room =
     screen === undefined ? sites.length : Math.max(0, screen.rows - 4 - notes.length - waves.length);
   const hidden = Math.max(0, sites.length - room);

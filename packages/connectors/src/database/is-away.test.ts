@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { isAway } from './is-away.ts';
+import { isRefused } from './is-refused.ts';
 import { openNamed } from './resolve-connection.ts';
 import { sourceError } from './source-error.ts';
 
@@ -25,6 +26,12 @@ test.each([coded('28P01'), coded('ENOTFOUND'), coded('23505'), coded('40P01'), n
   'whoever waits for %s waits in vain',
   (error) => expect(isAway(error)).toBe(false),
 );
+
+test('rights, names and what a server cannot do are refused for good; what passes is not', () => {
+  const refused = ['0A000', '42501', 'P0001', 'ER_TABLEACCESS_DENIED_ERROR'];
+  const passing = ['40P01', '53100', '57P01', '25006', 'EPIPE', 'ER_LOCK_DEADLOCK'];
+  expect([...refused, ...passing].filter((code) => isRefused(coded(code)))).toEqual(refused);
+});
 
 test('a connection that is called by its name says so as well, without what the name stands for', async () => {
   const address = 'postgres://u:topsecret@db/erp';

@@ -59,9 +59,18 @@ export type SourcePort = {
   ask?: (sql: string, limit: number, timeoutMs: number) => Promise<(string | null)[][]>;
   /** Rights, indexes and whether changes can be followed; absent where there is nothing of the kind. */
   inspect?: (tables: readonly string[]) => Promise<SourceFacts>;
+  /** How its server is doing, for whoever must not get in its way; absent where there is none. */
+  server?: SourceServer;
   /** How writes are stopped for the cut-over, and given back; absent where a source cannot be written to anyway. */
   freezing?: Freezing;
   close: () => Promise<void>;
+};
+
+export type SourceServer = {
+  /** Sessions at work now, ours left out. */
+  busy: () => Promise<number>;
+  /** In ms, how far it is behind the server whose changes it applies; 0 where it is nobody's replica. */
+  lagMs: () => Promise<number>;
 };
 
 /** All may be repeated. `statements` of the plan's author take the place of the engine's usual way. */

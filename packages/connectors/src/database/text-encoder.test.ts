@@ -2,7 +2,7 @@ import { encodings } from '@perennial/domain/migration/plan/rules';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decoderOf } from './text-decoder.ts';
-import { encoderOf, Unwritable } from './text-encoder.ts';
+import { encoderOf, newTextEncoder, Unwritable } from './text-encoder.ts';
 
 /** Neither halves nor characters that everybody means something else by. */
 const assigned = fc
@@ -37,4 +37,10 @@ test.each([
   ['gbk', '\ud800'],
 ] as const)('%s refuses what it has no form for', (encoding, text) => {
   expect(() => encoderOf(encoding)(text)).toThrow(Unwritable);
+});
+
+test('what GBK has no two bytes for is not written where only GBK is read', () => {
+  expect(newTextEncoder('gbk')('导管 A')).toEqual(encoderOf('gbk')('导管 A'));
+  expect(() => newTextEncoder('gbk')('导管😀')).toThrow('it has no 😀');
+  expect(newTextEncoder('gb18030')('😀')).toHaveLength(4);
 });

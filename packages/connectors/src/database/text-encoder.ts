@@ -41,3 +41,17 @@ export const encoderOf = (encoding: Encoding): ((text: string) => Uint8Array) =>
   const utf8 = new TextEncoder();
   return (text) => utf8.encode(text);
 };
+
+/**
+ * The same for values that are new to the old system: what reads GBK takes the four bytes that GB18030 has for rarer
+ * characters for others.
+ */
+export const newTextEncoder = (encoding: Encoding): ((text: string) => Uint8Array) => {
+  const encode = encoderOf(encoding);
+  if (encoding !== 'gbk') return encode;
+  return (text) => {
+    const rare = [...text].find((character) => encode(character).length > 2);
+    if (rare !== undefined) throw new Unwritable('gbk', `it has no ${rare}`);
+    return encode(text);
+  };
+};

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { environment } from './env.ts';
-import { freePort } from './free-port.ts';
+import { onFreePort } from './free-port.ts';
 import { findProgram, needed } from './program.ts';
 
 const run = promisify(execFile);
@@ -45,8 +45,7 @@ const launch = async (server: string, flags: readonly string[], env: NodeJS.Proc
   };
 };
 
-/** A MariaDB of our own in a temporary folder on a loopback port. Rejects with the server's last words. */
-export const startMariadb = async (): Promise<TestMariadb> => {
+const startOn = async (port: number, own: readonly string[]): Promise<TestMariadb> => {
   const server = findProgram('mariadbd');
   const install = findProgram('mariadb-install-db');
   if (server === undefined || install === undefined)
@@ -54,7 +53,6 @@ export const startMariadb = async (): Promise<TestMariadb> => {
   const home = await mkdtemp(join(tmpdir(), 'perennial-mariadb-'));
   const data = join(home, 'data');
   const user = userInfo().username;
-  const port = await freePort();
   const users = join(home, 'users.sql');
   // The server reads one statement a line.
   await writeFile(
@@ -77,10 +75,10 @@ CREATE DATABASE IF NOT EXISTS legacy CHARACTER SET utf8mb4;
       `--pid-file=${join(home, 'm.pid')}`,
       `--init-file=${users}`,
       '--skip-name-resolve',
-      '--skip-log-bin',
       '--innodb-flush-log-at-trx-commit=2',
       '--innodb-buffer-pool-size=64M',
       '--innodb-log-file-size=16M',
+      ...own,
     ];
     let running = await launch(server, flags, env);
     return {
@@ -100,3 +98,10 @@ CREATE DATABASE IF NOT EXISTS legacy CHARACTER SET utf8mb4;
     throw error;
   }
 };
+
+/**
+ * A MariaDB of our own in a temporary folder on a loopback port, without a binary log unless `own` flags ask for one.
+ * Rejects with the server's last words.
+ */
+export const startMariadb = (own: readonly string[] = ['--skip-log-bin']): Promise<TestMariadb> =>
+  onFreePort((port) => startOn(port, own));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import ssh2 from 'ssh2';
 import { environment } from './env.ts';
-import { freePort } from './free-port.ts';
+import { onFreePort } from './free-port.ts';
 import { findProgram, needed } from './program.ts';
 
 export const { missing: sshdMissing, titled: sshdTitle } = needed('sshd', 'openssh-server');
@@ -23,13 +23,11 @@ export type TestSshd = {
 /** Without its comment. */
 const publicOf = ({ public: line }: { public: string }): string => line.split(' ').slice(0, 2).join(' ');
 
-/** OpenSSH's own server on a loopback port, for the user who runs this. Rejects with its last words. */
-export const startSshd = async (): Promise<TestSshd> => {
+const startOn = async (port: number): Promise<TestSshd> => {
   const server = findProgram('sshd');
   if (server === undefined) throw new Error('there is no sshd here; install the package openssh-server');
   const home = await mkdtemp(join(tmpdir(), 'perennial-sshd-'));
   await chmod(home, 0o755);
-  const port = await freePort();
   const host = {
     ed25519: ssh2.utils.generateKeyPairSync('ed25519'),
     rsa: ssh2.utils.generateKeyPairSync('rsa', { bits: 2048 }),
@@ -87,3 +85,6 @@ export const startSshd = async (): Promise<TestSshd> => {
     stop,
   };
 };
+
+/** OpenSSH's own server on a loopback port, for the user who runs this. Rejects with its last words. */
+export const startSshd = (): Promise<TestSshd> => onFreePort(startOn);

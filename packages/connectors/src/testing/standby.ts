@@ -5,15 +5,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import pg from 'pg';
-import { freePort } from './free-port.ts';
+import { onFreePort } from './free-port.ts';
 import type { TestPostgres } from './postgres.ts';
 
 const run = promisify(execFile);
 
-/** A standby of a server that `startPostgres` has started, from a copy of its files. */
-export const startStandby = async ({
-  url,
-}: Pick<TestPostgres, 'url'>): Promise<Omit<TestPostgres, 'crash'>> => {
+type TestStandby = Omit<TestPostgres, 'crash'>;
+
+const startOn = async (port: number, url: string, more: readonly string[]): Promise<TestStandby> => {
   const home = await mkdtemp(join(tmpdir(), 'perennial-standby-'));
   const data = join(home, 'data');
   const primary = new pg.Client({ connectionString: url });
@@ -33,11 +32,11 @@ export const startStandby = async ({
   const { uid, gid } = await stat(original);
   await run('chown', ['-R', `${uid}:${gid}`, home]);
   const [program = ''] = (await readFile(join(original, 'postmaster.opts'), 'utf8')).split(' ');
-  const port = await freePort();
   const { port: from, username, password } = new URL(url);
   const settings = [
     ...['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'fsync=off', 'hot_standby=on'],
     `primary_conninfo=host=127.0.0.1 port=${from} user=${username} password=${password}`,
+    ...more,
   ];
   const server = spawn(program, ['-D', data, '-p', `${port}`, ...settings.flatMap((one) => ['-c', one])], {
     ...(process.getuid?.() === 0 ? { uid, gid } : {}),
@@ -68,3 +67,9 @@ export const startStandby = async ({
   }
   return { url: address.href, stop };
 };
+
+/** A standby of a server that `startPostgres` has started, from a copy of its files; `more` are settings of the server's own. */
+export const startStandby = (
+  { url }: Pick<TestPostgres, 'url'>,
+  more: readonly string[] = [],
+): Promise<TestStandby> => onFreePort((port) => startOn(port, url, more));

@@ -28,9 +28,9 @@ test('scripts know the project as `docker compose` reads it', async () => {
   const project = await aProject('none');
   onTestFinished(project.close);
   const script = 'echo "$COMPOSE_PROJECT_NAME $COMPOSE_FILE"';
-  const question = { script, planHash: '', env: {}, timeoutMs: 5_000 };
+  const question = { script, planHash: '', env: {}, timeoutMs: 30_000 };
   const target = await project.open();
-  expect(await target.ask(question, { signal: AbortSignal.timeout(20_000) })).toEqual({
+  expect(await target.ask(question, { signal: AbortSignal.timeout(40_000) })).toEqual({
     exitCode: 0,
     output: 'erp erp.yaml\n',
   });

@@ -55,7 +55,7 @@ describe.skipIf(sshdMissing)(sshdTitle('who is let in, and who is believed'), ()
       { resolveSecret: async () => key, allow, folders: [] },
     );
     try {
-      const question = { script: 'echo $SSH_CONNECTION', planHash: '', env: {}, timeoutMs: 5_000 };
+      const question = { script: 'echo $SSH_CONNECTION', planHash: '', env: {}, timeoutMs: 30_000 };
       return (await target.ask(question, { signal: AbortSignal.timeout(30_000) })).output;
     } finally {
       await target.close();

@@ -30,6 +30,43 @@ export const policies = {
     validForMs: 14 * day,
     breakGlass,
   },
+  /** A repeat of a change whose signers have agreed to that: a lead sees that it is one. */
+  'standard-change': {
+    ...shared,
+    id: 'standard-change',
+    seats: [{ role: 'lead', count: 1 }],
+    deadline: { afterMs: day, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 7 * day,
+  },
+  /** What much hangs on: nobody can be left out. */
+  'major-change': {
+    ...shared,
+    id: 'major-change',
+    seats: [
+      { role: 'qa', count: 1 },
+      { role: 'lead', count: 1 },
+      { role: 'customer-owner', count: 1 },
+    ],
+    deadline: { afterMs: 3 * day, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 14 * day,
+    breakGlass,
+  },
+  /** What cannot wait: any two of those who sign a major one, within hours; somebody else reviews it afterwards. */
+  'emergency-change': {
+    ...shared,
+    id: 'emergency-change',
+    seats: [
+      { role: 'qa', count: 1 },
+      { role: 'lead', count: 1 },
+      { role: 'customer-owner', count: 1 },
+    ],
+    need: 2,
+    remindEveryMs: hour,
+    deadline: { afterMs: 4 * hour, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 2 * day,
+    breakGlass: { ...breakGlass, reviewers: [...breakGlass.reviewers, 'lead', 'project-manager'] },
+    retrospective: true,
+  },
   /** Two of three, the customer's owner among them. */
   'two-of-three': {
     ...shared,
@@ -51,6 +88,19 @@ export const policies = {
     seats: [
       { role: 'qa', count: 1 },
       { role: 'lead', count: 1 },
+    ],
+    deadline: { afterMs: 3 * day, outcome: 'escalate', to: 'project-manager' },
+    validForMs: 14 * day,
+    breakGlass,
+  },
+  /** The same where much hangs on it. */
+  'major-fleet': {
+    ...shared,
+    id: 'major-fleet',
+    seats: [
+      { role: 'qa', count: 1 },
+      { role: 'lead', count: 1 },
+      { role: 'project-manager', count: 1 },
     ],
     deadline: { afterMs: 3 * day, outcome: 'escalate', to: 'project-manager' },
     validForMs: 14 * day,

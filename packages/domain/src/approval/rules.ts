@@ -15,7 +15,18 @@ import type {
 export type Seat = { role: Role; count: number; required?: boolean };
 
 /** The policies the product comes with, by id; `policies.ts` says what each asks for. */
-export const policyIds = ['change', 'two-of-three', 'fleet', 'fix', 'document', 'report'] as const;
+export const policyIds = [
+  'change',
+  'standard-change',
+  'major-change',
+  'emergency-change',
+  'two-of-three',
+  'fleet',
+  'major-fleet',
+  'fix',
+  'document',
+  'report',
+] as const;
 export type PolicyId = (typeof policyIds)[number];
 
 export type ApprovalPolicy = {
@@ -33,6 +44,8 @@ export type ApprovalPolicy = {
   /** How long an approval may wait for its execution; absent: nothing is executed, approved is the end. */
   validForMs?: number;
   breakGlass?: { roles: readonly Role[]; reviewers: readonly Role[]; reviewWithinMs: number };
+  /** What its quorum has let begin is reviewed afterwards, too: by whom and how soon `breakGlass` says. */
+  retrospective?: true;
   /** Default: author and executor are different persons, as either is from every approver. */
   executorMayBeAuthor?: boolean;
 };
@@ -66,15 +79,14 @@ export type Delegation = {
   reason: string;
 };
 
-export type BreakGlass = {
-  signature: string;
-  by: Person;
-  reason: string;
-  at: number;
+/** An emergency is looked at afterwards by somebody who had no part in it. */
+export type Retrospective = {
   reviewDueAt: number;
   overdueAt?: number;
   review?: { signature: string; by: Person; verdict: Verdict; at: number; reason?: string };
 };
+
+export type BreakGlass = Retrospective & { signature: string; by: Person; reason: string; at: number };
 
 export type ApprovalRecord = {
   tenant: string;
@@ -97,6 +109,8 @@ export type ApprovalRecord = {
   signatures: Signed[];
   delegations: Delegation[];
   breakGlass?: BreakGlass;
+  /** Since its execution has begun, where the policy wants one and the glass is whole. */
+  retrospective?: Retrospective;
   /** Seats still empty, whether or not the quorum needs each of them. */
   missing: Seat[];
   openedAt: number;
@@ -126,6 +140,7 @@ export const approvalEventKinds = [
   'record-changed',
   'execution-begun',
   'glass-broken',
+  'review-due',
   'reviewed',
   'review-overdue',
 ] as const;

@@ -11,13 +11,13 @@ export type ChangeKind = (typeof changeKinds)[number];
 export const riskClasses = ['standard', 'normal', 'major', 'emergency'] as const;
 export type RiskClass = (typeof riskClasses)[number];
 
-/** Who has to sign a change of this class. */
-export const policyOfRisk: Record<RiskClass, PolicyId> = {
+/** Who has to sign a change of this class. A standard one is signed like a normal one until its repeats are agreed to. */
+export const policyOfRisk = {
   standard: 'change',
   normal: 'change',
-  major: 'two-of-three',
-  emergency: 'change',
-};
+  major: 'major-change',
+  emergency: 'emergency-change',
+} as const satisfies Record<RiskClass, PolicyId>;
 
 const day = 86_400_000;
 
@@ -64,6 +64,10 @@ export type ChangeContent = {
   /** What was tried beforehand and how it went; documents by their SHA-256. */
   evidence: { what: string; result: string; attachments: string[] }[];
   rollbackPlan: string;
+  /** Whoever signs agrees that it is made again in the same way: it is the model of standard changes. */
+  repeatable?: true;
+  /** Number of the change that this one repeats. */
+  model?: string;
   /** What the change came from or is carried out by. */
   source?: { type: 'upgrade' | 'ticket' | 'migration' | 'regulation'; id: string };
 };

@@ -11,6 +11,13 @@ const sha256 = z
   .string()
   .regex(/^[0-9a-f]{64}$/, 'give the SHA-256 of an attachment, as POST /v1/attachments answers it');
 
+const evidence = z
+  .array(closed({ what: text(500), result: text(2_000), attachments: z.array(sha256).max(20).default([]) }))
+  .max(50)
+  .default([]);
+const source = closed({ type: z.enum(['ticket', 'migration', 'regulation']), id: text(60) }).optional();
+const sites = z.array(registerId).min(1, 'name the sites it is made at').max(200);
+
 export const changeBody = closed({
   kind: z.enum(changeKinds).exclude(['upgrade'], {
     error: 'use configuration, interface or data-fix; an upgrade enters its change by itself',
@@ -18,18 +25,22 @@ export const changeBody = closed({
   risk: z.enum(riskClasses),
   title: text(200),
   reason: reasonText,
-  sites: z.array(registerId).min(1, 'name the sites it is made at').max(200),
+  sites,
   modules: z.array(registerId).max(50).default([]),
   items: z.array(registerId).max(200).default([]),
   impact: text(2_000),
-  evidence: z
-    .array(closed({ what: text(500), result: text(2_000), attachments: z.array(sha256).max(20).default([]) }))
-    .max(50)
-    .default([]),
+  evidence,
   rollbackPlan: text(4_000),
-  source: closed({ type: z.enum(['ticket', 'migration', 'regulation']), id: text(60) }).optional(),
+  repeatable: z.literal(true).optional(),
+  source,
+}).refine(({ repeatable, risk }) => !repeatable || risk !== 'emergency', {
+  path: ['repeatable'],
+  message: 'an emergency is no model: leave it out, or have the change signed as a normal one',
 });
 export type ChangeBody = z.output<typeof changeBody>;
+
+/** A standard change; the rest is as its model has it. */
+export const repeatBody = closed({ reason: reasonText, sites: sites.optional(), evidence, source });
 
 const nothing = z.strictObject({});
 
@@ -51,6 +62,7 @@ export const changeStepBodies = {
   }),
   rollback: z.strictObject({ result: z.enum(rollbackResults), reason: reasonText }),
   close: nothing,
+  repeat: repeatBody,
   withdraw: z.strictObject({ reason: reasonText }),
   assess: z.strictObject({ result: z.enum(['effective', 'not-effective']), note: text(2_000) }),
 } as const;

@@ -19,6 +19,7 @@ export const arguedFrom = [
   'reopen-rate',
   'change-success-rate',
   'rollback-success-rate',
+  'change-lead-time',
   'satisfaction',
 ] as const satisfies MetricId[];
 export type ArguedFrom = (typeof arguedFrom)[number];

@@ -1,4 +1,7 @@
 /** How far a phase of long-running work is, against its plan. Durations are ms. */
+import type { CalendarLookup } from '../calendar/hours.ts';
+import { planClock } from '../sla/plan.ts';
+import { dueOf, phaseRequest } from './phase-clock/rules.ts';
 import type { PhaseClock } from './rules.ts';
 
 export type Lateness = 'in-time' | 'warned' | 'late' | 'escalated';
@@ -6,8 +9,10 @@ export type Lateness = 'in-time' | 'warned' | 'late' | 'escalated';
 export type PhaseProgressOf<P extends string> = {
   phase: P;
   plannedMs: number;
-  /** Without the time it was paused. */
+  /** Time that counts: without pauses, and by the hours of the phase. */
   elapsedMs: number;
+  /** Absent while it is paused: nobody knows yet. */
+  dueAt?: number;
   lateness: Lateness;
   ended: boolean;
 };
@@ -18,13 +23,37 @@ const latenessOf = ({ escalatedAt, lateAt, warnedAt }: PhaseClock): Lateness => 
   return warnedAt === undefined ? 'in-time' : 'warned';
 };
 
+type Counted = Pick<PhaseProgressOf<string>, 'plannedMs' | 'elapsedMs' | 'dueAt'>;
+
+const byHours = (clock: PhaseClock, until: number, calendars?: CalendarLookup): Counted => {
+  const request = phaseRequest({ ...clock, endedAt: until }, until);
+  const { targetMs, elapsedMs, dueAt } = planClock(request, calendars);
+  return { plannedMs: targetMs, elapsedMs, ...(dueAt === null ? {} : { dueAt }) };
+};
+
+const aroundTheClock = (clock: PhaseClock, until: number): Counted => {
+  const { plannedMs, startedAt, pausedMs } = clock;
+  const dueAt = dueOf(clock)?.dueAt;
+  const elapsedMs = Math.max(0, until - startedAt - pausedMs);
+  return { plannedMs, elapsedMs, ...(dueAt === undefined ? {} : { dueAt }) };
+};
+
+/** `calendars` answers those its hours name. */
 export const phaseProgress = <P extends string>(
   run: PhaseClock & { phase: P },
   pausedAt: number | undefined,
   now: number,
+  calendars?: CalendarLookup,
 ): PhaseProgressOf<P> => {
-  const { phase, plannedMs, startedAt, endedAt, pausedMs } = run;
+  const { phase, endedAt } = run;
   const until = endedAt ?? pausedAt ?? now;
-  const elapsedMs = Math.max(0, until - startedAt - pausedMs);
-  return { phase, plannedMs, elapsedMs, lateness: latenessOf(run), ended: endedAt !== undefined };
+  const { dueAt, ...counted } = run.hours ? byHours(run, until, calendars) : aroundTheClock(run, until);
+  const isHeld = endedAt === undefined && pausedAt !== undefined;
+  return {
+    phase,
+    ...counted,
+    ...(dueAt === undefined || isHeld ? {} : { dueAt }),
+    lateness: latenessOf(run),
+    ended: endedAt !== undefined,
+  };
 };

@@ -2,6 +2,7 @@
 import type { JsonValue } from '../audit/rules.ts';
 import type { Verdict } from '../migration/verdict/rules.ts';
 import type { Actor } from '../scope/rules.ts';
+import type { PhaseHours } from './phase-plan/rules.ts';
 
 export type FlowEvent<K extends string> = {
   seq: number;
@@ -14,12 +15,19 @@ export type FlowEvent<K extends string> = {
   requestId?: string;
 };
 
-/** What a phase was planned to take, and when that was passed; durations are ms. */
-export type PhaseClock = {
+/** When a phase warns, is due, and escalates: at 80, 100 and 150 % of the plan. */
+export type PhaseDue = { warningAt: number; dueAt: number; escalatesAt: number };
+
+/** What a phase was planned to take, and when that was passed; durations are ms. Without `hours` it counts around the clock. */
+export type PhaseClock = Partial<PhaseHours> & {
+  /** Time its hours are open; of working days what lies between start and due. */
   plannedMs: number;
   startedAt: number;
   /** Paused or parked time never counts. */
   pausedMs: number;
+  /** With hours: when that was, and what the SLA engine made of it; absent until it was asked, and again after a pause. */
+  pauses?: { from: number; to: number }[];
+  due?: PhaseDue;
   endedAt?: number;
   /** The instants that were due, however late they were noticed: at 80, 100 and 150 % of the plan. */
   warnedAt?: number;
@@ -51,4 +59,6 @@ export type GateApproval<G extends string> = {
   mayNotExecute: string[];
   /** Somebody acted on it; taking signatures back changes nothing any more. */
   begun?: boolean;
+  /** The plan was edited after that: it stands for what was done by it, and lets nothing else begin. */
+  replaced?: true;
 };

@@ -25,6 +25,7 @@ test.each([
   [z.iso.date(), '2026-02-30', '', 'invalid_format', 'use a date that exists, as YYYY-MM-DD'],
   [z.email(), 'nobody', '', 'invalid_format', 'use an email address'],
   [z.string().regex(/^a$/, 'write an a'), 'b', '', 'invalid_format', 'write an a'],
+  [z.record(z.string().regex(/^a$/, 'write an a'), z.int()), { b: 1 }, '/b', 'invalid_format', 'write an a'],
 ])('case %#: the fault has its place, code and remedy', (schema, value, path, code, message) => {
   expect(faults(schema, value)).toEqual([{ path, code, message }]);
 });

@@ -77,8 +77,14 @@ const ofIssue = (issue: Issue, at: readonly PropertyKey[]): FieldFault[] => {
       message: words[i] ?? 'unknown field: remove it, or check its spelling',
     }));
   }
-  const nested =
-    issue.code === 'invalid_union' ? meantBranch(issue.errors).flatMap((inner) => ofIssue(inner, path)) : [];
+  // Of a name that is none, the rule it breaks says more.
+  const inner =
+    issue.code === 'invalid_union'
+      ? meantBranch(issue.errors)
+      : issue.code === 'invalid_key'
+        ? issue.issues
+        : [];
+  const nested = inner.flatMap((one) => ofIssue(one, path));
   return nested.length > 0 ? nested : [{ path: pointer(path), code: codeOf(issue), message: remedy(issue) }];
 };
 

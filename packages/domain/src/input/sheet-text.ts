@@ -2,6 +2,7 @@
 import { TextDecoder } from 'node:util';
 import { CsvError, parse } from 'csv-parse/sync';
 import { fileText } from './file-text.ts';
+import { toldSeparator } from './told-separator.ts';
 
 /** `line`: on which the row begins. */
 export type SheetRow = { line: number; cells: string[] };
@@ -40,9 +41,10 @@ const withoutEmptyColumns = (rows: SheetRow[]): SheetRow[] => {
 
 /** Cells are trimmed; rows in which nothing stands are none. */
 export const readSheetText = (text: string): SheetRows => {
-  // `sep=;` is for Excel; its line counts all the same.
-  const [told, separator] = /^sep=([^\w\s]|\t)(?=[\r\n])/i.exec(text) ?? [];
-  const body = told === undefined ? text : text.slice(told.length);
+  const [first = ''] = text.split(/[\r\n]/, 1);
+  const separator = toldSeparator(first);
+  // Its line end stays: the line counts all the same.
+  const body = separator === undefined ? text : text.slice(first.length);
   const rows: SheetRow[] = [];
   let read = 0;
   try {

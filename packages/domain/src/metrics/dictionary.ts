@@ -187,6 +187,20 @@ export const metrics: Record<MetricId, MetricDefinition> = {
     source: changes,
     owner: 'qa',
   },
+  'change-lead-time': {
+    name: { zh: '变更前置时间', en: 'Lead time of changes' },
+    definition: {
+      zh: '期间内成功关闭的变更，从登记到完成所用的时间；站点升级从方案签署通过起算',
+      en: 'How long changes that were closed in the period took from being opened to being done; the upgrade of a site, from its plan being signed',
+    },
+    formula: {
+      zh: '关闭时刻 − 登记时刻（升级为方案签署通过的时刻）；取平均值、中位数和 90 分位',
+      en: 'closed − opened (of an upgrade: its plan signed); mean, median and 90th percentile',
+    },
+    unit: 'duration',
+    source: { zh: '变更登记，升级方案的审批', en: 'change register, approvals of upgrade plans' },
+    owner: 'qa',
+  },
   'satisfaction': {
     name: { zh: '客户满意度', en: 'Customer satisfaction' },
     definition: { zh: '客户在关闭工单时给出的评分', en: 'Ratings customers give when a ticket is closed' },

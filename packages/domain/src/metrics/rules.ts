@@ -16,6 +16,7 @@ export const metricIds = [
   'faults-by-module',
   'change-success-rate',
   'rollback-success-rate',
+  'change-lead-time',
   'satisfaction',
   'service-credits',
   'entitlement-use',

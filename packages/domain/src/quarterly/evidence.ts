@@ -98,6 +98,12 @@ const rows: Record<MetricId, RowsOf> = {
     ({ rollback }) => rollback?.at,
     ({ rollback }) => rollback?.result === 'equal',
   ),
+  'change-lead-time': (facts) =>
+    facts.changes.flatMap(({ no: id, state, askedAt, endedAt: at }) =>
+      state === 'closed' && askedAt !== undefined && isTold(facts, at)
+        ? [{ id, at, amount: at - askedAt }]
+        : [],
+    ),
   'satisfaction': tickets(
     ({ rated }) => rated?.at,
     ({ rated }) => ({ counts: (rated?.value ?? 0) >= contentFrom }),

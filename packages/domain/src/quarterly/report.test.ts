@@ -39,6 +39,25 @@ test('2 of 3 rollbacks is 66.666; one nobody could measure is no success', () =>
   expect(figure('change-success-rate', { changes })?.value).toBe(0);
 });
 
+test('lead times run to the close of a change; one taken back, or of a report before they were told, has none', () => {
+  const closed = (i: number, days: number): ChangeFact => ({
+    ...{ no: `C-${1_001 + i}`, state: 'closed', risk: 'normal', askedAt: at - days * day, endedAt: at },
+  });
+  const changes = [
+    closed(0, 1),
+    closed(1, 2),
+    closed(2, 9),
+    { ...rolledBack('equal', 3), askedAt: at - day },
+  ];
+  const { askedAt: _, ...untold } = closed(4, 1);
+  const figured = figure('change-lead-time', { changes: [...changes, untold] });
+  expect(figured).toMatchObject({
+    ...{ value: 4 * day, evidence: ['C-1001', 'C-1002', 'C-1003'] },
+    spread: { count: 3, median: 2 * day, p90: 9 * day },
+  });
+  expect(figure('change-lead-time', {})).toMatchObject({ value: null, missing: 'nothing-due' });
+});
+
 test('where nothing took place there is no figure, and no data is not the same as nothing', () => {
   expect(figure('sla-attainment', { promises: [aPromise('running')] })).toMatchObject({
     ...{ value: null, missing: 'nothing-due' },

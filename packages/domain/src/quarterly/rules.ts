@@ -78,6 +78,8 @@ export type UseFact = {
 
 /** A change that ended, or was rolled back, in the period. */
 export type ChangeFact = Pick<ChangeRecord, 'no' | 'state' | 'risk'> & {
+  /** When it was opened; the upgrade of a site, when its plan was signed. Absent from facts of before it was told. */
+  askedAt?: number;
   endedAt?: number;
   rollback?: { at: number; result: 'equal' | 'different' | 'unknown' };
 };

@@ -7,6 +7,7 @@ import { freezeRow } from '../freeze/schema.ts';
 import { closed } from '../input/closed.ts';
 import { stepUrl, webUrl } from '../input/web-url.ts';
 import { checkKinds, faultClasses, levels } from '../ticket/rules.ts';
+import { contactList } from './contact.ts';
 import { registerId } from './id.ts';
 import { siteRow } from './site.ts';
 import { versionPlanRow } from './version-plan.ts';
@@ -23,10 +24,7 @@ export const customerRow = closed({
   name: text(200),
   tier: z.enum(['standard', 'premium']).default('standard'),
   locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
-  contacts: z
-    .array(closed({ name: text(100), email: z.email().optional(), phone: text(40).optional() }))
-    .max(20)
-    .default([]),
+  contacts: contactList.default([]),
 });
 
 export const automatedCheck = z.discriminatedUnion('how', [

@@ -6,6 +6,7 @@ import { secretName } from '../input/secret-name.ts';
 import { webUrl } from '../input/web-url.ts';
 import { range, version } from '../release/versions.ts';
 import { targetRef } from '../upgrade/target/schema.ts';
+import { contactList } from './contact.ts';
 import { registerId } from './id.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
@@ -61,6 +62,8 @@ export const siteRow = closed({
   ).optional(),
   /** By the wall clock of `timeZone`; without any, the site is never upgraded by itself. */
   maintenance: maintenance.optional(),
+  /** Told of changes there, besides the contacts of the customer. */
+  contacts: contactList.optional(),
   /** Person who is told when the customer is silent. */
   accountManager: registerId.optional(),
 });

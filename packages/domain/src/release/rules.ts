@@ -26,7 +26,8 @@ export type Release = ReleaseRef & {
   /** Other products' releases that have to be there before. */
   dependsOn: { product: string; range: string }[];
   artefacts: { name: string; sha256: string; bytes?: number }[];
-  sbom?: { format: 'cyclonedx' | 'spdx'; sha256: string };
+  /** `specVersion` and the number of its `components` are known where the document itself was given. */
+  sbom?: { format: 'cyclonedx' | 'spdx'; sha256: string; specVersion?: string; components?: number };
   migrations: { id: string; title: string; reversible: boolean }[];
   knownIssues: { id: string; title: string; workaround?: string }[];
   /** Courses somebody at the site has to have taken. */

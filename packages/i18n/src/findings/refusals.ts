@@ -41,6 +41,14 @@ export const refusals: readonly (readonly [english: string, chinese: string])[] 
     .map((id) => [told[id], ofRuns[id]] as const),
   ['there is no migration {}', '没有迁移运行 {}'],
   [
+    '{} may not be stopped at {}: call the cut-over at {} or later, for the window that opens {}',
+    '{1} 不能在 {2} 停机：请在 {3} 或之后开始切换，以便使用 {4} 开始的维护窗口',
+  ],
+  [
+    '{} has no maintenance window that is long enough: agree on one and enter it as `maintenance` of the site',
+    '{} 没有足够长的维护窗口：请约定窗口，并在站点台账中登记 `maintenance`',
+  ],
+  [
     'a plan has an author: sign in, or use a key that names its person',
     '方案须有作者：请登录，或使用指明本人的密钥',
   ],

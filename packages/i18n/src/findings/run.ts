@@ -1,5 +1,7 @@
 /** What stands in the way of a run, and what its checks have found; written as in `plan-check.ts`. */
 export const run: readonly (readonly [english: string, chinese: string])[] = [
+  ['the plan does not fit the databases any more: {}', '方案已与数据库不符：{}'],
+  ['{} has no column {}', '{} 没有列 {}'],
   ['rows are held back ({}); fix or waive them', '有行被隔离（{}）；请修正或放弃'],
   ['{} has no ledger in this run', '本次运行没有 {} 的台账'],
   ['{} of {} chunks are loaded', '已载入 {2} 块中的 {1} 块'],
@@ -49,4 +51,13 @@ export const run: readonly (readonly [english: string, chinese: string])[] = [
   ['the run was aborted and its load taken back', '运行已中止，载入已撤回'],
   ['what the report says was compared with the trail alone', '报告内容只与审计链作了核对'],
   ['hold a copy against it: {}', '请用副本核验：{}'],
+
+  // What holds a copy up.
+  ['more than {} sessions are at work on the source', '源库上工作中的会话超过 {} 个'],
+  ['a standby or replica is more than {} ms behind', '备库或副本的延迟超过 {} 毫秒'],
+  ['the plan allows {} rows a second', '方案限速为每秒 {} 行'],
+  ['outside {} to {} the plan allows {} rows a second', '{} 至 {} 以外，方案限速为每秒 {} 行'],
+  ['{} rows a second are set by hand', '人工限速为每秒 {} 行'],
+  ['no more than {} lanes may be at work at once', '同时工作的通道不得超过 {} 条'],
+  ['a database or the store does not answer', '数据库或存储没有响应'],
 ];

@@ -22,6 +22,15 @@ test.each([
   ['7 rows are the same on both sides', '两侧 7 行相同'],
   ['every row that was held back is settled', '隔离的行均已处理'],
   ['1 changed in hurt.name, 2 missing in hurt', 'hurt.name 有 1 处不同, hurt 缺少 2 行'],
+  [
+    'erp@10.0.0.7:22: the host shows another ssh-ed25519 key than the one that is pinned',
+    'erp@10.0.0.7:22：主机出示的 ssh-ed25519 公钥与登记的公钥不同',
+  ],
+  [
+    'there is no secret OLD; put it with `perennial secret put OLD`',
+    '没有名为 OLD 的密钥；请用 `perennial secret put OLD` 存入',
+  ],
+  ["as the plan's own user: 1 rows", '以方案自身的用户查询到 1 行'],
   ['as warehouse: 20 rows', '以角色 warehouse 查询到 20 行'],
 ])('"%s" is said in Chinese', (english, chinese) => {
   expect(findingIn('zh-CN', english)).toBe(chinese);
@@ -92,11 +101,34 @@ const unseen = [
   'X, unless the log tells the whole row',
 ];
 
-test('whatever the check of a plan may say is known in Chinese', () => {
-  const folder = fileURLToPath(new URL('../../../domain/src/migration/check/', import.meta.url));
-  const files = readdirSync(folder).filter((name) => !name.endsWith('.test.ts'));
-  const said = files.flatMap((name) => textsIn(readFileSync(join(folder, name), 'utf8')).filter(isSentence));
-  expect(said.length).toBeGreaterThan(100);
-  expect(said.filter((text) => !unseen.includes(text) && !isKnown(text))).toEqual([]);
+/** Not said by itself, or not of a field. */
+const parts = ['true or false', 'at most one', ': did you mean "X"?'];
+
+test.each([
+  ['the check of a migration’s plan', 100, ['migration/check']],
+  [
+    'who reads plans of upgrades, releases, sites and freezes',
+    50,
+    [
+      'upgrade/plan',
+      'upgrade/target',
+      'input',
+      'release/schema.ts',
+      'release/versions.ts',
+      'release/check.ts',
+      'freeze',
+      'register',
+    ],
+  ],
+])('whatever %s may say is known in Chinese', (_, least, places) => {
+  const root = fileURLToPath(new URL('../../../domain/src/', import.meta.url));
+  const files = places.flatMap((place) =>
+    place.endsWith('.ts') ? [place] : readdirSync(join(root, place)).map((name) => join(place, name)),
+  );
+  const said = files
+    .filter((name) => /(?<!\.test)\.ts$/.test(name))
+    .flatMap((name) => textsIn(readFileSync(join(root, name), 'utf8')).filter(isSentence));
+  expect(said.length).toBeGreaterThan(least);
+  expect(said.filter((text) => ![...unseen, ...parts].includes(text) && !isKnown(text))).toEqual([]);
   expect(isKnown('a sentence that nobody has translated')).toBe(false);
 });

@@ -3,12 +3,16 @@
  * the same is said to readers of Chinese.
  */
 import type { Locale } from '../locales.ts';
+import { connections } from './connections.ts';
+import { entered } from './entered.ts';
 import { replaceEvidence } from './evidence.ts';
 import { fields } from './fields.ts';
 import { planCheck } from './plan-check.ts';
 import { refusals } from './refusals.ts';
 import { rows } from './rows.ts';
 import { run } from './run.ts';
+import { sites } from './sites.ts';
+import { refusalsOfUpgrades } from './upgrade-refusals.ts';
 
 type Sentence = { pattern: RegExp; chinese: string };
 
@@ -34,9 +38,17 @@ const sentenceOf = ([english, chinese]: readonly [string, string]): Sentence => 
   return { pattern: new RegExp(`^${pattern}$`, 's'), chinese: numbered };
 };
 
-const sentences: readonly Sentence[] = [...fields, ...planCheck, ...rows, ...run, ...refusals].map(
-  sentenceOf,
-);
+const sentences: readonly Sentence[] = [
+  ...fields,
+  ...connections,
+  ...entered,
+  ...planCheck,
+  ...rows,
+  ...run,
+  ...refusals,
+  ...refusalsOfUpgrades,
+  ...sites,
+].map(sentenceOf);
 
 const exactly = (text: string): string | undefined => {
   for (const { pattern, chinese } of sentences) {

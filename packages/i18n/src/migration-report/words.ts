@@ -47,6 +47,21 @@ const table = {
   lossy: ['有损列及理由', 'Columns that lose something, and why'],
   table: ['表', 'Table'],
 
+  profile: ['源数据剖析', 'What the source holds'],
+  profileLead: [
+    '载入之前对方案所读各表的测量。范围为年份，或取整后的数值界限，不含任何具体值。',
+    'Measured before anything was loaded, of what the plan reads. Ranges are years, or rounded bounds of numbers: no value stands here.',
+  ],
+  wouldReject: ['不符合映射', 'Rejected'],
+  repeatedKeys: ['重复键', 'Repeated keys'],
+  orphans: ['孤立引用', 'Orphans'],
+  type: ['类型', 'Type'],
+  nulls: ['NULL', 'NULL'],
+  empty: ['空文本', 'Empty'],
+  longest: ['最长', 'Longest'],
+  range: ['范围', 'Range'],
+  faults: ['编码错误 / 控制字符', 'Undecodable / control characters'],
+
   rehearsals: ['演练', 'Rehearsals'],
   rehearsal: ['演练', 'Rehearsal'],
   rows: ['行数', 'Rows'],
@@ -105,6 +120,18 @@ const table = {
   rule: ['规则', 'Rule'],
   state: ['状态', 'State'],
   noQuarantine: ['没有被隔离的行。', 'No row was held back.'],
+
+  ruleCounts: ['清洗规则的执行结果', 'What the rules did'],
+  ruleCountsLead: [
+    '复制数据和同步变更时各规则逐列处理的值的数量。隔离行之后被修正或放弃，“拒绝”数不变。',
+    'Values that each rule dealt with, by column, in rows that were copied and in those that came as changes since. Rejected ones stay counted when their row is mended or left out later.',
+  ],
+  column: ['列', 'Column'],
+  wholeRow: ['整行', 'whole row'],
+  fixed: ['已修正', 'Mended'],
+  warned: ['已警告', 'Warned of'],
+  rejectedValues: ['已拒绝', 'Rejected'],
+  noRuleCounts: ['没有规则修正、警告或拒绝任何值。', 'No rule had anything to mend, warn of or reject.'],
 
   risks: ['已接受的风险', 'Accepted risks'],
   finding: ['发现', 'Finding'],

@@ -32,27 +32,44 @@ export type Announcement = Pick<NoticeDraft, 'subject' | 'content' | 'title' | '
   now: number;
 };
 
+/** Whether a notice that stands says all of it, for all the sites. */
+const says = (
+  notice: ChangeNotice,
+  { kind, title, impact }: Announcement,
+  sites: readonly string[],
+): boolean =>
+  notice.calledOff === undefined &&
+  notice.kind === kind &&
+  notice.impact === impact &&
+  notice.title.zh === title.zh &&
+  notice.title.en === title.en &&
+  sites.every((site) => notice.sites.includes(site));
+
 /**
- * One notice for each customer; repeating it changes nothing. `until`: nothing may begin before, epoch ms. The letters are
- * written by the notification service.
+ * One notice for each customer; repeating it changes nothing, and nobody is told again what they were told, whatever else of the
+ * plan is new. `until`: nothing may begin before, epoch ms. The letters are written by the notification service.
  */
 export const giveNotice = async (
   store: Contracts & Pick<Store, 'changeNotices'>,
   scope: Scope,
-  { sites, leastMs = 0, now, ...told }: Announcement,
+  announcement: Announcement,
 ): Promise<{ until: number; notices: ChangeNotice[] }> => {
+  const { sites, leastMs = 0, now, ...told } = announcement;
+  const given = await store.changeNotices.ofSubject(scope, told.subject);
   const notices: ChangeNotice[] = [];
+  let until = now;
   for (const [customer, own] of Map.groupBy(sites, (site) => site.customer)) {
     const { terms, calendar } = await noticeTermsFor(store, scope, customer, now);
+    const ids = own.map(({ id }) => id);
+    const before = given.find((notice) => notice.customer === customer && says(notice, announcement, ids));
+    const sentAt = before?.sentAt ?? now;
+    const earliest = earliestStart(terms, { kind: told.kind, sentAt, leastMs }, calendar);
     const draft: NoticeDraft = {
-      ...told,
-      customer,
-      sites: own.map(({ id }) => id),
-      sentAt: now,
-      earliestStart: earliestStart(terms, { kind: told.kind, sentAt: now, leastMs }, calendar),
+      ...{ ...told, customer, sites: ids, sentAt, earliestStart: earliest },
       acknowledgeBy: acknowledgeBy(terms, now, calendar),
     };
-    notices.push(await store.changeNotices.give(scope, draft));
+    notices.push(before ?? (await store.changeNotices.give(scope, draft)));
+    until = Math.max(until, earliest);
   }
-  return { until: Math.max(now, ...notices.map((notice) => notice.earliestStart)), notices };
+  return { until, notices };
 };

@@ -26,11 +26,15 @@ export type ChangeFilter = {
   state?: ChangeState;
   kind?: ChangeKind;
   customer?: string;
+  /** Only those that repeat this one. */
+  model?: string;
   limit: number;
   cursor?: string;
 };
 
 export interface ChangeRepository {
+  /** For an entry that is written with something else, as an upgrade; gaps are allowed. */
+  nextNumber(tenant: string): Promise<string>;
   /** Record, event and request key in one transaction; its number is `C-1001` and up. */
   open(scope: Scope, opening: ChangeOpening): Promise<ChangeOpened>;
   /**

@@ -21,10 +21,12 @@ import { writeStep } from './write-step.ts';
 export const changeRepository = (store: StoreContext): ChangeRepository => {
   const { rows, transact, now } = store;
   const draw = numberDrawer(store, 'change');
+  const nextNumber = async (tenant: string): Promise<string> => `C-${await draw(tenant)}`;
   return {
+    nextNumber,
     async open(scope, { content, author, openedAt, request }) {
       const { tenant } = scope;
-      const no = `C-${await draw(tenant)}`;
+      const no = await nextNumber(tenant);
       const stamps = { openedAt, updatedAt: openedAt, rev: 1 };
       const record: ChangeRecord = { ...content, tenant, no, state: 'open', author, checks: [], ...stamps };
       return transact(async (session) => {
@@ -85,7 +87,7 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
         const noted = { type: 'change', id: no, customer, action: 'change.reminded', at, rev, record };
         await appendAudit(rows, session, [entryOf({ tenant, actor: systemActor, requestId: no }, noted)]);
       }),
-    async list(scope, { state, kind, customer, limit, cursor }) {
+    async list(scope, { state, kind, customer, model, limit, cursor }) {
       const own = reach(scope, 'change.read');
       if (!own || (customer !== undefined && (own.customer ?? customer) !== customer)) return { items: [] };
       const before = textCursor(cursor);
@@ -96,6 +98,7 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
           ...(state === undefined ? {} : { state }),
           ...(kind === undefined ? {} : { kind }),
           ...(customer === undefined ? {} : { customer }),
+          ...(model === undefined ? {} : { 'record.model': model }),
           ...(before === undefined && !scope.period
             ? {}
             : { position: { ...position, ...(before === undefined ? {} : { $lt: before }) } }),

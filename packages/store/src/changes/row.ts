@@ -21,9 +21,12 @@ export type ChangeRow = {
 /** Until somebody says what came of it, every week. */
 const remindEveryMs = 7 * 86_400_000;
 
-const remindAt = ({ kind, state, effectiveness }: ChangeRecord): number | undefined => {
-  // Its sites are watched after it; a letter for each of a fleet would be read by nobody.
-  if (kind === 'upgrade' || state !== 'closed' || !effectiveness || effectiveness.result) return undefined;
+const remindAt = (
+  { state, effectiveness }: ChangeRecord,
+  { of }: Pick<ChangeRow, 'of'>,
+): number | undefined => {
+  // An upgrade is asked about as a whole: a letter for each site of a fleet would be read by nobody.
+  if (of !== undefined || state !== 'closed' || !effectiveness || effectiveness.result) return undefined;
   const { dueAt, remindedAt } = effectiveness;
   return remindedAt === undefined ? dueAt : remindedAt + remindEveryMs;
 };
@@ -32,7 +35,7 @@ export const changeKey = (tenant: string, no: string): string => `${tenant}/${no
 
 /** `steps` and `of` are the row's own: the record says nothing of them. */
 export const rowOf = (record: ChangeRecord, { steps, of }: Pick<ChangeRow, 'steps' | 'of'>): ChangeRow => ({
-  ...(remindAt(record) === undefined ? {} : { remindAt: remindAt(record) }),
+  ...(remindAt(record, { of }) === undefined ? {} : { remindAt: remindAt(record, { of }) }),
   _id: changeKey(record.tenant, record.no),
   tenant: record.tenant,
   ...(record.customer === undefined ? {} : { customer: record.customer }),

@@ -46,13 +46,19 @@ const noteAtSites = async (
   }
 };
 
-/** The step is known to be allowed. */
+/** The step is known to be allowed. `atSites`: tickets there show its end as their last change; default true. */
 export const writeStep = async (
   rows: Collections,
   session: Session,
   cause: Cause,
   old: ChangeRow,
-  { step, id, at, reason }: { step: ChangeStep; id: string; at: number; reason?: string | undefined },
+  {
+    step,
+    id,
+    at,
+    reason,
+    atSites = true,
+  }: { step: ChangeStep; id: string; at: number; reason?: string | undefined; atSites?: boolean },
 ): Promise<ChangeRow> => {
   const record = applyStep(old.record, step, cause.actor.id, at);
   const next = rowOf(record, { ...old, steps: [...old.steps, id].slice(-remembered) });
@@ -68,6 +74,7 @@ export const writeStep = async (
     reason,
   };
   await appendAudit(rows, session, [entryOf(cause, { ...noted, action: `change.${step.name}`, record })]);
-  if (step.name === 'close' || step.name === 'rollback') await noteAtSites(rows, session, cause, record, at);
+  if (atSites && (step.name === 'close' || step.name === 'rollback'))
+    await noteAtSites(rows, session, cause, record, at);
   return next;
 };

@@ -1,5 +1,6 @@
 /** A store that is away when somebody starts: whoever started is not lost for it. */
-import { connect, createServer, type Socket } from 'node:net';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { connect, createServer, Socket } from 'node:net';
 import { DomainError } from '@perennial/domain/errors';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -56,4 +57,26 @@ test('a client that is closed while the store is away stays closed', async () =>
   await store.close();
   await gate.open();
   await expect(store.starts.pending('nothing')).rejects.toThrow();
+});
+
+test('a question that meets a connection as it is closed is answered all the same', async () => {
+  const sockets: Socket[] = [];
+  const keep = (message: unknown): void => {
+    if (
+      typeof message === 'object' &&
+      message !== null &&
+      'socket' in message &&
+      message.socket instanceof Socket
+    )
+      sockets.push(message.socket);
+  };
+  subscribe('net.client.socket', keep);
+  onTestFinished(() => void unsubscribe('net.client.socket', keep));
+  const store = openStore({ uri: freshDatabase() });
+  onTestFinished(() => store.close());
+  for (let times = 0; times < 3; times += 1) {
+    expect(await store.starts.pending('nothing')).toBe(false);
+    for (const socket of sockets) socket.destroy();
+  }
+  expect(await store.starts.pending('nothing')).toBe(false);
 });

@@ -1,4 +1,5 @@
 import mongoose, { type mongo } from 'mongoose';
+import { tellWriters } from './told-sockets.ts';
 
 const againMs = 250;
 
@@ -9,9 +10,12 @@ const againMs = 250;
 class LastingClient extends mongoose.mongo.MongoClient {
   #closed = false;
   #again: NodeJS.Timeout | undefined;
+  readonly #ports = new Set<number>();
+  readonly #untell = tellWriters((port) => this.#ports.has(port));
 
   constructor(uri: string, options: mongo.MongoClientOptions) {
     super(uri, options);
+    this.on('connectionCreated', ({ address }) => this.#ports.add(Number(address.split(':').at(-1))));
     this.on('topologyClosed', () => {
       if (this.#closed) return;
       // A connection that fails again is told of by the same event.
@@ -23,6 +27,7 @@ class LastingClient extends mongoose.mongo.MongoClient {
     this.#closed = true;
     clearTimeout(this.#again);
     await super.close();
+    this.#untell();
   }
 }
 

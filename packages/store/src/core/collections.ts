@@ -44,7 +44,7 @@ import type { SecurityEventRow } from '../security-events/row.ts';
 import type { ChallengeRow, SignatureRow } from '../signatures/row.ts';
 import type { SiteClaimRow } from '../site-upgrades/claim.ts';
 import type { SiteEvidenceRow, SiteUpgradeRow } from '../site-upgrades/row.ts';
-import type { UpgradeRow } from '../upgrades/row.ts';
+import type { UpgradeRow, UpgradeWarningsRow } from '../upgrades/row.ts';
 import type { SealedSecret } from '../webhooks/sealed.ts';
 
 export type Queued = {
@@ -157,6 +157,7 @@ export type Rows = {
   migrationReports: ReportRow;
   upgrades: UpgradeRow;
   upgradePlans: PlanRow;
+  upgradeWarnings: UpgradeWarningsRow;
   siteUpgrades: SiteUpgradeRow;
   siteClaims: SiteClaimRow;
   siteEvidence: SiteEvidenceRow;
@@ -336,6 +337,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   migrationReports: db.collection('migrationReports'),
   upgrades: db.collection('upgrades'),
   upgradePlans: db.collection('upgradePlans'),
+  upgradeWarnings: db.collection('upgradeWarnings'),
   siteUpgrades: db.collection('siteUpgrades'),
   siteClaims: db.collection('siteClaims'),
   siteEvidence: db.collection('siteEvidence'),

@@ -44,6 +44,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   migrationReports: [],
   upgrades: [[{ tenant: 1, open: 1, position: -1 }], [{ tenant: 1, position: -1 }]],
   upgradePlans: [[{ tenant: 1 }]],
+  upgradeWarnings: [[{ tenant: 1, no: 1 }]],
   siteUpgrades: [[{ tenant: 1, upgrade: 1, position: 1 }]],
   siteClaims: [],
   siteEvidence: [[{ tenant: 1, upgrade: 1, site: 1 }]],

@@ -116,6 +116,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   migrations: ofMigration,
   upgrades: ofUpgrade,
   upgradePlans: ofPlan,
+  upgradeWarnings: texts,
   siteUpgrades: ofUpgrade,
   siteClaims: ids,
   siteEvidence: texts,

@@ -1,4 +1,4 @@
-/** Events of a workflow as the audit trail has them. */
+/** Events of a workflow as the audit trail has them: the trail numbers them itself, from the first on. */
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import type { Entry } from '../audit/append.ts';
 import { hashOf } from '../core/hash.ts';
@@ -22,7 +22,7 @@ export const flowEntries = (
   return events.map(({ seq, kind, at, actor, data, reason, requestId }) => ({
     ...streamOf(of),
     ...(customer === undefined ? {} : { customer }),
-    seq,
+    ...(seq === 1 ? { seq } : {}),
     at: new Date(at).toISOString(),
     actor: { id: actor.id, kind: actor.kind },
     action: `${type}.${kind}`,

@@ -4,6 +4,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { AuditRepository } from '../ports.ts';
 import { noteMeasured } from './note.ts';
 import type { MigrationReportRepository } from './port.ts';
+import { readMeasured } from './read-measured.ts';
 import { sealedOf, sealReport } from './seal.ts';
 import { reportSources, type SourceDeps } from './sources.ts';
 import { reportTrail } from './trail.ts';
@@ -14,6 +15,7 @@ export const migrationReportRepository = (context: StoreContext, deps: Deps): Mi
   const sources = reportSources(context, deps);
   return {
     note: noteMeasured(context),
+    measured: (tenant, no) => readMeasured(context, tenant, no),
     sources,
     seal: sealReport(context),
     async read(scope, no) {

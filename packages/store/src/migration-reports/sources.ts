@@ -15,6 +15,7 @@ import type {
   SignatureRepository,
 } from '../ports.ts';
 import type { MigrationReportRepository } from './port.ts';
+import { readMeasured } from './read-measured.ts';
 import { measuredHash, measuredStream, partOf } from './row.ts';
 
 export type SourceDeps = {
@@ -97,16 +98,16 @@ const approvalsOf = async (
 };
 
 const measuredOf = async (
-  { rows }: StoreContext,
+  context: StoreContext,
   tenant: string,
   no: string,
   faults: Faults,
 ): Promise<Measured[]> => {
-  const found = await rows.migrationMeasured.find({ tenant, no }).sort({ _id: 1 }).toArray();
+  const found = await readMeasured(context, tenant, no);
   return Promise.all(
-    found.map(async ({ measured }) => {
+    found.map(async (measured) => {
       const stream = measuredStream(no, measured);
-      const [last] = await rows.audit.find({ tenant, stream }).sort({ seq: -1 }).limit(1).toArray();
+      const [last] = await context.rows.audit.find({ tenant, stream }).sort({ seq: -1 }).limit(1).toArray();
       if (last?.event.record.hash !== measuredHash(measured))
         faults.add(`what was measured of ${partOf(measured)} is not what was recorded then`);
       return measured;

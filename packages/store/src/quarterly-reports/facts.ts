@@ -1,5 +1,6 @@
 /** Gathers what a report is reckoned from, as it stood at an instant, from where it was written down first. */
 import { isOf } from '@perennial/domain/attainment/in-period';
+import type { ChangeRecord } from '@perennial/domain/change/rules';
 import { headOf } from '@perennial/domain/contract/head';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { isTold } from '@perennial/domain/quarterly/is-told';
@@ -15,6 +16,7 @@ import type {
 } from '@perennial/domain/quarterly/rules';
 import { type TicketHappening, ticketFact } from '@perennial/domain/quarterly/ticket-fact';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { approvalKey } from '../approvals/row.ts';
 import type { HoldingRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { holdingId } from '../entitlements/book.ts';
@@ -110,14 +112,36 @@ const useOf = async ({ entitlements }: FactDeps, { scope, contract, until }: Of)
   }));
 };
 
-const changesOf = async ({ changes }: FactDeps, of: Of): Promise<ChangeFact[]> => {
-  const found = await everyItem((page) => changes.list(of.scope, page));
+/**
+ * When the plan behind each upgrade of a site was signed, by the number of its change. One approval may be for the sites of
+ * several customers, none of whom could read it: of it nothing but the instant is told.
+ */
+const signedAt = async (
+  { rows }: StoreContext,
+  tenant: string,
+  changes: readonly ChangeRecord[],
+): Promise<Map<string, number>> => {
+  const upgrades = changes.flatMap(({ no, source, approval }) =>
+    source?.type === 'upgrade' && approval !== undefined ? [{ no, key: approvalKey(tenant, approval) }] : [],
+  );
+  const keys = [...new Set(upgrades.map(({ key }) => key))];
+  const found = await rows.approvals.find({ _id: { $in: keys } }).toArray();
+  const approved = new Map(found.map(({ _id, record }) => [_id, record.approvedAt]));
+  return new Map(
+    upgrades.flatMap(({ no, key }) => {
+      const at = approved.get(key);
+      return at === undefined ? [] : [[no, at]];
+    }),
+  );
+};
+
+const changesOf = async (context: StoreContext, { changes }: FactDeps, of: Of): Promise<ChangeFact[]> => {
+  const all = await everyItem((page) => changes.list(of.scope, page));
+  const found = all.filter(({ endedAt, rollback }) => isTold(of, endedAt) || isTold(of, rollback?.at));
+  const signed = await signedAt(context, of.scope.tenant, found);
   return found
-    .filter(({ endedAt, rollback }) => isTold(of, endedAt) || isTold(of, rollback?.at))
-    .map(({ no, state, risk, endedAt, rollback }) => ({
-      no,
-      state,
-      risk,
+    .map(({ no, state, risk, openedAt, endedAt, rollback }) => ({
+      ...{ no, state, risk, askedAt: signed.get(no) ?? openedAt },
       ...(endedAt === undefined ? {} : { endedAt }),
       ...(rollback ? { rollback: { at: rollback.at, result: rollback.result } } : {}),
     }))
@@ -177,7 +201,7 @@ export const quarterFacts =
         }))
         .toReversed(),
       use: await useOf(deps, of),
-      changes: await changesOf(deps, of),
+      changes: await changesOf(context, deps, of),
       actions: await actionsOf(deps, of),
       reviews: await deps.oversight.reviews(scope, { contract: contract.id, period: period.name }),
       names: await namesOf(deps.registers, vendorOf(scope), contract.customer, tickets),

@@ -1,4 +1,7 @@
+import type { ChangeContent, ChangeStep } from '@perennial/domain/change/rules';
 import { groupRow, personRow } from '@perennial/domain/register/schema';
+import { checkKinds } from '@perennial/domain/ticket/rules';
+import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aVendor, shanghai } from '../entitlements/testing/tickets.ts';
@@ -80,6 +83,49 @@ test('a promise counts in the quarter it was due in, though its ticket was over 
   const attainment = async (period: string) =>
     valuesOf(await store.quarterlyReports.read(scope, { contract: contract.id, period }))['sla-attainment'];
   expect([await attainment('2026-Q1'), await attainment('2026-Q2')]).toEqual([null, 100]);
+});
+
+test('a change has taken from its opening to its end; the upgrade of a site from its plan being signed', async () => {
+  const { scope, key } = await desk();
+  const day = 86_400_000;
+  const wu = { id: 'wu', name: 'Wu Tao' };
+  const openedAt = quarterEnd - 5 * day;
+  // Of a fleet: no customer could read it.
+  const draft = anApproval({ ...scope, customer: '', subject: { type: 'upgrade', id: 'U-1' }, openedAt });
+  const asked = await store.approvals.request(scope, draft, { workflowIdOf: (no) => `approval/${no}` });
+  if (asked.kind !== 'created') throw new Error(asked.kind);
+  const record = { ...asked.record, state: 'executing', approvedAt: quarterEnd - 9 * day, rev: 1 } as const;
+  const written = { workflowId: record.workflow.id, runId: 'r', events: [], deliveries: [] };
+  await store.approvals.flush({ ...written, record });
+  const made = async (source: 'upgrade' | 'ticket'): Promise<void> => {
+    const content: ChangeContent = {
+      ...{ customer: 'acme', kind: 'upgrade', risk: 'normal', title: 'erp 1.1.0', reason: 'the law' },
+      ...{ sites: [], modules: [], items: [], impact: 'none', evidence: [], rollbackPlan: 'as rehearsed' },
+      source: { type: source, id: 'U-1' },
+    };
+    const author = { id: 'ann', name: 'Ann' };
+    const change = await store.changes.open(scope, { content, author, openedAt });
+    if (change.kind === 'conflict') throw new Error(change.kind);
+    const steps: ChangeStep[] = [
+      { name: 'ask', approval: record.no },
+      { name: 'grant' },
+      { name: 'execute', executor: wu },
+      { name: 'verify', checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) },
+      { name: 'close' },
+    ];
+    for (const step of steps)
+      await store.changes.step(scope, change.record.no, step, { id: step.name, at: quarterEnd - day });
+  };
+  await made('upgrade');
+  await made('ticket');
+  for (const customer of [undefined, 'acme']) {
+    const reader = customer === undefined ? scope : { ...scope, customer };
+    const report = (await store.quarterlyReports.read(reader, key))?.report;
+    expect(report?.figures.find(({ metric }) => metric === 'change-lead-time')).toMatchObject({
+      ...{ value: 6 * day, evidence: ['C-1001', 'C-1002'] },
+      spread: { median: 4 * day, p90: 8 * day },
+    });
+  }
 });
 
 test('another vendor and another customer have no report of it', async () => {

@@ -14,10 +14,11 @@ export interface RegisterRepository {
     page: { limit: number; cursor?: string; where?: { site?: string; customer?: string } },
   ): Promise<Page<RegisterRow<N>>>;
   /** What `put` would refuse: rows that name others nobody has entered, `/rows/0/customer`. */
-  faults<N extends RegisterName>(scope: Scope, register: N, rows: RegisterRow<N>[]): Promise<FieldFault[]>;
+  faults(scope: Scope, register: RegisterName, rows: readonly unknown[]): Promise<FieldFault[]>;
   /**
    * Inserts or replaces rows and writes one audit event per changed row. All or nothing per call. A webhook without a
-   * secret keeps its own or gets one; `secrets` holds the new ones by id, to be shown this once. No read answers one.
+   * secret keeps its own or gets one; `secrets` holds the new ones by id, to be shown this once. No read answers one. A site
+   * whose row says nothing of what is `installed` keeps it; `older` says what is taken for older than it was known to be.
    * @throws DomainError `request.invalid` at `/reason` where a row that is there changes and no reason is given.
    */
   put<N extends RegisterName>(
@@ -30,6 +31,7 @@ export interface RegisterRepository {
     updated: number;
     unchanged: number;
     secrets?: Record<string, string>;
+    older?: string[];
   }>;
   /** Of a register whose rows nothing names. Undefined where there is no such row. */
   remove<N extends RemovableRegister>(

@@ -8,6 +8,7 @@ import { refuseErased } from '../erasure/refuse-erased.ts';
 import type { Wrapper } from '../secrets/wrap.ts';
 import { placeSecret } from '../webhooks/place.ts';
 import { secretSealer, withoutSecret } from '../webhooks/sealed.ts';
+import { keepInstalled, olderThan } from './installed.ts';
 import { checkReferences, registerKey } from './references.ts';
 import { writeRow } from './write-row.ts';
 
@@ -31,11 +32,13 @@ export const putRows =
       session: Session,
       given: RegisterRow<N>,
       made: Record<string, string>,
+      older: string[],
     ): Promise<'created' | 'updated' | 'unchanged'> => {
       const secret = 'secret' in given ? given.secret : undefined;
-      const row = withoutSecret(given);
       const _id = registerKey(tenant, register, given.id);
       const found = await rows.registers.findOne({ _id }, { session });
+      const row = keepInstalled(register, withoutSecret(given), found?.row);
+      older.push(...olderThan(register, row, found?.row));
       const old = found && { ...found, row: withoutSecret(found.row) };
       const sealing =
         register === 'webhooks' ? secretOf({ tenant, id: given.id }, found ?? undefined, secret) : undefined;
@@ -75,7 +78,12 @@ export const putRows =
         );
       const counts = { created: 0, updated: 0, unchanged: 0 };
       const made: Record<string, string> = {};
-      for (const one of given) counts[await putOne(session, one, made)] += 1;
-      return Object.keys(made).length === 0 ? counts : { ...counts, secrets: made };
+      const older: string[] = [];
+      for (const one of given) counts[await putOne(session, one, made, older)] += 1;
+      return {
+        ...counts,
+        ...(Object.keys(made).length === 0 ? {} : { secrets: made }),
+        ...(older.length === 0 ? {} : { older }),
+      };
     });
   };

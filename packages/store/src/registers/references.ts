@@ -30,7 +30,11 @@ export const registerKey = (tenant: string, register: RegisterName, id: string):
   `${tenant}/${register}/${id}`;
 
 /** Calendars are no register: they have versions. */
-const calendarFaults = async (rows: Collections, tenant: string, given: object[]): Promise<FieldFault[]> => {
+const calendarFaults = async (
+  rows: Collections,
+  tenant: string,
+  given: readonly unknown[],
+): Promise<FieldFault[]> => {
   const named = given.map((row) => memberOf(memberOf(row, 'when'), 'calendar'));
   const known = new Map<unknown, boolean>();
   for (const id of new Set(named))
@@ -53,7 +57,7 @@ export const referenceFaults = async (
   rows: Collections,
   tenant: string,
   register: RegisterName,
-  given: { id: string }[],
+  given: readonly unknown[],
 ): Promise<FieldFault[]> => {
   const errors = register === 'freezes' ? await calendarFaults(rows, tenant, given) : [];
   for (const { field, register: target } of references[register]) {

@@ -138,3 +138,15 @@ test('nine megabytes come back as they went in, once per tenant; half a file is 
   expect(await store.attachments.exists(staff, [meta.sha256])).toEqual([]);
   expect((await store.attachments.put(staff, { bytes, type: 'text/plain' })).bytes).toBe(bytes.length);
 });
+
+test('a site that is put again keeps what upgrades have installed, or is told to be older', async () => {
+  const [first] = rows.sites;
+  if (!first) throw new Error('the demo has no site');
+  const { installed: _, ...bare } = { ...first, id: freshName('site') };
+  const of = (version: string) => ({ ...bare, installed: [{ product: 'erp', version }] });
+  await store.registers.put(staff, 'sites', [of('1.1.0')], undefined);
+  expect(await store.registers.put(staff, 'sites', [bare], 'again')).toMatchObject({ unchanged: 1 });
+  expect(await store.registers.put(staff, 'sites', [of('1.0.0')], 'again')).toMatchObject({
+    ...{ updated: 1, older: [`${bare.id}: erp 1.1.0 -> 1.0.0`] },
+  });
+});

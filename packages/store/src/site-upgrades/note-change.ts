@@ -1,8 +1,10 @@
 /** Each upgrade of a site is a change to its customer's system: it stands in their register from before it is made to its end. */
 import type { ChangeRecord } from '@perennial/domain/change/rules';
 import type { FlowEvent } from '@perennial/domain/flow/rules';
+import { siteRow } from '@perennial/domain/register/site';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { contentOfUpgrade } from '@perennial/domain/upgrade/run/change';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { stepsAfterSite } from '@perennial/domain/upgrade/site/change';
 import {
@@ -16,6 +18,7 @@ import { writeStep } from '../changes/write-step.ts';
 import type { Collections } from '../core/collections.ts';
 import type { Flushing } from '../flows/flush.ts';
 import type { StoredText } from '../flows/port.ts';
+import { registerKey } from '../registers/references.ts';
 import { upgradeKey } from '../upgrades/row.ts';
 import { siteKey } from './row.ts';
 
@@ -36,33 +39,43 @@ const ends: readonly string[] = siteOutcomes;
 const isFollowed = ({ kind, data }: FlowEvent<string>): boolean =>
   calls.includes(kind) || ends.includes(kind) || (kind === 'stage-entered' && data.stage === 'drain');
 
-const rehearsedAt = ({ rehearsal }: UpgradePlan): ChangeRecord['evidence'] => [
-  {
-    what: `Rehearsal at ${rehearsal.site}, there and back`,
-    result: 'Everything measured before was the same afterwards',
-    attachments: [],
-  },
-];
+export type Affected = Pick<ChangeRecord, 'modules' | 'items'>;
+
+/** What an upgrade of a product touches there: the modules in use, and the interfaces, servers, settings and customizations. */
+export const affectedAt = async (
+  { registers }: Collections,
+  { tenant, site: id }: Pick<SiteUpgrade, 'tenant' | 'site'>,
+  product: string,
+): Promise<Affected> => {
+  const [stored, interfaces] = await Promise.all([
+    registers.findOne({ _id: registerKey(tenant, 'sites', id) }),
+    registers.find({ tenant, register: 'interfaces', site: id }).toArray(),
+  ]);
+  // Taken from the register meanwhile: the change stands all the same.
+  if (!stored) return { modules: [], items: [] };
+  const { modules, items = [], customizations = [] } = siteRow.parse(stored.row);
+  const own = customizations.filter((one) => one.product === product);
+  return { modules, items: [...interfaces, ...items, ...own].map((one) => one.id) };
+};
+
+export type Numbered = { plan: StoredText<UpgradePlan>; no: string; affected: Affected };
 
 const entryOf = (
-  { tenant, customer, site, upgrade }: SiteUpgrade,
-  { title, risk, author, approvals }: UpgradeRecord,
-  plan: UpgradePlan,
-  { no, at }: { no: string; at: number },
+  { tenant, customer, site, upgrade, planHash }: SiteUpgrade,
+  run: UpgradeRecord,
+  { no, plan: { plan }, affected }: Numbered,
+  at: number,
 ): ChangeRecord => {
-  const approval = approvals.find(({ gate, state }) => gate === 'plan' && state === 'executing')?.no;
+  const isItsOwn = (one: UpgradeRecord['approvals'][number]): boolean =>
+    one.gate === 'plan' && one.state === 'executing' && one.planHash === planHash;
+  const approval = run.approvals.findLast(isItsOwn)?.no;
   return {
-    ...{ tenant, no, customer, kind: 'upgrade', state: 'approved', risk, author, title },
-    ...{ reason: plan.reason, impact: plan.impact, sites: [site], modules: [], items: [], checks: [] },
-    evidence: rehearsedAt(plan),
-    rollbackPlan: 'Step by step or from the snapshot, as rehearsed; then all is measured as before',
-    source: { type: 'upgrade', id: upgrade },
+    ...contentOfUpgrade({ ...run, no: upgrade }, plan, { ...affected, sites: [site] }, true),
+    ...{ tenant, no, customer, state: 'approved', author: run.author, checks: [] },
     ...(approval === undefined ? {} : { approval }),
     ...{ openedAt: at, updatedAt: at, rev: 1 },
   };
 };
-
-export type Numbered = { plan: StoredText<UpgradePlan> | undefined; no: string };
 
 /** `next`: for the entry, where there is none under way. */
 export const noteChange = async (
@@ -80,10 +93,8 @@ export const noteChange = async (
   const of = siteKey(tenant, upgrade, site);
   const entries = await rows.changeRecords.find({ of }, { session }).toArray();
   let row = entries.find(({ record: { endedAt } }) => endedAt === undefined);
-  if (!row && next?.plan) {
-    const entry = entryOf(record, run.record, next.plan.plan, { no: next.no, at });
-    row = await insertChange(rows, session, cause, entry, { of });
-  }
+  if (!row && next)
+    row = await insertChange(rows, session, cause, entryOf(record, run.record, next, at), { of });
   if (!row) return;
   for (const step of stepsAfterSite(row.record, record, run.record.author))
     row = await writeStep(rows, session, cause, row, {

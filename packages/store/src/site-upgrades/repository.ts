@@ -1,4 +1,5 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
+import { onceOf, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { reach } from '../core/reach.ts';
@@ -9,7 +10,8 @@ import { numberDrawer } from '../tickets/number.ts';
 import { upgradePlans } from '../upgrades/plans.ts';
 import { claimSite } from './claim.ts';
 import { noteEvidence, readEvidence } from './evidence.ts';
-import { mayNeedEntry, noteChange } from './note-change.ts';
+import { affectedAt, mayNeedEntry, type Numbered, noteChange } from './note-change.ts';
+import { noteCounts } from './note-counts.ts';
 import { noteInstalled } from './note-installed.ts';
 import { planSites } from './plan.ts';
 import type { SiteUpgradeRepository } from './port.ts';
@@ -18,15 +20,19 @@ import { refOf, rowOf, siteKey } from './row.ts';
 export const siteUpgradeRepository = (store: StoreContext): SiteUpgradeRepository => {
   const { rows, now } = store;
   const draw = numberDrawer(store, 'change');
+  /** Read and drawn outside the transaction; where it turns out not to be needed, a number is left out. */
+  const nextEntry = async (record: SiteUpgrade): Promise<Numbered | undefined> => {
+    const { tenant, planHash } = record;
+    const plan = await readPlan(upgradePlans(rows), tenant, planHash);
+    if (!plan) return undefined;
+    const affected = await affectedAt(rows, record, plan.plan.release.product);
+    return { plan, affected, no: `C-${await draw(tenant)}` };
+  };
   return {
     plan: planSites(store),
     claim: claimSite(store),
     async flush({ workflowId, runId, record, events, deliveries }) {
-      const { tenant, planHash } = record;
-      // Drawn outside the transaction; where it turns out not to be needed, a number is left out.
-      const next = mayNeedEntry(record, events)
-        ? { no: `C-${await draw(tenant)}`, plan: await readPlan(upgradePlans(rows), tenant, planHash) }
-        : undefined;
+      const next = mayNeedEntry(record, events) ? await nextEntry(record) : undefined;
       return flushFlow(store, {
         collection: rows.siteUpgrades,
         row: rowOf(record),
@@ -35,8 +41,10 @@ export const siteUpgradeRepository = (store: StoreContext): SiteUpgradeRepositor
         events,
         cause: { workflowId, runId },
         deliveries,
+        onceOf,
         also: async (flushing) => {
           await noteInstalled(rows, flushing, record, now());
+          await noteCounts(rows, flushing, record);
           await noteChange(rows, flushing, record, now(), next);
         },
       });

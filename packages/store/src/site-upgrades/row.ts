@@ -1,5 +1,6 @@
 import { isSiteOver, type SiteEvidence, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { FlowRef } from '../flows/entries.ts';
+import type { Told } from '../flows/flush.ts';
 
 export type SiteUpgradeRow = {
   /** `{tenant}/{upgrade}/{site}` */
@@ -15,6 +16,7 @@ export type SiteUpgradeRow = {
   position: string;
   rev: number;
   seq: number;
+  told?: Told;
   record: SiteUpgrade;
 };
 
@@ -30,12 +32,15 @@ export type SiteEvidenceRow = {
 export const siteKey = (tenant: string, upgrade: string, site: string): string =>
   `${tenant}/${upgrade}/${site}`;
 
+export const positionOf = (wave: number, site: string): string => `${String(wave).padStart(4, '0')}/${site}`;
+
 export const rowOf = (record: SiteUpgrade): SiteUpgradeRow => {
   const { tenant, customer, upgrade, site, wave, state, rev, seq } = record;
   return {
     ...{ _id: siteKey(tenant, upgrade, site), tenant, customer, upgrade, site, wave, state, rev, seq },
     open: !isSiteOver(record),
-    position: `${String(wave).padStart(4, '0')}/${site}`,
+    position: positionOf(wave, site),
+    told: { seq, names: [] },
     record,
   };
 };

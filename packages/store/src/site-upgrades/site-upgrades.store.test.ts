@@ -1,5 +1,6 @@
 import { customerRow, siteRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { noSites } from '@perennial/domain/upgrade/run/rules';
 import type { SiteEvent, SiteEvidence, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
@@ -84,6 +85,49 @@ test('the list is by wave and site, within the scope', async () => {
   expect(await store.siteUpgrades.get({ ...u.scope, customer: 'bohai' }, u.no, 'a')).toBeUndefined();
 });
 
+test('what a run goes through again after a task that was lost with its worker counts, and nothing older', async () => {
+  const u = await planned(place('a', 1));
+  const record = await u.get('a');
+  const back = { ...ended(record, 'rolled-back', 3), updatedAt: 50 };
+  await flush({ ...record, seq: 2, rev: 4, updatedAt: 40 }, [at(2, 'in-service')]);
+  await flush({ ...back, rev: 5 }, [at(3, 'rolled-back')]);
+  // As many events in one write, later; then with one more.
+  for (const again of [
+    { ...back, rev: 4, updatedAt: 60 },
+    { ...back, seq: 4, rev: 4, updatedAt: 70 },
+  ]) {
+    await flush(again, [at(3, 'stage-late'), at(4, 'rolled-back')].slice(0, again.seq - 2));
+    expect(await u.get('a')).toEqual(again);
+  }
+  await flush({ ...back, rev: 5 }, []);
+  expect(await u.get('a')).toMatchObject({ seq: 4, updatedAt: 70 });
+});
+
+test('a stage that is told again under another number stands in the trail once, and what came in between is not lost', async () => {
+  const u = await planned(place('a', 1));
+  const record = await u.get('a');
+  const entered = (seq: number, stage: SiteEvent['data'][string]): SiteEvent => ({
+    ...at(seq, 'stage-entered'),
+    data: { stage, attempt: 1 },
+  });
+  const write = (seq: number, rev: number, events: SiteEvent[]) =>
+    flush({ ...record, seq, rev, updatedAt: 40 + rev }, events);
+  await write(2, 2, [entered(2, 'pre-flight')]);
+  await write(3, 3, [entered(3, 'backup')]);
+  // The worker died, and the server had heard of neither. What the run tells now it tells until it is answered.
+  const again = [at(2, 'stage-late'), entered(3, 'pre-flight'), entered(4, 'backup')];
+  for (const seq of [2, 3, 4, 4]) await write(seq, seq + 2, again.slice(0, seq - 1));
+  await write(5, 7, [entered(5, 'drain')]);
+  const { items } = await store.audit.stream(u.scope, `site-upgrade/${u.no}/a`, { limit: 30 });
+  expect(items.map(({ seq }) => seq)).toEqual([1, 2, 3, 4, 5]);
+  expect(items.slice(1).map(({ action, changes }) => [action, changes[0]?.new])).toEqual([
+    ['site-upgrade.stage-entered', { stage: 'pre-flight', attempt: 1 }],
+    ['site-upgrade.stage-entered', { stage: 'backup', attempt: 1 }],
+    ['site-upgrade.stage-late', undefined],
+    ['site-upgrade.stage-entered', { stage: 'drain', attempt: 1 }],
+  ]);
+});
+
 test('the register of sites learns what is installed, by the end of the upgrade and once', async () => {
   const u = await planned(place('a', 1));
   const done = ended(await u.get('a'), 'done');
@@ -105,6 +149,29 @@ test('what was left to people says nothing of what is installed', async () => {
   const u = await planned(place('a', 1));
   await flush(ended(await u.get('a'), 'failed'), [at(2, 'failed')]);
   expect(await u.trail('sites/a')).toEqual(['register.created']);
+});
+
+test('an upgrade that has ended still says how many of its sites are done', async () => {
+  const u = await planned(place('a', 1), place('b', 1));
+  const run = await store.upgrades.get(u.scope, u.no);
+  if (!run) throw new Error(`${u.no} is not there`);
+  const sites = { ...noSites, total: 2, done: 2 };
+  const about = { number: 1, name: 'all', parallel: 1, soakMs: 0, maxFailed: 0, state: 'done' } as const;
+  const closed = { ...run, rev: 9, outcome: 'closed', sites, waves: [{ ...about, sites }] } as const;
+  const of = { workflowId: run.workflow.id, runId: 'r', events: [], deliveries: [] };
+  await store.upgrades.flush({ ...of, record: { ...closed, waves: [...closed.waves] } });
+  const [a, b] = [await u.get('a'), await u.get('b')];
+  await flush(ended(b, 'done'), [at(2, 'done')]);
+  await flush({ ...a, attempt: 2, seq: 2, rev: 2 }, [at(2, 'rollback-called')]);
+  const counted = async () => {
+    const { sites: all, waves = [] } = (await store.upgrades.get(u.scope, u.no)) ?? {};
+    return [all, waves[0]?.sites];
+  };
+  const open = { ...noSites, total: 2, done: 1, open: 1 };
+  expect(await counted()).toEqual([open, open]);
+  await flush({ ...ended(a, 'rolled-back', 3), attempt: 2 }, [at(3, 'rolled-back')]);
+  const back = { ...noSites, 'total': 2, 'done': 1, 'rolled-back': 1 };
+  expect(await counted()).toEqual([back, back]);
 });
 
 test('evidence stands whole, once for each thing of an attempt', async () => {

@@ -59,7 +59,9 @@ test('a plan is held against what the registers say now', async () => {
   expect(await found({})).toEqual([]);
   expect(await found({ startAt: '2026-01-19T09:00:00+08:00' })).toEqual([]);
   expect(await found({ startAt: '2026-01-19T08:59:59+08:00' })).toEqual(['/startAt notice']);
-  expect(await found({ risk: 'major' })).toEqual([]);
+  // Nobody is a lead.
+  expect(await found({ risk: 'major' })).toEqual(['/approvals/plan role']);
+  expect(await found({ risk: 'emergency' })).toEqual([]);
   expect(await found({ select: { sites: ['acme-suzhou'] } })).toEqual(['/invariants/0/probe address']);
   expect(await found({}, { change: 'C-404' })).toEqual([' change']);
   await store.releases.withdraw(staff, { product: 'erp', version: '1.1.0' }, 'loses lots');

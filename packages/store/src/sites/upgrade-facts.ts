@@ -59,10 +59,11 @@ export const upgradeFacts = async (
     ...known
   }: Pick<UpgradeFacts, 'now' | 'author' | 'rehearsedMs' | 'begun'> & { change?: string },
 ): Promise<UpgradeFacts> => {
-  const [sites, holders, releases, entry] = await Promise.all([
+  const [sites, holders, releases, calendars, entry] = await Promise.all([
     knownSites(store, scope, now),
     roleHolders(store, scope, now),
     store.releases.list(scope),
+    store.calendars.list(scope),
     change === undefined ? undefined : store.changes.get(scope, change),
   ]);
   const kind = noticeKindOf(plan.risk, releaseOf(plan, { releases }));
@@ -79,6 +80,7 @@ export const upgradeFacts = async (
     holders,
     releases,
     noticeUntil,
+    calendars: calendars.map(({ id, version }) => ({ id, version })),
     ...(change === undefined ? {} : { change: { no: change, ...(entry ? { entry } : {}) } }),
   };
 };

@@ -1,5 +1,6 @@
 import type { ReleaseRef } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { UpgradeEvent, UpgradeRecord, UpgradeState } from '@perennial/domain/upgrade/run/rules';
 import type { Page } from '../core/page.ts';
@@ -16,6 +17,8 @@ export type UpgradeOpeningRow = {
   /** Seq 1, `opened`. */
   event: UpgradeEvent;
   request?: { key: string; bodyHash: string };
+  /** Its own entry in the register of changes, where nobody has opened one for it. */
+  entry?: { no: string; sites: string[] };
 };
 
 export type UpgradeFlush = {
@@ -37,7 +40,7 @@ export type UpgradeFilter = {
 export interface UpgradeRepository {
   /** Draws the tenant's next number, outside any transaction; gaps are allowed. First is `U-1001`. */
   nextNumber(tenant: string): Promise<string>;
-  /** Plan, run, event, request key and the start of the workflow in one transaction. */
+  /** Plan, run, event, entry, request key and the start of the workflow in one transaction. */
   open(scope: Scope, opening: UpgradeOpeningRow): Promise<FlowOpened<UpgradeRecord>>;
   /** A plan that a run is to follow from now on; one that is there already stays as it is. */
   putPlan(
@@ -47,6 +50,12 @@ export interface UpgradeRepository {
   ): Promise<StoredUpgradePlan>;
   /** Scope-free, for whoever has read the run. @throws Error where the stored plan does not have its hash any more. */
   plan(tenant: string, hash: string): Promise<StoredUpgradePlan | undefined>;
+  /** Scope-free. Whether a site may be worked on by this plan: it is signed, or the site is where it is rehearsed. */
+  mayFollow(tenant: string, hash: string, site: string): Promise<boolean>;
+  /** Scope-free, for who checks. A plan that is checked again has what was found last. */
+  noteWarnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>, warnings: PlanWarnings): Promise<void>;
+  /** Of every plan the run has followed, in the order in which they were checked; for whoever may read the run. */
+  warnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>): Promise<PlanWarnings[]>;
   /** Scope-free: the record carries its tenant. Idempotent. */
   flush(flush: UpgradeFlush): Promise<void>;
   /** Undefined when absent or outside the scope; a customer sees those that concern nobody else. */

@@ -8,9 +8,12 @@ import { flushFlow } from '../flows/flush.ts';
 import { openFlow } from '../flows/open.ts';
 import { addPlan, readPlan } from '../flows/plans.ts';
 import { numberDrawer } from '../tickets/number.ts';
+import { mayFollow } from './may-follow.ts';
+import { insertEntry, noteUpgrade } from './note-change.ts';
 import { upgradePlans } from './plans.ts';
 import type { UpgradeRepository } from './port.ts';
 import { refOf, rowOf, upgradeKey } from './row.ts';
+import { noteWarnings, readWarnings } from './warnings.ts';
 
 export const upgradeRepository = (store: StoreContext): UpgradeRepository => {
   const { rows, transact, now } = store;
@@ -18,11 +21,14 @@ export const upgradeRepository = (store: StoreContext): UpgradeRepository => {
   const kind = upgradePlans(rows);
   return {
     nextNumber: async (tenant) => `U-${await draw(tenant)}`,
-    open: (scope, { plan, record, event, request }) =>
+    open: (scope, { plan, record, event, request, entry }) =>
       openFlow(store, scope, {
         ...{ plan, record, event, request, kind, rowOf },
         collection: rows.upgrades,
         keyOf: upgradeKey,
+        also: async (session) => {
+          if (entry) await insertEntry(rows, session, scope, record, { ...entry, plan: plan.plan });
+        },
       }),
     putPlan: (scope, plan, { no, reason }) =>
       transact(async (session) => {
@@ -31,11 +37,18 @@ export const upgradeRepository = (store: StoreContext): UpgradeRepository => {
         return addPlan(rows, session, kind, scope, plan, { customer: run.customer, no, at: now(), reason });
       }),
     plan: (tenant, hash) => readPlan(kind, tenant, hash),
-    flush: ({ workflowId, runId, record, events, deliveries }) =>
-      flushFlow(store, {
+    mayFollow: mayFollow(store),
+    noteWarnings: noteWarnings(store),
+    warnings: readWarnings(store),
+    async flush({ workflowId, runId, record, events, deliveries }) {
+      const isAsked = events.some((event) => event.kind === 'approval-requested');
+      const stored = isAsked ? await readPlan(kind, record.tenant, record.planHash) : undefined;
+      return flushFlow(store, {
         ...{ collection: rows.upgrades, row: rowOf(record), of: refOf(record), record, events, deliveries },
         cause: { workflowId, runId },
-      }),
+        also: (flushing) => noteUpgrade(rows, flushing, record, stored?.plan, now()),
+      });
+    },
     async get(scope, no) {
       const { tenant, customer } = scope;
       const row = await rows.upgrades.findOne({ _id: upgradeKey(tenant, no) });

@@ -1,3 +1,4 @@
+import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
 import { isUpgradeOver, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { FlowRef } from '../flows/entries.ts';
 
@@ -15,6 +16,14 @@ export type UpgradeRow = {
   rev: number;
   seq: number;
   record: UpgradeRecord;
+};
+
+export type UpgradeWarningsRow = {
+  /** `{tenant}/{no}/{planHash}` */
+  _id: string;
+  tenant: string;
+  no: string;
+  warnings: PlanWarnings;
 };
 
 export const upgradeKey = (tenant: string, no: string): string => `${tenant}/${no}`;

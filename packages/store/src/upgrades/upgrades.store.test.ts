@@ -1,5 +1,6 @@
+import { customerRow, siteRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { UpgradeEvent, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { noSites, type UpgradeEvent, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
@@ -104,4 +105,71 @@ test('a customer sees an upgrade of its own alone, and another vendor none', asy
   expect(await store.upgrades.get({ ...scope, customer: 'bohai' }, own.no)).toBeUndefined();
   expect(await store.upgrades.get(aScope(), own.no)).toBeUndefined();
   expect((await store.upgrades.list(acme, { limit: 9 })).items.map((r) => r.no)).toEqual([own.no]);
+});
+
+test('as a whole it is a change of the vendor, from its opening to its end', async () => {
+  const scope = aScope();
+  const { tenant } = scope;
+  const place = (site: string, wave: number) => ({
+    site,
+    wave,
+    customer: 'acme',
+    from: '1.0.0',
+    to: '1.1.0',
+  });
+  await store.registers.put(scope, 'customers', [customerRow.parse({ id: 'acme', name: 'Acme' })], undefined);
+  const sites = ['a', 'b', 'staging'].map((id) =>
+    siteRow.parse({ id, name: id, customer: 'acme', modules: id === 'a' ? ['stock'] : ['sales', 'stock'] }),
+  );
+  await store.registers.put(scope, 'sites', sites, undefined);
+  const change = await store.changes.nextNumber(tenant);
+  const opening = anUpgrade({ tenant, change });
+  await store.upgrades.open(scope, { ...opening, entry: { no: change, sites: ['a'] } });
+  const entry = () => store.changes.get(scope, change);
+  expect(await entry()).toMatchObject({ state: 'open', sites: ['a'], modules: ['stock'], evidence: [] });
+  expect(await store.changes.get({ ...scope, customer: 'acme' }, change)).toBeUndefined();
+
+  let { record } = opening;
+  const happens = async (kind: UpgradeEvent['kind'], over: Partial<UpgradeRecord> = {}) => {
+    const seq = record.seq + 1;
+    record = { ...record, ...over, seq, rev: seq };
+    // Again, as after an answer that was lost.
+    for (let i = 0; i < 2; i += 1) await flush(record, [event(seq, kind)]);
+    return entry();
+  };
+  const plan = { planHash: record.planHash, sites: [place('a', 1), place('b', 1), place('staging', 0)] };
+  await store.siteUpgrades.plan(tenant, record.no, { ...plan, reason: 'as planned' });
+  const asked = (no: string, state: 'pending' | 'rejected' | 'executing'): UpgradeRecord['approvals'] => [
+    {
+      ...{ gate: 'plan', attempt: 1, no, policy: 'change', planHash: record.planHash },
+      ...{ state, at: 1, mayNotExecute: [] },
+    },
+  ];
+  // What is asked for names every site that was planned since, and what its rehearsal showed.
+  expect(await happens('approval-requested', { approvals: asked('U-1001.plan.1', 'pending') })).toMatchObject(
+    {
+      ...{ state: 'approving', approval: 'U-1001.plan.1', sites: ['a', 'b'], modules: ['sales', 'stock'] },
+      evidence: [{ what: 'Rehearsal at staging, there and back' }],
+    },
+  );
+  const rejected = await happens('approval-decided', { approvals: asked('U-1001.plan.1', 'rejected') });
+  expect(rejected).toMatchObject({ state: 'rejected' });
+  await happens('approval-requested', { approvals: asked('U-1001.plan.2', 'pending') });
+  const signed = await happens('approval-decided', { approvals: asked('U-1001.plan.2', 'executing') });
+  expect(signed).toMatchObject({ state: 'approved', approval: 'U-1001.plan.2' });
+  const counts = { ...noSites, total: 2, open: 2 };
+  const wave: UpgradeRecord['waves'][number] = {
+    ...{ number: 1, name: 'all', parallel: 2, maxFailed: 0, soakMs: 0 },
+    ...{ sites: counts, state: 'running', startedAt: 5 },
+  };
+  expect(await happens('wave-begun', { waves: [wave] })).toMatchObject({ state: 'executing' });
+  const sitesAfter = { ...noSites, total: 2, done: 1, 'rolled-back': 1 };
+  const closed = await happens('closed', { outcome: 'closed', state: 'closed', sites: sitesAfter });
+  expect(closed).toMatchObject({ state: 'closed', effectiveness: { dueAt: expect.any(Number) } });
+  // Its author is asked what came of it; tickets of the sites show the change of their own.
+  expect((await store.changes.toAssess(Date.now() + 30 * 86_400_000, 99)).map(({ no }) => no)).toContain(
+    change,
+  );
+  expect((await store.registers.list(scope, 'changes', { limit: 9 })).items).toEqual([]);
+  expect((await store.audit.verify(tenant, `change/${change}`)).brokenAt).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createSecretKey, type KeyObject, randomBytes } from 'node:crypto';
 import type { Payload } from '@temporalio/common';
 import { frame, unframe } from './frame.ts';
 import { PayloadRefusedError, type TenantKey } from './keys.ts';
@@ -15,10 +15,19 @@ const encoding = Buffer.from('binary/encrypted');
 const boundTo = ({ tenant, id }: TenantKey): Buffer =>
   Buffer.from(JSON.stringify(['payload', 1, tenant, id]));
 
+/** Made of the bytes anew each time, the key would cost more than what is done with it. */
+const prepared = new WeakMap<TenantKey, { secret: KeyObject; bound: Buffer }>();
+const prepare = (key: TenantKey) => {
+  const ready = prepared.get(key) ?? { secret: createSecretKey(key.bytes), bound: boundTo(key) };
+  prepared.set(key, ready);
+  return ready;
+};
+
 /** Data: nonce (12 bytes), ciphertext, tag (16 bytes). The payload's own metadata is inside. */
 export const sealPayload = (payload: Payload, key: TenantKey): Payload => {
   const nonce = randomBytes(nonceBytes);
-  const sealing = createCipheriv(cipher, key.bytes, nonce, { authTagLength: tagBytes }).setAAD(boundTo(key));
+  const { secret, bound } = prepare(key);
+  const sealing = createCipheriv(cipher, secret, nonce, { authTagLength: tagBytes }).setAAD(bound);
   const body = sealing.update(frame(payload));
   return {
     metadata: { encoding, 'encryption-key-id': Buffer.from(key.id) },
@@ -38,10 +47,11 @@ export const openPayload = ({ data }: Payload, key: TenantKey): Payload => {
   const bytes = Buffer.from(data ?? []);
   if (bytes.length < nonceBytes + tagBytes)
     throw new PayloadRefusedError('An encrypted payload is cut short');
-  const opening = createDecipheriv(cipher, key.bytes, bytes.subarray(0, nonceBytes), {
+  const { secret, bound } = prepare(key);
+  const opening = createDecipheriv(cipher, secret, bytes.subarray(0, nonceBytes), {
     authTagLength: tagBytes,
   });
-  opening.setAAD(boundTo(key)).setAuthTag(bytes.subarray(-tagBytes));
+  opening.setAAD(bound).setAuthTag(bytes.subarray(-tagBytes));
   try {
     const body = opening.update(bytes.subarray(nonceBytes, -tagBytes));
     return unframe(Buffer.concat([body, opening.final()]));

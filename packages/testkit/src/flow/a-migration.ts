@@ -12,9 +12,16 @@ export type Opened = ReturnType<typeof openRun> & { plan: { hash: string; plan: 
 export const aMigration = (over: Partial<Omit<Opening, 'planHash'>> = {}, now = Date.now()): Opened => {
   const { tenant = 'north', customer = 'acme', no = 'M-1001', plan = aPlan(), requestId = 'test' } = over;
   const { author = { id: 'ann', name: 'Ann' }, workflowId = `migration/${tenant}/${no}` } = over;
+  const { hours } = over;
   const hash = planHash(plan);
   return {
-    ...openRun({ tenant, customer, no, plan, planHash: hash, author, workflowId, requestId }, now),
+    ...openRun(
+      {
+        ...{ tenant, customer, no, plan, planHash: hash, author, workflowId, requestId },
+        ...(hours ? { hours } : {}),
+      },
+      now,
+    ),
     plan: { hash, plan, text: JSON.stringify(plan, null, 2) },
   };
 };

@@ -19,8 +19,8 @@ export type TestStackOptions = {
   mail?: boolean;
   /** Settings for the services on top of the addresses. */
   serviceEnv?: Record<string, string>;
-  /** Runs after everything serves; what it answers stands in `ready`. */
-  seed?: (addresses: Omit<Ready, 'pids'>) => Promise<Demo>;
+  /** Runs after everything serves; what it answers stands in `ready`. `dir` as below. */
+  seed?: (addresses: Omit<Ready, 'pids'>, dir: string) => Promise<Demo>;
 };
 
 export type TestStack = {
@@ -55,6 +55,7 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
   const portBase = await randomBase();
   const dir = join(folder, `${process.pid}-${portBase}`);
   const services = chosen(options.services);
+  const { seed } = options;
   const stack = await runStack({
     place: { root, dir, env: inherited(environment, remoteTemporal(environment) === undefined) },
     env: environment,
@@ -72,7 +73,7 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
         await setUpTemporal(temporal);
         if (services.length > 0) await setUpStore(addresses.mongodb);
       },
-      ...(options.seed ? { seed: options.seed } : {}),
+      ...(seed ? { seed: (addresses) => seed(addresses, dir) } : {}),
     },
   });
   return {

@@ -48,6 +48,9 @@ export const questions = {
   gossip: 'echo "$SITE_SECRET"',
 };
 
+/** Only what is to take too long may be cut off: on a busy machine a shell alone needs a second now and then. */
+export const mostMs = (id: keyof typeof questions): number => (id === 'slow' ? 1_000 : 30_000);
+
 /** All of it, so that a target that runs nothing but what is approved runs this. */
 export const contractPlan: UpgradePlan = {
   version: 1,

@@ -13,7 +13,7 @@ import type { Order, UpgradeTarget } from '@perennial/connectors/upgrade/ports';
 import { planHash } from '@perennial/domain/upgrade/plan/hash';
 import type { Step, UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { describe, expect, type TestContext, test, vi } from 'vitest';
-import { type ContractStep, contractPlan, questions, steps } from './contract-plan.ts';
+import { type ContractStep, contractPlan, mostMs, questions, steps } from './contract-plan.ts';
 
 export type SiteUnderTest = {
   /** As another worker opens it. */
@@ -116,7 +116,7 @@ export const targetContract = ({
       begun: () => vi.waitFor(async () => expect(await runs()).toBe(1), patience),
       execute: (id: ContractStep, over: Partial<Order> = {}) => own.execute(orderOf(id, over), { signal }),
       ask: (id: keyof typeof questions) =>
-        own.ask({ script: wrap(questions[id]), timeoutMs: 1_000 + ms, ...shared }, { signal }),
+        own.ask({ script: wrap(questions[id]), timeoutMs: mostMs(id) + ms, ...shared }, { signal }),
       /** Its scripts sleep for as many seconds as nobody else. */
       sleepers: async (seconds: number) =>
         (await processes())

@@ -1,8 +1,9 @@
 /** What would never be called is not taken in: addresses of webhooks, of sites, and of the steps at sites. */
+import type { FieldFault } from '@perennial/domain/errors';
+import { membersOf } from '@perennial/domain/input/salvage';
 import { allowedAt, allowedIn, type SiteAllow } from '@perennial/domain/net/allow';
 import { destinationOf } from '@perennial/domain/net/destination';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import { invalid } from '@perennial/service-kit/problem';
 
 export type Callable = {
   /** Hosts and networks that webhooks may have though they are internal or without TLS. */
@@ -47,19 +48,19 @@ const addressesOf = (name: RegisterName, tenant: string, row: object, open: Call
   }
 };
 
-/** @throws DomainError `request.invalid` with one fault per address, `/rows/0/checks/1/url`. */
-export const requireCallable = (
+/** One fault per address, `/rows/0/checks/1/url`; of rows that have other faults, too. */
+export const callableFaults = (
   name: RegisterName,
   tenant: string,
-  rows: readonly object[],
+  rows: readonly unknown[],
   at: (i: number) => string,
   open: Callable,
-): void => {
-  const errors = rows.flatMap((row, i) =>
-    addressesOf(name, tenant, row, open).flatMap(({ path, url, allow, setting }) => {
-      const found = destinationOf(url, allow, setting);
-      return 'fault' in found ? [{ path: `${at(i)}${path}`, code: found.code, message: found.fault }] : [];
-    }),
+): FieldFault[] =>
+  rows.flatMap((row, i) =>
+    addressesOf(name, tenant, Object.fromEntries(membersOf(row)), open).flatMap(
+      ({ path, url, allow, setting }) => {
+        const found = destinationOf(url, allow, setting);
+        return 'fault' in found ? [{ path: `${at(i)}${path}`, code: found.code, message: found.fault }] : [];
+      },
+    ),
   );
-  if (errors.length > 0) throw invalid(errors);
-};

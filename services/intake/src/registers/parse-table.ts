@@ -2,7 +2,6 @@ import { isTimeZone } from '@perennial/domain/calendar/zone';
 import type { FieldFault } from '@perennial/domain/errors';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
-import { invalid } from '@perennial/service-kit/problem';
 
 /** A name that is no time zone would make every instant of the row's tickets unwritable. */
 const zoneFaults = (row: unknown, at: string): FieldFault[] =>
@@ -14,12 +13,12 @@ const zoneFaults = (row: unknown, at: string): FieldFault[] =>
     ? [{ path: `${at}/timeZone`, code: 'unknown', message: 'use an IANA time zone such as Asia/Shanghai' }]
     : [];
 
-/** Checks every row and reports every fault; `at` says where row `i` stands in what the caller sent. */
+/** Rows as the register has them, without those that have `errors`; `at` says where row `i` stands in what the caller sent. */
 export const parseTable = <N extends RegisterName>(
   name: N,
-  rows: unknown[],
+  rows: readonly unknown[],
   at: (i: number) => string,
-): RegisterRow<N>[] => {
+): { good: RegisterRow<N>[]; errors: FieldFault[] } => {
   const errors: FieldFault[] = [];
   const good: RegisterRow<N>[] = [];
   rows.forEach((row, i) => {
@@ -28,6 +27,5 @@ export const parseTable = <N extends RegisterName>(
     else errors.push(...faultsOf(parsed.error).map((f) => ({ ...f, path: `${at(i)}${f.path}` })));
     errors.push(...zoneFaults(row, at(i)));
   });
-  if (errors.length > 0) throw invalid(errors.slice(0, 200));
-  return good;
+  return { good, errors };
 };

@@ -117,7 +117,7 @@ export const readTable = async (register: RegisterName, bytes: Uint8Array, type:
       if (value !== undefined) put(row, field, value);
     });
     // A sheet has room for one contact; the register keeps several.
-    if (register === 'customers' && 'contacts' in row && !Array.isArray(row.contacts))
+    if (register !== 'people' && 'contacts' in row && !Array.isArray(row.contacts))
       row.contacts = [row.contacts];
     return row;
   });

@@ -194,6 +194,21 @@ describe('import', () => {
     expect((await world.as('agent', 'GET', '/v1/registers/sites/good-2')).status).toBe(404);
   });
 
+  test('what is wrong with rows by themselves, beside each other and by what they name is told at once', async () => {
+    const rows = [
+      { id: 'hall-1', customer: 'nobody', timeZone: 'Mars/North', url: 'http://10.0.0.1/' },
+      { id: 'hall-1', name: 'Hall 1', customer: 'acme' },
+    ];
+    const { status, json } = await put('sites', rows);
+    expect(status).toBe(422);
+    expect(json.errors).toMatchObject([
+      { path: '/rows/0/name', code: 'missing' },
+      { path: '/rows/0/timeZone', code: 'unknown' },
+      { path: '/rows/1/id', code: 'duplicate' },
+      { path: '/rows/0/url', code: 'scheme' },
+      { path: '/rows/0/customer', code: 'unknown' },
+    ]);
+  });
   test('dryRun says what would happen and changes nothing, faults included', async () => {
     const csv = 'id,name\nzeta,Zeta\nacme,Acme renamed\n';
     expect((await importCsv('customers', csv, '?dryRun=true')).json).toEqual({

@@ -8,8 +8,7 @@ import type { RemovableRegister } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../deps.ts';
 import { document } from '../document.ts';
-import { requireCallable } from '../registers/callable.ts';
-import { parseTable } from '../registers/parse-table.ts';
+import { checkRows } from '../registers/check-rows.ts';
 import { previewRows, putRows } from '../registers/put-rows.ts';
 import { inFile, rowsOf } from '../registers/read-rows.ts';
 import { readTable, type Table } from '../registers/read-table.ts';
@@ -97,8 +96,7 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     });
     const { rows, reason } = parseJson(body, await readText(c));
     const at = (i: number) => `/rows/${i}`;
-    const parsed = parseTable(name, rows, at);
-    requireCallable(name, scope.tenant, parsed, at, open);
+    const parsed = await checkRows(store, scope, name, { rows, at, open });
     return c.json(await putRows(store, scope, name, parsed, { at, reason }));
   });
   document(app, {
@@ -124,10 +122,9 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
         throw invalid([
           { path: '/rows', code: 'tooMany', message: `import at most ${maxRows} rows at once` },
         ]);
-      const parsed = parseTable(name, rows, at);
-      requireCallable(name, scope.tenant, parsed, at, open);
+      const parsed = await checkRows(store, scope, name, { rows, at, open });
       return dryRun
-        ? { ...(await previewRows(store, scope, name, parsed, at)), dryRun }
+        ? { ...(await previewRows(store, scope, name, parsed)), dryRun }
         : await putRows(store, scope, name, parsed, { at, reason });
     };
     const type = c.req.header('Content-Type') ?? '';

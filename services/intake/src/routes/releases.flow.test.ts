@@ -1,3 +1,4 @@
+import { fleetPlan } from '@perennial/testkit/flow/fleet';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openWorld, type World } from '../testing/world.ts';
 
@@ -48,6 +49,40 @@ test('a release is entered, read by customers, held against sites, and withdrawn
   });
   expect(withdrawn.json).toMatchObject({ state: 'withdrawn' });
   expect((await world.as('lead', 'GET', '/v1/releases?state=released')).json.items).toEqual([]);
+});
+
+test('an SBOM is read when a release comes with it, and tells what differs from the release before', async () => {
+  const upload = async (document: unknown): Promise<string> => {
+    const raw = JSON.stringify(document);
+    const { json } = await world.as('lead', 'POST', '/v1/attachments', {
+      raw,
+      type: 'application/octet-stream',
+    });
+    return json.sha256;
+  };
+  const addWith = async (version: string, document: unknown) => {
+    const raw = yaml().replace('erp', 'lims').replace('1.3.0', version);
+    const path = `/v1/releases?sbom=${await upload(document)}`;
+    return world.as('lead', 'POST', path, { raw, type: 'application/yaml' });
+  };
+  const sbom = (...components: object[]) => ({ bomFormat: 'CycloneDX', specVersion: '1.6', components });
+  expect((await addWith('1.0.0', { name: 'lims' })).json.errors).toMatchObject([
+    { path: '/sbom', code: 'sbom' },
+  ]);
+  const first = await addWith('1.0.0', sbom({ name: 'openssl', version: '3.5.0' }));
+  expect(first.json).toMatchObject({ sbom: { format: 'cyclonedx', specVersion: '1.6', components: 1 } });
+  await addWith('1.1.0', sbom({ name: 'openssl', version: '3.5.4' }, { name: 'zlib', version: '1.3' }));
+  const components = {
+    since: '1.0.0',
+    added: [{ name: 'zlib', version: '1.3' }],
+    removed: [],
+    updated: [{ name: 'openssl', from: '3.5.0', to: '3.5.4' }],
+  };
+  expect((await world.as('acme', 'GET', '/v1/releases/lims@1.1.0')).json).toMatchObject({ components });
+  const plan = fleetPlan({ release: { product: 'lims', version: '1.1.0' } });
+  expect((await world.as('lead', 'POST', '/v1/upgrades/check', { body: { plan } })).json).toMatchObject({
+    components,
+  });
 });
 
 test('releases that wait for each other are refused at the line of their needs', async () => {

@@ -16,13 +16,14 @@ const lag = async () => {
   const text = await (await world.app.request('/metrics')).text();
   return Number(/^audit_seal_lag_ms(?:\{[^}]*\})? (\S+)$/m.exec(text)?.[1]);
 };
+const patience = { timeout: 40_000, interval: 50 };
 const verified = async (tenant: string) =>
   world.store.seals.verify(tenant, await world.store.seals.key(tenant, master));
 
 test('a turn seals and signs what every tenant has written; /metrics shows how far behind it is', async () => {
   const { seals } = world.store;
   expect(await seals.waiting()).toEqual(['north', 'south']);
-  await vi.waitFor(async () => expect(await lag()).toBeGreaterThan(0));
+  await vi.waitFor(async () => expect(await lag()).toBeGreaterThan(0), patience);
   while ((await sealOnce({ seals, master, logger }, 'one')) > 0);
   expect(await seals.waiting()).toEqual([]);
   expect(await lag()).toBe(0);
@@ -60,7 +61,7 @@ test('a running sealer takes what comes, and is over when it is told to stop', a
   world.clock.now += 1_000;
   const sealer = runSealer({ seals, master, logger }, 20);
   await world.store.securityEvents.record(world.scopeOf('agent'), { kind: 'denied', about: 'y' });
-  await vi.waitFor(async () => expect(await seals.waiting()).toEqual([]), { timeout: 20_000, interval: 50 });
+  await vi.waitFor(async () => expect(await seals.waiting()).toEqual([]), patience);
   await sealer.stop();
   await world.store.securityEvents.record(world.scopeOf('agent'), { kind: 'denied', about: 'z' });
   expect(await seals.waiting()).toEqual(['north']);

@@ -7,6 +7,7 @@ const steps: Record<string, unknown> = {
   verify: { checks: [{ kind: 'data', result: 'pass' }] },
   rollback: { result: 'equal', reason: 'for us' },
   close: {},
+  repeat: { reason: 'for us' },
   withdraw: { reason: 'for us' },
   assess: { result: 'effective', note: 'for us' },
 };
@@ -18,8 +19,8 @@ export const fleetRows: TenancyRow[] = [
       path: ({ change }) => `/v1/changes/${change}/${name}`,
       call: { body },
       bohai: [403],
-      // A key that names nobody neither asks for signatures nor carries out.
-      other: [name === 'approve' || name === 'execute' ? 403 : 404],
+      // A key that names nobody neither asks for signatures, carries out nor enters anything.
+      other: [['approve', 'execute', 'repeat'].includes(name) ? 403 : 404],
     }),
   ),
   { route: 'GET /v1/changes', path: () => '/v1/changes?customer=acme', bohai: [200], other: [200] },

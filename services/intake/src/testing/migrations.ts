@@ -8,7 +8,7 @@ import type { JobAnswer } from '@perennial/domain/migration/job/answer';
 import type { JobKind, JobQuestion } from '@perennial/domain/migration/job/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import { refusals } from '@perennial/domain/migration/run/refusals/rules';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { facts, fresh, legacy } from '@perennial/domain/migration/testing/a-migration';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/store/ports';
@@ -75,7 +75,10 @@ export const migrationDouble = (store: Store, now: () => number) => {
     await store.migrations.flush({ workflowId, runId: 'run', record, events: [], deliveries: [] });
   };
   const stopping = new AbortController();
-  const deps: MigrationDeps = { command, runJob, stopping: stopping.signal };
-  return { deps, applied, asked, outside, answers, become, stop: () => stopping.abort() };
+  /** What workers say while they copy; to be set. */
+  const heldUp: HoldUp[] = [];
+  const holdUps = async (): Promise<HoldUp[]> => [...heldUp];
+  const deps: MigrationDeps = { command, runJob, holdUps, stopping: stopping.signal };
+  return { deps, applied, asked, outside, answers, become, heldUp, stop: () => stopping.abort() };
 };
 export type MigrationDouble = ReturnType<typeof migrationDouble>;

@@ -37,6 +37,7 @@ const people = {
   ann: { role: 'engineer' },
   qiu: { role: 'qa' },
   lei: { role: 'lead' },
+  mei: { role: 'engineer' },
   owen: { role: 'customer-owner', customer: 'acme' },
   bo: { role: 'customer-owner', customer: 'bohai' },
   sun: { role: 'qa', tenant: 'south' },

@@ -14,10 +14,20 @@ import type { World } from './world.ts';
 
 const site = 'acme-shanghai';
 
-/** The plan of a run: nothing else is shown to agents. */
-export const approve = async ({ store, scopeOf }: World, plan: UpgradePlan): Promise<void> => {
+/** The plan of a run, signed or not: agents are shown what is signed, and nothing else. */
+export const approve = async (
+  { store, scopeOf }: World,
+  plan: UpgradePlan,
+  state: 'pending' | 'executing' = 'executing',
+): Promise<void> => {
   const no = await store.upgrades.nextNumber('north');
-  await store.upgrades.open(scopeOf('lead'), anUpgrade({ tenant: 'north', no, plan }));
+  const opening = anUpgrade({ tenant: 'north', no, plan });
+  await store.upgrades.open(scopeOf('lead'), opening);
+  const { planHash, rev } = opening.record;
+  const about = { gate: 'plan', attempt: 1, no: `${no}.plan.1`, policy: 'standard', at: 1 } as const;
+  const approvals = [{ ...about, planHash, state, mayNotExecute: [] }];
+  const record = { ...opening.record, approvals, rev: rev + 1 };
+  await store.upgrades.flush({ workflowId: 'w', runId: 'r', record, events: [], deliveries: [] });
 };
 
 /** Registers an agent and gives it a folder; `serve` starts it. */

@@ -52,11 +52,7 @@ export const upgradeDouble = (store: Store, now: () => number) => {
       const stored = await store.upgrades.plan(record.tenant, record.planHash);
       if (!stored) throw new Error(`the plan of ${record.upgrade} is not there`);
       const terms = siteTermsOf(stored.plan);
-      const state = beginSite(
-        { record, terms, edition: 2, isFree },
-        { id: record.workflow.id, runId: 'run' },
-        now(),
-      );
+      const state = beginSite({ record, terms, isFree }, { id: record.workflow.id, runId: 'run' }, now());
       const refusal = siteRefusalOf(state, given);
       if (refusal) throw refused(refusal, siteRefusals[refusal]);
       const next = applySite(

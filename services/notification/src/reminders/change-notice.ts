@@ -1,4 +1,4 @@
-/** The letters of a notice: to the customer's contacts, then to the account manager where nobody answers. */
+/** The letters of a notice: to the contacts of the customer and of the sites, then to the account manager where nobody answers. */
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { calledOffText, changeNoticeText, silenceText } from '@perennial/i18n/change-notice';
@@ -15,18 +15,20 @@ const toContacts = async (
 ): Promise<Delivery[]> => {
   const { registers } = deps.store;
   const { tenant, no, customer } = notice;
-  const [row, site] = await Promise.all([
+  const [row, ...sites] = await Promise.all([
     registers.get(scope, 'customers', customer),
-    registers.get(scope, 'sites', notice.sites[0] ?? ''),
+    ...notice.sites.map((id) => registers.get(scope, 'sites', id)),
   ]);
-  const timeZone = site?.timeZone ?? 'Asia/Shanghai';
-  return (row?.contacts ?? []).flatMap(({ email }, i) => {
-    if (email === undefined || row === undefined) return [];
-    const { locale } = row;
+  if (!row) return [];
+  const { locale } = row;
+  const timeZone = sites[0]?.timeZone ?? 'Asia/Shanghai';
+  const contacts = [row, ...sites].flatMap((one) => one?.contacts ?? []);
+  const addresses = new Set(contacts.flatMap(({ email }) => email ?? []));
+  return [...addresses].map((address, i) => {
     const payload = (what === 'told' ? changeNoticeText : calledOffText)({ notice, timeZone }, locale);
     const id = `notice/${tenant}/${no}/${what}/${i}/email`;
-    const to = { recipient: `contact-${i + 1}`, address: email, locale };
-    return [mailOf({ id, tenant, customer, event: 'change-notice', ...to, payload, about: no, now })];
+    const to = { recipient: `contact-${i + 1}`, address, locale };
+    return mailOf({ id, tenant, customer, event: 'change-notice', ...to, payload, about: no, now });
   });
 };
 

@@ -37,6 +37,10 @@ beforeAll(async () => {
   await registers.put(scope, 'people', people, undefined);
   const sites = [
     siteRow.parse({ id: 'acme-shanghai', name: 'Shanghai', customer: 'acme', accountManager: 'mia' }),
+    siteRow.parse({
+      ...{ id: 'acme-suzhou', name: 'Suzhou', customer: 'acme' },
+      contacts: [...contacts, { name: 'Liu Yan', email: 'liu@acme.example' }],
+    }),
     siteRow.parse({ id: 'bohai-tianjin', name: 'Tianjin', customer: 'bohai' }),
   ];
   await registers.put(scope, 'sites', sites, undefined);
@@ -88,6 +92,13 @@ test('whoever was told of a change that is called off is told of that, and not a
   expect(letter).toMatchObject({ to: 'chen@acme.example', subject: expect.stringContaining('变更取消') });
   now = given.acknowledgeBy;
   expect(await turn()).toEqual([]);
+});
+
+test('contacts of the sites are told, too, and nobody twice', async () => {
+  const sites = ['acme-shanghai', 'acme-suzhou'];
+  const { no } = await store.changeNotices.give(scope, aNotice({ sentAt: now, sites, content: 'sites' }));
+  expect(await receivers()).toEqual(['chen@acme.example', 'liu@acme.example']);
+  await store.changeNotices.acknowledge(scope, no, { at: now });
 });
 
 test('who has answered is left alone', async () => {

@@ -39,6 +39,27 @@ test.each([
 });
 
 test.each([
+  ['en', ['What the rules did', 'What the source holds'], 'whole row'],
+  ['zh-CN', ['清洗规则的执行结果', '源数据剖析'], '整行'],
+])(
+  'in %s it says what the source held and the rules did; a report without the figures stays as it was',
+  async (lang, titles, whole) => {
+    const textOf = async (report: MigrationReport) => {
+      const { app, putReport } = routesFor(scopeOf('customer-owner', 'acme'));
+      putReport(report, after(121));
+      return (await app.request(`/exports/migration.html?run=M-1001&lang=${lang}`)).text();
+    };
+    const { rules = [], profile = [], ...before } = aReport();
+    const counted = rules.map((one) => ({ ...one, fixed: one.fixed * 1_000 }));
+    const page = await textOf({ ...before, profile, rules: counted });
+    for (const shown of [...titles, whole, 'trim', '12,000', 'items.fname', '1 – 2,000'])
+      expect(page).toContain(shown);
+    const old = await textOf(before);
+    for (const title of titles) expect(old).not.toContain(title);
+  },
+);
+
+test.each([
   ['html', 'en', 'text/html', '<!doctype html>'],
   ['pdf', 'zh-CN', 'application/pdf', '%PDF'],
 ])('%s in %s is a file, and the trail knows its hash', async (format, lang, type, begins) => {

@@ -79,10 +79,11 @@ test('a quiet stream says that it is alive', async () => {
 test('polling stops when the client has gone', async () => {
   const { app, scopes } = world();
   await readUntil(await app.request('/v1/live'), 'caught-up');
-  await new Promise((resolve) => setTimeout(resolve, 20));
-  const asked = scopes.length;
-  await new Promise((resolve) => setTimeout(resolve, 50));
-  expect(scopes.length).toBe(asked);
+  // It learns of that a moment later; as long as it polls, it asks every millisecond.
+  for (let asked = -1; asked !== scopes.length; ) {
+    asked = scopes.length;
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
 });
 
 test('a service that stops ends its streams', async () => {

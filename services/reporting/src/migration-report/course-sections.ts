@@ -106,10 +106,10 @@ export const timelineSection = ({ phases, deeds, asOf }: MigrationReport, say: S
       { title: say.word('actual'), align: 'end', share: 18 },
       { title: '', align: 'end' },
     ],
-    rows: phases.map(({ phase, startedAt, plannedMs, tookMs, late }) => [
+    rows: phases.map(({ phase, startedAt, plannedMs, dueAt, tookMs, late }) => [
       names[phase],
       say.at(startedAt),
-      say.span(plannedMs),
+      dueAt === undefined ? say.span(plannedMs) : { text: say.span(plannedMs), note: `→ ${say.at(dueAt)}` },
       say.span(tookMs),
       late ? { text: say.word('late'), tone: 'bad' } : say.word('inTime'),
     ]),

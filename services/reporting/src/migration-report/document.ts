@@ -4,17 +4,21 @@ import type { PrintedDocument, Section } from '../document/model.ts';
 import { cutoverSection, issuesSection, laterWritesSection, timelineSection } from './course-sections.ts';
 import { ledgerSection, quarantineSection, risksSection, verificationSection } from './measured-sections.ts';
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
+import { profileSections } from './profile-section.ts';
+import { ruleSections } from './rules-section.ts';
 import { type Sayer, sayer, timeZone } from './say.ts';
 import { approvalsSection } from './signed-sections.ts';
 
-const sections: readonly ((report: MigrationReport, say: Sayer) => Section)[] = [
+const sections: readonly ((report: MigrationReport, say: Sayer) => Section | Section[])[] = [
   requirementsSection,
   mappingSection,
+  profileSections,
   rehearsalsSection,
   approvalsSection,
   ledgerSection,
   verificationSection,
   quarantineSection,
+  ruleSections,
   risksSection,
   cutoverSection,
   laterWritesSection,
@@ -75,7 +79,7 @@ export const migrationDocument = (
       { value: `${passed} / ${verification.tables.length}`, label: say.word('tablesPassed') },
       { value: say.span(cutovers.at(-1)?.downtimeMs), label: say.word('downtime') },
     ],
-    sections: [...sections.map((section) => section(report, say)), signOff(say)],
+    sections: [...sections.flatMap((section) => section(report, say)), signOff(say)],
     proof: {
       title: say.word('proof'),
       lead: say.word('proofLead'),

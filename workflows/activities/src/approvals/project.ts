@@ -23,6 +23,7 @@ const told: Partial<Record<ApprovalEventKind, EventKind>> = {
   'revoked': 'rejected',
   'escalated': 'escalated',
   'glass-broken': 'escalated',
+  'review-due': 'approval-requested',
   'review-overdue': 'escalated',
 };
 

@@ -33,10 +33,11 @@ const wantedBy = ({ kind, data }: ApprovalEvent, record: ApprovalRecord): Wanted
         persons: [author.id],
       };
     case 'glass-broken':
+    case 'review-due':
     case 'review-overdue':
       return {
         roles: [...(policy.breakGlass?.reviewers ?? [])],
-        persons: breakGlass ? [author.id, breakGlass.by.id] : [],
+        persons: [author.id, ...(breakGlass ? [breakGlass.by.id] : [])],
       };
     default:
       return { roles: [], persons: [] };

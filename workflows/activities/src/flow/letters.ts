@@ -19,17 +19,19 @@ export type LetterAbout = {
   no: string;
   workflowId: string;
   author: string;
+  /** Others who are told of single events, by kind. */
+  others?: Readonly<Record<string, readonly string[]>>;
 };
 
 const addresseesOf = async (
   { registers }: LetterDeps,
-  { tenant, customer, author, workflowId }: LetterAbout,
+  { tenant, customer, author, workflowId, others = {} }: LetterAbout,
 ): Promise<(event: Event) => Addressee[]> => {
   const scope: Scope = { tenant, actor: systemActor, requestId: workflowId };
   const people = await everyItem((page) => registers.list(scope, 'people', page));
   const manager = people.find(({ id }) => id === author)?.manager;
   return ({ kind }) => {
-    const own = kind.endsWith('-escalated') ? [author, manager] : [author];
+    const own = [author, ...(kind.endsWith('-escalated') ? [manager] : []), ...(others[kind] ?? [])];
     return people.flatMap(({ id, roles, contacts, locale, customer: of }) =>
       contacts.email !== undefined &&
       (own.includes(id) || (roles.includes('project-manager') && (of === undefined || of === customer)))

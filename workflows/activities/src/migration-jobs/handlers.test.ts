@@ -1,5 +1,7 @@
 import { setupFault } from '@perennial/connectors/database/source-error';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
+import type { Plan } from '@perennial/domain/migration/plan/rules';
+import { aPlan } from '@perennial/domain/migration/testing/a-migration';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jobHandlers } from './handlers.ts';
 
@@ -62,5 +64,17 @@ test('a schema, a secret or a folder that is not there is the asker’s to corre
   await expect(introspect('secret:MARIADB')).rejects.toMatchObject({
     code: 'request.invalid',
     message: expect.stringContaining('say which: kind: mysql'),
+  });
+});
+
+test('of a plan both connections are told, each at its place', async () => {
+  const plan: Plan = {
+    ...aPlan(),
+    source: { kind: 'postgres', connection: 'secret:MISSING' },
+    target: { kind: 'postgres', connection: 'secret:WRONG' },
+  };
+  await expect(handlers['inspect-plan']({ plan }, of)).rejects.toMatchObject({
+    code: 'request.invalid',
+    details: { errors: [{ path: '/source/connection' }, { path: '/target/connection' }] },
   });
 });

@@ -5,9 +5,9 @@ import { openSource } from '@perennial/connectors/database/open-source';
 import { listQuarantine } from '@perennial/connectors/database/quarantine/list';
 import { fixRow, type Settlement, waiveRow } from '@perennial/connectors/database/quarantine/settle-row';
 import { isSetupFault, SourceError } from '@perennial/connectors/database/source-error';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import type { HeldRowFixed, HeldRowName, HeldRowWaived, Jobs } from '@perennial/domain/migration/job/rules';
-import type { ConnectionName, Source, Target } from '@perennial/domain/migration/plan/rules';
+import type { ConnectionName, Plan, Source, Target } from '@perennial/domain/migration/plan/rules';
 import type { StepDeps } from '../migration/deps.ts';
 import { loadName, type OpenRun, withPlan, withRun } from '../migration/open-run.ts';
 import { openTable } from '../migration/open-table.ts';
@@ -15,6 +15,8 @@ import { factsOf } from '../migration/probe.ts';
 import type { JobHandlers } from './answer.ts';
 import { laterWritesOf } from './later-writes.ts';
 import { prove } from './prove.ts';
+
+type Inspection = Jobs['inspect-plan']['answers'];
 
 const codes = {
   credentials: ['28P01', '28000', 'ER_ACCESS_DENIED_ERROR', 'ER_DBACCESS_DENIED_ERROR'],
@@ -72,6 +74,37 @@ const describe = async (deps: StepDeps, database: Source | Target, tenant: strin
   }
 };
 
+/** Each database by itself, so that its author is told of both connections, and at their places in the plan. */
+const wrongEnds = async (deps: StepDeps, plan: Plan, tenant: string): Promise<FieldFault[]> => {
+  const faults: FieldFault[] = [];
+  for (const side of ['source', 'target'] as const)
+    try {
+      await asked(`/${side}/connection`, () => describe(deps, plan[side], tenant));
+    } catch (error) {
+      if (!(error instanceof DomainError)) throw error;
+      // One that is only away is tried again by whoever asks again.
+      faults.push(...(error.details.errors ?? []));
+    }
+  return faults;
+};
+
+const inspectPlan = async (deps: StepDeps, plan: Plan, tenant: string): Promise<Inspection> => {
+  try {
+    return await asked('/plan', () =>
+      withPlan(deps, { tenant, no: 'check' }, plan, async (run) => ({
+        source: await run.sourceInfo(),
+        target: await run.targetInfo(),
+        facts: await factsOf(run),
+      })),
+    );
+  } catch (error) {
+    const errors = await wrongEnds(deps, plan, tenant);
+    if (errors.length === 0) throw error;
+    const message = errors.map((one) => `${one.path}: ${one.message}`).join('; ');
+    throw new DomainError('request.invalid', message, { errors }, { cause: error });
+  }
+};
+
 const nameOf = ({ table, chunk, ordinal }: HeldRowName) => ({ name: table, chunk, ordinal });
 
 /** Writes held-back rows of one table, `values` in place of what the source sent. */
@@ -88,14 +121,7 @@ const fixerOf = async (run: OpenRun, table: string, settling: Settlement) => {
 /** What a worker does for requests about migrations: it alone reaches the databases. */
 export const jobHandlers = (deps: StepDeps): JobHandlers => ({
   'introspect': ({ database }, { tenant }) => asked('/connection', () => describe(deps, database, tenant)),
-  'inspect-plan': ({ plan }, { tenant }) =>
-    asked('/plan', () =>
-      withPlan(deps, { tenant, no: 'check' }, plan, async (run) => ({
-        source: await run.sourceInfo(),
-        target: await run.targetInfo(),
-        facts: await factsOf(run),
-      })),
-    ),
+  'inspect-plan': ({ plan }, { tenant }) => inspectPlan(deps, plan, tenant),
   'list-held': ({ no, planHash, load, query }, { tenant }) =>
     withRun(deps, { tenant, no, planHash, load }, async ({ target, run }) => {
       if (!(await hasLedgerTable(target, 'quarantine'))) return { rows: [] };

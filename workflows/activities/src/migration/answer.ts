@@ -1,13 +1,7 @@
 import type { Answer } from '@perennial/definitions/migration/activities';
 import type { Finding } from '@perennial/domain/migration/run/rules';
 import { type CheckResult, verdictOf } from '@perennial/domain/migration/verdict/rules';
-
-/** The workflow carries so many; what is beyond is counted. */
-const most = 50;
-const longest = 300;
-
-export const clip = (text: string): string =>
-  text.length <= longest ? text : `${text.slice(0, longest - 1).toWellFormed()}…`;
+import { capped, clip } from '../flow/capped.ts';
 
 const findingOf = ({
   level,
@@ -33,12 +27,8 @@ export const answerOf = (
   results: readonly (CheckResult & { table?: string })[],
   more: Partial<Answer> = {},
 ): Answer => {
-  const findings = results.flatMap(findingOf);
-  const kept = findings.slice(0, most);
-  const last = kept.at(-1);
-  if (findings.length > most && last !== undefined)
-    kept[most - 1] = { ...last, evidence: clip(`${findings.length - most} findings more; ${last.evidence}`) };
-  return { verdict: verdictOf(results), findings: kept, ...more };
+  const findings = capped(results.flatMap(findingOf), more);
+  return { verdict: verdictOf(results), findings, ...more };
 };
 
 /** Of a step that does something rather than looks at something. */

@@ -6,6 +6,8 @@ const everyMs = 2_000;
 export type Beating = {
   signal: AbortSignal;
   beat: (progress: unknown) => void;
+  /** Says at once what holds the work up, for whoever follows the run, until it is called with nothing. */
+  waits: (why?: string) => void;
   /** After how much silence the server gives the work to another worker, in ms. */
   silenceMs: number;
   /** When this attempt was asked for, by the server's clock. */
@@ -22,7 +24,10 @@ const usualSilenceMs = 45_000;
 export const beating = async <T>(work: (beating: Beating) => Promise<T>): Promise<T> => {
   const context = Context.current();
   let progress: unknown;
-  const timer = setInterval(() => context.heartbeat(progress), everyMs);
+  let why: string | undefined;
+  const tell = (): void =>
+    context.heartbeat(why === undefined ? progress : { ...Object(progress), waits: why });
+  const timer = setInterval(tell, everyMs);
   try {
     return await work({
       signal: context.cancellationSignal,
@@ -30,6 +35,11 @@ export const beating = async <T>(work: (beating: Beating) => Promise<T>): Promis
       since: context.info.currentAttemptScheduledTimestampMs,
       beat: (told) => {
         progress = told;
+      },
+      waits: (now) => {
+        if (now === why) return;
+        why = now;
+        tell();
       },
     });
   } catch (error) {

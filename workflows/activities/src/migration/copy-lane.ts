@@ -14,6 +14,7 @@ import { type OpenRun, stepOfTarget, withSource } from './open-run.ts';
 import { openTable } from './open-table.ts';
 import { rest } from './rest.ts';
 import { longestRestMs, paceOfLane } from './throttle.ts';
+import { unlessRefused } from './unless-refused.ts';
 import { waitForSeat } from './wait-for-seat.ts';
 
 /** Between two looks whether another lane has given a chunk back. */
@@ -24,7 +25,7 @@ type Lane = Parameters<CopyActivities['copyLane']>[0];
 const takeTurn = async (
   run: OpenRun,
   { table, lane, chunks: most }: Lane,
-  { signal, beat, silenceMs }: Beating,
+  { signal, beat, waits, silenceMs }: Beating,
   { seat, since }: { seat: number; since: number },
 ): Promise<LaneTurn> => {
   const { spec, mapper, writes, collisions } = await openTable(run, table);
@@ -48,7 +49,7 @@ const takeTurn = async (
     leaseMs: silenceMs,
     signal,
     most,
-    pace: paceOfLane(run, { seat, signal, over }),
+    pace: paceOfLane(run, { seat, signal, waits, over }),
     beat,
   };
   for (;;) {
@@ -68,18 +69,14 @@ export const copyLane =
   (deps: StepDeps): CopyActivities['copyLane'] =>
   (of) => {
     let tries = 0;
-    return stepOfTarget(deps, of, async (target, beats, reached) => {
+    const turn = stepOfTarget(deps, of, async (target, beats, reached) => {
       // One more after a database was away, which takes back what the one before held. The next attempt is later still.
       const since = beats.since + tries++;
       // A load that was begun by an earlier release may lack what this one notes.
       await createLedger(target.target);
       const isLeft = async (): Promise<boolean> => (await leftOf(target.target, target.run, of.table)) > 0;
       const until = Date.now() + longestRestMs;
-      const seat = await waitForSeat(
-        target,
-        beats.signal,
-        async () => Date.now() < until && (await isLeft()),
-      );
+      const seat = await waitForSeat(target, beats, async () => Date.now() < until && (await isLeft()));
       if (seat === undefined) {
         // Asked before the counts: those of a table that is done are whole.
         const done = !(await isLeft());
@@ -96,4 +93,5 @@ export const copyLane =
         }
       });
     });
+    return unlessRefused(turn);
   };

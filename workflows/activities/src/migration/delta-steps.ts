@@ -2,15 +2,18 @@ import { CannotFollow } from '@perennial/connectors/database/delta/ports';
 import { verifySource } from '@perennial/connectors/database/verify/verify-source';
 import type { Answer, MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
-import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { isReadAgain } from '@perennial/domain/migration/plan/delta-method';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { answerOf, clip, passed } from './answer.ts';
+import { clip } from '../flow/capped.ts';
+import { answerOf, passed } from './answer.ts';
 import type { Beating } from './beating.ts';
+import { accountsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
-import { applyChanges, methodOf, openChanges } from './open-changes.ts';
+import { heldBackCheck } from './held-back-check.ts';
+import { applyChanges, openChanges } from './open-changes.ts';
 import { type OpenRun, stepOfRun } from './open-run.ts';
-import { openTable } from './open-table.ts';
+import { type OpenTable, openTable } from './open-table.ts';
+import { rereadTables } from './reread-tables.ts';
 
 type DeltaSteps = Pick<MigrationStepActivities, 'startDelta' | 'applyDelta' | 'stopDelta' | 'lastDelta'>;
 
@@ -22,45 +25,64 @@ const apply = async (run: OpenRun, { signal, beat }: Beating, still: boolean): P
   if (following === undefined) return passed({ counts: { applied: 0, lagMs: 0, caughtUp: 1 } });
   try {
     const applied = await applyChanges(run, following, run.run, { signal, beat, still });
-    return passed({ counts: { applied, lagMs: 0, caughtUp: 1 } });
+    const accounts = await accountsOf(run);
+    return passed({ counts: { applied, lagMs: 0, caughtUp: 1 }, accounts });
   } finally {
     await following.changes.close();
   }
 };
 
-/**
- * Changes that nobody has followed, or only as far as a column tells them; and those of a table where values are looked
- * up, which are no changes of the rows that look them up.
- */
-export const isReadAgain = (plan: Plan, table: TablePlan, source: SchemaInfo): boolean =>
-  methodOf(plan, table, source) !== 'log' || lookupsOf(table).length > 0;
+type Unfollowed = { name: string; open: OpenTable; check: Awaited<ReturnType<typeof verifySource>> };
 
 /** The source stands still now, and has to hold what was copied. */
-const unfollowedChecks = async (
+const readAgain = async (
   run: OpenRun,
+  names: readonly string[],
   { signal, beat }: Beating,
-): Promise<(CheckResult & { table: string })[]> => {
-  const info = await run.sourceInfo();
-  const results: (CheckResult & { table: string })[] = [];
-  for (const table of run.plan.tables.filter((one) => isReadAgain(run.plan, one, info))) {
-    const open = await openTable(run, table.name);
+): Promise<Unfollowed[]> => {
+  const results: Unfollowed[] = [];
+  for (const name of names) {
+    const open = await openTable(run, name);
     const check = await verifySource({
       ...open,
       run: run.run,
-      name: table.name,
+      name,
       source: run.source,
       target: run.target,
       merges: open.collisions === 'merge',
       signal,
-      beat: (rows) => beat({ table: table.name, rows }),
+      beat: (rows) => beat({ table: name, rows }),
     });
-    const looked = [...new Set(lookupsOf(table).map((one) => one.table))].join(', ');
-    const remedy = `; where ${looked} has changed, update the rows of ${table.from} it concerns, if only to what they are`;
-    const isStale = check.verdict === 'failed' && looked !== '';
-    const evidence = isStale ? `${check.evidence}${remedy}` : check.evidence;
-    results.push({ ...check, evidence, table: table.name });
+    results.push({ name, open, check });
   }
   return results;
+};
+
+const resultOf = ({ name, open: { table }, check }: Unfollowed): CheckResult & { table: string } => {
+  const { differing: _, ...result } = check;
+  const looked = [...new Set(lookupsOf(table).map((one) => one.table))].join(', ');
+  const remedy = `; where ${looked} has changed, update the rows of ${table.from} it concerns, if only to what they are`;
+  const isStale = check.verdict === 'failed' && looked !== '';
+  return { ...result, evidence: isStale ? `${check.evidence}${remedy}` : check.evidence, table: name };
+};
+
+/** Whatever has changed unseen is written now, as far as it can be told which rows it is. */
+const settleUnfollowed = async (run: OpenRun, beats: Beating) => {
+  const info = await run.sourceInfo();
+  const names = run.plan.tables.filter((one) => isReadAgain(run.plan, one, info)).map(({ name }) => name);
+  const first = await readAgain(run, names, beats);
+  const changed = first.flatMap(({ check: { differing }, ...of }) =>
+    differing ? [{ ...of, differing }] : [],
+  );
+  const written = await rereadTables(run, changed, beats.signal);
+  if (written.names.length === 0) return { checks: first.map(resultOf), rows: 0 };
+  // Rows of other tables may have waited for the ones that came.
+  await apply(run, beats, true);
+  const again = await readAgain(run, written.names, beats);
+  const checks = first.map((one) => resultOf(again.find(({ name }) => name === one.name) ?? one));
+  // Those that came up before the go are settled; of these nobody has heard yet.
+  for (const table of written.names) checks.push({ ...(await heldBackCheck(run, table)), table });
+  return { checks, rows: written.rows };
 };
 
 export const deltaSteps = (deps: StepDeps): DeltaSteps => ({
@@ -81,11 +103,13 @@ export const deltaSteps = (deps: StepDeps): DeltaSteps => ({
   applyDelta: (of) => stepOfRun(deps, of, (run, beats) => apply(run, beats, false)),
   lastDelta: (of) =>
     stepOfRun(deps, of, async (run, beats) => {
-      const applied = await apply(run, beats, true);
-      const unfollowed = await unfollowedChecks(run, beats);
-      return unfollowed.length === 0
-        ? applied
-        : answerOf(unfollowed, applied.counts === undefined ? {} : { counts: applied.counts });
+      const { counts = {} } = await apply(run, beats, true);
+      const { checks, rows } = await settleUnfollowed(run, beats);
+      const all = {
+        counts: { ...counts, applied: (counts.applied ?? 0) + rows },
+        accounts: await accountsOf(run),
+      };
+      return checks.length === 0 ? passed(all) : answerOf(checks, all);
     }),
   stopDelta: (of) =>
     stepOfRun(deps, of, async (run) => {

@@ -9,4 +9,6 @@ export type StepDeps = {
   resolveSecret: ConnectorHost['resolveSecret'];
   /** What was measured, for the report. */
   reports: Pick<MigrationReportRepository, 'note' | 'sources' | 'seal'>;
+  /** Runs what is no work but a rest, while others have this one's place at the worker; absent where places are many. */
+  aside?: <T>(resting: () => Promise<T>) => Promise<T>;
 };

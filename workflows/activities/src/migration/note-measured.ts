@@ -3,11 +3,12 @@ import {
   countLaterWrites,
   createLaterWrites,
 } from '@perennial/connectors/database/delta/reverse/later-writes';
+import { ruleTotals } from '@perennial/connectors/database/ledger/rule-totals';
 import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { heldByRule } from '@perennial/connectors/database/quarantine/held-by-rule';
 import type { Measured, ReportCheck } from '@perennial/domain/migration/report/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import { clip } from './answer.ts';
+import { clip } from '../flow/capped.ts';
 import type { StepDeps } from './deps.ts';
 import { loadName, type OpenRun } from './open-run.ts';
 
@@ -20,12 +21,15 @@ export const reportCheck = ({ level, id, verdict, evidence, summary }: CheckResu
   evidence: clip(summary ?? evidence),
 });
 
+type Ledger = Pick<Measured, 'rows' | 'held' | 'rules'>;
+
 /** By table; one that the ledger does not know is not there. */
 export const ledgerOf = async ({
   target,
   run,
-}: Pick<OpenRun, 'target' | 'run'>): Promise<Map<string, Pick<Measured, 'rows' | 'held'>>> => {
+}: Pick<OpenRun, 'target' | 'run'>): Promise<Map<string, Ledger>> => {
   const held = Map.groupBy(await heldByRule(target, run), ({ name }) => name);
+  const rules = Map.groupBy(await ruleTotals(target, run), ({ name }) => name);
   return new Map(
     (await totalsOf(target, run)).map(({ name, read, written, quarantined, merged }) => [
       name,
@@ -37,6 +41,7 @@ export const ledgerOf = async ({
           merged: Number(merged),
         },
         held: (held.get(name) ?? []).map(({ name: _, ...rows }) => rows),
+        rules: (rules.get(name) ?? []).map(({ name: _, ...counts }) => counts),
       },
     ]),
   );

@@ -15,27 +15,11 @@ import { updatedAt } from '@perennial/connectors/database/delta/source/updated-a
 import { ledgerWatermarks } from '@perennial/connectors/database/delta/source/watermarks';
 import { keyByMapping, keyFromKey, sameKey } from '@perennial/connectors/database/delta/target-key';
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
-import { sameSet } from '@perennial/domain/migration/check/find';
+import { methodOf } from '@perennial/domain/migration/plan/delta-method';
 import { parentColumns } from '@perennial/domain/migration/plan/parent-columns';
-import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
-import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { ApplicationFailure } from '@temporalio/activity';
 import type { OpenRun } from './open-run.ts';
 import { type OpenTable, openTable } from './open-table.ts';
-
-type Method = 'log' | 'none';
-
-/**
- * Files are not followed, and neither is a table without a key, or one joined by something else, unless the plan insists:
- * a changed row of it could not be found again. What is not followed is read again behind the freeze, and has to be as
- * it was when it was copied.
- */
-export const methodOf = (plan: Plan, table: TablePlan, source: SchemaInfo): Method | 'updatedAt' => {
-  if (plan.source.kind === 'files') return 'none';
-  const key = table.key ?? source.tables.find((one) => one.name === table.from)?.primaryKey ?? [];
-  const named = key.length > 0 && (table.merge ?? []).every(({ on }) => sameSet(on, key));
-  return table.delta?.by ?? (named ? 'log' : 'none');
-};
 
 /** One name for each run, in what every engine takes. */
 export const slotName = (run: string): string =>
@@ -143,6 +127,9 @@ const keepsKey = ({ table, spec, writes }: OpenTable): boolean =>
     );
   });
 
+/** The source's key is all it takes to tell where a row lies in the target. */
+export const saysKey = (open: OpenTable): boolean => keepsKey(open) || open.keyMapper !== undefined;
+
 const targetKeyOf = (open: OpenTable): DeltaTable['keyOf'] => {
   const { mapper, spec, writes, keyMapper } = open;
   if (keepsKey(open)) return sameKey;
@@ -151,7 +138,7 @@ const targetKeyOf = (open: OpenTable): DeltaTable['keyOf'] => {
     : keyFromKey(keyMapper, spec);
 };
 
-const deltaTable = ({ name, open }: Following['tables'][number]): DeltaTable => ({
+export const deltaTable = ({ name, open }: Following['tables'][number]): DeltaTable => ({
   name,
   from: sourcesOf(open),
   spec: open.spec,

@@ -78,8 +78,16 @@ export const stepOfTarget = <T>(
   work: (target: OpenTarget, beats: Beating, reached: () => void) => Promise<T>,
 ): Promise<T> =>
   beating((beats) =>
-    outlast(beats.signal, async (reached) =>
-      withTarget(deps, ref, await storedPlan(deps, ref), (target) => work(target, beats, reached)),
+    outlast(
+      beats.signal,
+      async (reached) =>
+        withTarget(deps, ref, await storedPlan(deps, ref), (target) =>
+          work(target, beats, () => {
+            beats.waits();
+            reached();
+          }),
+        ),
+      { away: () => beats.waits('a database or the store does not answer') },
     ),
   );
 

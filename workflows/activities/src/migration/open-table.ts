@@ -1,4 +1,5 @@
 import type { ReadSpec, WriteSpec } from '@perennial/connectors/database/ports';
+import { UnusablePlan } from '@perennial/domain/migration/expression/cell';
 import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
 import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf, type TableMapper } from '@perennial/domain/migration/row/mapper';
@@ -34,6 +35,19 @@ export const infoOf = (tables: readonly TableInfo[], name: string, side: string)
   return info;
 };
 
+/** Columns that are gone since the plan was checked come back by somebody's hand, not by trying again. */
+const fitting = (shared: Parameters<typeof mapperOf>[0]): TableMapper => {
+  try {
+    return mapperOf(shared);
+  } catch (error) {
+    if (!(error instanceof UnusablePlan)) throw error;
+    throw ApplicationFailure.nonRetryable(
+      `the plan does not fit the databases any more: ${error.message}`,
+      'migration.schemaChanged',
+    );
+  }
+};
+
 /** The plan of a table's key: nothing else of a row could keep it from being made. */
 const keyPlan = ({ name, from, to, columns, rules = [] }: TablePlan, key: readonly string[]): TablePlan => ({
   name,
@@ -60,11 +74,11 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
     lookups,
     ...(run.plan.source.timeZone === undefined ? {} : { timeZone: run.plan.source.timeZone }),
   };
-  const mapper = mapperOf({ ...shared, table });
+  const mapper = fitting({ ...shared, table });
   const mode = table.mode ?? 'upsert';
   const key = table.key ?? sourceTable.primaryKey;
   const [main, ...parts] = mapper.writes;
-  const keyMapper = mapperOf({ ...shared, table: keyPlan(table, main.upsertKey) });
+  const keyMapper = fitting({ ...shared, table: keyPlan(table, main.upsertKey) });
   return {
     table,
     spec: {

@@ -7,18 +7,20 @@ import { countsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
 import { stepOfTarget, withSource } from './open-run.ts';
 import { openTable } from './open-table.ts';
+import { unlessRefused } from './unless-refused.ts';
 import { waitForSeat } from './wait-for-seat.ts';
 
 export const planTable =
   (deps: StepDeps): CopyActivities['planTable'] =>
-  (of) =>
-    stepOfTarget(deps, of, async (target, { signal }, reached) => {
+  (of) => {
+    const planned = stepOfTarget(deps, of, async (target, beats, reached) => {
       await createLedger(target.target);
-      await waitForSeat(target, signal, async () => true);
+      await waitForSeat(target, beats, async () => true);
       return withSource(target, async (run) => {
         reached();
         const open = await openTable(run, of.table);
-        await beginTable(run.target, run.source, {
+        // Its buckets tell how large it is: few rows are one chunk, and a second lane would only look on.
+        const lanes = await beginTable(run.target, run.source, {
           run: run.run,
           name: of.table,
           planHash: of.planHash,
@@ -28,8 +30,17 @@ export const planTable =
         // Copied already, and tried again: what it refers to may have come since.
         if (done) {
           const { target: client, schema, run: load } = run;
-          await writeLateRows({ ...open, target: client, schema, run: load, name: of.table, signal });
+          await writeLateRows({
+            ...open,
+            target: client,
+            schema,
+            run: load,
+            name: of.table,
+            signal: beats.signal,
+          });
         }
-        return { ...(await countsOf(run, of.table)), done };
+        return { ...(await countsOf(run, of.table)), done, lanes };
       });
     });
+    return unlessRefused(planned);
+  };

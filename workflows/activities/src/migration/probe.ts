@@ -6,9 +6,10 @@ import { waves } from '@perennial/domain/migration/check/order';
 import { tablesRead } from '@perennial/domain/migration/check/reads';
 import type { PlanFacts } from '@perennial/domain/migration/check/rules';
 import type { Finding } from '@perennial/domain/migration/run/rules';
-import { clip } from './answer.ts';
+import { capped, clip } from '../flow/capped.ts';
 import type { StepDeps } from './deps.ts';
 import { type OpenRun, stepOfRun } from './open-run.ts';
+import { textsOf } from './texts-of.ts';
 import { writtenTables } from './written-tables.ts';
 
 /** Checks of the cut-over and invariants, which would else be found wanting when the old system stands still. */
@@ -49,13 +50,18 @@ export const factsOf = async (run: OpenRun): Promise<PlanFacts> => {
   ]);
   return {
     refusedQueries: await refusedQueries(run, target.roles),
+    sourceTexts: await textsOf(run, source),
+    policed: { source: source?.policed ?? [], target: target.policed },
     targetRows: target.rows,
     seesLag: target.seesLag,
+    ...(source && { sourceSees: source.sees }),
     targetRoles: target.roles,
     rights: { ...(source && { source: source.rights }), target: target.rights, ledger: target.ledger },
     ...(target.diskFree === undefined ? {} : { diskFree: target.diskFree }),
     ...(source?.indexes === undefined ? {} : { sourceIndexes: source.indexes }),
     ...(source?.changeLog === undefined ? {} : { changeLog: source.changeLog }),
+    ...(source?.identities === undefined ? {} : { identities: source.identities }),
+    ...(source?.blindTriggers === undefined ? {} : { blindTriggers: source.blindTriggers }),
     ...(source?.changeTriggers === undefined ? {} : { changeTriggers: source.changeTriggers }),
   };
 };
@@ -69,14 +75,14 @@ export const probe =
       const errors = checkPlan(run.plan, source, target, await factsOf(run)).filter(
         (f) => f.level === 'error',
       );
-      const findings = errors.slice(0, 50).map(
+      const findings = errors.map(
         ({ path, code, message, remedy }): Finding => ({
           id: `plan.${code}${path.replaceAll('/', '.')}`,
           verdict: 'failed',
           evidence: clip(`${path}: ${message}; ${remedy}`),
         }),
       );
-      if (errors.length > 0) return { verdict: 'failed', findings };
+      if (errors.length > 0) return { verdict: 'failed', findings: capped(findings) };
       const level = new Map(
         waves(run.plan, target).flatMap((names, wave) => names.map((name): [string, number] => [name, wave])),
       );

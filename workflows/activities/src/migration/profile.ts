@@ -2,20 +2,18 @@ import type { KeyHashes } from '@perennial/connectors/database/profile/key-hashe
 import { profileTable, type TableFacts } from '@perennial/connectors/database/profile/profile-table';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import type { Finding } from '@perennial/domain/migration/run/rules';
-import { clip } from './answer.ts';
+import { capped, clip } from '../flow/capped.ts';
 import type { Beating } from './beating.ts';
 import type { StepDeps } from './deps.ts';
+import { noteProfile, numbersIn, type ProfiledTable } from './note-profile.ts';
 import { type OpenRun, stepOfRun } from './open-run.ts';
 import { openTable } from './open-table.ts';
+import { paceOfReader } from './throttle.ts';
 
 /** What rows of a table point at. */
-type Pointer = { parent: string; hashes: KeyHashes };
-export type Profiled = {
-  tables: TableFacts[];
-  /** Rows whose parent is not in the source either. */
-  orphans: number;
-};
+type Pointer = { table: string; parent: string; hashes: KeyHashes };
 
+/** Rows whose parent is not in the source either. */
 const orphansOf = (pointers: readonly Pointer[], keys: ReadonlyMap<string, KeyHashes>): number =>
   pointers.reduce((sum, { parent, hashes }) => {
     const parents = keys.get(parent);
@@ -24,13 +22,18 @@ const orphansOf = (pointers: readonly Pointer[], keys: ReadonlyMap<string, KeyHa
   }, 0);
 
 /** Reads every table of the source once, tries the mapping on each row, and looks for repeated keys and orphans. */
-export const profileRun = async (run: OpenRun, { signal, beat }: Beating): Promise<Profiled> => {
+export const profileRun = async (
+  run: OpenRun,
+  { signal, beat, waits }: Beating,
+  { aside }: Pick<StepDeps, 'aside'> = {},
+): Promise<ProfiledTable[]> => {
   const { tables: targets } = await run.targetInfo();
-  const tables: TableFacts[] = [];
+  const tables: Omit<ProfiledTable, 'orphans'>[] = [];
   const keys = new Map<string, KeyHashes>();
   const pointers: Pointer[] = [];
+  const pace = paceOfReader(run, { signal, waits, ...(aside && { aside }) });
   for (const { name } of run.plan.tables) {
-    const { spec, mapper, writes, table } = await openTable(run, name);
+    const { spec, mapper, writes, table, sourceTable } = await openTable(run, name);
     const foreign = (targets.find((one) => one.name === table.to)?.foreignKeys ?? []).filter((key) =>
       key.columns.every((column) => mapper.targetColumns.includes(column)),
     );
@@ -40,19 +43,27 @@ export const profileRun = async (run: OpenRun, { signal, beat }: Beating): Promi
       name,
       spec,
       mapper,
+      numbers: numbersIn(sourceTable.columns),
       keyColumns: writes[0].upsertKey.length,
       references,
       signal,
       beat: (rows) => beat({ table: name, rows }),
+      ...(pace && { pace }),
     });
-    tables.push(profiled.facts);
+    tables.push({ facts: profiled.facts, columns: sourceTable.columns });
     keys.set(table.to, profiled.keys.keys);
     for (const { name: id, parent } of references) {
       const hashes = profiled.keys.references.get(id);
-      if (hashes !== undefined) pointers.push({ parent, hashes });
+      if (hashes !== undefined) pointers.push({ table: name, parent, hashes });
     }
   }
-  return { tables, orphans: orphansOf(pointers, keys) };
+  return tables.map((one) => ({
+    ...one,
+    orphans: orphansOf(
+      pointers.filter(({ table }) => table === one.facts.name),
+      keys,
+    ),
+  }));
 };
 
 /** Rows that the plan's rules hold back are counted, for whoever approves the load; a rule that stops it has to be dealt with. */
@@ -73,16 +84,18 @@ export const profile =
   (deps: StepDeps): MigrationStepActivities['profile'] =>
   (of) =>
     stepOfRun(deps, of, async (run, beats) => {
-      const { tables, orphans } = await profileRun(run, beats);
+      const profiled = await profileRun(run, beats, deps);
+      await noteProfile(deps, of, profiled);
+      const tables = profiled.map(({ facts }) => facts);
       const findings = tables.flatMap(stopsOf);
       return {
         verdict: findings.length === 0 ? 'passed' : 'failed',
-        findings: findings.slice(0, 50),
+        findings: capped(findings),
         counts: {
           read: sum(tables, (t) => t.rows),
           rejected: sum(tables, (t) => t.rejectedRows),
           repeatedKeys: sum(tables, (t) => t.repeatedKeys),
-          orphans,
+          orphans: profiled.reduce((total, { orphans }) => total + orphans, 0),
         },
       };
     });

@@ -1,5 +1,7 @@
 import type { MigrationRecordActivities } from '@perennial/definitions/migration/activities';
+import { joined, sinceOf } from '@perennial/domain/flow/parts/rules';
 import type { MigrationEventKind } from '@perennial/domain/migration/run/rules';
+import { systemActor } from '@perennial/domain/scope/rules';
 import { migrationText } from '@perennial/i18n/migration';
 import { lettersOf } from '../flow/letters.ts';
 import type { RecordDeps } from './record.ts';
@@ -22,7 +24,15 @@ const told: ReadonlySet<MigrationEventKind> = new Set([
 /** Writes a run's read model, its events and letters. A store that is down is retried until it is back. */
 export const projectMigration =
   (deps: RecordDeps): MigrationRecordActivities['projectMigration'] =>
-  async ({ record, events }) => {
+  async (projection, ...parts) => {
+    const since = sinceOf(parts);
+    const { tenant: of, no: run } = projection.record;
+    const stored =
+      since === undefined
+        ? undefined
+        : await deps.migrations.get({ tenant: of, actor: systemActor, requestId: run }, run);
+    if (stored?.rev !== since) return 'unknown';
+    const { record, events } = joined(projection, parts, stored && { record: stored, events: [] });
     const { tenant, customer, no, author, workflow } = record;
     const deliveries = await lettersOf(
       deps,
@@ -31,4 +41,5 @@ export const projectMigration =
       (event, locale) => migrationText(event, record, locale),
     );
     await deps.migrations.flush({ ...deps.origin(), record, events, deliveries });
+    return 'written';
   };

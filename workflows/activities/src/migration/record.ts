@@ -5,7 +5,7 @@ import { draftGateApproval } from './draft-gate-approval.ts';
 import { projectMigration } from './project.ts';
 
 export type RecordDeps = {
-  migrations: Pick<MigrationRepository, 'flush'>;
+  migrations: Pick<MigrationRepository, 'flush' | 'get'>;
   registers: Pick<RegisterRepository, 'get' | 'list'>;
   origin: () => { workflowId: string; runId: string };
   now: () => number;

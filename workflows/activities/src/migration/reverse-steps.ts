@@ -9,7 +9,8 @@ import {
 } from '@perennial/connectors/database/delta/reverse/later-writes';
 import type { Answer, MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import type { LaterWriteState } from '@perennial/domain/migration/back/rules';
-import { answerOf, clip, passed } from './answer.ts';
+import { clip } from '../flow/capped.ts';
+import { answerOf, passed } from './answer.ts';
 import type { Beating } from './beating.ts';
 import type { StepDeps } from './deps.ts';
 import { dialectOf } from './open-changes.ts';

@@ -17,8 +17,10 @@ const measureAgain = (deps: StepDeps, scope: Scope, of: RunRef): Promise<void> =
     const known = sources?.measured ?? [];
     const changed = known.flatMap((measured) => {
       const now = measured.load === loadName ? ledger.get(measured.table) : undefined;
-      const { rows, held } = measured;
-      return now && JSON.stringify(now) !== JSON.stringify({ rows, held }) ? [{ ...measured, ...now }] : [];
+      const { rows, held, rules } = measured;
+      return now && JSON.stringify(now) !== JSON.stringify({ rows, held, rules })
+        ? [{ ...measured, ...now }]
+        : [];
     });
     await deps.reports.note(of.tenant, of.no, [
       ...changed,

@@ -2,8 +2,11 @@
 import { paceOf, payPace } from '@perennial/connectors/database/ledger/pace';
 import type { LanePace } from '@perennial/connectors/database/load/run-lane';
 import { lagOf } from '@perennial/connectors/database/probe/lag';
+import type { ReadPace } from '@perennial/connectors/database/profile/read-paced';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Limits } from '@perennial/domain/migration/run/rules';
+import type { Beating } from './beating.ts';
+import type { StepDeps } from './deps.ts';
 import { isWithinHours } from './hours.ts';
 import type { OpenRun } from './open-run.ts';
 import { rest } from './rest.ts';
@@ -43,22 +46,74 @@ export const rateFor = (
   return hours && isWithinHours(now, timeZone, hours) ? undefined : rowsPerSecond;
 };
 
+/** What is said of a rate to whoever wonders why it goes no faster. */
+const slowness = ({ hours }: NonNullable<Throttle>, byHand: Limits, rate: number): string => {
+  if (byHand.rowsPerSecond !== undefined) return `${rate} rows a second are set by hand`;
+  const allows = `the plan allows ${rate} rows a second`;
+  return hours ? `outside ${hours.from} to ${hours.to} ${allows}` : allows;
+};
+
+type Databases = Pick<OpenRun, 'plan' | 'target' | 'source'>;
+
+/** Why nobody may go on now: others need the databases, and come first. Without figures that change at every look. */
+const strainOn = async ({ plan, target, source }: Databases): Promise<string | undefined> => {
+  const { maxActiveSessions, maxLagMs } = plan.throttle ?? {};
+  if (maxActiveSessions !== undefined && ((await source.server?.busy()) ?? 0) > maxActiveSessions)
+    return `more than ${maxActiveSessions} sessions are at work on the source`;
+  if (maxLagMs !== undefined && (await lagOf(target, source)) > maxLagMs)
+    return `a standby or replica is more than ${maxLagMs} ms behind`;
+  return undefined;
+};
+
+type Waiting = Pick<Beating, 'signal' | 'waits'>;
+
+/**
+ * For whoever reads alone, before there is a ledger: as the plan says. Undefined: it sets no limit. `aside` runs what is
+ * no work, only a rest.
+ */
+export const paceOfReader = (
+  run: Databases,
+  { signal, waits, aside = (resting) => resting() }: Waiting & Pick<StepDeps, 'aside'>,
+): ReadPace | undefined => {
+  const { throttle = {}, source } = run.plan;
+  if ((throttle.rowsPerSecond ?? throttle.maxActiveSessions ?? throttle.maxLagMs) === undefined)
+    return undefined;
+  let rate: number | undefined;
+  let paidUntil = 0;
+  return {
+    next: async () => {
+      for (;;) {
+        rate = rateFor(throttle, {}, new Date(), source.timeZone);
+        const strain = await strainOn(run);
+        waits(strain ?? (rate === undefined ? undefined : slowness(throttle, {}, rate)));
+        const owedMs = rate === undefined ? 0 : paidUntil - performance.now();
+        const waitMs = strain === undefined ? owedMs : lookAgainMs;
+        if (waitMs <= 0) return rate === undefined ? {} : { rows: rate };
+        await aside(() => rest(Math.min(waitMs, lookAgainMs), signal));
+      }
+    },
+    done: async ({ read, tookMs }) => {
+      paidUntil = performance.now() - tookMs + (rate === undefined ? 0 : (read * 1_000) / rate);
+    },
+  };
+};
+
 /** `seat`: of this lane. `over` is told when it rests for so long that its turn had better end. */
 export const paceOfLane = (
-  { plan, run, target, source }: Pick<OpenRun, 'plan' | 'run' | 'target' | 'source'>,
-  { seat, signal, over }: { seat: number; signal: AbortSignal; over: () => void },
+  run: Databases & Pick<OpenRun, 'run'>,
+  { seat, signal, waits, over }: Waiting & { seat: number; over: () => void },
 ): LanePace => {
-  const { throttle, chunk } = plan;
+  const { throttle = {}, chunk, source } = run.plan;
   /** At which the chunk under way is read. */
   let rate: number | undefined;
-  const isBehind = async (): Promise<boolean> =>
-    throttle?.maxLagMs !== undefined && (await lagOf(target, plan.source.kind, source)) > throttle.maxLagMs;
   return {
     next: async () => {
       for (const until = Date.now() + longestRestMs; ; ) {
-        const { restMs, ...byHand } = await paceOf(target, run);
-        rate = rateFor(throttle, byHand, new Date(), plan.source.timeZone);
-        const waitMs = Math.max(rate === undefined ? 0 : restMs, (await isBehind()) ? lookAgainMs : 0);
+        const { restMs, ...byHand } = await paceOf(run.target, run.run);
+        rate = rateFor(throttle, byHand, new Date(), source.timeZone);
+        const strain = await strainOn(run);
+        waits(strain ?? (rate === undefined ? undefined : slowness(throttle, byHand, rate)));
+        const waitMs = Math.max(rate === undefined ? 0 : restMs, strain === undefined ? 0 : lookAgainMs);
         const mayStay = seat <= seatsFor(throttle, byHand);
         if (mayStay && waitMs === 0) {
           // A chunk is read at full speed: at a low rate it has to be small, or the source feels it after all.
@@ -73,7 +128,7 @@ export const paceOfLane = (
       }
     },
     done: async ({ read, tookMs }) => {
-      if (rate !== undefined) await payPace(target, run, { costMs: (read * 1_000) / rate, tookMs });
+      if (rate !== undefined) await payPace(run.target, run.run, { costMs: (read * 1_000) / rate, tookMs });
     },
   };
 };

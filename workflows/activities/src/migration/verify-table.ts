@@ -1,4 +1,5 @@
 import { type VerifyTable, verifyTable as verify } from '@perennial/connectors/database/verify/verify-table';
+import { verifyWhole } from '@perennial/connectors/database/verify/verify-whole';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import { answerOf } from './answer.ts';
 import type { StepDeps } from './deps.ts';
@@ -26,7 +27,7 @@ export const verifyJobOf = async (run: OpenRun, name: string, watching: Watching
   };
 };
 
-/** The checks of one table, as the plan's level has it. */
+/** The checks of one table, as the plan's level has it; they leave nothing behind. */
 export const checksOf = async (run: OpenRun, name: string, watching: Watching) =>
   verify(await verifyJobOf(run, name, watching));
 
@@ -35,7 +36,7 @@ export const verifyTable =
   (deps: StepDeps): MigrationStepActivities['verifyTable'] =>
   (of) =>
     stepOfRun(deps, of, async (run, beats) => {
-      const compared = await checksOf(run, of.table, beats);
+      const compared = await verifyWhole(await verifyJobOf(run, of.table, beats));
       const checks = of.load === loadName ? [...compared, await heldBackCheck(run, of.table)] : compared;
       await noteTables(
         deps,

@@ -1,5 +1,6 @@
 import { paceOf } from '@perennial/connectors/database/ledger/pace';
 import { takeSeat } from '@perennial/connectors/database/ledger/seat';
+import type { Beating } from './beating.ts';
 import type { OpenTarget } from './open-run.ts';
 import { rest } from './rest.ts';
 import { seatsFor } from './throttle.ts';
@@ -12,12 +13,16 @@ const lookAgainMs = 100;
  */
 export const waitForSeat = async (
   { plan, run, target }: Pick<OpenTarget, 'plan' | 'run' | 'target'>,
-  signal: AbortSignal,
+  { signal, waits }: Pick<Beating, 'signal' | 'waits'>,
   isWorthIt: () => Promise<boolean>,
 ): Promise<number | undefined> => {
-  for (;;) {
-    const seat = await takeSeat(target, run, seatsFor(plan.throttle, await paceOf(target, run)));
+  for (let said = false; ; ) {
+    const seats = seatsFor(plan.throttle, await paceOf(target, run));
+    const seat = await takeSeat(target, run, seats);
+    if (seat !== undefined && said) waits();
     if (seat !== undefined || !(await isWorthIt())) return seat;
+    waits(`no more than ${seats} lanes may be at work at once`);
+    said = true;
     await rest(lookAgainMs, signal);
   }
 };

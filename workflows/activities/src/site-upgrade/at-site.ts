@@ -1,3 +1,4 @@
+import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
 import type { ProbedSite } from '@perennial/connectors/upgrade/health/site';
 import { openTarget, targetHostOf } from '@perennial/connectors/upgrade/open-target';
 import type { UpgradeTarget } from '@perennial/connectors/upgrade/ports';
@@ -8,6 +9,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { ApplicationFailure } from '@temporalio/activity';
 import { beating } from '../migration/beating.ts';
 import type { SiteDeps } from './deps.ts';
+import { heeding, tellingFlow } from './held-up.ts';
 
 export type OpenSite = {
   plan: UpgradePlan;
@@ -22,14 +24,24 @@ export type OpenSite = {
 
 const missing = (what: string): ApplicationFailure => ApplicationFailure.nonRetryable(what, 'notFound');
 
-/** Opens a site as its register names it, for one activity, and closes it again however that ends. */
+/** Whatever it says to that, it is there. */
+const answers = (target: UpgradeTarget, signal: AbortSignal): Promise<unknown> =>
+  target.facts({ signal }).catch((error: unknown) => {
+    if (signal.aborted || error instanceof SiteUnavailable) throw error;
+  });
+
+/**
+ * Opens a site as its register names it, for one activity, and closes it again however that ends. `mayBegin` rejects while the
+ * site is not to be touched. Why work is tried again is told to who looks at the upgrade.
+ */
 export const atSite = <T>(
   { store, connectors }: SiteDeps,
   of: Bounded,
   work: (site: OpenSite) => Promise<T>,
+  mayBegin?: () => Promise<void>,
 ): Promise<T> =>
   beating(async ({ signal }) => {
-    const { tenant, upgrade, site: id, planHash, givenAt, timeoutMs } = of;
+    const { tenant, upgrade, site: id, planHash, key, givenAt, timeoutMs } = of;
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const [stored, record, site] = await Promise.all([
       store.upgrades.plan(tenant, planHash),
@@ -40,9 +52,20 @@ export const atSite = <T>(
     if (!record) throw missing(`${upgrade} has no site ${id}`);
     if (!site) throw missing(`${id} is no longer in the register of sites`);
     if (!site.target) throw missing(`how steps are carried out at ${id} is not known: enter its \`target\``);
-    const host = targetHostOf(connectors, { tenant, site: id });
-    const target = await openTarget(site.target, host);
+    const telling = tellingFlow(key, record.heldUp);
+    const { agentBox } = connectors;
+    const host = targetHostOf(
+      agentBox ? { ...connectors, agentBox: (box) => heeding(agentBox(box), telling) } : connectors,
+      { tenant, site: id },
+    );
+    let target: UpgradeTarget | undefined;
     try {
+      await mayBegin?.();
+      target = await openTarget(site.target, host);
+      if (telling.isRepeated) {
+        await answers(target, signal);
+        await telling.goesOn();
+      }
       const { url, connection, prometheus } = site;
       const env = { PERENNIAL_SITE: id, PERENNIAL_FROM: record.from, PERENNIAL_TO: record.to };
       return await work({
@@ -56,7 +79,10 @@ export const atSite = <T>(
         // The clock of a workflow may be ahead of ours: then it has all its time.
         leftMs: () => Math.min(timeoutMs, Math.max(1, givenAt + timeoutMs - Date.now())),
       });
+    } catch (error) {
+      if (!signal.aborted) await telling.fails(error);
+      throw error;
     } finally {
-      await target.close();
+      await target?.close();
     }
   });

@@ -1,10 +1,15 @@
 /** Every gate of a site's upgrade at a real folder with real scripts: it passes what is sound, and sees what was corrupted. */
+import { createHash } from 'node:crypto';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Bounded, SiteAnswer } from '@perennial/definitions/site-upgrade/activities';
+import type { GateApproval } from '@perennial/domain/flow/rules';
+import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { planHash as planHashOf } from '@perennial/domain/upgrade/plan/hash';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import type { SiteOutcome } from '@perennial/domain/upgrade/site/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
@@ -14,6 +19,7 @@ import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { asActivity } from '../migration/testing/as-activity.ts';
 import { siteSteps } from './create.ts';
+import { siteRecords } from './record.ts';
 
 const tenant = freshName('north');
 const scope: Scope = { tenant, actor: systemActor, requestId: 'test' };
@@ -33,6 +39,10 @@ const plan: UpgradePlan = aPlan({
   regression: [{ id: 'functions', probe: says('functions'), expect: { equals: 'passed' } }],
   invariants: [{ id: 'stock', probe: says('stock') }],
 });
+
+const schema = { id: 'mended-schema', run: './schema 2', undo: './schema 2 undo', timeoutMs: 60_000 };
+const mended: UpgradePlan = { ...plan, select: {}, recipe: { ...plan.recipe, migrate: [schema] } };
+const origin = { workflowId: 'w', runId: 'r' };
 
 let store: Store;
 let home: string;
@@ -75,12 +85,32 @@ const openSite = async (of: UpgradePlan = plan) => {
       },
     },
   });
+  const records = siteRecords({ store, now: Date.now, origin: () => origin });
   const bounded = (): Bounded => ({
     ...{ tenant, upgrade: no, site, planHash, attempt: 1 },
-    ...{ givenAt: Date.now(), timeoutMs: 60_000 },
+    ...{ key: '1', givenAt: Date.now(), timeoutMs: 60_000 },
   });
   return {
     ...{ site, put, folder },
+    /** Gives the upgrade another plan than the one this site is upgraded by. */
+    replan: async (state: GateApproval<'plan'>['state'] = 'pending'): Promise<void> => {
+      const hash = planHashOf(mended);
+      const given = { hash, plan: mended, text: JSON.stringify(mended) };
+      await store.upgrades.putPlan(scope, given, { no, reason: 'the migration is mended' });
+      const run = await store.upgrades.get(scope, no);
+      if (!run) throw new Error(`${no} is not there`);
+      const about = { gate: 'plan', attempt: 2, no: `${no}.plan.2`, policy: 'p', at: 1 } as const;
+      const approvals = [{ ...about, planHash: hash, state, mayNotExecute: [] }];
+      const record = { ...run, planHash: hash, phase: 'rollout', approvals, rev: run.rev + 1 } as const;
+      await store.upgrades.flush({ ...origin, record, events: [], deliveries: [] });
+    },
+    end: async (outcome: SiteOutcome): Promise<void> => {
+      const before = await store.siteUpgrades.get(scope, no, site);
+      if (!before) throw new Error(`${site} is not planned`);
+      const record = { ...before, state: outcome, outcome, rev: before.rev + 1 };
+      await store.siteUpgrades.flush({ ...origin, record, events: [], deliveries: [] });
+    },
+    takeUp: () => records.openSite({ tenant, upgrade: no, site }),
     preflight: () => asActivity(() => steps.preflight({ ...bounded(), from: '1.0.0' })),
     measure: () => asActivity(() => steps.measureInvariants(bounded())),
     install: () => asActivity(() => steps.runStep({ ...bounded(), step: 'install', direction: 'run' })),
@@ -103,6 +133,20 @@ const verdicts = ({ results }: SiteAnswer) => Object.fromEntries(results.map((on
 /** What is not passed. */
 const seenIn = (answer: SiteAnswer): string[] =>
   answer.results.filter(({ verdict }) => verdict !== 'passed').map(({ id, verdict }) => `${id} ${verdict}`);
+
+test('an artefact that is not the one of the release is not installed', async () => {
+  const sha256 = createHash('sha256').update('new code').digest('hex');
+  const release = { ...plan.release, artefacts: [{ name: 'erp.tar', sha256 }] };
+  await store.releases.put(scope, aRelease({ ...release, from: '>=1.0.0' }), undefined);
+  const run = 'printf %s "$PERENNIAL_SHA256SUMS" | sha256sum -c';
+  const recipe = { ...plan.recipe, apply: [{ id: 'install', run, undo: 'true', timeoutMs: 60_000 }] };
+  const site = await openSite({ ...plan, recipe });
+  await site.put({ 'erp.tar': 'new code' });
+  expect(seenIn(await site.install())).toEqual([]);
+  const other = await openSite({ ...plan, recipe });
+  await other.put({ 'erp.tar': 'other code' });
+  expect(seenIn(await other.install())).toEqual(['install failed']);
+});
 
 test('a sound site passes every gate, and leaves what is compared with later', async () => {
   const site = await openSite();
@@ -133,10 +177,30 @@ test.each<[string, (site: Site) => Promise<unknown>, string[]]>([
     },
     ['site.tickets failed'],
   ],
+  ['a plan that was replaced meanwhile', ({ replan }) => replan(), ['site.plan failed']],
 ])('before anything is touched: %s', async (_, corrupt, seen) => {
   const site = await openSite();
   await corrupt(site);
   expect(seenIn(await site.preflight())).toEqual(seen);
+});
+
+test('a release that was withdrawn begins at no other site', async () => {
+  const release = { ...plan.release, version: '1.1.1' };
+  const site = await openSite({ ...plan, release });
+  await store.releases.put(scope, aRelease({ ...release, from: '>=1.0.0' }), undefined);
+  expect(seenIn(await site.preflight())).toEqual([]);
+  await store.releases.withdraw(scope, release, 'it loses lots');
+  expect((await site.preflight()).results).toContainEqual(
+    expect.objectContaining({ id: 'site.release', verdict: 'failed', isBinding: true }),
+  );
+});
+
+test('nobody lets a site pass whose way back would lead to another version than it has', async () => {
+  const site = await openSite();
+  await site.put({ version: '1.0.1' });
+  expect((await site.preflight()).results[0]).toMatchObject({ id: 'site.version', isBinding: true });
+  await site.put({ version: '' });
+  expect((await site.preflight()).results[0]).not.toHaveProperty('isBinding');
 });
 
 test('a disk with less room than the plan asks for is seen', async () => {
@@ -174,4 +238,24 @@ test('a step that fails says so, and asked for again is not done again', async (
   await site.put({ 'full-disk': '' });
   for (let i = 0; i < 2; i += 1) expect(seenIn(await site.install())).toEqual(['install failed']);
   expect(await readFile(join(site.folder, 'installed'), 'utf8')).toBe('x\n');
+});
+
+test('a site that was rolled back is taken up again by the new plan, and not before that is signed', async () => {
+  const site = await openSite();
+  await site.end('rolled-back');
+  await site.replan();
+  expect((await site.takeUp()).renewal).toEqual({ refusal: 'plan.unsigned' });
+  await site.replan('executing');
+  const { record, terms, renewal } = await site.takeUp();
+  expect(renewal).toMatchObject({ planHash: planHashOf(mended), terms: { migrate: [{ id: schema.id }] } });
+  // Until somebody takes it up, it is what it was.
+  expect([record.planHash, terms.migrate[0]?.id]).toEqual([planHashOf(plan), plan.recipe.migrate[0]?.id]);
+});
+
+test('a site on the new version keeps the plan that knows its way back', async () => {
+  const site = await openSite();
+  await site.end('done');
+  await site.replan('executing');
+  const { record, renewal } = await site.takeUp();
+  expect([record.planHash, renewal]).toEqual([planHashOf(plan), undefined]);
 });

@@ -1,7 +1,9 @@
 /** Looks at a site by the checks of its plan, one after the other, so that none slows the next. */
+import { createHash } from 'node:crypto';
 import { checkHealth } from '@perennial/connectors/upgrade/health/check';
 import { measure } from '@perennial/connectors/upgrade/health/measure';
 import type { Waiting } from '@perennial/connectors/upgrade/ports';
+import { bytesOf } from '@perennial/domain/flow/parts/rules';
 import { type HealthResult, judgeInvariant, type Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { HealthCheck, Invariant } from '@perennial/domain/upgrade/plan/rules';
 import type { Measured } from '@perennial/domain/upgrade/site/rules';
@@ -39,6 +41,13 @@ export const lookAtHealth = (
 const measureOne = (site: OpenSite, { probe }: Invariant, waiting: Waiting): Promise<Measurement> =>
   measure(probe, site.probed, waiting);
 
+/** Of a long value its hash does, which is the same where the value is. */
+const shortest = 48;
+const carried = (value: string): string =>
+  value.length <= shortest
+    ? value
+    : `sha256:${createHash('sha256').update(value).digest('hex').slice(0, 40)}`;
+
 /** What cannot be measured now cannot be compared later. */
 export const measureAll = (site: OpenSite, invariants: readonly Invariant[]): Promise<Looked[]> =>
   inTurn(site, invariants, async (one, waiting) => {
@@ -55,13 +64,22 @@ export const compareAll = (
 ): Promise<Looked[]> =>
   inTurn(site, invariants, async (one, waiting) => {
     const value = before[one.id];
-    const then = { evidence: 'not measured before', ...(value === undefined ? {} : { value }) };
-    return judgeInvariant(one, then, await measureOne(site, one, waiting));
+    const now = await measureOne(site, one, waiting);
+    const same = now.value !== undefined && value === carried(now.value) ? now.value : value;
+    const then = { evidence: 'not measured before', ...(same === undefined ? {} : { value: same }) };
+    return judgeInvariant(one, then, now);
   });
 
+/** They travel with every look at the site: as they are, unless there are hundreds of long ones. */
+const mostMeasured = 16_000;
+
 /** What was measured, to be compared with later. */
-export const measuredIn = (seen: readonly Looked[]): Measured =>
-  Object.fromEntries(seen.flatMap(({ id, value }) => (value === undefined ? [] : [[id, value]])));
+export const measuredIn = (seen: readonly Looked[]): Measured => {
+  const measured: Measured = {};
+  for (const { id, value } of seen) if (value !== undefined) measured[id] = value;
+  if (bytesOf(measured) <= mostMeasured) return measured;
+  return Object.fromEntries(Object.entries(measured).map(([id, value]) => [id, carried(value)]));
+};
 
 /** By what the site says of itself. Ids with a dot are ours: no check of a plan has one. */
 export const lookAtVersion = async (

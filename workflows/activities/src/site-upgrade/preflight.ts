@@ -1,10 +1,13 @@
-import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
+import type { Bounded, SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
+import { releaseId } from '@perennial/domain/release/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { withoutBaseline } from '@perennial/domain/upgrade/health/rules';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { answerSeen, type Seen } from './answer.ts';
 import { atSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
+import { SiteTaken } from './held-up.ts';
 import { lookAtHealth, lookAtVersion, measuredIn } from './look.ts';
 
 const space = (freeBytes: number | undefined, wanted: number | undefined): Seen[] => {
@@ -33,24 +36,60 @@ const tickets = async (
   };
 };
 
+/** Whoever took the site up again did so while the plan was being changed: what was signed for the old one lets nothing begin. */
+const replaced = async ({ store }: SiteDeps, { tenant, upgrade, planHash }: Bounded): Promise<Seen[]> => {
+  const run = await store.upgrades.get({ tenant, actor: systemActor, requestId: upgrade }, upgrade);
+  if (!run || run.planHash === planHash) return [];
+  const evidence =
+    'the plan of the upgrade was changed meanwhile: skip the site, and retry it once the new plan is signed';
+  return [{ id: 'site.plan', verdict: 'failed', evidence, tookMs: 0, isBinding: true }];
+};
+
+/** What its vendor has taken back meanwhile is installed nowhere else. */
+const withdrawn = async (
+  { store }: SiteDeps,
+  { tenant, upgrade }: Bounded,
+  { release }: UpgradePlan,
+): Promise<Seen[]> => {
+  const scope = { tenant, actor: systemActor, requestId: upgrade };
+  if ((await store.releases.get(scope, release))?.state !== 'withdrawn') return [];
+  const evidence = `${releaseId(release)} was withdrawn meanwhile: skip the site, or abort the upgrade`;
+  return [{ id: 'site.release', verdict: 'failed', evidence, tookMs: 0, isBinding: true }];
+};
+
+const otherVersion = ({ evidence }: Seen): Pick<Seen, 'evidence' | 'isBinding'> => ({
+  evidence: `${evidence}: skip it, correct \`installed\` in the register of sites, and plan it anew`,
+  isBinding: true,
+});
+
+/** Asked again until the other has ended, as a site that does not answer is. */
+const claim = async ({ store }: SiteDeps, of: Bounded): Promise<void> => {
+  const other = await store.siteUpgrades.claim(of);
+  if (other !== undefined) throw new SiteTaken(other, of.site);
+};
+
 export const preflight =
   (deps: SiteDeps): SiteStepActivities['preflight'] =>
   (of) =>
-    atSite(deps, of, async (site) => {
-      const { plan, record } = site;
-      const other = await deps.store.siteUpgrades.claim(of);
-      // Asked again until the other has ended, as a site that does not answer is.
-      if (other !== undefined)
-        throw new Error(`${other} is at work at ${of.site}: it has to end there first`);
-      const { seen: version, freeBytes } = await lookAtVersion(site, of.from);
-      // Also those of the regression pack that are compared with how they were before.
-      const compared = plan.regression.filter(({ baseline }) => baseline !== undefined);
-      const health = await lookAtHealth(site, [...plan.checks, ...compared].map(withoutBaseline), {});
-      const seen = [
-        version,
-        ...space(freeBytes, plan.preflight?.freeBytes),
-        ...(record.wave === 0 ? [] : [await tickets(deps, of)]),
-        ...health,
-      ];
-      return { ...(await answerSeen(deps, of, 'pre-flight', seen)), measured: measuredIn(health) };
-    });
+    atSite(
+      deps,
+      of,
+      async (site) => {
+        const { plan, record } = site;
+        const { seen, freeBytes } = await lookAtVersion(site, of.from);
+        // Also those of the regression pack that are compared with how they were before.
+        const compared = plan.regression.filter(({ baseline }) => baseline !== undefined);
+        const health = await lookAtHealth(site, [...plan.checks, ...compared].map(withoutBaseline), {});
+        const all = [
+          // The way back leads to the version that was planned from: at a site with another it would be a wrong one.
+          seen.verdict === 'failed' ? { ...seen, ...otherVersion(seen) } : seen,
+          ...space(freeBytes, plan.preflight?.freeBytes),
+          ...(await withdrawn(deps, of, plan)),
+          ...(record.wave === 0 ? [] : [await tickets(deps, of), ...(await replaced(deps, of))]),
+          ...health,
+        ];
+        const measured = measuredIn(health);
+        return { ...(await answerSeen(deps, of, 'pre-flight', all, { measured })), measured };
+      },
+      () => claim(deps, of),
+    );

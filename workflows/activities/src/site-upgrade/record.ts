@@ -1,6 +1,14 @@
-import type { SiteRecordActivities } from '@perennial/definitions/site-upgrade/activities';
+import type {
+  OpenedSite,
+  SiteRecordActivities,
+  SiteRef,
+} from '@perennial/definitions/site-upgrade/activities';
+import { inParts, joined } from '@perennial/domain/flow/parts/rules';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import { systemActor } from '@perennial/domain/scope/rules';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { siteText, toldOfSite } from '@perennial/i18n/upgrade';
 import { siteSchedule } from '@perennial/store/sites/schedule';
@@ -15,19 +23,47 @@ export type SiteRecordDeps = Pick<SiteDeps, 'store'> & {
 
 const missing = (what: string): ApplicationFailure => ApplicationFailure.nonRetryable(what, 'notFound');
 
-const openSite =
-  ({ store }: SiteRecordDeps): SiteRecordActivities['openSite'] =>
-  async ({ tenant, upgrade, site }) => {
+const readSite =
+  ({ store }: SiteRecordDeps) =>
+  async ({ tenant, upgrade, site }: Omit<SiteRef, 'planHash' | 'attempt'>): Promise<OpenedSite> => {
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const record = await store.siteUpgrades.get(scope, upgrade, site);
     if (!record) throw missing(`${upgrade} has no site ${site}`);
     const stored = await store.upgrades.plan(tenant, record.planHash);
     if (!stored) throw missing(`the plan ${record.planHash} of ${upgrade} is not in the store`);
-    const { plan } = stored;
-    const rehearsed =
-      record.wave === 0 ? undefined : await store.siteUpgrades.get(scope, upgrade, plan.rehearsal.site);
-    return { record, terms: siteTermsOf(plan, rehearsed) };
+    const rehearsedBy = async ({ rehearsal }: UpgradePlan): Promise<SiteUpgrade | undefined> =>
+      record.wave === 0 ? undefined : store.siteUpgrades.get(scope, upgrade, rehearsal.site);
+    const terms = siteTermsOf(stored.plan, await rehearsedBy(stored.plan));
+    if (record.outcome === undefined) return { record, terms };
+    const run = await store.upgrades.get(scope, upgrade);
+    const now = run && (await store.upgrades.plan(tenant, run.planHash));
+    if (!run || !now) throw missing(`${upgrade} or its plan is not in the store`);
+    const { ring } = (await store.registers.get(scope, 'sites', site)) ?? {};
+    const rehearsed = await rehearsedBy(now.plan);
+    const renewal = renewalOf(record, {
+      ...{ run, plan: now.plan },
+      ...(ring === undefined ? {} : { ring }),
+      ...(rehearsed ? { rehearsed } : {}),
+    });
+    return { record, terms, ...(renewal ? { renewal } : {}) };
   };
+
+/** Nobody writes to it while its workflow is about to take it over, so that the parts belong together. */
+const openSite = (deps: SiteRecordDeps): Pick<SiteRecordActivities, 'openSite' | 'openSitePart'> => {
+  const read = readSite(deps);
+  return {
+    openSite: async (of) => {
+      const [first, ...parts] = inParts(await read(of));
+      return { ...first, ...(parts.length === 0 ? {} : { parts: parts.length }) };
+    },
+    openSitePart: async ({ part, ...of }) => {
+      const [, ...parts] = inParts(await read(of));
+      const found = parts[part];
+      if (!found) throw missing(`${of.upgrade} ${of.site} has no part ${part}: it was written to meanwhile`);
+      return found;
+    },
+  };
+};
 
 const always = 365 * 86_400_000;
 
@@ -48,7 +84,8 @@ const windowOf =
 /** Writes a site's read model, its events and letters. A store that is down is retried until it is back. */
 const projectSite =
   (deps: SiteRecordDeps): SiteRecordActivities['projectSite'] =>
-  async ({ record, events }) => {
+  async (projection, ...parts) => {
+    const { record, events } = joined(projection, parts);
     const { store, origin, now } = deps;
     const { tenant, customer, upgrade, workflow } = record;
     // A rehearsal turns back because it is one, which is news to nobody.
@@ -63,7 +100,7 @@ const projectSite =
   };
 
 export const siteRecords = (deps: SiteRecordDeps): SiteRecordActivities => ({
-  openSite: openSite(deps),
+  ...openSite(deps),
   nextWindow: windowOf(deps),
   projectSite: projectSite(deps),
 });

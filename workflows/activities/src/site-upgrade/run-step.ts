@@ -2,6 +2,8 @@ import { OrderRefused } from '@perennial/connectors/upgrade/errors';
 import type { Order, OrderOutcome } from '@perennial/connectors/upgrade/ports';
 import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
+import type { Release } from '@perennial/domain/release/rules';
+import { systemActor } from '@perennial/domain/scope/rules';
 import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
 import { ApplicationFailure } from '@temporalio/activity';
 import { answerSeen, type Seen } from './answer.ts';
@@ -44,19 +46,26 @@ const seenOf = (id: string, { result, exitCode, output, tookMs }: OrderOutcome):
   };
 };
 
+/** As `sha256sum -c` reads them. */
+const sumsOf = ({ artefacts }: Pick<Release, 'artefacts'>): string =>
+  artefacts.map(({ name, sha256 }) => `${sha256}  ${name}\n`).join('');
+
 /** Once at the site, however often it is asked for: the site's journal knows the key. */
 export const runStep =
   (deps: SiteDeps): SiteStepActivities['runStep'] =>
   (of) =>
     atSite(deps, of, async ({ plan, target, probed, signal, leftMs }) => {
-      const { upgrade, site, attempt, step: id, direction, planHash, givenAt } = of;
+      const { tenant, upgrade, site, attempt, step: id, direction, planHash, givenAt } = of;
       const step = recipeSteps(plan.recipe).find((one) => one.id === id);
       if (!step) throw ApplicationFailure.nonRetryable(`the plan has no step ${id}`, 'notFound');
+      const scope = { tenant, actor: systemActor, requestId: upgrade };
+      const release = await deps.store.releases.get(scope, plan.release);
+      const env = { ...probed.env, PERENNIAL_SHA256SUMS: release ? sumsOf(release) : '' };
       const order: Order = {
         key: `${upgrade}/${site}/${attempt}/${id}/${direction}`,
         // It ends within its window, by itself or not.
         step: { ...step, timeoutMs: Math.min(step.timeoutMs, leftMs()) },
-        ...{ direction, planHash, givenAt, env: probed.env },
+        ...{ direction, planHash, givenAt, env },
       };
       const outcome = await target.execute(order, { signal }).catch((error: unknown): OrderOutcome => {
         if (!(error instanceof OrderRefused)) throw error;

@@ -14,7 +14,8 @@ export const measureInvariants =
         seen.length > 0
           ? seen
           : [{ id: 'invariants', verdict: 'passed', evidence: 'the plan names none', tookMs: 0 } as const];
-      return { ...(await answerSeen(deps, of, 'invariants', all)), measured: measuredIn(seen) };
+      const measured = measuredIn(seen);
+      return { ...(await answerSeen(deps, of, 'invariants', all, { measured })), measured };
     });
 
 export const verifySite =

@@ -4,12 +4,14 @@ import { releaseOf } from '@perennial/domain/upgrade/check/release';
 import { giveNotice as announce } from '@perennial/store/change-notices/give';
 import type { UpgradeDeps } from './deps.ts';
 import { openUpgrade } from './open-upgrade.ts';
+import { rolloutMs } from './time-waves.ts';
 
 /** One notice for each customer whose sites are still to come; given again it keeps its dates. */
 export const giveNotice =
   (deps: UpgradeDeps): UpgradeStepActivities['giveNotice'] =>
   async (of) => {
-    const { scope, plan, record, sites } = await openUpgrade(deps, of);
+    const run = await openUpgrade(deps, of);
+    const { scope, plan, record, sites } = run;
     const { store } = deps;
     const now = deps.now();
     const release = releaseOf(plan, { releases: await store.releases.list(scope) });
@@ -26,5 +28,10 @@ export const giveNotice =
       now,
     });
     const { startAt } = plan;
-    return { findings: [], until: Math.max(until, startAt === undefined ? now : Date.parse(startAt)) };
+    const begins = Math.max(until, startAt === undefined ? now : Date.parse(startAt));
+    const isSaid = plan.phases?.rollout !== undefined;
+    return {
+      ...{ findings: [], until: begins },
+      ...(isSaid ? {} : { rolloutMs: await rolloutMs(deps, run, begins) }),
+    };
   };

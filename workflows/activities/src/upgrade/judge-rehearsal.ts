@@ -1,9 +1,9 @@
 import type { UpgradeFinding, UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { clip } from '../migration/answer.ts';
+import { clip } from '../flow/capped.ts';
 import { checkAgain } from './check-plan.ts';
 import type { UpgradeDeps } from './deps.ts';
-import { openUpgrade } from './open-upgrade.ts';
+import { mustHaveEnded, openUpgrade } from './open-upgrade.ts';
 
 /** There, back, and found to be as before; undefined where all of that went well. */
 const faultOf = (site: SiteUpgrade | undefined): UpgradeFinding | undefined => {
@@ -23,6 +23,7 @@ export const judgeRehearsal =
   async (of) => {
     const run = await openUpgrade(deps, of);
     const site = run.sites.find(({ wave }) => wave === 0);
+    mustHaveEnded(site ? [site] : []);
     const fault = faultOf(site);
     if (fault || !site) return { findings: fault ? [fault] : [] };
     // Users are off from the drain until the way back has ended: what a window has to hold at worst.

@@ -5,9 +5,17 @@ import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { everyItem } from '@perennial/store/every-item';
 import { ApplicationFailure } from '@temporalio/activity';
+import { clip } from '../flow/capped.ts';
 import type { UpgradeDeps } from './deps.ts';
 
-export type OpenUpgrade = { scope: Scope; plan: UpgradePlan; record: UpgradeRecord; sites: SiteUpgrade[] };
+export type OpenUpgrade = {
+  scope: Scope;
+  plan: UpgradePlan;
+  /** Of this plan; the read model may still have the one before. */
+  planHash: string;
+  record: UpgradeRecord;
+  sites: SiteUpgrade[];
+};
 
 export const scopeOf = ({ tenant, no }: Pick<UpgradeRef, 'tenant' | 'no'>): Scope => ({
   ...{ tenant, actor: systemActor, requestId: no },
@@ -29,5 +37,14 @@ export const openUpgrade = async (
       `${stored ? no : `the plan ${planHash} of ${no}`} is not in the store`,
       'notFound',
     );
-  return { scope, plan: stored.plan, record, sites };
+  return { scope, plan: stored.plan, planHash, record, sites };
+};
+
+/**
+ * Sites tell that they have ended before the store has it: asked again a little later, it does.
+ * @throws Error, to be tried again
+ */
+export const mustHaveEnded = (sites: readonly SiteUpgrade[]): void => {
+  const open = sites.filter(({ outcome }) => outcome === undefined).map(({ site }) => site);
+  if (open.length > 0) throw new Error(`the end of ${clip(open.join(', '))} is not written yet`);
 };

@@ -1,12 +1,14 @@
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
+import { joined } from '@perennial/domain/flow/parts/rules';
 import { toldOfRun, upgradeText } from '@perennial/i18n/upgrade';
-import { everyItem } from '@perennial/store/every-item';
-import { lettersOf } from '../flow/letters.ts';
+import { type LetterAbout, lettersOf } from '../flow/letters.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { draftUpgradeApproval } from './draft-approval.ts';
 import { scopeOf } from './open-upgrade.ts';
+import { openWave } from './time-waves.ts';
+import { type StillDeps, whoCanStill } from './who-can-still.ts';
 
-export type UpgradeRecordDeps = UpgradeDeps & { origin: () => { workflowId: string; runId: string } };
+export type UpgradeRecordDeps = StillDeps & { origin: () => { workflowId: string; runId: string } };
 
 /** Customers at whose sites nothing was begun are told that nothing will be; the others see what became of theirs. */
 const callOffNotices = async (
@@ -24,11 +26,15 @@ const callOffNotices = async (
 /** Writes a run's read model, its events and letters. A store that is down is retried until it is back. */
 const projectUpgrade =
   (deps: UpgradeRecordDeps): UpgradeRecordActivities['projectUpgrade'] =>
-  async ({ record, events }) => {
+  async (projection, ...parts) => {
+    const { record, events } = joined(projection, parts);
     const { store, origin, now } = deps;
     const { tenant, customer = '', no, author, workflow } = record;
-    const about = { tenant, customer, no, author: author.id, workflowId: workflow.id };
     const told = events.filter(({ kind }) => toldOfRun(kind));
+    const others: LetterAbout['others'] = told.some(({ kind }) => kind === 'start-missed')
+      ? { 'start-missed': await whoCanStill(deps, record) }
+      : {};
+    const about = { tenant, customer, no, author: author.id, workflowId: workflow.id, others };
     const deliveries = await lettersOf({ registers: store.registers, now }, about, told, (event, locale) =>
       upgradeText(event, record, locale),
     );
@@ -37,10 +43,7 @@ const projectUpgrade =
   };
 
 export const upgradeRecords = (deps: UpgradeRecordDeps): UpgradeRecordActivities => ({
-  sitesOfWave: async ({ wave, ...of }) =>
-    (await everyItem((page) => deps.store.siteUpgrades.list(scopeOf(of), of.no, { ...page, wave }))).map(
-      ({ site }) => site,
-    ),
+  openWave: openWave(deps),
   draftUpgradeApproval,
   projectUpgrade: projectUpgrade(deps),
 });

@@ -1,5 +1,7 @@
 /** The steps of an upgrade against the registers, in a real store. */
+import { registers } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { planHash } from '@perennial/domain/upgrade/plan/hash';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { SiteRollback, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { openStore } from '@perennial/store/open';
@@ -54,7 +56,12 @@ test('sites are entered in their waves, once; the rehearsal is wave 0', async ()
       findings: [],
       waves: [{ number: 1, name: 'all', parallel: 5, soakMs: 0, maxFailed: 0, sites: 1 }],
     });
-  expect(await records.sitesOfWave({ ...of, wave: 1 })).toEqual(['fleet-one']);
+  // Saturdays from 20:00; one site, for as long as all of its stages may take.
+  const { sites, endsAt = 0 } = await records.openWave({ ...of, wave: 1, parallel: 5, at: now });
+  expect(sites).toEqual(['fleet-one']);
+  const saturday = Date.parse('2026-01-10T20:00:00+08:00');
+  expect((endsAt - saturday) / 3_600_000).toBeGreaterThan(5);
+  expect((endsAt - saturday) / 3_600_000).toBeLessThan(8);
   expect(await store.siteUpgrades.get(scope, of.no, 'fleet-staging')).toMatchObject({
     ...{ wave: 0, from: '1.0.0', to: '1.1.0', state: 'planned' },
   });
@@ -67,9 +74,36 @@ test('what the registers have against the plan by now stops it, and no site is e
   expect([waves, await store.siteUpgrades.get(scope, of.no, 'fleet-one')]).toEqual([[], undefined]);
 });
 
+test('what is only a warning does not stop it, and is kept for whoever signs, as it was found last', async () => {
+  const lims = { id: 'lims-one', name: 'LIMS', site: 'fleet-one', kind: 'LIMS', owner: 'Acme' };
+  await store.registers.put(scope, 'interfaces', [registers.interfaces.parse(lims)], 'a new analyser');
+  const { of, steps, become } = await opened();
+  const warned = async () =>
+    (await store.upgrades.warnings(of)).map(({ planHash, items }) => [
+      planHash,
+      items.map(({ path, code, zh }) => [path, code, zh.message]),
+    ]);
+  expect((await steps.planSites({ ...of, after: 0 })).findings).toEqual([]);
+  const known = ['/select/sites/0', 'interface', expect.stringContaining('fleet-one 有 LIMS 接口 lims-one')];
+  expect(await warned()).toEqual([[of.planHash, [known]]]);
+  // By the time it is rehearsed, the staging site has one, too.
+  const staging = { ...lims, id: 'lims-staging', site: 'fleet-staging' };
+  await store.registers.put(scope, 'interfaces', [registers.interfaces.parse(staging)], 'to try it');
+  const back = { state: 'rolled-back', outcome: 'rolled-back', rollback: rehearsed } as const;
+  await become('fleet-staging', { ...back, downtimeMs: 600_000 });
+  expect((await steps.judgeRehearsal(of)).findings).toEqual([]);
+  const tried = ['/rehearsal/site', 'interface', expect.stringContaining('lims-staging')];
+  expect(await warned()).toEqual([[of.planHash, [known, tried]]]);
+  const trail = await store.audit.stream(scope, `upgrade-check/${of.no}`, { limit: 9 });
+  expect(trail.items.map(({ action }) => action)).toEqual(['upgrade.checked', 'upgrade.checked']);
+});
+
 test('a rehearsal counts once it was there and back, and only where windows hold so much', async () => {
   const { of, steps, become } = await opened();
   await steps.planSites({ ...of, after: 0 });
+  // It tells that it has ended before that is written.
+  await expect(steps.judgeRehearsal(of)).rejects.toThrow('fleet-staging is not written yet');
+  await become('fleet-staging', { state: 'skipped', outcome: 'skipped' });
   expect((await steps.judgeRehearsal(of)).findings).toMatchObject([{ id: 'rehearsal' }]);
   const back = { state: 'rolled-back', outcome: 'rolled-back', rollback: rehearsed } as const;
   await become('fleet-staging', { ...back, downtimeMs: 600_000 });
@@ -104,6 +138,24 @@ test('each customer has one notice of it, which says where; given again it keeps
   ]);
 });
 
+test('a plan that is edited is told of anew where it says something else to its customers, and not else', async () => {
+  const { of, steps } = await opened();
+  await steps.planSites({ ...of, after: 0 });
+  const first = await steps.giveNotice(of);
+  const deps = { store, now: () => now + day, origin: () => ({ workflowId: 'w', runId: 'r' }) };
+  const after = async (over: Partial<UpgradePlan>) => {
+    const plan = fleetPlan(over);
+    const hash = planHash(plan);
+    const text = JSON.stringify(plan);
+    await store.upgrades.putPlan(scope, { hash, plan, text }, { no: of.no, reason: 'edited' });
+    const { until } = await upgradeSteps(deps).giveNotice({ ...of, planHash: hash });
+    const notices = await store.changeNotices.ofSubject(scope, { type: 'upgrade', id: of.no });
+    return [until, notices.length];
+  };
+  expect(await after({ waves: [{ name: 'everybody', take: { rest: true } }] })).toEqual([first.until, 1]);
+  expect(await after({ impact: 'an hour without the ERP' })).toEqual([first.until + day, 2]);
+});
+
 test('who was told of an upgrade is told when it is called off, unless something was begun at theirs', async () => {
   for (const isBegun of [false, true]) {
     const { of, steps, become, records, record } = await opened();
@@ -121,7 +173,7 @@ test('who was told of an upgrade is told when it is called off, unless something
 test('the review names what was left to people; who is back on the old version is fine', async () => {
   const { of, steps, become } = await opened();
   await steps.planSites({ ...of, after: 0 });
-  expect((await steps.reviewUpgrade(of)).findings).toMatchObject([{ id: 'site fleet-one' }]);
+  await expect(steps.reviewUpgrade(of)).rejects.toThrow('fleet-one is not written yet');
   await become('fleet-one', { state: 'rolled-back', outcome: 'rolled-back' });
   expect((await steps.reviewUpgrade(of)).findings).toEqual([]);
   await become('fleet-one', {

@@ -1,5 +1,10 @@
 /** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
-import { missingOf, quorumReached, refusalOfSignature } from '@perennial/domain/approval/quorum/rules';
+import {
+  missingOf,
+  quorumReached,
+  refusalOfSignature,
+  reviewOf,
+} from '@perennial/domain/approval/quorum/rules';
 import { refusals, type Signed } from '@perennial/domain/approval/rules';
 import { takeCommand } from './commands.ts';
 import type { ApprovalInput } from './contract.ts';
@@ -47,8 +52,8 @@ const takeSignature = ({ state: { record }, now, emit }: Draft, signed: Signed, 
     },
   });
   if (purpose === 'review') {
-    if (record.breakGlass)
-      record.breakGlass.review = { signature: signed.id, by, verdict, at, ...(reason ? { reason } : {}) };
+    const due = reviewOf(record);
+    if (due) due.review = { signature: signed.id, by, verdict, at, ...(reason ? { reason } : {}) };
     emit({ ...event, kind: 'reviewed', data: { verdict } });
     return;
   }

@@ -50,13 +50,18 @@ const edited = (draft: Draft, about: About, { record: next, statement, reason }:
 };
 
 const beginExecution = (
-  { state: { record }, emit }: Draft,
+  { state: { record }, now, emit }: Draft,
   about: About,
   { executor }: BeginExecution,
 ): void => {
   record.executor = executor;
   record.state = 'executing';
   emit({ ...about, kind: 'execution-begun', data: { executor: executor.id } });
+  const { retrospective, breakGlass } = record.policy;
+  if (!retrospective || !breakGlass || record.breakGlass) return;
+  const reviewDueAt = now + breakGlass.reviewWithinMs;
+  record.retrospective = { reviewDueAt };
+  emit({ ...about, kind: 'review-due', data: { reviewDueAt } });
 };
 
 const withdraw = ({ state: { record }, emit }: Draft, about: About, { reason }: Withdraw): void => {

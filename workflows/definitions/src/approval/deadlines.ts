@@ -1,4 +1,5 @@
 /** What an approval does by itself: remind, escalate or reject, expire, and ask for the review that is overdue. */
+import { reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Draft } from './draft.ts';
@@ -41,12 +42,13 @@ const expiryOf = ({ state, window, policy, approvedAt }: ApprovalRecord): Deadli
 
 /** The earliest first; at one instant an end comes before a reminder of it. */
 export const nextDeadline = (record: ApprovalRecord): Deadline | undefined => {
-  const { state, breakGlass } = record;
+  const { state } = record;
+  const review = reviewOf(record);
   const all: Deadline[] = [
     ...(state === 'pending' || state === 'approved' ? expiryOf(record) : []),
     ...(state === 'pending' ? ofPending(record) : []),
-    ...(breakGlass && !breakGlass.review && breakGlass.overdueAt === undefined
-      ? [{ at: breakGlass.reviewDueAt, kind: 'review', label: 'review of the emergency' } as const]
+    ...(review && !review.review && review.overdueAt === undefined
+      ? [{ at: review.reviewDueAt, kind: 'review', label: 'review of the emergency' } as const]
       : []),
   ];
   return all.reduce<Deadline | undefined>(
@@ -84,10 +86,12 @@ const fire = ({ state: { record }, now, emit }: Draft, { at, kind }: Deadline): 
       record.state = 'expired';
       emit({ kind: 'expired', at, actor: system });
       return;
-    case 'review':
-      if (record.breakGlass) record.breakGlass.overdueAt = at;
+    case 'review': {
+      const review = reviewOf(record);
+      if (review) review.overdueAt = at;
       emit({ kind: 'review-overdue', at, actor: system, data: { brokenBy: record.breakGlass?.by.id ?? '' } });
       return;
+    }
   }
 };
 

@@ -1,5 +1,5 @@
 /** The table a project manager reads in Temporal UI: who has signed and who is missing. Times are UTC. */
-import { counted } from '@perennial/domain/approval/quorum/rules';
+import { counted, reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
 import { nextDeadline } from './deadlines.ts';
 
@@ -21,7 +21,8 @@ const missing = ({ missing: seats, policy, signatures }: ApprovalRecord): string
     : `${seats.map((s) => `${s.count} ${s.role}${s.required ? ' (must)' : ''}`).join(', ')}; ${counted({ signatures }).length} of ${policy.need ?? policy.seats.reduce((sum, s) => sum + s.count, 0)} signed`;
 
 export const detailsOf = (record: ApprovalRecord): string => {
-  const { state, record: of, policy, author, signatures, breakGlass, delegations } = record;
+  const { state, record: of, policy, author, signatures, delegations } = record;
+  const review = reviewOf(record);
   const next = nextDeadline(record);
   return [
     ['State', state],
@@ -31,13 +32,11 @@ export const detailsOf = (record: ApprovalRecord): string => {
     ...signatures.map((s) => [s.role, ofSigned(s)]),
     ['Missing', missing(record)],
     ...delegations.map((d) => ['Delegated', `${d.role}: ${d.from.id} to ${d.to.id} until ${utc(d.until)}`]),
-    ...(breakGlass
+    ...(review
       ? [
           [
             'Emergency',
-            breakGlass.review
-              ? `reviewed by ${breakGlass.review.by.id}`
-              : `review due ${utc(breakGlass.reviewDueAt)}`,
+            review.review ? `reviewed by ${review.review.by.id}` : `review due ${utc(review.reviewDueAt)}`,
           ],
         ]
       : []),

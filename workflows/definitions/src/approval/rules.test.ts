@@ -314,6 +314,19 @@ describe('break glass', () => {
     expect(p.sign(aSignature('qiu', { ...review, id: 's-4' }))).toBe('person.executor');
     expect(play().sign(aSignature('qiu', review))).toBe('review.none');
   });
+  test('a policy may want what its quorum let begin reviewed by somebody who had no part in it', () => {
+    const p = play({ policy: aPolicy({ retrospective: true }) });
+    for (const name of ['qiu', 'owen'] as const) p.sign(aSignature(name));
+    expect(p.sign(aSignature('lei', { ...review, id: 's-0', role: 'qa' }))).toBe('review.none');
+    p.tell('ann', 'begin-execution', { executor: { id: 'ann', name: 'Ann' } });
+    expect(p.record().retrospective).toEqual({ reviewDueAt: start + day });
+    expect(p.sign(aSignature('qiu', { ...review, id: 's-1' }))).toBe('person.alreadySigned');
+    expect(['qiu', 'lei'].map((name) => waitsFor(p.record(), name, ['qa'], start))).toEqual([false, true]);
+    p.wait(day);
+    expect([p.kinds().at(-1), isClosed(p.record())]).toEqual(['review-overdue', false]);
+    expect(p.sign(aSignature('lei', { ...review, id: 's-2', role: 'qa' }))).toBeUndefined();
+    expect(isClosed(p.record())).toBe(true);
+  });
   test('an expired one still waits for its review', () => {
     const p = broken();
     p.wait(8 * day);

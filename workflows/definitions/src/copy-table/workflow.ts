@@ -42,7 +42,7 @@ const detailsOf = ({ table, load }: CopyTableInput, counts: RowCounts, paused: b
   ].join('\n\n');
 
 export const copyTable = async (input: CopyTableInput): Promise<RowCounts> => {
-  const { tenant, no, planHash, load, table, lanes, attempt, parent, carried } = input;
+  const { tenant, no, planHash, load, table, attempt, parent, carried } = input;
   const { heartbeatMs = usualHeartbeatMs } = input;
   const of = { tenant, no, planHash, load, table, attempt };
   let paused = input.paused ?? false;
@@ -50,8 +50,9 @@ export const copyTable = async (input: CopyTableInput): Promise<RowCounts> => {
   let toldAt = carried?.toldAt ?? 0;
   let done = false;
   let failure: unknown;
-  const free = Array.from({ length: Math.max(1, lanes) }, (_, lane) => lane);
-  const busy = (): boolean => free.length < Math.max(1, lanes);
+  let lanes = Math.max(1, input.lanes);
+  const free = Array.from({ length: lanes }, (_, lane) => lane);
+  const busy = (): boolean => free.length < lanes;
   setHandler(defineSignal(pauseSignal), () => {
     paused = true;
   });
@@ -112,6 +113,8 @@ export const copyTable = async (input: CopyTableInput): Promise<RowCounts> => {
       const planned = await planTable(of);
       counts = countsIn(planned);
       done = planned.done;
+      lanes = Math.min(lanes, planned.lanes ?? lanes);
+      free.length = lanes;
     }
     for (;;) {
       while (mayBegin()) {

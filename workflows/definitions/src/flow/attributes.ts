@@ -1,4 +1,5 @@
 /** What Temporal UI can be searched by, of whatever has phases. Names as `packages/temporal` registers them. */
+import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { PhaseClock } from '@perennial/domain/flow/rules';
 import type { SearchAttributes } from '@temporalio/workflow';
 
@@ -18,9 +19,10 @@ const slaState = ({ run, isHeld }: Phased): string => {
 
 export const slaAttributes = (of: Phased): SearchAttributes => {
   const { run, isHeld, isOver, nextDeadline } = of;
+  const due = run && dueOf(run);
   return {
     SlaState: [slaState(of)],
-    SlaDueAt: run && !isOver && !isHeld ? [new Date(run.startedAt + run.pausedMs + run.plannedMs)] : [],
+    SlaDueAt: due && !isOver && !isHeld ? [new Date(due.dueAt)] : [],
     NextDeadline: nextDeadline === undefined || isOver ? [] : [new Date(nextDeadline)],
   };
 };

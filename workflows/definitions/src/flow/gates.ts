@@ -81,12 +81,16 @@ export const withdrawAll = <G extends string>(draft: GateDraft<G>, reason: strin
   }
 };
 
-/** What was signed for the old plan is void in the approval itself, too; the new plan is asked for anew. */
+/**
+ * What was signed for the old plan is void in the approval itself, too; the new plan is asked for anew. What was begun stays
+ * signed for, and lets nothing else begin.
+ */
 export const voidAll = <G extends string>(draft: GateDraft<G>, planType: string, reason: string): void => {
   const { no: id, planHash: hash, planVersion: version, approvals } = draft.state.record;
   for (const { no } of approvals.filter(isOpen))
     tell(draft, no, { name: 'edited', body: { record: { type: planType, id, version, hash }, reason } });
   withdrawAll(draft, reason);
+  for (const approval of approvals) if (approval.state === 'executing') approval.replaced = true;
 };
 
 /** Answers the approval that could not be opened: refused by nobody, it has to be asked for again all the same. */

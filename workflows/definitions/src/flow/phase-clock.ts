@@ -1,33 +1,37 @@
 /** What is said by itself when a phase takes longer than planned: a warning, late, escalated. */
+import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { PhaseClock } from '@perennial/domain/flow/rules';
 
 export type PhaseDeadline = { at: number; kind: 'warning' | 'late' | 'escalated'; label: string };
 
 const steps = [
-  ['warnedAt', 0.8, 'warning', 'at 80 %'],
-  ['lateAt', 1, 'late', 'due'],
-  ['escalatedAt', 1.5, 'escalated', 'escalated'],
+  ['warnedAt', 'warningAt', 'warning', 'at 80 %'],
+  ['lateAt', 'dueAt', 'late', 'due'],
+  ['escalatedAt', 'escalatesAt', 'escalated', 'escalated'],
 ] as const;
 
-export const phaseDeadlines = (clock: PhaseClock, name: string): PhaseDeadline[] =>
-  steps.flatMap(([field, share, kind, label]) =>
-    clock[field] === undefined
-      ? [
-          {
-            at: clock.startedAt + clock.pausedMs + Math.ceil(clock.plannedMs * share),
-            kind,
-            label: `${name} ${label}`,
-          },
-        ]
-      : [],
+export const phaseDeadlines = (clock: PhaseClock, name: string): PhaseDeadline[] => {
+  const due = dueOf(clock);
+  if (!due) return [];
+  return steps.flatMap(([field, at, kind, label]) =>
+    clock[field] === undefined ? [{ at: due[at], kind, label: `${name} ${label}` }] : [],
   );
+};
 
 export const isPhaseDeadline = (due: { kind: string }): due is PhaseDeadline =>
   steps.some(([, , kind]) => kind === due.kind);
 
-export const markPhase = (clock: PhaseClock, { at, kind }: PhaseDeadline): void => {
+export const markPhase = (clock: PhaseClock, { at, kind }: Omit<PhaseDeadline, 'label'>): void => {
   const step = steps.find(([, , one]) => one === kind);
   if (step) clock[step[0]] = at;
+};
+
+/** Time that does not count: it was paused, or waited for what has its own time. The due instants are asked for anew. */
+export const leaveOut = (clock: PhaseClock, from: number, to: number): void => {
+  clock.pausedMs += to - from;
+  if (!clock.hours) return;
+  clock.pauses = [...(clock.pauses ?? []), { from, to }];
+  delete clock.due;
 };
 
 /** The earliest; of two at one instant the one that was named first. */

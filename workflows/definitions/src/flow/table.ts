@@ -1,4 +1,5 @@
 /** The table a project manager reads in Temporal UI. Times are UTC. */
+import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { PhaseClock } from '@perennial/domain/flow/rules';
 
 export const utc = (at: number): string => `${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
@@ -14,7 +15,10 @@ const sla = ({ warnedAt, lateAt, escalatedAt }: PhaseClock): string => {
   return warnedAt === undefined ? '' : ', over 80 %';
 };
 
+const dueText = (run: PhaseClock): string => {
+  const due = dueOf(run);
+  return due ? `, due ${utc(due.dueAt)}` : '';
+};
+
 export const phaseText = (name: string, run: PhaseClock | undefined): string =>
-  run
-    ? `${name} since ${utc(run.startedAt)}, due ${utc(run.startedAt + run.pausedMs + run.plannedMs)}${sla(run)}`
-    : name;
+  run ? `${name} since ${utc(run.startedAt)}${dueText(run)}${sla(run)}` : name;

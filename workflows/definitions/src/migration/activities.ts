@@ -3,6 +3,7 @@
  * one may be repeated at any time with the same effect. A verdict is `passed` only where everything was measured.
  */
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Part } from '@perennial/domain/flow/parts/rules';
 import type {
   Finding,
   Gate,
@@ -29,6 +30,8 @@ export type Answer = {
   findings: Finding[];
   tables?: { name: string; wave: number; rows: number }[];
   counts?: Record<string, number>;
+  /** Rows of the load by table, where later changes have moved them. */
+  accounts?: (RowCounts & { name: string })[];
 };
 
 export type LaneTurn = RowCounts & {
@@ -39,8 +42,8 @@ export type LaneTurn = RowCounts & {
 
 /** On the queue `perennial-copy`; all but `copyLane` may take hours and heartbeat. */
 export type CopyActivities = {
-  /** Freezes how far the table is copied. Answers what the ledger holds already. */
-  planTable(of: TableRef & { attempt: number }): Promise<RowCounts & { done: boolean }>;
+  /** Freezes how far the table is copied. Answers what the ledger holds already, and how many `lanes` find work in it. */
+  planTable(of: TableRef & { attempt: number }): Promise<RowCounts & { done: boolean; lanes?: number }>;
   /** Copies up to `chunks` chunks; the counts are those of the whole table by then, as the ledger has them. */
   copyLane(of: TableRef & { lane: number; chunks: number; attempt: number }): Promise<LaneTurn>;
 };
@@ -70,7 +73,10 @@ export type MigrationStepActivities = {
   barrier(of: CutoverRef): Promise<Answer>;
   /** Everything up to the barrier. `counts` as `applyDelta`. */
   lastDelta(of: CutoverRef): Promise<Answer>;
-  /** All tables, those the delta touched in full; findings as `verifyTable`. */
+  /**
+   * All tables: what was written since they were verified whole, and whole where that is not known; findings as
+   * `verifyTable`.
+   */
   verifyTouched(of: CutoverRef): Promise<Answer>;
   setSequences(of: CutoverRef): Promise<Answer>;
   flip(of: CutoverRef): Promise<Answer>;
@@ -119,13 +125,18 @@ export type GateToApprove = RunRef & {
 
 export type RiskToCheck = RunRef & { table?: string; finding: string; evidence: string; approval: string };
 
+export type MigrationProjection = { record: MigrationRecord; events: MigrationEvent[] };
+
 export type MigrationRecordActivities = {
   /** With seq 0, state pending and a record `{type: 'migration-plan', id: no, version, hash: planHash}`. */
   draftGateApproval(of: GateToApprove): Promise<ApprovalRecord>;
   /** Whether approval or signature is valid and bound to exactly this finding of this table of this run. */
   checkRisk(of: RiskToCheck): Promise<{ by: string } | { refused: string }>;
-  /** Record, events and the letters they call for, in one transaction; repeating it changes nothing. */
-  projectMigration(projection: { record: MigrationRecord; events: MigrationEvent[] }): Promise<void>;
+  /**
+   * Record, events and the letters they call for, in one transaction; repeating it changes nothing. `parts`: what is too
+   * long to travel with them. `unknown`: nothing was written, as the store has not the revision they lean on.
+   */
+  projectMigration(projection: MigrationProjection, ...parts: Part[]): Promise<'written' | 'unknown'>;
 };
 
 export type MigrationActivities = MigrationStepActivities &

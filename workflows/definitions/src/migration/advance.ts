@@ -1,4 +1,5 @@
 /** From phase to phase: a phase ends when everything in it has passed and nothing stands in the way. */
+import { beginPhase } from '@perennial/domain/flow/phase-clock/rules';
 import { type Phase, phases } from '@perennial/domain/migration/plan/rules';
 import { cutoverSteps, type MigrationRecord, type Outcome } from '@perennial/domain/migration/run/rules';
 import { gateOf } from '../flow/gates.ts';
@@ -47,12 +48,7 @@ export const enter = (draft: Draft, phase: Phase): void => {
   const { state, now, emit } = draft;
   endPhase(draft);
   state.record.phase = phase;
-  state.record.phases.push({
-    phase,
-    plannedMs: state.record.terms.plannedMs[phase],
-    startedAt: now,
-    pausedMs: 0,
-  });
+  state.record.phases.push(beginPhase(state.record.terms, phase, now));
   state.epoch += 1;
   state.done = [];
   emit({ kind: 'phase-entered', data: { phase } });

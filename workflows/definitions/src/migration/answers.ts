@@ -6,9 +6,10 @@ import { backOut } from './cutover.ts';
 import { block, type Draft } from './draft.ts';
 import { rollbackStepNow } from './hypercare.ts';
 import type { StepName, Work } from './keys.ts';
+import { looksAgain } from './look-again.ts';
 import { passStep } from './pass-step.ts';
 import { callOff, mayCallOff } from './rollback.ts';
-import { takeTables } from './tables.ts';
+import { takeAccounts, takeTables } from './tables.ts';
 import { workOf } from './work.ts';
 
 /** What would be lost by going back is accepted as it was told; were it more meanwhile, nobody has signed that. */
@@ -82,6 +83,7 @@ export const takeAnswer = (draft: Draft, key: string, answer: Answer): void => {
   const { record } = draft.state;
   const work = current(draft, key);
   if (!work) return;
+  takeAccounts(record, answer.accounts);
   const open = openOf(record, work, answer);
   if (work.step === 'probe' && open.length === 0) {
     const fault = takeTables(draft, answer.tables);
@@ -93,6 +95,7 @@ export const takeAnswer = (draft: Draft, key: string, answer: Answer): void => {
   const table = record.tables.find((t) => t.name === work.table);
   if (table && work.step === 'verifyTable') table.verdict = answer.verdict;
   if (open.length > 0) {
+    if (looksAgain(draft, work)) return;
     const reason = `${work.step}: ${open.map((f) => f.evidence).join('; ')}`.slice(0, 300);
     if (goesBack(record)) {
       callOff(draft, reason);

@@ -2,6 +2,7 @@
 import { draftOf } from '../flow/draft.ts';
 import { type FlushHappening, isFlush, takeFlush } from '../flow/flush.ts';
 import { takeTold } from '../flow/gates.ts';
+import { takePhasePlan } from '../flow/plan-phase.ts';
 import { advance } from './advance.ts';
 import { takeAnswer, takeFailure } from './answers.ts';
 import { takeCancellation, takeCommand, takeRisk } from './commands.ts';
@@ -60,6 +61,9 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
       return;
     case 'cancelled':
       takeCancellation(draft);
+      return;
+    case 'phase-planned':
+      takePhasePlan(draft.state.record.phases, what, draft.emit);
       return;
     case 'deadline':
       fireDeadlines(draft);

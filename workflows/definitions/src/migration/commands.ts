@@ -3,6 +3,7 @@ import type { MigrationCommand } from '@perennial/domain/migration/run/commands/
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { beginExecution, gateOf, voidAll, withdrawAll } from '../flow/gates.ts';
+import { leaveOut } from '../flow/phase-clock.ts';
 import { end, enter } from './advance.ts';
 import { passAccepted } from './answers.ts';
 import { backOut } from './cutover.ts';
@@ -17,7 +18,7 @@ type Of<N extends MigrationCommand['name']> = Extract<MigrationCommand, { name: 
 
 const resume = ({ state: { record }, now }: Draft): void => {
   const run = record.phases.at(-1);
-  if (run) run.pausedMs += now - Math.max(record.pausedAt ?? now, run.startedAt);
+  if (run) leaveOut(run, Math.max(record.pausedAt ?? now, run.startedAt), now);
   for (const table of record.tables) if (table.state === 'copying') table.heardAt = now;
   delete record.pausedAt;
 };

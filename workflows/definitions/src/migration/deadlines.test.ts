@@ -1,4 +1,5 @@
 /** What happens by itself when its time has come. */
+import { office } from '@perennial/domain/sla/testing/clocks';
 import { expect, test } from 'vitest';
 import type { Answer } from './activities.ts';
 import { detailsOf } from './details.ts';
@@ -47,6 +48,25 @@ test('paused time never counts, and a pause disarms', () => {
   expect(game.record().phases[0]?.pausedMs).toBe(100 * hour);
 });
 
+test('a phase that waits for people has no deadline before the calendar has answered, and again after a pause', () => {
+  const hours = { people: office, versionOf: () => 1 };
+  const game = play(aPlan({ phases }), hours);
+  game.say('start', {});
+  expect(game.next()).toBeUndefined();
+  const dueAt = game.plan();
+  // Monday 09:00 in China, and nine hours are open each day.
+  expect(dueAt).toBe(opening + 25 * hour);
+  expect(game.next()).toEqual({ at: opening + 8 * hour, kind: 'warning', label: 'requirements at 80 %' });
+  game.wait(8 * hour);
+  game.say('pause', { reason: 'month end' });
+  game.wait(20 * hour);
+  game.say('resume', {});
+  expect(game.next()).toBeUndefined();
+  // Two of its hours are left, and it is Tuesday 13:00.
+  expect(game.plan()).toBe(opening + 30 * hour);
+  expect(sla(game)).toEqual([['phase-warning', 8]]);
+});
+
 test('a table of which nothing is heard for ten minutes is looked for; one that is paused is not', () => {
   const game = play(aPlan({ rehearsals: { count: 0 } })).through('approval');
   game.approve('load');
@@ -64,7 +84,7 @@ test('a table of which nothing is heard for ten minutes is looked for; one that 
   expect(game.record().tables[0]?.silences).toBe(2);
 });
 
-test('changes are followed soon again while there are any, and ever more seldom while there are none', () => {
+test('changes are followed within seconds at first, soon again while there are any, and ever more seldom while there are none', () => {
   const game = play().through('go-no-go');
   expect(game.due()).toEqual([]);
   // What is new is shown first.
@@ -72,14 +92,14 @@ test('changes are followed soon again while there are any, and ever more seldom 
   game.feed({ type: 'flushing' });
   expect(game.next()).toMatchObject({ kind: 'wake', label: 'next changes' });
   const quiet: Answer = { verdict: 'passed', findings: [], counts: { applied: 0, caughtUp: 1 } };
-  const rests = [15, 15, 30, 60, 120, 240, 300, 300];
+  const rests = [2, 4, 8, 15, 15, 30, 60, 120, 240, 300, 300];
   for (const [i, seconds] of rests.entries()) {
     const { lastAt = 0 } = game.record().delta ?? {};
     game.wait(lastAt + seconds * 1_000 - 1 - game.now());
     expect(game.due()).toEqual([]);
     game.wait(1);
     expect(game.due().map((w) => w.step)).toEqual(['applyDelta']);
-    for (const work of game.due()) game.answer(work, () => (i === 0 ? undefined : quiet));
+    for (const work of game.due()) game.answer(work, () => (i < 4 ? undefined : quiet));
   }
 });
 

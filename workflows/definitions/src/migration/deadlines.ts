@@ -20,7 +20,7 @@ export type Deadline = { at: number; kind: Kind; label: string };
 /** A table of which nothing was heard for so long is looked for. */
 const listenMs = 10 * 60_000;
 /** How old the progress shown may be. */
-const showMs = 10_000;
+const showMs = 3_000;
 
 const slaOf = ({ phases, outcome, pausedAt }: MigrationRecord): Deadline[] => {
   const run = phases.at(-1);

@@ -1,13 +1,10 @@
 /** How a piece of work is named: the same as long as it is the same, so that an answer that comes late is passed over. */
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationStepActivities } from './activities.ts';
 import type { Carried } from './state.ts';
 
 export type StepName = keyof MigrationStepActivities;
 export type Work = { key: string; step: StepName; table?: string };
-
-export const loadOf = ({ phase, rehearsals }: MigrationRecord): string =>
-  phase === 'rehearsal' ? `rehearsal-${rehearsals.length}` : 'load';
 
 export const keyOf = ({ epoch, record }: Carried, step: string, table?: string): string =>
   [epoch, loadOf(record), step, ...(table === undefined ? [] : [table])].join('/');

@@ -4,7 +4,7 @@ import { cutoverSteps } from '@perennial/domain/migration/run/rules';
 import { expect, test } from 'vitest';
 import type { Answer } from './activities.ts';
 import type { StepName } from './keys.ts';
-import { aPlan, play, twoTables } from './testing/play.ts';
+import { aPlan, passed, play, twoTables } from './testing/play.ts';
 
 test('from plan to closed: every phase once, every step in its order, downtime measured', () => {
   const game = play().through('end');
@@ -12,8 +12,9 @@ test('from plan to closed: every phase once, every step in its order, downtime m
   expect(record).toMatchObject({ state: 'closed', outcome: 'closed', blockers: [], risks: [] });
   expect(record.phases.map((p) => p.phase)).toEqual(phases);
   expect(record.phases.every((p) => p.endedAt !== undefined)).toBe(true);
+  // One row more than was copied came with the last changes.
   expect(record.tables.map((t) => [t.state, t.verdict, t.written])).toEqual([
-    ['sealed', 'passed', 100],
+    ['sealed', 'passed', 101],
     ['sealed', 'passed', 500],
   ]);
   expect(record.cutover).toMatchObject({ done: cutoverSteps, downtimeMs: expect.any(Number) });
@@ -28,9 +29,9 @@ test('from plan to closed: every phase once, every step in its order, downtime m
       'verifyTable items',
       'verifyTable lots',
     ],
-    ...['verifyInvariants', 'applyDelta', 'freeze', 'barrier', 'lastDelta', 'verifyTouched'],
+    ...['verifyInvariants', 'applyDelta', 'applyDelta', 'freeze', 'barrier', 'lastDelta', 'verifyTouched'],
     ...['verifyInvariants', 'setSequences', 'startReverse', 'flip', 'smoke'],
-    ...['stopDelta', 'applyReverse', 'closeReverse', 'stopReverse'],
+    ...['stopDelta', 'applyReverse', 'applyReverse', 'closeReverse', 'stopReverse'],
   ]);
 });
 
@@ -103,6 +104,22 @@ test.each(cases)('%s: %s, mended and taken up again, ends as closed', (step, how
   for (const { table } of game.blockers()) game.say('retry', table === undefined ? {} : { table });
   for (let i = 0; i < 3 && game.record().outcome === undefined; i += 1) game.through('end', script);
   expect(game.record()).toMatchObject({ outcome: 'closed', blockers: [] });
+});
+
+test('invariants are looked at anew once later changes are there; what stays broken, or gets none, waits for people', () => {
+  const failed = bad.failed as Answer;
+  const looks = (broken: number, applied: number) => {
+    let left = broken;
+    const game = play(aPlan({ rehearsals: { count: 0 } })).through('go-no-go', ({ step }, { phase }) => {
+      if (step === 'verifyInvariants' && phase === 'verify' && left-- > 0) return failed;
+      return step === 'applyDelta' ? { ...passed, counts: { applied, caughtUp: 1 } } : undefined;
+    });
+    const count = game.asked.filter((step) => step === 'verifyInvariants').length;
+    return [count, game.record().state, game.record().phase];
+  };
+  expect(looks(1, 2)).toEqual([2, 'running', 'go-no-go']);
+  expect(looks(9, 2)).toEqual([4, 'blocked', 'verify']);
+  expect(looks(9, 0)).toEqual([2, 'blocked', 'verify']);
 });
 
 const inCutover = cutoverSteps.map((step, index) => [step, index] as const);

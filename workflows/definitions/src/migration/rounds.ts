@@ -1,11 +1,12 @@
-/** Changes are followed round by round: soon again while there are any, seldom while nothing happens. */
+/** Changes are followed round by round: at once where they begin, soon again while there are any, seldom while nothing happens. */
 import type { Delta, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Draft } from './draft.ts';
 import { keyOf, type StepName, type Work } from './keys.ts';
 import type { Carried } from './state.ts';
 
-const shortestRestMs = 15_000;
-const longestRestMs = 5 * 60_000;
+const firstRestMs = 1_000;
+/** The longest rest while changes come, and while none do. */
+const longestRestMs = { busy: 15_000, idle: 5 * 60_000 };
 
 /** Nothing is verified yet: first come the changes made while tables were copied. */
 export const followsFirst = ({ phase, terms, delta }: MigrationRecord): boolean =>
@@ -45,8 +46,11 @@ export const addRound = (
   delta.caughtUp = caughtUp === 1;
   if (lagMs !== undefined) delta.lagMs = lagMs;
   if (!delta.caughtUp) delete delta.restMs;
-  else if (applied > 0) delta.restMs = shortestRestMs;
-  else delta.restMs = Math.min(longestRestMs, (delta.restMs ?? shortestRestMs / 2) * 2);
+  else
+    delta.restMs = Math.min(
+      longestRestMs[applied > 0 ? 'busy' : 'idle'],
+      delta.restMs === undefined ? firstRestMs : delta.restMs * 2,
+    );
   if (applied > 0) state.unshown = true;
 };
 

@@ -1,8 +1,9 @@
 /** How each step is asked for: where, for how long, how often, and with what. */
+import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { Limits, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { ActivityCancellationType, type ActivityOptions, proxyActivities } from '@temporalio/workflow';
 import type { Answer, MigrationStepActivities } from './activities.ts';
-import { loadOf, type StepName, type Work } from './keys.ts';
+import type { StepName, Work } from './keys.ts';
 
 type Steps = MigrationStepActivities;
 type Of = { record: MigrationRecord; table: string };
@@ -59,6 +60,8 @@ const long: ActivityOptions = {
   startToCloseTimeout: '6h',
   retry: { ...retry, maximumAttempts: 3 },
 };
+/** It reads the whole source, as slowly as the plan says, and waits while others need it. */
+const slow: ActivityOptions = { ...long, startToCloseTimeout: '3d' };
 /** While a system stands still, and for what undoes it; then a person has to look. */
 const short: ActivityOptions = {
   startToCloseTimeout: '10m',
@@ -70,7 +73,6 @@ const shortSilenceMs = 15_000;
 const rounds: ActivityOptions = { ...long, retry: { ...retry, maximumAttempts: 20 } };
 
 const longSteps: readonly StepName[] = [
-  'profile',
   'verifyTable',
   'verifyInvariants',
   'verifyTouched',
@@ -80,6 +82,7 @@ const longSteps: readonly StepName[] = [
 const roundSteps: readonly StepName[] = ['applyDelta', 'applyReverse', 'closeReverse', 'returnWrites'];
 
 const optionsOf = (step: StepName): ActivityOptions => {
+  if (step === 'profile') return slow;
   if (roundSteps.includes(step)) return rounds;
   return longSteps.includes(step) ? long : short;
 };

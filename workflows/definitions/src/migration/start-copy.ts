@@ -1,12 +1,9 @@
 /** The workflow a run opens for each table that is copied. */
+import { copyTableId, loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/rules';
 import { type ChildWorkflowHandle, startChild, type Workflow, workflowInfo } from '@temporalio/workflow';
 import { type CopyTableInput, copyTableWorkflow } from '../copy-table/contract.ts';
 import { isThere, oneLine } from '../flow/approvals.ts';
-import { loadOf } from './keys.ts';
-
-export const copyTableId = ({ tenant, no }: MigrationRecord, load: string, table: string): string =>
-  `copy-table/${tenant}/${no}/${load}/${table}`;
 
 /**
  * It outlives this run of the chain and tells how it ends by signal; one that is there already goes on.

@@ -1,4 +1,5 @@
 /** Keeps what is under way in step with what the state asks for: steps, tables, approvals, signed risks. */
+import { copyTableId, loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/rules';
 import { getExternalWorkflowHandle } from '@temporalio/workflow';
 import { pauseSignal, resumeSignal } from '../copy-table/contract.ts';
@@ -7,9 +8,9 @@ import { asides } from '../flow/asides.ts';
 import { reasonOf } from '../flow/reason.ts';
 import { works } from '../flow/works.ts';
 import type { MigrationRecordActivities } from './activities.ts';
-import { loadOf, type Work } from './keys.ts';
+import type { Work } from './keys.ts';
 import { runStep } from './run-step.ts';
-import { copyTableId, startCopy } from './start-copy.ts';
+import { startCopy } from './start-copy.ts';
 import type { Carried, Happening, RiskAsked } from './state.ts';
 import { workOf } from './work.ts';
 

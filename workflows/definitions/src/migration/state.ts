@@ -4,6 +4,7 @@ import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migratio
 import type { Outcome } from '../approval/contract.ts';
 import type { FlushHappening } from '../flow/flush.ts';
 import type { Telling } from '../flow/gates.ts';
+import type { PhasePlanned } from '../flow/plan-phase.ts';
 import type { Answer } from './activities.ts';
 import type { TableProgress } from './contract.ts';
 
@@ -22,6 +23,8 @@ export type Carried = {
   done: string[];
   /** Counts the phases entered; a part of every key, so that an answer that comes late is passed over. */
   epoch: number;
+  /** How often invariants were looked at anew, and how many changes were applied before the last time. */
+  lookedAgain?: { times: number; applied: number };
   /** Progress the read model does not show yet. */
   unshown: boolean;
   shownAt: number;
@@ -47,4 +50,5 @@ export type Happening =
   | { type: 'risk'; id: string; verdict: { by: string } | { refused: string } }
   | { type: 'cancelled' }
   | { type: 'deadline' }
+  | PhasePlanned
   | FlushHappening;

@@ -1,14 +1,13 @@
 /** The tables of a load: given to their workflows wave by wave, heard of, parked. */
+import { mostTables } from '@perennial/domain/migration/plan/rules';
+import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/rules';
 import type { Answer } from './activities.ts';
 import type { TableProgress } from './contract.ts';
 import { block, type Draft } from './draft.ts';
-import { loadOf } from './keys.ts';
 
 /** Tables copied side by side; each has its lanes. */
 const copiedAtOnce = 4;
-/** The record goes into the history whole. */
-const mostTables = 200;
 
 const none = { read: 0, written: 0, quarantined: 0, merged: 0 } as const;
 
@@ -31,6 +30,14 @@ export const takeTables = (
   if (new Set(found.map((t) => t.name)).size < found.length) return 'a table is named twice';
   record.tables = found.map(fresh);
   return undefined;
+};
+
+/** Of tables that are being copied their own workflows tell. */
+export const takeAccounts = ({ tables }: MigrationRecord, accounts: Answer['accounts'] = []): void => {
+  for (const { name, read, written, quarantined, merged } of accounts) {
+    const table = tables.find((one) => one.name === name && one.state !== 'copying');
+    if (table) Object.assign(table, { read, written, quarantined, merged });
+  }
 };
 
 /** Before a load everything is yet to be copied, whatever a rehearsal did. */

@@ -1,4 +1,5 @@
 /** One migration, from its plan to the end of hypercare, or back. */
+import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
 import { type MigrationCommand, migrationCommands } from '@perennial/domain/migration/run/commands/rules';
 import { refusals } from '@perennial/domain/migration/run/refusals/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
@@ -7,12 +8,12 @@ import {
   continueAsNew,
   defineQuery,
   defineSignal,
-  patched,
   setHandler,
   workflowInfo,
 } from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../approval/contract.ts';
 import { living } from '../flow/live.ts';
+import { planPhase } from '../flow/plan-phase.ts';
 import { takeCommands } from '../flow/take-commands.ts';
 import { refusalOf, whatOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
@@ -28,15 +29,16 @@ import {
 } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
 import { detailsOf } from './details.ts';
+import { projecting } from './project.ts';
 import { recordsOf } from './records.ts';
 import { sealReport } from './seal-report.ts';
 import { startWork } from './start-work.ts';
 import type { Carried, Happening } from './state.ts';
 
-export const migration = (input: MigrationInput): Promise<MigrationResult> => {
+export const migration = (input: MigrationInput, ...parts: Part[]): Promise<MigrationResult> => {
   const outside = CancellationScope.current();
   // Being cancelled is something that happens to a migration, not its end: first everything is undone.
-  return CancellationScope.nonCancellable(() => run(input, outside));
+  return CancellationScope.nonCancellable(() => run(joined(input, parts), outside));
 };
 
 const run = async (input: MigrationInput, outside: CancellationScope): Promise<MigrationResult> => {
@@ -84,10 +86,10 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
     idle,
     isEnded: ({ record, tell, asking }) =>
       record.outcome !== undefined && tell.length === 0 && asking.length === 0,
-    project: ({ record, events }) => records.projectMigration({ record, events }),
+    plan: ({ record }) => planPhase(record),
+    project: projecting(records),
   });
-  if (end === 'full') return continueAsNew<typeof migration>({ ...input, carried: state() });
-  // Runs recorded before there were reports end without one.
-  if (patched('report')) await sealReport(state().record, taskQueue);
+  if (end === 'full') return continueAsNew<typeof migration>(...inParts({ ...input, carried: state() }));
+  await sealReport(state().record, taskQueue);
   return { no, outcome: state().record.outcome ?? 'aborted' };
 };

@@ -2,8 +2,10 @@
  * What the upgrade of one site asks of the outside. Every call may be repeated at any time with the same effect: steps by
  * the key of their order, checks because they change nothing. Whoever implements them keeps the whole output as evidence.
  */
+import type { Part } from '@perennial/domain/flow/parts/rules';
 import type { OpenWindow, Span } from '@perennial/domain/freeze/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
+import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { Measured, SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
 
@@ -18,6 +20,8 @@ export type SiteRef = {
 };
 
 export type Bounded = SiteRef & {
+  /** By which the workflow knows it; instants may differ a little when a history is replayed. */
+  key: string;
   /** When the workflow decided on it, epoch ms. */
   givenAt: number;
   /** It has ended by then, done or given up: the window may close right after it. */
@@ -31,6 +35,8 @@ export type SiteResult = {
   /** Words and figures, at most 300 characters; nothing personal. */
   evidence: string;
   tookMs: number;
+  /** Nobody may let it pass. */
+  isBinding?: true;
 };
 
 /** No result at all is inconclusive. */
@@ -72,13 +78,20 @@ export type WindowAsked = Omit<SiteRef, 'planHash' | 'attempt'> & {
 /** The first that is long enough; one that is open begins at `at`. Absent: there is none within a year. */
 export type WindowAnswer = { window?: OpenWindow };
 
+export type OpenedSite = { record: SiteUpgrade; terms: SiteTerms; renewal?: Renewal };
+
 export type SiteRecordActivities = {
-  /** The site as the store has it, which is the truth of whatever has no workflow running, and its part of the plan. */
-  openSite(of: Omit<SiteRef, 'planHash' | 'attempt'>): Promise<{ record: SiteUpgrade; terms: SiteTerms }>;
+  /**
+   * The site as the store has it, which is the truth of whatever has no workflow running, and its part of the plan it was
+   * upgraded by. `renewal`: by what it would be taken up again, where that is another one, or why it is not.
+   */
+  openSite(of: Omit<SiteRef, 'planHash' | 'attempt'>): Promise<OpenedSite & { parts?: number }>;
+  /** Of so many `parts` of that answer, if any: what was too long to travel with it. `part` from 0. */
+  openSitePart(of: Omit<SiteRef, 'planHash' | 'attempt'> & { part: number }): Promise<Part>;
   /** A local activity: calendars and time zones are the worker's own. */
   nextWindow(of: WindowAsked): Promise<WindowAnswer>;
-  /** Record, events and the letters they call for, in one transaction; repeating it changes nothing. */
-  projectSite(projection: { record: SiteUpgrade; events: SiteEvent[] }): Promise<void>;
+  /** Record, events and the letters they call for, in one transaction; repeating it changes nothing. `parts`: as of a migration. */
+  projectSite(projection: { record: SiteUpgrade; events: SiteEvent[] }, ...parts: Part[]): Promise<void>;
 };
 
 export type SiteActivities = SiteStepActivities & SiteRecordActivities;

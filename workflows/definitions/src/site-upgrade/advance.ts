@@ -1,15 +1,19 @@
 /** What follows by itself from what has just happened: the next thing is begun, waited for, or the way has ended. */
 import type { SiteEvent, SiteOutcome, SiteState } from '@perennial/domain/upgrade/site/rules';
+import { leaveOut } from '../flow/phase-clock.ts';
 import { type Deed, isDown, isGoingBack, nextDeed } from './deeds.ts';
 import { block, type Draft } from './draft.ts';
 import { callRollback, endRollback, startOver } from './rollback.ts';
 import type { Carried } from './state.ts';
-import { limitOf, needOf } from './time.ts';
+import { askForWindow, asksAgain, limitOf, needOf } from './time.ts';
 
 /** Times a site is taken off and back again because its window was too short; then somebody has to look. */
 const mostOverruns = 2;
 /** Looks at a site while it soaks. */
 const looks = 10;
+
+/** How old what is known of a window may be where users could still be spared. */
+const freshMs = 60_000;
 
 type About = Partial<Pick<SiteEvent, 'at' | 'actor' | 'requestId' | 'reason'>>;
 
@@ -47,7 +51,7 @@ const admit = ({ state: { record }, now, emit }: Draft, next: Deed | undefined):
   const downtimeMs = now - record.downSince;
   record.downtimeMs += downtimeMs;
   delete record.downSince;
-  emit({ kind: 'in-service', data: { downtimeMs } });
+  emit({ kind: 'in-service', data: { downtimeMs, stage: record.stage, attempt: record.attempt } });
 };
 
 const enter = ({ state: { record, terms }, now, emit }: Draft, { stage }: Deed): void => {
@@ -64,7 +68,7 @@ const begin = (draft: Draft, deed: Deed): void => {
   const { record } = state;
   const run = record.stages.at(-1);
   if (run && run.endedAt === undefined && state.idleSince !== undefined)
-    run.pausedMs += now - Math.max(state.idleSince, run.startedAt);
+    leaveOut(run, Math.max(state.idleSince, run.startedAt), now);
   delete state.idleSince;
   enter(draft, deed);
   if (isDown(deed)) record.downSince ??= now;
@@ -101,14 +105,18 @@ const mayBegin = (draft: Draft, deed: Deed): 'now' | 'later' | 'again' => {
   if (window && now + needMs <= window.to) {
     // Its wave may be over, or stopped by this very site: the way back is open all the same.
     if (state.asks && !state.turn && !isGoingBack(record)) return 'later';
+    // It has waited, or was backed up for hours: a freeze may have been entered meanwhile.
+    if (record.downSince === undefined && state.foundAt !== undefined && now > state.foundAt + freshMs) {
+      askForWindow(state, deed);
+      return 'later';
+    }
     if (!state.resumes) return 'now';
     startOver(draft);
     return 'again';
   }
   if (record.downSince === undefined) {
     leaveWindow(draft, deed);
-    state.epoch += 1;
-    state.asking = { key: `${state.epoch} window`, needMs: needOf(state, deed) };
+    askForWindow(state, deed);
     return 'later';
   }
   callRollback(draft, { cause: 'window', reason: `${deed.name} would not end within the window` });
@@ -145,12 +153,13 @@ export const nextLook = ({ terms: { soakMs }, watch }: Carried, now: number): nu
     ? undefined
     : Math.min(watch.until, now + Math.ceil(soakMs / looks));
 
-const stateOf = ({ record, current, pausedAt, done, called }: Carried): SiteState => {
+const stateOf = (state: Carried): SiteState => {
+  const { record, current, pausedAt, done, called } = state;
   if (record.outcome !== undefined) return record.outcome;
   if (!called) return 'planned';
   if (record.blockers.length > 0) return 'blocked';
   if (isGoingBack(record) && (current || record.downSince !== undefined)) return 'rolling-back';
-  if (current || record.downSince !== undefined) return 'running';
+  if (current || record.downSince !== undefined || asksAgain(state)) return 'running';
   if (pausedAt !== undefined) return 'paused';
   if (done.includes('verify')) return 'running';
   return record.stages.length > 0 ? 'parked' : 'waiting';

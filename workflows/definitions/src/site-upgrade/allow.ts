@@ -24,9 +24,11 @@ const ofSkip = ({ record, done }: Carried): SiteRefusal | undefined => {
   return done.includes('verify') ? 'site.soaking' : undefined;
 };
 
-const ofRetry = ({ record }: Carried): SiteRefusal | undefined => {
+/** One that has ended begins anew, which takes the signatures for the plan as it is now. */
+const ofRetry = ({ record, renewal }: Carried): SiteRefusal | undefined => {
   if (record.outcome === 'done') return 'site.done';
-  return record.outcome !== undefined || record.blockers.length > 0 ? undefined : 'blocker.none';
+  if (record.outcome === undefined) return record.blockers.length > 0 ? undefined : 'blocker.none';
+  return renewal && 'refusal' in renewal ? renewal.refusal : undefined;
 };
 
 const ofRollback = ({ record }: Carried, actor: Actor): SiteRefusal | undefined => {

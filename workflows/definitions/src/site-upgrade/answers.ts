@@ -5,6 +5,7 @@ import type { Measurement, SiteAnswer, SiteResult, WindowAnswer } from './activi
 import { leaveWindow, nextLook } from './advance.ts';
 import { type Deed, isDown, isGoingBack, nextDeed } from './deeds.ts';
 import { block, type Draft } from './draft.ts';
+import { whyGivenUp } from './held-up.ts';
 import { callRollback, mayRestore, restore } from './rollback.ts';
 import type { Current } from './state.ts';
 import { mayTurnBack } from './time.ts';
@@ -74,13 +75,13 @@ const stop = (draft: Draft, deed: Deed, open: readonly SiteResult[], { bound, en
     callRollback(draft, { cause: 'gate', reason: why });
   else if (mayRestore(state, deed) && verdictOf(open) === 'failed') restore(draft);
   else
-    for (const { id, verdict, evidence } of open)
+    for (const { id, verdict, evidence, isBinding } of open)
       block(draft, {
         step: deed.name,
         finding: id,
         ...(verdict === 'passed' ? {} : { verdict }),
         reason: evidence,
-        waivable: isWaivable(deed),
+        waivable: isWaivable(deed) && !isBinding,
       });
 };
 
@@ -113,7 +114,7 @@ export const takeFailure = (draft: Draft, key: string, reason: string): void => 
   const result = {
     id,
     verdict: 'inconclusive',
-    evidence: reason,
+    evidence: whyGivenUp(state.record, reason),
     tookMs: draft.now - state.current.since,
   } as const;
   takeAnswer(draft, key, { results: [result] });
@@ -126,13 +127,19 @@ export const takeWindow = (draft: Draft, key: string, { window }: WindowAnswer):
   const { record, asking, partly } = state;
   if (asking?.key !== key) return;
   delete state.asking;
+  const { window: before } = record;
+  delete record.window;
+  delete state.askedAt;
+  delete state.foundAt;
   if (window) {
     record.window = window;
     state.ahead = window.from > now;
+    if (state.ahead) state.askedAt = now;
+    else state.foundAt = now;
     // By then others may be worked on.
     if (state.ahead) state.turn = false;
     // Nothing else happens until then, and people want to know when that is.
-    if (state.ahead && state.edition === 2) state.reflush = true;
+    if (state.ahead && before?.from !== window.from) state.reflush = true;
   } else if (!partly && !isGoingBack(record)) state.partly = true;
   else
     block(draft, {

@@ -6,16 +6,17 @@ import { takeAnswer, takeFailure, takeWindow } from './answers.ts';
 import { takeCommand, takeOrder } from './commands.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import { block, type Draft } from './draft.ts';
+import { takeHeldUp, withoutHeldUp } from './held-up.ts';
 import type { Carried, Happening } from './state.ts';
 
-export type Beginning = Pick<Carried, 'record' | 'terms' | 'edition'> & { isFree: boolean };
+export type Beginning = Pick<Carried, 'record' | 'terms' | 'renewal'> & { isFree: boolean };
 
 /**
  * One that is planned or has ended is left as it is until an order or a command takes it up. One that was under way has
  * lost its workflow, and with it where exactly it was: a person decides.
  */
 export const begin = (
-  { record, terms, edition, isFree }: Beginning,
+  { record, terms, renewal, isFree }: Beginning,
   workflow: { id: string; runId: string },
   now: number,
 ): Carried => {
@@ -37,7 +38,7 @@ export const begin = (
       extra: [],
       turn: isFree,
       asks: !isFree,
-      ...(edition ? { edition } : {}),
+      ...(renewal ? { renewal } : {}),
       overran: 0,
     },
     now,
@@ -61,6 +62,9 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
     case 'answered':
       takeAnswer(draft, what.key, what.answer);
       return;
+    case 'held-up':
+      takeHeldUp(draft, what);
+      return;
     case 'window':
       takeWindow(draft, what.key, what.answer);
       return;
@@ -75,7 +79,7 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
 
 const written = (before: Carried, what: FlushHappening): Carried => {
   const next = takeFlush(before, what, nextDeadline(before)?.at);
-  if (before.edition !== 2 || what.type === 'reflush') return next;
+  if (what.type === 'reflush') return next;
   // What is asked for while a write is under way does not stand in it.
   return { ...next, reflush: what.type === 'flushed' && before.reflush };
 };
@@ -85,5 +89,6 @@ export const apply = (before: Carried, what: Happening, now: number): Carried =>
   const draft: Draft = draftOf(before, now);
   happen(draft, what);
   advance(draft);
+  if (draft.state.current?.key !== before.current?.key) withoutHeldUp(draft);
   return draft.state;
 };

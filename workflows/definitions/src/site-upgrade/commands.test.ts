@@ -2,6 +2,7 @@
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommandBodies, SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
 import { type SiteRefusal, siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
+import type { RenewalRefusal } from '@perennial/domain/upgrade/site/renewal/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { detailsOf } from './details.ts';
@@ -56,6 +57,10 @@ const goingBack = (): Game => {
   return game;
 };
 
+/** As its upgrade stands by now. */
+const refusedBy = (refusal: RenewalRefusal) => (): Game =>
+  play({ site: { state: 'rolled-back', outcome: 'rolled-back' }, renewal: { refusal } });
+
 const cases: [SiteRefusal, () => Game, SiteCommandName, Actor?][] = [
   ['site.planned', () => play(), 'extend-window'],
   ['site.done', done, 'skip'],
@@ -71,6 +76,9 @@ const cases: [SiteRefusal, () => Game, SiteCommandName, Actor?][] = [
   ['site.over', left, 'skip'],
   ['site.over', done, 'extend-window'],
   ['blocker.none', () => until('run backup'), 'retry'],
+  ['plan.unsigned', refusedBy('plan.unsigned'), 'retry'],
+  ['plan.leftOut', refusedBy('plan.leftOut'), 'retry'],
+  ['notice.running', refusedBy('notice.running'), 'retry'],
   ['finding.none', () => until('run backup'), 'accept'],
   ['window.past', () => until('run backup'), 'extend-window'],
   ['person.needed', () => until('run schema'), 'rollback', key],

@@ -12,6 +12,17 @@ import { callRollback, fileRollback } from './rollback.ts';
 
 type About = Pick<SiteEvent, 'at' | 'actor' | 'requestId'>;
 
+/** From now on the site goes by the plan the upgrade has by now, there and back. */
+const renew = ({ state }: Draft): { plan?: string } => {
+  const { renewal, record } = state;
+  if (!renewal || 'refusal' in renewal) return {};
+  const { planHash, to, terms } = renewal;
+  Object.assign(record, { planHash, to });
+  state.terms = terms;
+  delete state.renewal;
+  return { plan: planHash };
+};
+
 /** What has ended begins anew; what is stuck goes on where it is. Either way its steps are other orders than before. */
 const retry = (draft: Draft, about: About, note: string | undefined): void => {
   const { state, emit } = draft;
@@ -25,10 +36,11 @@ const retry = (draft: Draft, about: About, note: string | undefined): void => {
   record.blockers = [];
   // Asked for as if it were the first time: what no window held may fit by now.
   // While users are off, it is within its window: without one, it would be taken back at once.
-  if (state.edition !== 2 || record.downSince === undefined) delete record.window;
+  if (record.downSince === undefined) delete record.window;
   state.partly = false;
   state.overran = 0;
-  if (record.outcome !== undefined) {
+  const isOver = record.outcome !== undefined;
+  if (isOver) {
     delete record.outcome;
     fileRollback(draft);
     Object.assign(record, { stage: 'pre-flight', stages: [], steps: [], begun: [] });
@@ -37,7 +49,7 @@ const retry = (draft: Draft, about: About, note: string | undefined): void => {
   emit({
     ...about,
     kind: 'retried',
-    data: { attempt: record.attempt, steps },
+    data: { attempt: record.attempt, steps, ...(isOver ? renew(draft) : {}) },
     ...(note ? { reason: note } : {}),
   });
 };

@@ -2,7 +2,7 @@
 
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
-import type { SiteOutcome } from '@perennial/domain/upgrade/site/rules';
+import type { HeldUp, SiteOutcome } from '@perennial/domain/upgrade/site/rules';
 import type { Carried } from './state.ts';
 
 /** The workflow type. Its id is `site-upgrade/{tenant}/{upgrade}/{site}`. */
@@ -46,6 +46,11 @@ export type SiteOrder =
   /** Not begun yet: skipped; users are off the system: rolled back; otherwise it goes on. */
   | ({ name: 'abort' } & By)
   | ({ name: 'rollback'; now: boolean } & By);
+
+/** Signal of whoever carries out a step: why it cannot go on, and without `heldUp` that it does. */
+export const heldUpSignal = 'held-up';
+/** `key`: of the step, as it was asked for. */
+export type SiteHeldUp = { key: string; heldUp?: Omit<HeldUp, 'since'> };
 
 /** `asking`: its window is open; `troubled`: it is being rolled back because a gate or a person wanted it. */
 export type SiteStatus = 'waiting' | 'asking' | 'working' | 'troubled' | SiteOutcome;

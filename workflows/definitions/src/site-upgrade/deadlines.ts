@@ -10,10 +10,13 @@ import { isGoingBack, nextDeed } from './deeds.ts';
 import type { Draft } from './draft.ts';
 import { callRollback } from './rollback.ts';
 import type { Carried } from './state.ts';
-import { backMs, needOf } from './time.ts';
+import { askForWindow, backMs, needOf } from './time.ts';
 
-type Kind = PhaseDeadline['kind'] | 'window-opens' | 'window-missed' | 'last-moment' | 'look';
+type Kind = PhaseDeadline['kind'] | 'window-opens' | 'ask-again' | 'window-missed' | 'last-moment' | 'look';
 export type Deadline = { at: number; kind: Kind; label: string };
+
+/** A freeze may be taken away, or a window added, while a site waits for the next one. */
+const askAgainMs = 6 * 60 * 60_000;
 
 const slaOf = ({ record, idleSince }: Carried): Deadline[] => {
   const run = record.stages.at(-1);
@@ -23,7 +26,7 @@ const slaOf = ({ record, idleSince }: Carried): Deadline[] => {
 };
 
 const ofWindow = (state: Carried): Deadline[] => {
-  const { record, current, pausedAt, ahead, asks, turn } = state;
+  const { record, current, pausedAt, ahead, askedAt, asks, turn } = state;
   const { window, blockers, outcome, downSince } = record;
   const deed = nextDeed(state);
   if (!window || current || !deed || outcome !== undefined) return [];
@@ -32,7 +35,13 @@ const ofWindow = (state: Carried): Deadline[] => {
       ? []
       : [{ at: window.to - backMs(state), kind: 'last-moment', label: 'turns back unless somebody decides' }];
   if (needOf(state, deed) === 0) return [];
-  if (ahead) return [{ at: window.from, kind: 'window-opens', label: 'window opens' }];
+  if (ahead)
+    return [
+      { at: window.from, kind: 'window-opens', label: 'window opens' },
+      ...(askedAt === undefined
+        ? []
+        : [{ at: askedAt + askAgainMs, kind: 'ask-again', label: 'is there an earlier window' } as const]),
+    ];
   return pausedAt !== undefined || (asks && !turn)
     ? [{ at: window.to - needOf(state, deed) + 1, kind: 'window-missed', label: 'too late for this window' }]
     : [];
@@ -62,6 +71,12 @@ const fire = (draft: Draft, due: Deadline): void => {
     case 'window-opens':
       delete record.window;
       return;
+    case 'ask-again': {
+      delete state.askedAt;
+      const deed = nextDeed(state);
+      if (deed) askForWindow(state, deed);
+      return;
+    }
     case 'window-missed':
       delete record.window;
       state.turn = false;

@@ -17,9 +17,15 @@ const rollbackText = ({ rollback }: SiteUpgrade): string =>
     ? `${rollback.endedAt === undefined ? 'under way' : (rollback.verdict ?? '')}: ${rollback.reason}`
     : 'none';
 
+const inTheWay = ({ blockers, heldUp }: SiteUpgrade): string =>
+  [
+    ...blockers.map((b) => `${b.step}: ${b.reason}`),
+    ...(heldUp ? [`${heldUp.what}${heldUp.by === 'upgrade' ? ' is at work there' : ''}`] : []),
+  ].join('; ') || 'nothing';
+
 export const detailsOf = (state: Carried): string => {
   const { record } = state;
-  const { downSince, downtimeMs, blockers } = record;
+  const { downSince, downtimeMs } = record;
   const next = nextDeadline(state);
   return tableOf([
     ['State', record.state],
@@ -34,7 +40,7 @@ export const detailsOf = (state: Carried): string => {
         : `off the system since ${utc(downSince)}`,
     ],
     ['Rollback', rollbackText(record)],
-    ['In the way', blockers.map((b) => `${b.step}: ${b.reason}`).join('; ') || 'nothing'],
+    ['In the way', inTheWay(record)],
     ['Next', next ? `${next.label} ${utc(next.at)}` : 'nothing by itself'],
   ]);
 };

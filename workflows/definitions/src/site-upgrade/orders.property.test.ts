@@ -1,7 +1,7 @@
 /** Whatever happens in whatever order: what must never be. */
 import { verdicts } from '@perennial/domain/migration/verdict/rules';
 import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
-import { siteOutcomes } from '@perennial/domain/upgrade/site/rules';
+import { onceOf, siteOutcomes } from '@perennial/domain/upgrade/site/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -38,6 +38,8 @@ const mustHold = (game: Game): void => {
   // The same order given twice is answered by the site's journal, and would do nothing the second time.
   const given = game.did.filter(isOrder).map((d) => `${d.attempt} ${d.name}`);
   expect(given).toEqual([...new Set(given)]);
+  const once = events.flatMap((event) => onceOf(event) ?? []);
+  expect(once).toEqual([...new Set(once)]);
   const { outcome, rollback, steps } = record;
   if (outcome === undefined) return;
   expect(current).toBeUndefined();

@@ -1,17 +1,22 @@
 /** The site's record, and its windows: short work on the flow's own queue. */
+import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
+import { onceOf } from '@perennial/domain/upgrade/site/rules';
 import {
   type ActivityOptions,
   isCancellation,
-  patched,
   proxyActivities,
   proxyLocalActivities,
 } from '@temporalio/workflow';
-import type { SiteRecordActivities } from './activities.ts';
+import type { OpenedSite, SiteRecordActivities } from './activities.ts';
 
 type Of = { tenant: string; upgrade: string; site: string };
 
-/** `isFrugal`: see `workflow.ts`. */
-export const recordsOf = ({ tenant, upgrade, site }: Of, isFrugal: boolean): SiteRecordActivities => {
+type SiteRecords = Pick<SiteRecordActivities, 'nextWindow'> & {
+  openSite: (of: Of) => Promise<OpenedSite>;
+  projectSite: (projection: Parameters<SiteRecordActivities['projectSite']>[0]) => Promise<void>;
+};
+
+export const recordsOf = ({ tenant, upgrade, site }: Of): SiteRecords => {
   const retry = { initialInterval: '500ms', maximumInterval: '10s' } as const;
   const options = (summary: string): ActivityOptions => ({
     startToCloseTimeout: '10s',
@@ -19,7 +24,13 @@ export const recordsOf = ({ tenant, upgrade, site }: Of, isFrugal: boolean): Sit
     summary,
     priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
   });
-  const { openSite } = proxyActivities<SiteRecordActivities>(options(`read ${upgrade} ${site}`));
+  const reading = proxyActivities<SiteRecordActivities>(options(`read ${upgrade} ${site}`));
+  const openSite = async (of: Of): Promise<OpenedSite> => {
+    const { parts = 0, ...first } = await reading.openSite(of);
+    const rest: Part[] = [];
+    for (let part = 0; part < parts; part += 1) rest.push(await reading.openSitePart({ ...of, part }));
+    return joined(first, rest);
+  };
   const { projectSite } = proxyActivities<SiteRecordActivities>(options(`write ${upgrade} ${site}`));
   const { nextWindow } = proxyLocalActivities<SiteRecordActivities>({
     startToCloseTimeout: '10s',
@@ -35,18 +46,19 @@ export const recordsOf = ({ tenant, upgrade, site }: Of, isFrugal: boolean): Sit
    * Within the workflow task that brought the news: what follows from it begins once it is written, and the server is not
    * asked to hand it out first. A store that is away is waited for by an ordinary activity, however long that takes.
    *
-   * A command is no part of the history before its workflow task is: should the worker die in between, the store would
-   * tell of one that the run never took. So those are written by an ordinary activity, too.
+   * What the task has brought is no part of the history before the task is: should the worker die in between, the run may go
+   * another way than the store was told, or tell it again. So only what the store knows again is written like this.
    */
-  const projectWithin: SiteRecordActivities['projectSite'] = async (projection) => {
-    const hasCommand = projection.events.some(({ requestId }) => requestId !== undefined);
-    if (hasCommand && patched('commands-after-their-task')) return projectSite(projection);
+  const projectWithin: SiteRecords['projectSite'] = async (projection) => {
+    const sent = inParts(projection);
+    if (projection.events.some((event) => event.requestId !== undefined || onceOf(event) === undefined))
+      return projectSite(...sent);
     try {
-      await here.projectSite(projection);
+      await here.projectSite(...sent);
     } catch (e) {
       if (isCancellation(e)) throw e;
-      await projectSite(projection);
+      await projectSite(...sent);
     }
   };
-  return { openSite, nextWindow, projectSite: isFrugal ? projectWithin : projectSite };
+  return { openSite, nextWindow, projectSite: projectWithin };
 };

@@ -49,7 +49,7 @@ export const callRollback = (
   emit({
     kind: 'rollback-called',
     reason,
-    data: { cause, stage: record.stage, steps: record.begun },
+    data: { cause, stage: record.stage, steps: record.begun, attempt: record.attempt },
     ...(by ? { actor: by } : {}),
     ...(requestId === undefined ? {} : { requestId }),
   });
@@ -59,10 +59,10 @@ export const callRollback = (
  * Users have been off since the snapshot was made, so that nothing of theirs is lost by it. A rehearsal has to show what the
  * steps do by themselves.
  */
-export const mayRestore = ({ record, terms, edition }: Carried, { does }: Deed): boolean => {
+export const mayRestore = ({ record, terms }: Carried, { does }: Deed): boolean => {
   const { rollback, wave } = record;
   const { snapshot } = terms;
-  if (edition !== 2 || !rollback || rollback.endedAt !== undefined || does !== 'verify') return false;
+  if (!rollback || rollback.endedAt !== undefined || does !== 'verify') return false;
   if (wave === 0 || rollback.fromService || rollback.restores || !snapshot?.hasUndo) return false;
   return rollback.begun.includes(snapshot.id) && !needsSnapshot(terms, rollback.begun);
 };

@@ -34,7 +34,7 @@ const call = (
 export const runDeed = (
   record: SiteUpgrade,
   deed: Deed,
-  { since, endsBy }: Current,
+  { key, since, endsBy }: Current,
   io: string,
 ): Promise<SiteAnswer & Partial<Measurement>> => {
   const { tenant, upgrade, site, planHash, attempt } = record;
@@ -52,6 +52,6 @@ export const runDeed = (
     summary: `${upgrade} ${site} ${deed.name}`,
     priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
   };
-  const of = { tenant, upgrade, site, planHash, attempt, givenAt: since, timeoutMs };
+  const of = { tenant, upgrade, site, planHash, attempt, key, givenAt: since, timeoutMs };
   return call(proxyActivities<SiteStepActivities>(options), of, record, deed);
 };

@@ -1,11 +1,12 @@
 /** What the upgrade of one site carries, and everything that can happen to it. JSON through and through. */
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
+import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
 import type { FlushHappening } from '../flow/flush.ts';
 import type { Measurement, SiteAnswer, WindowAnswer } from './activities.ts';
-import type { SiteOrder } from './contract.ts';
+import type { SiteHeldUp, SiteOrder } from './contract.ts';
 
 /**
  * One thing that is being done; it ends by `endsBy` at the latest, done or given up. `bound`: by its own limit, or by what
@@ -42,6 +43,10 @@ export type Carried = {
   resumes: boolean;
   /** Its window had not opened when it was found: asked for again once it does, as windows and freezes may be others by then. */
   ahead: boolean;
+  /** When that window was found: now and then it is asked whether there is an earlier one. */
+  askedAt?: number;
+  /** When its open window was found: freezes may have been entered since. */
+  foundAt?: number;
   /** Added by `extend-window`. */
   extra: Span[];
   /** It may be worked on; taken back when its window closes, where it has to ask. */
@@ -52,11 +57,8 @@ export type Carried = {
   idleSince?: number;
   /** Of the soak: its end, and when the site is looked at next; absent: now. */
   watch?: { until: number; nextAt?: number };
-  /**
-   * Of the rules it goes by; a run that began under the first ones goes on so. 2: the snapshot mends what steps that were taken back
-   * leave behind, and a retry goes on within the window it is in.
-   */
-  edition?: 2;
+  /** Of a site that had ended when this run began: by what it is taken up again, where that is not the plan it has. */
+  renewal?: Renewal;
   /** Times its window was too short although it looked long enough. */
   overran: number;
 };
@@ -65,6 +67,7 @@ export type Happening =
   | { type: 'command'; command: SiteCommand }
   | { type: 'order'; order: SiteOrder }
   | { type: 'answered'; key: string; answer: SiteAnswer & Partial<Measurement> }
+  | ({ type: 'held-up' } & SiteHeldUp)
   | { type: 'window'; key: string; answer: WindowAnswer }
   | { type: 'failed'; key: string; reason: string }
   | { type: 'deadline' }

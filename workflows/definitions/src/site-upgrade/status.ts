@@ -2,7 +2,7 @@
 import type { SiteStatus, SiteTold } from './contract.ts';
 import { isGoingBack, nextDeed } from './deeds.ts';
 import type { Carried } from './state.ts';
-import { needOf } from './time.ts';
+import { asksAgain, needOf } from './time.ts';
 
 /** Its window is open, and nothing but its turn is missing. */
 const isAsking = (state: Carried): boolean => {
@@ -18,8 +18,8 @@ const statusOf = (state: Carried): SiteStatus => {
   if (record.outcome !== undefined) return record.outcome;
   if (isGoingBack(record) && record.rollback?.cause !== 'window') return 'troubled';
   if (current || record.downSince !== undefined || state.done.includes('verify')) return 'working';
-  // Nobody else waits for the turn of one that need not ask.
-  if (!state.asks) return 'working';
+  // Nobody else waits for the turn of one that need not ask, or is about to go on.
+  if (!state.asks || asksAgain(state)) return 'working';
   return isAsking(state) ? 'asking' : 'waiting';
 };
 

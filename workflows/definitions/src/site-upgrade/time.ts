@@ -57,6 +57,16 @@ export const needOf = (site: Timed, deed: Deed): number => {
   return deed.does === 'preflight' || site.resumes ? openingMs(site) : partMs(site, deed);
 };
 
+/** Asks for the next window that holds what is to be done. */
+export const askForWindow = (state: Carried, deed: Deed): void => {
+  state.epoch += 1;
+  state.asking = { key: `${state.epoch} window`, needMs: needOf(state, deed) };
+};
+
+/** Whether its window holds still is being asked, and it is about to go on. */
+export const asksAgain = ({ asking, record: { window }, ahead, asks, turn }: Carried): boolean =>
+  asking !== undefined && window !== undefined && !ahead && (turn || !asks);
+
 /** When it has to have ended: a step is given up rather than run beyond its window. */
 export const limitOf = (site: Timed, deed: Deed, now: number): Pick<Current, 'endsBy' | 'bound'> => {
   const { record } = site;

@@ -20,9 +20,10 @@ const { recipe } = aPlan();
 const slow = aPlan({ recipe: { ...recipe, backup: step('backup', 2 * hour) } });
 const saturday = Date.UTC(2026, 10, 7, 14);
 
+/** There and back; only looks at a site in service need no window. */
 const inWindows = ({ did }: Game, schedule: SiteSchedule, known?: readonly OpenWindow[]): void => {
-  for (const { name, from, to, back } of did) {
-    if (back || name === 'watch' || name === 'undo drain') continue;
+  for (const { name, from, to } of did) {
+    if (name === 'watch') continue;
     const open = known ?? openWindows(schedule, from - 7 * day, to + day);
     if (!open.some((w) => w.from <= from && to <= w.to))
       throw new Error(`${name} ran from ${new Date(from).toISOString()} to ${new Date(to).toISOString()}`);
@@ -57,6 +58,48 @@ test('a freeze that is agreed on while it waits for its window holds it, too', (
   game.run();
   expect(game.did[0]?.from).toBe(saturday + 7 * day);
   expect(game.record().outcome).toBe('done');
+});
+
+test('a freeze that is agreed on while it is backed up keeps users from being taken off in it', () => {
+  const schedule: SiteSchedule = { ...always, freezes: [] };
+  const game = play({ plan: slow, schedule });
+  const name = { zh: '盘点', en: 'stocktaking' };
+  const iso = (at: number) => new Date(at).toISOString();
+  game.start((deed) => {
+    if (deed.name !== 'run backup') return undefined;
+    const when = { kind: 'span', from: iso(game.now() + hour), to: iso(game.now() + 9 * hour) } as const;
+    if (schedule.freezes.length === 0) schedule.freezes.push({ id: 'stock', name, when });
+    return { ms: 110 * minute };
+  });
+  expect(game.record().outcome).toBe('done');
+  const off =
+    game.did.find((one) => one.name === 'run maintenance') ??
+    game.did.find((one) => one.name === 'invariants');
+  expect(off && off.from - (game.did[0]?.from ?? 0)).toBeGreaterThanOrEqual(9 * hour);
+  expect(game.kinds()).not.toContain('rollback-called');
+});
+
+test('a freeze that is taken away while it waits lets it begin, without anybody having to call it', () => {
+  const schedule: SiteSchedule = { ...always, freezes: [] };
+  const name = { zh: '盘点', en: 'stocktaking' };
+  schedule.freezes.push({ id: 'stock', name, when: { kind: 'span', from: '2026-11-01', to: '2026-11-30' } });
+  const game = play({ schedule });
+  game.order({ name: 'begin' });
+  game.run(undefined, () => game.state().asking === undefined);
+  expect(game.record().state).toBe('waiting');
+  const { window, seq } = game.record();
+  game.feed({ type: 'flushing' });
+  game.feed({ type: 'flushed', seq });
+  game.wait(day);
+  // Asked again in vain: nobody has to hear of it.
+  game.run(undefined, () => game.state().asking === undefined);
+  expect(game.record().window?.from).toBe(window?.from);
+  expect(game.state().reflush).toBe(false);
+  schedule.freezes.pop();
+  const gone = game.now();
+  game.run();
+  expect(game.record().outcome).toBe('done');
+  expect((game.did[0]?.from ?? 0) - gone).toBeLessThanOrEqual(6 * hour);
 });
 
 test('where no window holds the whole way it goes in two: the backup stays, the site is looked at again', () => {

@@ -1,16 +1,10 @@
 /** One site from its version to the next one, or back. What has ended begins anew when an order or a command says so. */
+import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import {
-  continueAsNew,
-  defineQuery,
-  defineSignal,
-  patched,
-  setHandler,
-  workflowInfo,
-} from '@temporalio/workflow';
+import { continueAsNew, defineQuery, defineSignal, setHandler, workflowInfo } from '@temporalio/workflow';
 import { living } from '../flow/live.ts';
 import { takeCommands } from '../flow/take-commands.ts';
 import { works } from '../flow/works.ts';
@@ -18,9 +12,11 @@ import { refusalOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
 import { attributesOf } from './attributes.ts';
 import {
+  heldUpSignal,
   orderSignal,
   recordQuery,
   reflushSignal,
+  type SiteHeldUp,
   type SiteOrder,
   type SiteUpgradeInput,
   type SiteUpgradeResult,
@@ -36,13 +32,11 @@ import { tellParent } from './tell-parent.ts';
 
 type Life = ReturnType<typeof living<Carried, Happening>>;
 
-export const siteUpgrade = async (input: SiteUpgradeInput): Promise<SiteUpgradeResult> => {
+export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
+  const input = joined(given, parts);
   const { tenant, upgrade, site, parent, isFree, order } = input;
   const { workflowId, firstExecutionRunId, taskQueue } = workflowInfo();
-  /** Asks less of the server for each thing that is done; runs that began before go on as they were. */
-  const isFrugal = patched('frugal');
-  const rules = patched('edition-2') ? ({ edition: 2 } as const) : {};
-  const records = recordsOf(input, isFrugal);
+  const records = recordsOf(input);
   let life: Life | undefined;
   // A command may come with the start, before the site's record was read.
   takeCommands<Carried, SiteCommand, keyof typeof siteRefusals>({
@@ -57,7 +51,7 @@ export const siteUpgrade = async (input: SiteUpgradeInput): Promise<SiteUpgradeR
   const begun =
     input.carried ??
     begin(
-      { ...(await records.openSite({ tenant, upgrade, site })), ...rules, isFree },
+      { ...(await records.openSite({ tenant, upgrade, site })), isFree },
       { id: workflowId, runId: firstExecutionRunId },
       Date.now(),
     );
@@ -68,11 +62,13 @@ export const siteUpgrade = async (input: SiteUpgradeInput): Promise<SiteUpgradeR
     attributes: attributesOf,
     name: `${upgrade} ${site}`,
     historyLimit: 700,
-    keepsTimer: isFrugal,
+    keepsTimer: true,
+    attributesEveryMs: 30_000,
   });
   life = { state, feed, wake, live };
   if (order && !input.carried) feed({ type: 'order', order });
   setHandler(defineSignal<[SiteOrder]>(orderSignal), (one) => feed({ type: 'order', order: one }));
+  setHandler(defineSignal<[SiteHeldUp]>(heldUpSignal), (told) => feed({ type: 'held-up', ...told }));
   setHandler(defineSignal(reflushSignal), () => feed({ type: 'reflush' }));
   setHandler(defineQuery<SiteUpgrade>(recordQuery), () => state().record);
 
@@ -108,7 +104,7 @@ export const siteUpgrade = async (input: SiteUpgradeInput): Promise<SiteUpgradeR
     isEnded: ({ record, called }) => record.outcome !== undefined || !called,
     project: ({ record, events }) => records.projectSite({ record, events }),
   });
-  if (end === 'full') return continueAsNew<typeof siteUpgrade>({ ...input, carried: state() });
+  if (end === 'full') return continueAsNew<typeof siteUpgrade>(...inParts({ ...input, carried: state() }));
   const { outcome } = state().record;
   return { site, ...(outcome === undefined ? {} : { outcome }) };
 };

@@ -1,7 +1,6 @@
 /** The ticket as Temporal UI can be searched for it. Names as `packages/temporal` registers them. */
 
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { isEnded } from '@perennial/domain/ticket/rules';
 import { type SearchAttributes, upsertSearchAttributes } from '@temporalio/workflow';
 import type { Deadline } from './deadlines.ts';
 
@@ -24,15 +23,12 @@ export const attributesOf = (record: TicketRecord): SearchAttributes => {
 };
 
 /** Writing attributes costs the server as much as a whole step of a ticket: steps that follow closely share one write. */
-const restMs = 5_000;
-
-/** The end of a ticket and a broken promise are shown at once. */
-const isUrgent = ({ state, clocks }: TicketRecord): boolean =>
-  isEnded(state) || clocks.some((c) => c.state === 'breached');
+const restMs = 30_000;
 
 /** Keeps what the server shows in step with the record: at once after a rest, otherwise when the rest is over. */
 export const shownAttributes = (first: TicketRecord, startedAt: number) => {
   let text = JSON.stringify(attributesOf(first));
+  let sla = slaState(first);
   let writtenAt = startedAt;
   const write = (record: TicketRecord, now: number): void => {
     const attributes = attributesOf(record);
@@ -40,12 +36,15 @@ export const shownAttributes = (first: TicketRecord, startedAt: number) => {
     if (next === text) return;
     upsertSearchAttributes(attributes);
     text = next;
+    sla = slaState(record);
     writtenAt = now;
   };
   return {
     write,
     turn: (record: TicketRecord, now: number): void => {
-      if (now >= writtenAt + restMs || isUrgent(record)) write(record, now);
+      // Whoever looks for broken promises finds one at once.
+      const isNewlyBroken = sla !== 'breached' && slaState(record) === 'breached';
+      if (now >= writtenAt + restMs || isNewlyBroken) write(record, now);
     },
     nextTurn: (record: TicketRecord): Deadline | undefined =>
       JSON.stringify(attributesOf(record)) === text

@@ -253,6 +253,7 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
         });
     }
   }
+  shown.write(state.record, Date.now());
   await condition(allHandlersFinished);
   return state.record;
 }

@@ -1,5 +1,6 @@
 /** What an upgrade asks of the outside. Every call may be repeated at any time with the same effect. */
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Part } from '@perennial/domain/flow/parts/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import type { Person } from '@perennial/domain/signature/rules';
 import type { UpgradeEvent, UpgradeGate, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
@@ -30,8 +31,11 @@ export type UpgradeStepActivities = {
   ): Promise<UpgradeAnswer & { waves: (WaveTerms & { sites: number })[] }>;
   /** Whether the way there and back was rehearsed, and every site has windows that are long enough for it. */
   judgeRehearsal(of: UpgradeRef): Promise<UpgradeAnswer & { rehearsedMs?: number }>;
-  /** Tells every customer concerned what comes and when. `until`: no site begins before. */
-  giveNotice(of: UpgradeRef): Promise<UpgradeAnswer & { until: number }>;
+  /**
+   * Tells every customer concerned what comes and when. `until`: no site begins before. `rolloutMs`: how long the waves may take
+   * from then on, where the plan does not say it.
+   */
+  giveNotice(of: UpgradeRef): Promise<UpgradeAnswer & { until: number; rolloutMs?: number }>;
   /** Whether every site has ended as it should, and what is left to people. */
   reviewUpgrade(of: UpgradeRef): Promise<UpgradeAnswer>;
 };
@@ -50,12 +54,17 @@ export type UpgradeGateToApprove = UpgradeRef & {
 };
 
 export type UpgradeRecordActivities = {
-  /** At most 50. */
-  sitesOfWave(of: UpgradeRef & { wave: number }): Promise<string[]>;
+  /** At most 50 sites, and when the last of them that has not ended should have. */
+  openWave(
+    of: UpgradeRef & { wave: number; parallel: number; rehearsedMs?: number; at: number },
+  ): Promise<{ sites: string[]; endsAt?: number }>;
   /** With seq 0, state pending and a record `{type: 'upgrade-plan', id: no, version, hash: planHash}`. */
   draftUpgradeApproval(of: UpgradeGateToApprove): Promise<ApprovalRecord>;
-  /** Record, events and the letters they call for, in one transaction; repeating it changes nothing. */
-  projectUpgrade(projection: { record: UpgradeRecord; events: UpgradeEvent[] }): Promise<void>;
+  /** Record, events and the letters they call for, in one transaction; repeating it changes nothing. `parts`: as of a migration. */
+  projectUpgrade(
+    projection: { record: UpgradeRecord; events: UpgradeEvent[] },
+    ...parts: Part[]
+  ): Promise<void>;
 };
 
 export type UpgradeActivities = UpgradeStepActivities & UpgradeRecordActivities;

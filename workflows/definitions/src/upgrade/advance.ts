@@ -1,5 +1,7 @@
 /** From phase to phase: one ends when everything in it has passed and nothing stands in the way. */
+import { beginPhase } from '@perennial/domain/flow/phase-clock/rules';
 import {
+  isSigned,
   type UpgradeGate,
   type UpgradeOutcome,
   type UpgradePhase,
@@ -35,8 +37,8 @@ export const askAll = (draft: Draft): void => {
   for (const gate of upgradeGates) {
     const policy = policies[gate];
     const last = gateOf<UpgradeGate>(draft.state.record, gate);
-    const isRefused = last && ['rejected', 'expired', 'withdrawn'].includes(last.state);
-    const stands = last?.planHash === draft.state.record.planHash && !isRefused;
+    const isVoid = last && (last.replaced || ['rejected', 'expired', 'withdrawn'].includes(last.state));
+    const stands = last?.planHash === draft.state.record.planHash && !isVoid;
     if (policy !== undefined && !stands) askFor<UpgradeGate>(draft, gate, policy);
   }
 };
@@ -47,22 +49,17 @@ export const enter = (draft: Draft, phase: UpgradePhase): void => {
   const run = record.phases.at(-1);
   if (run && run.endedAt === undefined) run.endedAt = now;
   record.phase = phase;
-  record.phases.push({ phase, plannedMs: record.terms.plannedMs[phase], startedAt: now, pausedMs: 0 });
+  record.phases.push(beginPhase(record.terms, phase, now));
   state.epoch += 1;
   state.done = [];
   emit({ kind: 'phase-entered', data: { phase } });
   if (phase === 'rehearsal') state.rehearsal = 'running';
   if (phase === 'approval') askAll(draft);
+  // What stopped a wave under the plan before is still to be answered by a person.
+  if (phase === 'rollout')
+    for (const { number, state: of, stopReason = '' } of record.waves)
+      if (of === 'stopped') block(draft, { step: blockerOf(number), reason: stopReason, waivable: false });
 };
-
-/** Nothing begins at a site without the signatures for exactly this plan. */
-export const isSigned = (record: UpgradeRecord): boolean =>
-  upgradeGates
-    .filter((gate) => record.terms.policies[gate] !== undefined)
-    .every((gate) => {
-      const approval = gateOf<UpgradeGate>(record, gate);
-      return approval?.state === 'executing' && approval.planHash === record.planHash;
-    });
 
 const isComplete = ({ state, now }: Draft): boolean => {
   const { record, done } = state;

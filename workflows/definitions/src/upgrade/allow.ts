@@ -48,3 +48,13 @@ export const refusalOf = (state: Carried, command: UpgradeCommand): UpgradeRefus
   if (record.rollback && command.name !== 'retry' && command.name !== 'abort') return 'state.rollingBack';
   return ofCommand(state, command);
 };
+
+/** The first instant at which it could begin. */
+export const whatOf = (
+  { record: { noticeUntil } }: Carried,
+  _: UpgradeCommand,
+  refusal: UpgradeRefusal,
+): string | undefined =>
+  refusal === 'notice.running' && noticeUntil !== undefined
+    ? `that is at ${new Date(noticeUntil).toISOString()}`
+    : undefined;

@@ -1,9 +1,15 @@
 /** What the steps of an upgrade, its rehearsal and its approvals do to it. */
 
 import { systemActor } from '@perennial/domain/scope/rules';
-import { noSites, type UpgradeGate, type UpgradePhase } from '@perennial/domain/upgrade/run/rules';
+import {
+  noSites,
+  type UpgradeGate,
+  type UpgradePhase,
+  type WaveRun,
+} from '@perennial/domain/upgrade/run/rules';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
+import { leaveOut } from '../flow/phase-clock.ts';
 import type { SiteTold } from '../site-upgrade/contract.ts';
 import { nextStep } from './advance.ts';
 import { block, type Draft, hasBegun } from './draft.ts';
@@ -36,14 +42,17 @@ const passStep = (draft: Draft, step: StepName, answer: StepAnswer): void => {
     emit({ kind: 'rehearsed', data: { ms: rehearsedMs } });
   }
   if (step === 'giveNotice') {
-    const { until = now } = answer;
+    const { until = now, rolloutMs } = answer;
+    if (rolloutMs !== undefined) record.terms.plannedMs.rollout = rolloutMs;
     record.noticeUntil = until;
     const run = record.phases.at(-1);
     // Waiting is what the phase is for.
-    if (run) run.plannedMs = Math.max(run.plannedMs, Math.ceil(1.3 * (until - run.startedAt)));
+    if (run) leaveOut(run, now, Math.max(now, until));
     emit({ kind: 'notice-given', data: { until } });
   }
 };
+
+const hasLeft = ({ sites }: WaveRun): boolean => sites.done < sites.total;
 
 export const takeAnswer = (draft: Draft, key: string, answer: StepAnswer): void => {
   const step = current(draft.state, key);
@@ -51,7 +60,9 @@ export const takeAnswer = (draft: Draft, key: string, answer: StepAnswer): void 
   const { findings, ...found } = answer;
   const accepted = draft.state.accepted.filter((id) => findings.some((f) => f.id === id));
   const open = findings.filter(({ id }) => !accepted.includes(id));
-  if (step === 'planSites' && open.length === 0 && (answer.waves ?? []).length === 0) {
+  // Where only such are left that have ended without the new version, the plan is for taking those up again.
+  const isForNobody = (answer.waves ?? []).length === 0 && !draft.state.record.waves.some(hasLeft);
+  if (step === 'planSites' && open.length === 0 && isForNobody) {
     block(draft, { step, reason: 'no site is left to upgrade', waivable: false });
     return;
   }

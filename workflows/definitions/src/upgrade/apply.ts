@@ -2,6 +2,7 @@
 import { draftOf } from '../flow/draft.ts';
 import { type FlushHappening, isFlush, takeFlush } from '../flow/flush.ts';
 import { takeTold } from '../flow/gates.ts';
+import { takePhasePlan } from '../flow/plan-phase.ts';
 import { advance } from './advance.ts';
 import { takeAnswer, takeAsked, takeFailure, takeLost, takeOutcome, takeSite } from './answers.ts';
 import { takeCancellation, takeCommand } from './commands.ts';
@@ -9,6 +10,7 @@ import type { UpgradeInput } from './contract.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import type { Draft } from './draft.ts';
 import type { Carried, Happening } from './state.ts';
+import { timeWave } from './wave-clock.ts';
 import { takeWave } from './waves.ts';
 
 export const begin = ({ record }: UpgradeInput, workflow: { id: string; runId: string }): Carried => ({
@@ -42,6 +44,9 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
     case 'wave':
       takeWave(draft, what.told);
       return;
+    case 'wave-timed':
+      timeWave(draft, what);
+      return;
     case 'site':
       takeSite(draft, what.told);
       return;
@@ -62,6 +67,9 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
       return;
     case 'cancelled':
       takeCancellation(draft);
+      return;
+    case 'phase-planned':
+      takePhasePlan(draft.state.record.phases, what, draft.emit);
       return;
     case 'deadline':
       fireDeadlines(draft);

@@ -4,8 +4,11 @@ import type { UpgradeEvent, UpgradeGate } from '@perennial/domain/upgrade/run/ru
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { voidAll, withdrawAll } from '../flow/gates.ts';
+import { leaveOut } from '../flow/phase-clock.ts';
 import { askAll, end, enter } from './advance.ts';
+import { beforeRollout } from './answers.ts';
 import { type Draft, hasBegun, send, sendAll } from './draft.ts';
+import { passOverPause } from './wave-clock.ts';
 
 type About = Pick<UpgradeEvent, 'at' | 'actor' | 'requestId'>;
 type Of<N extends UpgradeCommand['name']> = Extract<UpgradeCommand, { name: N }>;
@@ -13,7 +16,9 @@ type Of<N extends UpgradeCommand['name']> = Extract<UpgradeCommand, { name: N }>
 const resume = (draft: Draft): void => {
   const { record } = draft.state;
   const run = record.phases.at(-1);
-  if (run) run.pausedMs += draft.now - Math.max(record.pausedAt ?? draft.now, run.startedAt);
+  const from = record.pausedAt ?? draft.now;
+  if (run) leaveOut(run, Math.max(from, run.startedAt), draft.now);
+  passOverPause(record.waves, from, draft.now);
   delete record.pausedAt;
   sendAll(draft, { name: 'resume' });
 };
@@ -37,7 +42,11 @@ const retry = (draft: Draft, about: About, note: string | undefined): void => {
   const steps = record.blockers.map((b) => b.step);
   record.blockers = [];
   state.epoch += 1;
-  for (const wave of record.waves.filter((one) => one.state === 'stopped')) {
+  // While another plan is on its way to the rollout, that alone is taken up again.
+  const stopped = beforeRollout.includes(record.phase)
+    ? []
+    : record.waves.filter((one) => one.state === 'stopped');
+  for (const wave of stopped) {
     wave.state = 'running';
     delete wave.stopReason;
     send(draft, wave.number, { name: 'go-on' });
@@ -66,6 +75,7 @@ const replan = (draft: Draft, about: About, { body }: Of<'replan'>): void => {
   const data = { old: record.planHash, new: planHash, version: planVersion };
   Object.assign(record, { planHash, planVersion, terms, blockers: [], waves: record.waves.filter(hasBegun) });
   state.accepted = [];
+  delete record.startMissedAt;
   emit({ ...about, kind: 'plan-edited', reason, data });
   voidAll<UpgradeGate>(draft, 'upgrade-plan', reason);
   if (record.phases.length > 0) enter(draft, 'impact');

@@ -1,4 +1,5 @@
 /** What an upgrade does by itself when its time has come; one timer serves all of it. */
+import type { UpgradePhase, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import {
   earliest,
   isPhaseDeadline,
@@ -6,17 +7,31 @@ import {
   type PhaseDeadline,
   phaseDeadlines,
 } from '../flow/phase-clock.ts';
-import type { Draft } from './draft.ts';
+import { type Draft, hasBegun } from './draft.ts';
 import type { Carried } from './state.ts';
+import { fireWave, type WaveDeadline, waveDeadlines } from './wave-clock.ts';
 
-export type Deadline = { at: number; kind: PhaseDeadline['kind'] | 'notice' | 'soaked'; label: string };
+const beforeNotice: readonly UpgradePhase[] = ['impact', 'rehearsal', 'approval'];
+
+export type Deadline =
+  | { at: number; kind: PhaseDeadline['kind'] | 'notice' | 'soaked' | 'start-missed'; label: string }
+  | WaveDeadline;
+
+/** The plan names a start, and nobody has signed for it: told once, also where it was never begun. */
+const ofStart = (record: UpgradeRecord): Deadline[] => {
+  const { terms, startMissedAt, phases, phase, waves, abort } = record;
+  const isAhead = (phases.length === 0 || beforeNotice.includes(phase)) && !waves.some(hasBegun);
+  return terms.startAt === undefined || startMissedAt !== undefined || !isAhead || abort
+    ? []
+    : [{ at: terms.startAt, kind: 'start-missed', label: 'its start by the plan' }];
+};
 
 export const nextDeadline = ({ record }: Carried): Deadline | undefined => {
   const { phases, phase, outcome, pausedAt, noticeUntil, waves, blockers } = record;
   const run = phases.at(-1);
-  if (!run || outcome !== undefined || pausedAt !== undefined) return undefined;
+  if (outcome !== undefined || pausedAt !== undefined) return undefined;
   return earliest<Deadline>([
-    ...phaseDeadlines(run, phase),
+    ...(run ? phaseDeadlines(run, phase) : []),
     // Once it is over, the phase is.
     ...(phase === 'notice' && noticeUntil !== undefined && blockers.length === 0 && !record.abort
       ? [{ at: noticeUntil, kind: 'notice', label: 'notice ends' } as const]
@@ -26,22 +41,32 @@ export const nextDeadline = ({ record }: Carried): Deadline | undefined => {
         ? [{ at: soakUntil, kind: 'soaked', label: `${name} has soaked` } as const]
         : [],
     ),
+    ...ofStart(record),
+    ...waveDeadlines(record),
   ]);
 };
 
-export const fireDeadlines = (draft: Draft): void => {
+const fire = (draft: Draft, due: Exclude<Deadline, { kind: 'notice' }>): void => {
   const { state, now, emit } = draft;
   const { record } = state;
+  const run = record.phases.at(-1);
+  if ('wave' in due) fireWave(draft, due);
+  else if (due.kind === 'start-missed') {
+    record.startMissedAt = due.at;
+    emit({ kind: 'start-missed', at: due.at, data: { startAt: due.at } });
+  } else if (isPhaseDeadline(due) && run) {
+    markPhase(run, due);
+    const { phase, plannedMs } = run;
+    emit({ kind: `phase-${due.kind}`, at: due.at, data: { phase, plannedMs } });
+  } else
+    for (const wave of record.waves)
+      if (wave.state === 'soaking' && (wave.soakUntil ?? 0) <= now) wave.state = 'done';
+};
+
+export const fireDeadlines = (draft: Draft): void => {
   for (;;) {
-    const due = nextDeadline(state);
-    const run = record.phases.at(-1);
-    if (!due || !run || due.at > now || due.kind === 'notice') return;
-    if (isPhaseDeadline(due)) {
-      markPhase(run, due);
-      const { phase, plannedMs } = run;
-      emit({ kind: `phase-${due.kind}`, at: due.at, data: { phase, plannedMs } });
-    } else
-      for (const wave of record.waves)
-        if (wave.state === 'soaking' && (wave.soakUntil ?? 0) <= now) wave.state = 'done';
+    const due = nextDeadline(draft.state);
+    if (!due || due.at > draft.now || due.kind === 'notice') return;
+    fire(draft, due);
   }
 };

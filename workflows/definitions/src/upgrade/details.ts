@@ -1,11 +1,14 @@
 /** What a project manager reads of an upgrade in Temporal UI. */
+import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { phaseText, tableOf, utc } from '../flow/table.ts';
 import { nextDeadline } from './deadlines.ts';
 import type { Carried } from './state.ts';
 
-const waveText = ({ number, name, state, sites }: WaveRun): string =>
-  `${number} ${name}: ${state}, ${sites.done} of ${sites.total}`;
+const waveText = ({ number, name, state, sites, clock }: WaveRun): string => {
+  const due = clock && clock.endedAt === undefined ? dueOf(clock) : undefined;
+  return `${number} ${name}: ${state}, ${sites.done} of ${sites.total}${due ? `, due ${utc(due.dueAt)}` : ''}`;
+};
 
 const waves = ({ waves: all }: UpgradeRecord): string => {
   const done = all.filter(({ state }) => state === 'done').length;

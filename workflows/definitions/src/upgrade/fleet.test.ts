@@ -2,6 +2,7 @@
 import type { SiteSchedule } from '@perennial/domain/freeze/rules';
 import { openWindows } from '@perennial/domain/freeze/windows';
 import type { Actor } from '@perennial/domain/scope/rules';
+import { office } from '@perennial/domain/sla/testing/clocks';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { UpgradeCommandBodies } from '@perennial/domain/upgrade/run/commands/rules';
 import { type UpgradeRefusal, upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
@@ -9,6 +10,7 @@ import { upgradePhases } from '@perennial/domain/upgrade/run/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { expect, test } from 'vitest';
 import { always, minute, type Script } from '../site-upgrade/testing/play.ts';
+import { whatOf } from './allow.ts';
 import { detailsOf } from './details.ts';
 import { type Fleet, type FleetSite, playFleet } from './testing/fleet.ts';
 
@@ -92,13 +94,17 @@ test('twelve sites across a frozen weekend and the Spring Festival: nothing runs
   const slow: Script = ({ name: deed }) => (deed === 'run backup' ? { ms: 50 * minute } : undefined);
   const step = { id: 'backup', run: './backup', undo: './backup undo', timeoutMs: 2 * hour };
   const nightly: UpgradePlan = { ...plan, recipe: { ...plan.recipe, backup: step } };
-  const fleet = playFleet({ plan: nightly, sites: many(12, schedule), at: from, script: () => slow });
+  const hours = { people: office, versionOf: () => 1 };
+  const options = { plan: nightly, sites: many(12, schedule), at: from, script: () => slow, hours };
+  const fleet = playFleet(options);
   fleet.say('start', {});
   fleet.go();
   expect(fleet.record()).toMatchObject({
     outcome: 'closed',
     sites: { done: 12, 'failed': 0, 'rolled-back': 0 },
   });
+  // Nobody is late because others have a holiday, or a window is closed.
+  expect(fleet.kinds().filter((kind) => /warning|late|escalated/.test(kind))).toEqual([]);
   const open = openWindows(schedule, from, from + 120 * day);
   const real = fleet.did.filter(({ site, name: deed }) => site !== 'staging' && deed !== 'watch');
   for (const one of real) expect(open.some((w) => w.from <= one.from && one.to <= w.to)).toBe(true);
@@ -292,6 +298,21 @@ test.each(cases)('%s', (code, of, name, actor) => {
   const fleet = of();
   const body = code === 'wave.running' ? { ...bodies.replan, planHash: 'c'.repeat(64) } : bodies[name];
   expect(fleet.say(name, body as (typeof bodies)[typeof name], actor)).toBe(code);
+});
+
+test('whoever starts it within the notice period reads when it may begin', () => {
+  const fleet = until((f) => f.record().noticeUntil !== undefined, { noticeMs: day })();
+  const actor: Actor = { id: 'lei', kind: 'person', role: 'lead', name: 'Lei' };
+  const command = {
+    id: 'c',
+    name: 'start',
+    actor,
+    receivedAt: fleet.now(),
+    requestId: 'r',
+    body: {},
+  } as const;
+  const end = new Date(fleet.record().noticeUntil ?? 0).toISOString();
+  expect(whatOf(fleet.state(), command, 'notice.running')).toContain(end);
 });
 
 test('every refusal has its case', () => {

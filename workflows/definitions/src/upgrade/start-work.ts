@@ -1,5 +1,5 @@
 /** Keeps what is under way in step with what the state asks for: steps, the rehearsal, waves, approvals, orders. */
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
 import {
   type ActivityOptions,
   getExternalWorkflowHandle,
@@ -34,10 +34,10 @@ export const recordsOf = ({ no, tenant }: UpgradeRecord): UpgradeRecordActivitie
     summary,
     priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
   });
-  const { sitesOfWave } = proxyActivities<UpgradeRecordActivities>(options(`sites of a wave of ${no}`));
+  const { openWave } = proxyActivities<UpgradeRecordActivities>(options(`open a wave of ${no}`));
   const { draftUpgradeApproval } = proxyActivities<UpgradeRecordActivities>(options(`approval for ${no}`));
   const { projectUpgrade } = proxyActivities<UpgradeRecordActivities>(options(`write ${no}`));
-  return { sitesOfWave, draftUpgradeApproval, projectUpgrade };
+  return { openWave, draftUpgradeApproval, projectUpgrade };
 };
 
 export const startWork = ({ state, feed, wake, records }: Deps) => {
@@ -103,13 +103,24 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
     }
   };
 
+  const sitesOf = async (
+    { planHash, rehearsedMs }: UpgradeRecord,
+    { number: wave, parallel }: WaveRun,
+  ): Promise<string[]> => {
+    const { sites, endsAt } = await records.openWave({
+      ...{ tenant, no, planHash, wave, parallel, at: Date.now() },
+      ...(rehearsedMs === undefined ? {} : { rehearsedMs }),
+    });
+    if (endsAt !== undefined) feed({ type: 'wave-timed', wave, endsAt });
+    return sites;
+  };
+
   const startWave = async (number: number): Promise<void> => {
     const { record } = state();
     const wave = record.waves.find((one) => one.number === number);
     if (!wave) return;
     const { name, parallel, soakMs, maxFailed } = wave;
-    const { planHash } = record;
-    const sites = await records.sitesOfWave({ tenant, no, planHash, wave: number });
+    const sites = await sitesOf(record, wave);
     const args: WaveInput = {
       ...{ tenant, upgrade: no, sites, parent: { workflowId } },
       wave: { number, name, parallel, soakMs, maxFailed },

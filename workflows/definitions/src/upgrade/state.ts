@@ -6,6 +6,7 @@ import type { Outcome } from '../approval/contract.ts';
 import type { Asked, Told } from '../flow/approvals.ts';
 import type { FlushHappening } from '../flow/flush.ts';
 import type { Telling } from '../flow/gates.ts';
+import type { PhasePlanned } from '../flow/plan-phase.ts';
 import type { Answered } from '../flow/works.ts';
 import type { SiteTold } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveTold } from '../wave/contract.ts';
@@ -17,6 +18,7 @@ export type StepAnswer = UpgradeAnswer & {
   waves?: (WaveTerms & { sites: number })[];
   rehearsedMs?: number;
   until?: number;
+  rolloutMs?: number;
 };
 
 /** On its way to a wave, or to the site of the rehearsal (wave 0). */
@@ -49,6 +51,8 @@ export type Happening =
   | { type: 'command'; command: UpgradeCommand }
   | Answered<StepAnswer>
   | { type: 'wave'; told: WaveTold }
+  /** When it should have ended. */
+  | { type: 'wave-timed'; wave: number; endsAt: number }
   | { type: 'site'; told: SiteTold }
   /** A workflow it started has ended without a word. */
   | { type: 'lost'; wave: number; reason: string }
@@ -58,4 +62,5 @@ export type Happening =
   | Told
   | { type: 'cancelled' }
   | { type: 'deadline' }
+  | PhasePlanned
   | FlushHappening;

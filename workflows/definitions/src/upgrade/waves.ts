@@ -20,6 +20,7 @@ export const beginWave = ({ state: { record }, now, emit }: Draft): void => {
 /** One that has soaked for a part of its time soaks for what is left of it. */
 const finish = ({ now, emit }: Draft, wave: WaveRun): void => {
   wave.endedAt = now;
+  if (wave.clock) wave.clock.endedAt = now;
   if (wave.soakMs > 0) wave.soakUntil ??= now + wave.soakMs;
   wave.state = (wave.soakUntil ?? now) > now ? 'soaking' : 'done';
   emit({ kind: 'wave-done', data: { wave: wave.number, ...wave.sites } });
@@ -34,6 +35,8 @@ const stop = (draft: Draft, wave: WaveRun, reason: string): void => {
 
 /** A site of it is worked on again: after a failure, after the wave was rolled back, or to be rolled back itself. */
 const reopen = ({ state: { record } }: Draft, wave: WaveRun): void => {
+  // What is done again later is timed site by site.
+  if (wave.state !== 'running' && wave.state !== 'stopped') delete wave.clock;
   if (wave.state === 'stopped')
     record.blockers = record.blockers.filter((b) => b.step !== blockerOf(wave.number));
   wave.state = 'running';
@@ -86,6 +89,7 @@ export const rollBackNext = (draft: Draft): boolean => {
   if (state.turning === next.number) return false;
   state.turning = next.number;
   next.state = 'running';
+  delete next.clock;
   delete next.stopReason;
   const { now, by, reason } = rollback;
   send(draft, next.number, { name: 'rollback', now, by, reason });

@@ -1,4 +1,5 @@
 /** One upgrade of a fleet, from its plan to the last wave and the look back at it. */
+import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
 import { type UpgradeCommand, upgradeCommands } from '@perennial/domain/upgrade/run/commands/rules';
 import { upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
@@ -13,10 +14,11 @@ import {
 import { type Outcome, outcomeSignal } from '../approval/contract.ts';
 import { slaAttributes } from '../flow/attributes.ts';
 import { living } from '../flow/live.ts';
+import { planPhase } from '../flow/plan-phase.ts';
 import { takeCommands } from '../flow/take-commands.ts';
 import { type SiteTold, siteSignal } from '../site-upgrade/contract.ts';
 import { type WaveTold, waveSignal } from '../wave/contract.ts';
-import { refusalOf } from './allow.ts';
+import { refusalOf, whatOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
 import { recordQuery, reflushSignal, type UpgradeInput, type UpgradeResult } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
@@ -24,10 +26,10 @@ import { detailsOf } from './details.ts';
 import { recordsOf, startWork } from './start-work.ts';
 import type { Carried, Happening } from './state.ts';
 
-export const upgrade = (input: UpgradeInput): Promise<UpgradeResult> => {
+export const upgrade = (input: UpgradeInput, ...parts: Part[]): Promise<UpgradeResult> => {
   const outside = CancellationScope.current();
   // Being cancelled is something that happens to an upgrade, not its end: first every site comes to a stand.
-  return CancellationScope.nonCancellable(() => run(input, outside));
+  return CancellationScope.nonCancellable(() => run(joined(input, parts), outside));
 };
 
 const run = async (input: UpgradeInput, outside: CancellationScope): Promise<UpgradeResult> => {
@@ -58,6 +60,7 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
     state,
     take: (command) => feed({ type: 'command', command }),
     refusalOf,
+    whatOf,
   });
   setHandler(defineSignal<[Outcome]>(outcomeSignal), (outcome) => feed({ type: 'approval', outcome }));
   setHandler(defineSignal<[WaveTold]>(waveSignal), (told) => feed({ type: 'wave', told }));
@@ -72,8 +75,9 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
     idle,
     isEnded: ({ record, tell, asking, sending }) =>
       record.outcome !== undefined && tell.length + asking.length + sending.length === 0,
-    project: ({ record, events }) => records.projectUpgrade({ record, events }),
+    plan: ({ record }) => planPhase(record),
+    project: ({ record, events }) => records.projectUpgrade(...inParts({ record, events })),
   });
-  if (end === 'full') return continueAsNew<typeof upgrade>({ ...input, carried: state() });
+  if (end === 'full') return continueAsNew<typeof upgrade>(...inParts({ ...input, carried: state() }));
   return { no, outcome: state().record.outcome ?? 'aborted' };
 };

@@ -1,4 +1,5 @@
 /** One wave: starts its sites, gives them their turns, and stops when too many fail. */
+import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
 import {
   continueAsNew,
   defineSignal,
@@ -28,7 +29,8 @@ import type { Carried, Happening } from './state.ts';
 /** A run takes about 15 events a site; the next one goes on with those that are open. */
 const historyLimit = 600;
 
-export const wave = async (input: WaveInput): Promise<void> => {
+export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> => {
+  const input = joined(given, parts);
   const { tenant, upgrade, wave: terms, sites, parent } = input;
   const { workflowId } = workflowInfo();
   const name = `${upgrade} wave ${terms.number}`;
@@ -108,5 +110,5 @@ export const wave = async (input: WaveInput): Promise<void> => {
         .catch(() => undefined);
     },
   });
-  if (end === 'full') return continueAsNew<typeof wave>({ ...input, carried: state() });
+  if (end === 'full') return continueAsNew<typeof wave>(...inParts({ ...input, carried: state() }));
 };

@@ -11,7 +11,7 @@ import type { Client } from '@temporalio/client';
 import { NativeConnection } from '@temporalio/worker';
 import { bundleWorkflows } from '../bundle.ts';
 import { patientRing } from '../patient-keys.ts';
-import { createWorkers } from '../run.ts';
+import { createCopyWorker, createWorkers } from '../run.ts';
 
 export type FlowWorld = {
   temporal: Temporal;
@@ -22,13 +22,21 @@ export type FlowWorld = {
   stop: () => Promise<void>;
 };
 
-/** `workerKeys` puts something between the workers and their key ring; `now` is the store's clock. */
+/**
+ * `workerKeys` puts something between the workers and their key ring; `now` is the store's clock. With `secrets`, by the
+ * names that plans give them, bulk copies are served as well.
+ */
 export const startFlowWorld = async (
   prefix: string,
   {
     workerKeys = (ring) => ring,
     now = Date.now,
-  }: { workerKeys?: (ring: KeyRing) => KeyRing; now?: () => number } = {},
+    secrets,
+  }: {
+    workerKeys?: (ring: KeyRing) => KeyRing;
+    now?: () => number;
+    secrets?: ReadonlyMap<string, string>;
+  } = {},
 ): Promise<FlowWorld> => {
   const { address, namespace } = temporalAddress();
   const name = freshName(prefix);
@@ -38,19 +46,25 @@ export const startFlowWorld = async (
   const dataConverter = encryptingConverter(store.dataKeys);
   const temporal = await connectTemporal({ address, namespace, dataConverter });
   const connection = await NativeConnection.connect({ address });
-  const workers = await createWorkers({
+  const deps = {
     connection,
     namespace,
     dataConverter: encryptingConverter(patientRing(workerKeys(store.dataKeys))),
     store,
     connectors: {
-      resolveSecret: () => Promise.reject(new Error('no secrets here')),
+      resolveSecret: async (secret: string) => {
+        const value = secrets?.get(secret);
+        if (value === undefined) throw new Error(`there is no secret ${secret} here`);
+        return value;
+      },
       commands: {},
       siteAllow: [],
     },
-    queues,
-    workflowBundle: await bundleWorkflows(),
-  });
+  };
+  const workers = [
+    ...(await createWorkers({ ...deps, queues, workflowBundle: await bundleWorkflows() })),
+    ...(secrets ? [await createCopyWorker(deps, `${name}-copy`)] : []),
+  ];
   const running = Promise.all(workers.map((w) => w.run()));
   const stop = async (): Promise<void> => {
     for (const worker of workers) worker.shutdown();

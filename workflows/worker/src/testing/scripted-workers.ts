@@ -27,7 +27,11 @@ export const scriptedWorkers = async (
   const taskQueue = `${name}-flow`;
   /** Serves the queues until the answer is called. */
   const hire = async (shutdownForceTime: '1s' | '10s' = '10s') => {
-    const base = { connection: native, namespace, shutdownForceTime, shutdownGraceTime: 10 } as const;
+    const base = {
+      ...{ connection: native, namespace, shutdownForceTime, shutdownGraceTime: 10 },
+      // As the shipped workers hear of it that work is no longer wanted.
+      maxHeartbeatThrottleInterval: '2s',
+    } as const;
     const workers = await Promise.all([
       Worker.create({ ...base, taskQueue, workflowBundle, activities: flow }),
       Worker.create({ ...base, taskQueue: `${name}-io`, activities: io }),

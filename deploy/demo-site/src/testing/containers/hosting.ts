@@ -2,6 +2,7 @@
 import { copyFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { dockerEnv } from '@perennial/connectors/testing/docker';
+import type { TestSshd } from '@perennial/connectors/testing/sshd';
 import type { DemoSite, Hosting } from '../world.ts';
 
 const project = fileURLToPath(new URL('../../../compose.yaml', import.meta.url));
@@ -27,3 +28,14 @@ export const inContainers: Hosting = {
   },
   stop: (demo) => compose(demo, 'down --timeout 1'),
 };
+
+/** The same on a machine that is reached over SSH. */
+export const overSsh = ({ port, user, privateKey, hostKeys }: TestSshd): Hosting => ({
+  ...inContainers,
+  secrets: { 'secret:SSH': privateKey },
+  target: (of) => {
+    const ssh = { host: '127.0.0.1', port, user, key: 'secret:SSH', hostKey: hostKeys.ed25519 } as const;
+    // Both kinds share one engine, which knows projects by their names.
+    return inContainers.target({ ...of, id: `ssh-${of.id}`, ssh });
+  },
+});

@@ -127,9 +127,12 @@ test.each([
   [['--break-glass', '--reason', 'production stands'], 'break-glass'],
   [['--review'], 'review'],
 ])('%j goes its own way', async (argv, verb) => {
-  api.reply({ body: { ...challenge, manifest: { ...manifest, meaning: 'reviewed' } } }, { body: approval });
+  const retrospective = { reviewDueAt: '2026-01-06T09:00:00+08:00' };
+  const shown = { ...challenge, manifest: { ...manifest, meaning: 'reviewed' } };
+  api.reply({ body: shown }, { body: { ...approval, retrospective } });
   typed.push('secret', '123456');
-  expect((await perennial('approve', 'M-1.cutover.1', ...argv)).code).toBe(0);
+  const { code, out } = await perennial('approve', 'M-1.cutover.1', ...argv);
+  expect([code, out]).toEqual([0, expect.stringMatching(/Review +2026-01-06 09:00:00/)]);
   expect(requests().at(-1)).toBe(`POST /v1/approvals/M-1.cutover.1/${verb}`);
   expect(bodies()[0]).toMatchObject({ purpose: verb });
 });
@@ -161,6 +164,23 @@ test('a refusal is a conflict that says why', async () => {
   const { code, err } = await perennial('approve', 'M-1.cutover.1');
   expect(code).toBe(5);
   expect(err).toContain('whoever made the record cannot approve it');
+});
+
+test.each([
+  ['replayed-totp', 'wait for the next one'],
+  ['locked', 'locked for 15 minutes'],
+  ['wrong-password', 'check the password'],
+])('a signer who is not proven is told what to do: %s', async (fault, remedy) => {
+  const message = 'the signer could not be proven; nothing was signed';
+  const errors = [{ path: '/password', code: fault, message }];
+  api.reply(
+    { body: challenge },
+    { status: 403, body: { status: 403, code: 'signature.stepUp', detail: message, errors } },
+  );
+  typed.push('secret', '123456');
+  const { code, err } = await perennial('approve', 'M-1.cutover.1');
+  expect(code).toBe(3);
+  expect(err).toContain(remedy);
 });
 
 test('list, mine first of all', async () => {

@@ -66,6 +66,7 @@ test.each<[string, string[], object]>([
   ],
   ['rollback', ['--result', 'equal', '--reason', 'r'], { result: 'equal', reason: 'r' }],
   ['close', [], {}],
+  ['repeat', ['--reason', 'r', '--site', 'acme-suzhou'], { reason: 'r', sites: ['acme-suzhou'] }],
   ['withdraw', ['--reason', 'r'], { reason: 'r' }],
   ['assess', ['--result', 'effective', '--note', 'n'], { result: 'effective', note: 'n' }],
 ])('%s is a step of its own, and the API takes its body', async (name, typed, body) => {

@@ -7,7 +7,14 @@ import { printPage } from '../../output/page.ts';
 import { headingsOf, readerOf } from '../../output/reader.ts';
 import { wholeNumber } from '../read.ts';
 
-type Flags = { state?: string; kind?: string; customer?: string; limit?: number; cursor?: string };
+type Flags = {
+  state?: string;
+  kind?: string;
+  customer?: string;
+  model?: string;
+  limit?: number;
+  cursor?: string;
+};
 
 /** GET /v1/changes */
 export const addChangeList = (change: Command, io: Io): void => {
@@ -17,11 +24,12 @@ export const addChangeList = (change: Command, io: Io): void => {
     .option('--state <state>', 'open, approving, approved, executing, verifying, closed, ...')
     .option('--kind <kind>', 'upgrade, configuration, interface or data-fix')
     .option('--customer <id>', 'of one customer')
+    .option('--model <no>', 'standard changes that repeat this one')
     .option('--limit <n>', 'rows per page', wholeNumber)
     .option('--cursor <cursor>', 'next page, as the page before says');
-  command.action(async ({ state, kind, customer, limit, cursor }: Flags) => {
+  command.action(async ({ state, kind, customer, model, limit, cursor }: Flags) => {
     const flags = globalFlags(command);
-    const query = { state, kind, customer, limit, cursor };
+    const query = { state, kind, customer, model, limit, cursor };
     const answer = await call(io, flags, 'intake', { method: 'GET', path: '/v1/changes', query });
     printPage(io, flags, answer, (items) =>
       renderFitted(

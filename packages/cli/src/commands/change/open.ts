@@ -1,20 +1,12 @@
 import { changeKinds, riskClasses } from '@perennial/domain/change/rules';
 import type { changeBody } from '@perennial/domain/change/schema';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { Command } from 'commander';
 import { call, globalFlags, print } from '../../call.ts';
 import type { Io } from '../../io.ts';
-import type { Json } from '../../json.ts';
 import { readerOf } from '../../output/reader.ts';
 import { type BodyOption, bodyOptions } from '../body.ts';
+import { groundOptions } from './ground.ts';
 import { changeSheet } from './sheet.ts';
-
-/** `WHAT | RESULT`, and after another bar the hashes of attachments. */
-const evidence = (text: string): Json => {
-  const [what, result, attachments = '', ...rest] = text.split('|').map((part) => part.trim());
-  if (!what || !result || rest.length > 0)
-    throw new InvalidArgumentError('Write WHAT | RESULT, or WHAT | RESULT | SHA256 SHA256.');
-  return { what, result, attachments: attachments.split(/\s+/).filter((hash) => hash !== '') };
-};
 
 const options: readonly BodyOption<(typeof changeBody)['_input']>[] = [
   {
@@ -33,14 +25,11 @@ const options: readonly BodyOption<(typeof changeBody)['_input']>[] = [
   { to: 'impact', flags: '--impact <text>', help: 'what users will notice', required: true },
   { to: 'rollbackPlan', flags: '--rollback-plan <text>', help: 'the way back', required: true },
   {
-    to: 'evidence',
-    flags: '--evidence <what>',
-    help: 'what was tried: "WHAT | RESULT"; may be repeated',
-    repeat: true,
-    read: evidence,
+    to: 'repeatable',
+    flags: '--repeatable',
+    help: 'the signers agree to repeats, too: `change repeat`, signed by a lead alone',
   },
-  { to: 'source.type', flags: '--from-type <type>', help: 'ticket, migration or regulation it came from' },
-  { to: 'source.id', flags: '--from <no>', help: 'its number' },
+  ...groundOptions,
 ];
 
 /** POST /v1/changes */

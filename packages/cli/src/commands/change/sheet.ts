@@ -23,6 +23,7 @@ export const changeSheet = (change: Json, { lang, timeZone }: Reader): string =>
       [say(lang, 'state'), of('state')],
       [say(lang, 'kind'), of('kind')],
       [say(lang, 'risk'), of('risk')],
+      [say(lang, 'model'), of('model')],
       [say(lang, 'because'), of('reason')],
       [say(lang, 'site'), joined(change, 'sites')],
       [say(lang, 'module'), joined(change, 'modules')],

@@ -3,6 +3,7 @@ import { rollbackResults } from '@perennial/domain/change/rules';
 import type { changeStepBodies, PostedChangeStep } from '@perennial/domain/change/schema';
 import type { BodyOption } from '../body.ts';
 import { checkResult } from '../read.ts';
+import { groundOptions } from './ground.ts';
 
 export type ChangeStepOptions<Body> = { help: string; options: readonly BodyOption<Body>[] };
 type Body<N extends PostedChangeStep> = (typeof changeStepBodies)[N]['_input'];
@@ -39,6 +40,14 @@ export const changeSteps: { [N in PostedChangeStep]: ChangeStepOptions<Body<N>> 
     ],
   },
   close: { help: 'end it once every check has passed', options: [] },
+  repeat: {
+    help: 'enter it once more as a standard change, which a lead signs alone',
+    options: [
+      reason,
+      { to: 'sites', flags: '--site <id>', help: 'may be repeated; default: all of its sites', repeat: true },
+      ...groundOptions,
+    ],
+  },
   withdraw: { help: 'give it up before it begins', options: [reason] },
   assess: {
     help: 'some time later: whether it did what it was for',

@@ -24,9 +24,7 @@ const refusePlan = (io: Io, flags: GlobalFlags, name: string, faults: FieldFault
   const lang = langOf(io, flags);
   const text = flags.json
     ? JSON.stringify({ file: name, valid: false, errors: faults })
-    : faults
-        .map((fault) => faultLine(name, { ...fault, message: findingIn(lang, fault.message) }))
-        .join('\n');
+    : faults.map((fault) => faultLine(name, fault, lang)).join('\n');
   io.out(`${text}\n`);
   return withErrors(name, faults.length, lang);
 };
@@ -96,8 +94,13 @@ export const planFiles = ({ at, parsePlan }: PlanApi) => {
     throw refusePlan(io, flags, name, (offline ? undefined : await allFaults(io, flags, file)) ?? faults);
   };
 
-  /** POST to `check`, after the text was read here. */
-  const addValidate = (parent: Command, io: Io, help: string): void => {
+  /** POST to `check`, after the text was read here. `also`: lines about the answer beside its findings. */
+  const addValidate = (
+    parent: Command,
+    io: Io,
+    help: string,
+    also: (answer: Json, lang: Lang) => string[] = () => [],
+  ): void => {
     const command = parent
       .command('validate')
       .description(help)
@@ -121,6 +124,7 @@ export const planFiles = ({ at, parsePlan }: PlanApi) => {
         [
           ...findings.map((one) => findingLine(name, one, lang)),
           ...(findings.length > 0 ? [] : [say(lang, 'noFaults')]),
+          ...also(answer.json ?? null, lang),
         ].join('\n'),
       );
       judgeFindings(name, answer, lang);

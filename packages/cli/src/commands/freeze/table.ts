@@ -1,7 +1,8 @@
-import { type Json, textAt } from '../../json.ts';
+import { at, type Json, textAt } from '../../json.ts';
 import { renderFitted } from '../../output/fit.ts';
 import { headingsOf } from '../../output/reader.ts';
 import type { Reader } from '../../output/ticket.ts';
+import { say } from '../../output/words.ts';
 import { inLang } from '../release/table.ts';
 
 /** `2026-02-16 - 2026-02-20`, `month-end cn-office -2 +1`, `holidays cn-office >=7 -1 +0` */
@@ -14,11 +15,12 @@ const whenOf = (freeze: Json): string => {
 
 export const freezesTable = (freezes: Json[], reader: Reader): string =>
   renderFitted(
-    headingsOf(reader, ['id', 'name', 'holds', 'customer', 'site']),
+    headingsOf(reader, ['id', 'name', 'holds', 'emergencies', 'customer', 'site']),
     freezes.map((freeze) => [
       textAt(freeze, 'id'),
       inLang(freeze, reader, 'name'),
       whenOf(freeze),
+      say(reader.lang, at(freeze, 'emergency') === true ? 'mayPass' : 'wait'),
       textAt(freeze, 'customer'),
       textAt(freeze, 'site'),
     ]),

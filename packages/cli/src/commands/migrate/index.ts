@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Io } from '../../io.ts';
+import { addApproveRun } from '../approvals/approve-run.ts';
 import { addEditPlan } from './edit-plan.ts';
 import { addMigrateInit } from './init.ts';
 import { addLaterWrites } from './later-writes.ts';
@@ -23,7 +24,7 @@ The usual course:
   migrate start plan.yaml                           rehearses it first; nothing is loaded before it is approved
   migrate watch M-1001, migrate show M-1001         how far it is; what is in the way, with the command for it
   migrate quarantine list M-1001                    rows that did not fit: fix, retry or waive them, then migrate retry
-  approve M-1001.load.1                             by those whom the plan names
+  migrate approve M-1001                            by those whom the plan names
   migrate cutover M-1001                            up to the end of hypercare, migrate rollback goes back
   migrate finish-hypercare M-1001, migrate report M-1001
 Before the cut-over, migrate abort undoes everything.`;
@@ -41,6 +42,7 @@ export const addMigrate = (program: Command, io: Io): void => {
     addMigrateList,
     addMigrateShow,
     addMigrateWatch,
+    addApproveRun('migration'),
     addEditPlan,
     addMigrateRetry,
     addMigrateSteps,

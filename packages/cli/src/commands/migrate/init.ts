@@ -55,6 +55,11 @@ const pairsOf = (pairs: string[], from: SchemaInfo, to: SchemaInfo): Map<string,
 /** Nothing can be drafted of a side that has no tables: mostly they lie in another schema. */
 const demandTables = (side: 'source' | 'target', schema: string | undefined, info: SchemaInfo): void => {
   if (info.tables.length > 0) return;
+  if (info.engine === 'files')
+    throw usage(
+      'the folder of the source holds no file that is read',
+      'put .csv, .tsv, .txt, .dat, .bcp or .xlsx there',
+    );
   const where = schema === undefined ? '' : ` in "${schema}"`;
   const [first, ...more] = info.elsewhere ?? [];
   throw usage(

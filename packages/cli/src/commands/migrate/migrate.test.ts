@@ -55,6 +55,17 @@ test('a plan saved by Notepad is read by its mark; one whose encoding it does no
   });
 });
 
+test('approve finds what waits for this person, also a finding that the run itself does not list', async () => {
+  const risk = { no: 'M-1001.risk-ab.1', state: 'pending' };
+  api.reply({ body: run }, { body: { items: [risk] } }, { status: 403, body: { code: 'auth.forbidden' } });
+  await perennial('approve', 'M-1001');
+  expect(sent()).toEqual([
+    'GET /v1/migrations/M-1001',
+    'GET /v1/approvals?waitingFor=me&subject=migration%2FM-1001',
+    'POST /v1/approvals/M-1001.risk-ab.1/challenge',
+  ]);
+});
+
 test('init looks into both databases and writes a plan that reads back', async () => {
   api.reply({ body: legacy() }, { body: fresh() });
   const of = [
@@ -90,6 +101,9 @@ test('init says where the tables are when the schema has none', async () => {
   const { code, err } = await perennial('init', '--source', 'env:OLD', '--target', 'env:NEW');
   expect(code).toBe(2);
   expect(err).toContain('give --source-schema "Old App"');
+  api.reply({ body: { ...legacy(), engine: 'files', tables: [] } });
+  const empty = await perennial('init', '--kind', 'files', '--source', 'env:OLD', '--target', 'env:NEW');
+  expect(empty.err).toContain('the folder of the source holds no file that is read');
 });
 
 test('init pairs tables that are named, and knows only those there are', async () => {
@@ -183,7 +197,12 @@ test('plan shows tables, waves, time and what is lost, and says that nothing was
     lossy: [{ column: 'item.qty', why: 'six decimals become two' }],
     rules: [{ id: 'trim', action: 'fix', columns: ['name'] }],
   };
-  const summary = { tables: [table], waves: [['units'], ['items']], totalMs: 61_000 };
+  const summary = {
+    tables: [table],
+    waves: [['units'], ['items']],
+    totalMs: 61_000,
+    downtime: { ms: 25_000, unknown: ['lots'] },
+  };
   api.reply({ body: { findings: [warning], summary } });
   const { code, out } = await perennial('plan', planFile);
   expect(code).toBe(0);
@@ -198,6 +217,9 @@ test('plan shows tables, waves, time and what is lost, and says that nothing was
   ])
     expect(out.replaceAll(/\s+/g, ' ')).toContain(shown);
   expect(out).toContain('a preview: nothing was written');
+  expect(out).toMatch(/Downtime +about 0m 25s \+ lots/);
+  api.reply({ body: { findings: [], summary } });
+  expect((await perennial('validate', planFile)).out).toContain('Downtime: about 0m 25s + lots');
 });
 
 test('start opens a run by its plan and begins it, both under one key; warnings do not go into a pipe', async () => {
@@ -293,6 +315,61 @@ test('list and show', async () => {
   const show = await perennial('--lang', 'zh-CN', 'show', 'M-1001');
   for (const shown of ['阻碍', 'L1 differs', '1,234', '已读', 'Ann', '5,000 行/秒'])
     expect(show.out).toContain(shown);
+});
+
+test('show says which system is in service, once a cut-over has changed it', async () => {
+  const flipped = { flippedAt: '2026-01-05T12:00:00+08:00', undo: ['unfreeze', 'return-writes', 'unflip'] };
+  const backOut = { reason: 'smoke', at: '2026-01-05T12:01:00+08:00' };
+  const shown = async (over: object): Promise<string | undefined> => {
+    api.reply({ body: { ...run, ...over } });
+    return /In service +(.*)/.exec((await perennial('show', 'M-1001')).out)?.[1]?.trim();
+  };
+  expect(await shown({ cutover: { undo: ['unfreeze'] } })).toBeUndefined();
+  expect(await shown({ cutover: flipped })).toBe('the new system');
+  expect(await shown({ cutover: { ...flipped, backOut } })).toBe('the new system');
+  expect(await shown({ cutover: { ...flipped, backOut, undo: ['unfreeze'] } })).toBe('the old system');
+  const rollback = (...done: string[]) => ({ cutover: flipped, rollback: { done } });
+  expect(await shown(rollback('carry-back', 'freeze-target'))).toBe('the new system');
+  expect(await shown(rollback('carry-back', 'freeze-target', 'unflip'))).toBe('the old system');
+});
+
+test('show says when the phase is late, not when the run looks again', async () => {
+  const due = async (phase: object): Promise<string | undefined> => {
+    const begun = {
+      phase: 'load',
+      startedAt: '2026-01-05T12:00:00+08:00',
+      plannedMs: 3_600_000,
+      pausedMs: 0,
+    };
+    const nextDeadline = '2026-01-05T12:00:10+08:00';
+    api.reply({ body: { ...run, nextDeadline, phases: [{ ...begun, ...phase }] } });
+    return /Due +(.*)/
+      .exec((await perennial('show', 'M-1001')).out)?.[1]
+      ?.trim()
+      .slice(-8);
+  };
+  expect(await due({ pausedMs: 60_000 })).toMatch(/:01:00$/);
+  const hours = { kind: 'calendar', id: 'cn-office', version: 1 };
+  expect(await due({ hours, due: { dueAt: '2026-01-08T17:30:00+08:00' } })).toMatch(/:30:00$/);
+  expect(await due({ hours })).toBeUndefined();
+});
+
+test('show says how many values the rules mended, warned of and rejected, and in which load', async () => {
+  const items = [
+    { table: 'items', rule: 'trim', column: 'name', fixed: 1_234, warned: 0, rejected: 5 },
+    { table: 'items', rule: 'old', column: '', fixed: 0, warned: 67, rejected: 0 },
+  ];
+  api.reply({ body: { ...run, ruleCounts: { load: 'rehearsal-2', items } } });
+  const { out } = await perennial('show', 'M-1001');
+  const told = out.replaceAll(/ +/g, ' ');
+  for (const shown of [
+    'What the rules did (Rehearsal 2)',
+    'items trim name 1,234 0 5',
+    'items old whole row 0 67 0',
+  ])
+    expect(told).toContain(shown);
+  api.reply({ body: { ...run, ruleCounts: { load: 'load', items: [] } } });
+  expect((await perennial('show', 'M-1001')).out).not.toContain('What the rules did');
 });
 
 test('a run that waits for its cut-over says by which command, and that others have to give it', async () => {
@@ -469,6 +546,7 @@ test('in Chinese findings, states and what to do are Chinese, too', async () => 
     },
     { step: 'copy', table: 'lots', reason: 'its workflow ended', waivable: false },
     { step: 'checkReverse', table: 'bins', finding: 'L0.back.held', reason: 'r', waivable: true },
+    { step: 'lastDelta', table: 'units', finding: 'L1.source', reason: 'r', waivable: false },
   ];
   api.reply({ body: { ...run, state: 'blocked', phase: 'verify', blockers } });
   const { out } = await perennial('--lang', 'zh-CN', 'show', 'M-1001');
@@ -479,6 +557,8 @@ test('in Chinese findings, states and what to do are Chinese, too', async () => 
     'retry M-1001 --table lots',
     'later-writes M-1001 --table bins',
     'accept-risk M-1001 --finding L0.back.held --table bins',
+    '本次运行不会再次复制该表',
+    'abort M-1001 --reason',
   ])
     expect(out).toContain(shown);
 });

@@ -4,16 +4,22 @@ import { path } from '../../http/send.ts';
 import type { Io } from '../../io.ts';
 import { runSheet } from '../../output/migration.ts';
 import { readerOf } from '../../output/reader.ts';
+import { ruleCountsSheet } from '../../output/rule-counts.ts';
 
 /** GET /v1/migrations/{no} */
 export const addMigrateShow = (migrate: Command, io: Io): void => {
   const command = migrate
     .command('show')
-    .description('one run: phase, tables, what stands in the way')
+    .description('one run: phase, tables, what stands in the way, what the rules did to the values')
     .argument('<no>', 'e.g. M-1001');
   command.action(async (no: string) => {
     const flags = globalFlags(command);
     const answer = await call(io, flags, 'intake', { method: 'GET', path: path('v1', 'migrations', no) });
-    print(io, flags, answer, () => runSheet(answer.json ?? null, readerOf(io, flags)));
+    print(io, flags, answer, () =>
+      [runSheet, ruleCountsSheet]
+        .map((sheet) => sheet(answer.json ?? null, readerOf(io, flags)))
+        .filter(Boolean)
+        .join('\n\n'),
+    );
   });
 };

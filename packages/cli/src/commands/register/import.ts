@@ -5,7 +5,9 @@ import { usage } from '../../failure.ts';
 import { bytesOf } from '../../files.ts';
 import { path } from '../../http/send.ts';
 import type { Io } from '../../io.ts';
-import { type Json, textAt } from '../../json.ts';
+import { type Json, listAt, textAt } from '../../json.ts';
+import { langOf } from '../../output/page.ts';
+import { say } from '../../output/words.ts';
 import { addReason, ifChanged, withReason } from '../../reason.ts';
 import { sendFile } from '../file/send.ts';
 import { registerArgument } from './names.ts';
@@ -50,6 +52,14 @@ export const addImport = (register: Command, io: Io): void => {
         reason,
       ),
     );
-    print(io, flags, answer, () => `${name}: ${summaryOf(answer.json)}${dryRun ? ' (dry run)' : ''}`);
+    const older = listAt(answer.json, 'older').map(String);
+    print(io, flags, answer, () =>
+      [
+        `${name}: ${summaryOf(answer.json)}${dryRun ? ' (dry run)' : ''}`,
+        ...(older.length === 0
+          ? []
+          : [say(langOf(io, flags), 'olderVersions'), ...older.map((one) => `  ${one}`)]),
+      ].join('\n'),
+    );
   });
 };

@@ -49,6 +49,16 @@ test('list and show speak the reader’s language', async () => {
   api.reply({ body: release });
   const { out } = await perennial('release', 'show', 'erp@1.3.0', '--lang', 'en');
   for (const shown of ['erp@1.3.0 Lot tracing', 'postgresql >=14', 'Notes']) expect(out).toContain(shown);
+  const components = {
+    since: '1.2.0',
+    added: [],
+    removed: [],
+    updated: [{ name: 'zlib', from: '1.2', to: '1.3' }],
+  };
+  api.reply({ body: { ...release, components } });
+  expect((await perennial('release', 'show', 'erp@1.3.0', '--lang', 'en')).out).toMatch(
+    /Components since 1\.2\.0 +zlib 1\.2 → 1\.3/,
+  );
 });
 
 test('check shows each site with its findings and what to do', async () => {

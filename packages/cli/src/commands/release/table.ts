@@ -34,6 +34,20 @@ const listed = (release: Json, field: string, ...keys: string[]): string =>
     )
     .join(', ');
 
+const shownComponents = 20;
+
+/** `+` came, `-` went; the JSON has them all. */
+export const componentsText = (release: Json): string => {
+  const of = (kind: string) => listAt(release, 'components', kind);
+  const all = [
+    ...of('added').map((one) => `+${textAt(one, 'name')} ${textAt(one, 'version')}`.trim()),
+    ...of('removed').map((one) => `-${textAt(one, 'name')} ${textAt(one, 'version')}`.trim()),
+    ...of('updated').map((one) => `${textAt(one, 'name')} ${textAt(one, 'from')} → ${textAt(one, 'to')}`),
+  ];
+  const more = all.length - shownComponents;
+  return [...all.slice(0, shownComponents), ...(more > 0 ? [`… ${more}`] : [])].join(', ');
+};
+
 export const releaseSheet = (release: Json, reader: Reader): string => {
   const word = (name: Parameters<typeof say>[1]) => say(reader.lang, name);
   return [
@@ -46,8 +60,17 @@ export const releaseSheet = (release: Json, reader: Reader): string => {
       [word('platforms'), listed(release, 'platforms', 'name', 'range')],
       [word('interfaces'), listed(release, 'interfaces', 'name', 'range')],
       [word('dependencies'), listed(release, 'dependsOn', 'product', 'range')],
+      [word('artefacts'), listed(release, 'artefacts', 'name', 'sha256')],
+      [
+        word('sbom'),
+        ['format', 'specVersion', 'sha256'].flatMap((of) => textAt(release, 'sbom', of) || []).join(' '),
+      ],
+      [word('components'), textAt(release, 'sbom', 'components')],
+      [`${word('componentsSince')} ${textAt(release, 'components', 'since')}`, componentsText(release)],
+      [word('migrationsOf'), listed(release, 'migrations', 'id', 'title')],
       [word('training'), listed(release, 'training')],
       [word('knownIssues'), listed(release, 'knownIssues', 'id', 'title')],
+      [word('regulations'), listed(release, 'regulations')],
     ]),
     '',
     inLang(release, reader, 'notes'),

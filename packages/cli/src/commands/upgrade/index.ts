@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Io } from '../../io.ts';
+import { addApproveRun } from '../approvals/approve-run.ts';
 import { addExample } from '../file/example.ts';
-import { addUpgradeApprove } from './approve.ts';
 import { addUpgradeList } from './list.ts';
 import { addUpgradePlan } from './plan.ts';
 import { upgradePlans } from './plans.ts';
@@ -26,7 +26,7 @@ export const addUpgrade = (program: Command, io: Io): void => {
     addUpgradeList,
     addUpgradeShow,
     addUpgradeWatch,
-    addUpgradeApprove,
+    addApproveRun('upgrade'),
     addUpgradeSteps,
     addUpgradeReplan,
     addUpgradeReport,

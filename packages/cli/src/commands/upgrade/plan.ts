@@ -4,7 +4,9 @@ import type { Io } from '../../io.ts';
 import { at, listAt, textAt } from '../../json.ts';
 import { renderFitted } from '../../output/fit.ts';
 import { headingsOf, readerOf } from '../../output/reader.ts';
+import { say } from '../../output/words.ts';
 import { findingLine, judgeFindings } from '../file/plan.ts';
+import { componentsText } from '../release/table.ts';
 import { upgradePlans } from './plans.ts';
 
 /** POST /v1/upgrades/check: which sites in which wave. */
@@ -18,6 +20,8 @@ export const addUpgradePlan = (upgrade: Command, io: Io): void => {
     const reader = readerOf(io, flags);
     const file = await upgradePlans.planNamed(io, flags, name);
     const answer = await upgradePlans.checkAgainst(io, flags, file);
+    const since = textAt(answer.json, 'components', 'since');
+    const changed = componentsText(answer.json ?? null);
     print(io, flags, answer, () =>
       [
         renderFitted(
@@ -27,6 +31,7 @@ export const addUpgradePlan = (upgrade: Command, io: Io): void => {
             ([] as unknown[]).concat(at(wave, 'sites') ?? []).join(', '),
           ]),
         ),
+        ...(since === '' ? [] : [`${say(reader.lang, 'componentsSince')} ${since}: ${changed}`]),
         ...listAt(answer.json, 'findings').map((one) => findingLine(name, one, reader.lang)),
       ].join('\n'),
     );

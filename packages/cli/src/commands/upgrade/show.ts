@@ -2,10 +2,11 @@ import type { Command } from 'commander';
 import { call, globalFlags, print } from '../../call.ts';
 import { path } from '../../http/send.ts';
 import type { Io } from '../../io.ts';
-import { listAt, textAt } from '../../json.ts';
+import { listAt, numberAt, textAt } from '../../json.ts';
 import { printPage } from '../../output/page.ts';
 import { readerOf } from '../../output/reader.ts';
 import { siteSheet, sitesTable, upgradeSheet } from '../../output/upgrade.ts';
+import { windowSheet } from '../../output/upgrade-blockers.ts';
 
 /** GET /v1/upgrades/{no}, .../sites, .../sites/{site} */
 export const addUpgradeShow = (upgrade: Command, io: Io): void => {
@@ -25,7 +26,9 @@ export const addUpgradeShow = (upgrade: Command, io: Io): void => {
       printPage(io, flags, answer, (items) => sitesTable(items, reader));
       return;
     }
-    if (site !== undefined || flags.json || textAt(answer.json, 'outcome') !== '') {
+    // Sites may be taken back after its end.
+    const isStill = textAt(answer.json, 'outcome') !== '' && numberAt(answer.json, 'sites', 'open') === 0;
+    if (site !== undefined || flags.json || isStill) {
       const sheet = site === undefined ? upgradeSheet : siteSheet;
       print(io, flags, answer, () => sheet(answer.json ?? null, reader));
       return;
@@ -35,8 +38,11 @@ export const addUpgradeShow = (upgrade: Command, io: Io): void => {
       method: 'GET',
       path: path('v1', 'upgrades', no, 'progress'),
     });
+    const atWork = listAt(progress.json, 'atWork');
     print(io, flags, answer, () =>
-      upgradeSheet(answer.json ?? null, reader, listAt(progress.json, 'atWork')),
+      [upgradeSheet(answer.json ?? null, reader, atWork), windowSheet(atWork, reader, io.now()).join('\n')]
+        .filter((part) => part !== '')
+        .join('\n\n'),
     );
   });
 };

@@ -46,7 +46,7 @@ const steps: Record<Name, Step> = {
   'rollback': {
     of: 'both',
     why: true,
-    help: 'bring back one site, one wave, or every wave that has begun',
+    help: 'bring back one site, one wave, or every wave that has begun; also after the end',
     options: (c) => atOnce(c).option('--wave <number>', 'one wave alone', wholeNumber),
   },
   'extend-window': {

@@ -52,8 +52,11 @@ test('validate tells every finding in the reader’s language and fails on error
 });
 
 test('plan shows which sites come in which wave', async () => {
-  api.reply({ body: { findings: [], waves: [{ number: 1, name: 'canary', sites: ['a', 'b'] }] } });
-  expect((await perennial('plan', 'plan.yaml')).out).toMatch(/1 +canary +a, b/);
+  const components = { since: '1.0.0', added: [{ name: 'zlib', version: '1.3' }], removed: [], updated: [] };
+  const waves = [{ number: 1, name: 'canary', sites: ['a', 'b'] }];
+  api.reply({ body: { findings: [], waves, components } });
+  const { out } = await perennial('plan', 'plan.yaml');
+  expect(out).toMatch(/1 +canary +a, b\n+Components since 1\.0\.0: \+zlib 1\.3/);
 });
 
 test('start opens by a plan and begins it, under one key', async () => {
@@ -118,6 +121,55 @@ test('show says what is waited for, also at its sites, and by which command it g
   expect(out).toContain('! acme: verify: no database');
 });
 
+test('show says why a step at a site does not go on', async () => {
+  const heldUp = { by: 'upgrade', what: 'U-1000', since: '2026-01-05T09:00:00+08:00' };
+  const site = {
+    upgrade: 'U-1001',
+    site: 'acme',
+    state: 'running',
+    stage: 'pre-flight',
+    blockers: [],
+    heldUp,
+  };
+  const window = { from: '2099-01-05T22:00:00+08:00', to: '2099-01-06T04:00:00+08:00' };
+  const ahead = ['bohai', 'wuxi'].map((id) => ({ site: id, state: 'parked', blockers: [], window }));
+  api.reply({ body: run }, { body: { atWork: [site, ...ahead] } });
+  const { out } = await perennial('show', 'U-1001');
+  expect(out).toContain('acme: waits for U-1000');
+  expect(out).toMatch(/bohai, wuxi: window opens 2099-01-05/);
+  api.reply({ body: { ...site, steps: [] } });
+  expect((await perennial('--lang', 'zh-CN', 'show', 'U-1001', '--site', 'acme')).out).toContain(
+    '正在等待 U-1000 在该站点结束',
+  );
+});
+
+const warnings = {
+  ...{ planHash: 'ab'.repeat(32), at: '2026-01-05T09:00:00+08:00', total: 3 },
+  items: [
+    {
+      ...{ path: '/select/sites/0', code: 'customization', remedy: 'try it at the staging site' },
+      message: 'with which versions labels of acme works is not known',
+      zh: { message: 'acme 的定制 labels 适用于哪些版本未知', remedy: '请在预演站点上试用' },
+    },
+  ],
+};
+
+test('whoever signs reads the warnings of the plan’s check before, in either language', async () => {
+  const warned = { body: { ...run, warnings } };
+  api.reply(warned, { body: { atWork: [] } });
+  const { out } = await perennial('show', 'U-1001');
+  expect(out).toContain(
+    '- with which versions labels of acme works is not known: try it at the staging site',
+  );
+  expect(out).toContain('+ 2 more');
+  api.reply(warned, { body: { atWork: [] } });
+  expect((await perennial('--lang', 'zh-CN', 'show', 'U-1001')).out).toContain(
+    '- acme 的定制 labels 适用于哪些版本未知: 请在预演站点上试用',
+  );
+  api.reply(warned, { body: { items: [] } }, { status: 403, body: { code: 'auth.forbidden', status: 403 } });
+  expect((await perennial('approve', 'U-1001')).err).toContain('labels of acme');
+});
+
 test('a site that is skipped has to be named', async () => {
   api.reply({ body: run });
   expect((await perennial('skip', 'U-1', '--reason', 'r')).code).toBe(2);
@@ -125,10 +177,12 @@ test('a site that is skipped has to be named', async () => {
 });
 
 test('approve finds what waits for a signature, and says so where nothing does', async () => {
-  api.reply({ body: run }, { status: 403, body: { code: 'auth.forbidden', status: 403 } });
+  const asked = ['GET /v1/upgrades/U-1001', 'GET /v1/approvals?waitingFor=me&subject=upgrade%2FU-1001'];
+  const none = { body: { items: [] } };
+  api.reply({ body: run }, none, { status: 403, body: { code: 'auth.forbidden', status: 403 } });
   await perennial('approve', 'U-1001');
-  expect(sent()).toEqual(['GET /v1/upgrades/U-1001', 'POST /v1/approvals/U-1001.plan.1/challenge']);
-  api.reply({ body: { ...run, approvals: [] } });
+  expect(sent()).toEqual([...asked, 'POST /v1/approvals/U-1001.plan.1/challenge']);
+  api.reply({ body: { ...run, approvals: [] } }, none);
   const { code, err } = await perennial('approve', 'U-1001');
   expect([code, err]).toEqual([1, expect.stringContaining('waits for no signature')]);
 });
@@ -149,6 +203,7 @@ test('of several approvals, approve takes the one that waits for this person', a
 
 const report = {
   ...{ no: 'U-1001', title: 'erp 1.1.0', state: 'closed', planHash: 'ab', planVersion: 1, sites: counts },
+  warnings: [warnings],
   approvals: [
     {
       no: 'U-1001.plan.1',
@@ -177,6 +232,7 @@ test('the report is read in either language, and filed as it is', async () => {
   api.reply({ body: report });
   const { out } = await perennial('--lang', 'en', 'report', 'U-1001');
   expect(out).toContain('1, 1 proven equal to before (100 %)');
+  expect(out).toContain('labels of acme');
   expect(out).toMatch(/acme +acme +rolled-back +1\.0\.0 .*passed: a column is missing/);
   api.reply({ body: report });
   expect((await perennial('--lang', 'zh-CN', 'report', 'U-1001')).out).toContain('邱实 (qa)');

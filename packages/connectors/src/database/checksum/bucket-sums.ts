@@ -82,6 +82,14 @@ export class BucketSums {
     for (const [bucket, hash] of other.sums.entries()) this.add({ bucket, hash });
   }
 
+  /** What is left once these rows are taken out. */
+  without(other: BucketSums): BucketSums {
+    const left = new BucketSums(this.sums.length);
+    left.addAll(this);
+    for (const [bucket, hash] of other.sums.entries()) left.subtract({ bucket, hash });
+    return left;
+  }
+
   /** Buckets that are not the same on both sides. */
   differing(other: BucketSums): number[] {
     if (other.sums.length !== this.sums.length)

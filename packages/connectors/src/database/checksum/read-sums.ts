@@ -10,6 +10,8 @@ export type ReadSums = {
   columns: readonly string[];
   keyColumns: number;
   buckets: number;
+  /** Of these rows only; SQL, in which the table is called `t`. */
+  where?: string;
   signal: AbortSignal;
   beat?: (rows: number) => void;
 };
@@ -19,11 +21,11 @@ export const readSums = async (
   client: pg.Client,
   spec: ReadSums,
 ): Promise<{ rows: number; sums: BucketSums }> => {
-  const { schema, table, columns, keyColumns, buckets, signal, beat } = spec;
+  const { schema, table, columns, keyColumns, buckets, where = 'true', signal, beat } = spec;
   const hash = await loadHash();
   const sums = new BucketSums(buckets);
   let rows = 0;
-  const query = `SELECT ${identList(columns)} FROM ${qualified(schema, table)}`;
+  const query = `SELECT ${identList(columns)} FROM ${qualified(schema, table)} t WHERE ${where}`;
   for await (const lines of copyOut(client, query, signal)) {
     sums.addLines(hash, lines, keyColumns);
     rows += lines.ends.length;

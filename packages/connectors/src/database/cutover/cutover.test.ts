@@ -1,5 +1,7 @@
+import { readFile } from 'node:fs/promises';
 import type pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { textRows } from '../postgres/session.ts';
 import { CopyWorld } from '../testing/copy-world.ts';
 import { CutoverUndone, createCutover, fenced, undoAttempt } from './fence.ts';
 import { flip, sideOf, unflip } from './flip.ts';
@@ -24,6 +26,30 @@ test('an alias leads to the source until it is flipped, and back again; both may
   await unflip(target, 'M-1', 1, 'erp');
   await unflip(target, 'M-1', 1, 'erp');
   expect(await sideOf(target, 'erp')).toBe('source');
+});
+
+test('who may read nothing but the alias is told which system is in service, as the guide says', async () => {
+  const guide = await readFile(new URL('../../../../../deploy/guide/migrations.md', import.meta.url), 'utf8');
+  const ask = /^SELECT side FROM .*$/m.exec(guide)?.[0] ?? '';
+  const grants = [...guide.matchAll(/`(GRANT (?:USAGE|SELECT) ON [^`]*perennial[^`]*)`/g)].map(
+    ([, sql]) => sql,
+  );
+  await target.query('CREATE ROLE proxy');
+  for (const sql of grants) await target.query(`${sql} TO proxy`);
+  const asked = async (): Promise<unknown[]> => {
+    await target.query('SET ROLE proxy');
+    try {
+      return await textRows(target, ask);
+    } finally {
+      await target.query('RESET ROLE');
+    }
+  };
+  await target.query('DELETE FROM perennial.alias');
+  expect(await asked()).toEqual([]);
+  await flip(target, 'M-9', 1, 'erp');
+  expect(await asked()).toEqual([['target']]);
+  await unflip(target, 'M-9', 1, 'erp');
+  expect(await asked()).toEqual([['source']]);
 });
 
 test('a flip that comes after its attempt was undone does nothing; the next attempt may', async () => {

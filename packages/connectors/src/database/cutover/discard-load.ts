@@ -1,4 +1,5 @@
 import type pg from 'pg';
+import { createLedger } from '../ledger/tables.ts';
 import { inTransaction } from '../ledger/transaction.ts';
 import { qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
@@ -7,7 +8,7 @@ export type DiscardLoad = { run: string; schema: string; tables: readonly string
 
 /** The ledger of a load, which may begin anew then; belongs into the transaction of whoever takes its rows away. */
 export const forgetLoad = async (client: pg.Client, run: string): Promise<void> => {
-  for (const name of ['rule_count', 'quarantine', 'chunk', 'copy_table'])
+  for (const name of ['verified', 'rule_count', 'quarantine', 'chunk', 'copy_table'])
     await client.query(`DELETE FROM perennial.${name} WHERE run = $1`, [run]);
 };
 
@@ -16,6 +17,8 @@ export const forgetLoad = async (client: pg.Client, run: string): Promise<void> 
  * found empty before the load may be given: everything in it is this run's. Repeating it changes nothing.
  */
 export const discardLoad = async (client: pg.Client, { run, schema, tables }: DiscardLoad): Promise<void> => {
+  // A run that began under an earlier release has not all of its tables.
+  await createLedger(client);
   await inTransaction(client, async () => {
     const [known] = await textRows(client, 'SELECT count(*) FROM perennial.copy_table WHERE run = $1', [run]);
     if (Number(known?.[0]) > 0 && tables.length > 0)

@@ -3,6 +3,7 @@
  * because its worker had been away, finds that out and does nothing.
  */
 import type pg from 'pg';
+import { createLedger } from '../ledger/tables.ts';
 import { inTransaction } from '../ledger/transaction.ts';
 import { textRows } from '../postgres/session.ts';
 
@@ -13,13 +14,6 @@ CREATE TABLE IF NOT EXISTS perennial.cutover (
   fence integer NOT NULL,
   -- Every attempt up to this one was undone, or is being undone.
   undone integer NOT NULL DEFAULT 0
-);
-CREATE TABLE IF NOT EXISTS perennial.alias (
-  name text NOT NULL PRIMARY KEY,
-  side text NOT NULL CHECK (side IN ('source', 'target')),
-  run text NOT NULL,
-  fence integer NOT NULL,
-  at timestamptz NOT NULL DEFAULT clock_timestamp()
 );`;
 
 export class CutoverUndone extends Error {
@@ -29,8 +23,9 @@ export class CutoverUndone extends Error {
   }
 }
 
-/** Safe to repeat; needs the ledger's schema. */
+/** Safe to repeat. The alias is a table of the ledger, which may have been made before there was one. */
 export const createCutover = async (client: pg.Client): Promise<void> => {
+  await createLedger(client);
   await client.query(ddl);
 };
 

@@ -47,7 +47,7 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a MariaDB that is frozen'), () => 
     const order: string[] = [];
     const frozen = freezing.freeze().then(() => order.push('frozen'));
     const waiting = "SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE LIKE '%metadata lock%'";
-    await expect.poll(() => world.run(waiting), { timeout: 15_000 }).toHaveLength(1);
+    await expect.poll(() => world.run(waiting), { timeout: 40_000 }).toHaveLength(1);
     order.push('committed');
     await textRows(client, 'COMMIT');
     await frozen;

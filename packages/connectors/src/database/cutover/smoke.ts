@@ -2,8 +2,7 @@ import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import type pg from 'pg';
 import { reasonOf } from '../../errors.ts';
 import { inTransaction } from '../ledger/transaction.ts';
-import { ident } from '../postgres/identifier.ts';
-import { oneStatement } from '../postgres/session.ts';
+import { oneStatement, takeRole } from '../postgres/session.ts';
 
 export type SmokeCheck = { id: string; role?: string; sql: string };
 
@@ -19,7 +18,7 @@ export const smokeCheck = async (client: pg.Client, { id, role, sql }: SmokeChec
   let rows = 0;
   try {
     await inTransaction(client, async () => {
-      if (role !== undefined) await client.query(`SET LOCAL ROLE ${ident(role)}`);
+      if (role !== undefined) await takeRole(client, role);
       await client.query(`SET LOCAL statement_timeout = '60s'`);
       rows = (await oneStatement(client, sql)).length;
       throw new Undo();

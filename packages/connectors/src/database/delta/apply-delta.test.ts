@@ -1,5 +1,6 @@
 import type { RowMapper } from '@perennial/domain/migration/row/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ruleTotals } from '../ledger/rule-totals.ts';
 import { textRows } from '../postgres/session.ts';
 import { type Copy, type CopyWorld, sameRow } from '../testing/copy-world.ts';
 import { Truncated } from './ports.ts';
@@ -52,6 +53,10 @@ test('rows held back by a rule are mended at the source, and good ones go bad; e
     ['3', '33.00', 'open', null, null, '1'],
     ['5', '5.00', 'open', null, null, '0'],
     ['20', '0.00', 'open', null, null, '0'],
+  ]);
+  // Three when it was copied; then the two, and the one that is held back with other contents.
+  expect(await ruleTotals(world.target, following.run)).toEqual([
+    { name: table, rule: 'code.bad', column: 'code', fixed: 0, warned: 0, rejected: 6 },
   ]);
 });
 

@@ -1,7 +1,9 @@
 /** A copy and its changes as a whole: while others write, when a worker dies, and how the gate sees them. */
+import { verdictOf } from '@perennial/domain/migration/verdict/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { textRows } from '../postgres/session.ts';
 import type { CopyWorld } from '../testing/copy-world.ts';
+import { verifyTouched } from '../verify/verify-touched.ts';
 import { DeltaFenced, NotCopied } from './hold.ts';
 import {
   columns,
@@ -29,6 +31,8 @@ test('a table is copied by two lanes while three writers change it; after the ba
   const following = await Following.begin(world, [copy]);
   const stop = new AbortController();
   let changed = 0;
+  const busy = new Set<number>();
+  const { promise: allAreBusy, resolve: tellAllAreBusy } = Promise.withResolvers<void>();
   const write = async (seed: number) => {
     const client = await writer(world);
     let state = seed;
@@ -49,12 +53,15 @@ test('a table is copied by two lanes while three writers change it; after the ba
       ];
       await client.query(statements[random(statements.length)] ?? '');
       changed += 1;
+      if (busy.add(seed).size === 3) tellAllAreBusy();
     }
     await client.end();
   };
   const writers = [1, 2, 3].map(write);
+  await allAreBusy;
+  const before = changed;
   await following.copy(2);
-  expect(changed).toBeGreaterThan(0);
+  expect(changed).toBeGreaterThan(before);
   await following.catchUp();
   stop.abort();
   await Promise.all(writers);
@@ -69,22 +76,55 @@ test('a table is copied by two lanes while three writers change it; after the ba
   ]);
 }, 60_000);
 
-test('a row changed behind the accounts shows: the gate goes red and names it, also one beyond the bound', async () => {
+test('behind the freeze only what was written since the whole verification is read, and whoever wrote it is found out', async () => {
   const table = 'corrupted';
-  await seeded(table, 10);
+  await seeded(table, 3_000);
   const copy = copyOf(table);
   const following = await Following.begin(world, [copy]);
   await following.copy();
-  await world.legacy.query(`INSERT INTO ${table} VALUES (11, 'later', 1), (12, 'later', 1)`);
+  await world.legacy.query(`INSERT INTO ${table} VALUES (3001, 'later', 1), (3002, 'later', 1)`);
+  await world.legacy.query(`UPDATE ${table} SET qty = 0 WHERE id = 7`);
+  await world.legacy.query(`DELETE FROM ${table} WHERE id = 8`);
   await following.catchUp();
   await following.settled();
-  await world.target.query(`UPDATE ${table} SET qty = 2 WHERE id = 11`);
-  await expect(following.settled()).rejects.toThrow();
-  const verdicts = await world.verify(following.run, copy);
-  expect(verdicts.at(-1)).toMatchObject({
-    verdict: 'failed',
-    evidence: 'corrupted 11: qty is "2.00", expected "1.00"',
-  });
+  let most = 0;
+  const gate = {
+    ...world.gate(following.run, copy),
+    beat: (rows: number) => {
+      most = Math.max(most, rows);
+    },
+  };
+  const touched = () => verifyTouched(gate);
+  expect((await touched()).at(-1)?.evidence).toMatch(/^3 rows were written since/);
+  expect(most).toBe(3);
+  // Each of these alone: in a row that the changes have touched, in one that nobody has, one lost, one lost for another.
+  for (const [hurt, found, mend] of [
+    ['SET qty = 2 WHERE id = 3001', '3001: qty is "2.00", expected "1.00"', 'SET qty = 1 WHERE id = 3001'],
+    ['SET qty = 2 WHERE id = 9', '9: qty is "2.00", expected "9.00"', 'SET qty = 9 WHERE id = 9'],
+    ['SET id = 4000 WHERE id = 10', '10 is missing in the target', 'SET id = 10 WHERE id = 4000'],
+  ] as const) {
+    await world.target.query(`UPDATE ${table} ${hurt}`);
+    expect((await touched()).find(({ id }) => id === 'rows')?.evidence).toContain(`${table} ${found}`);
+    // What has failed is read whole again, though it is all right by now.
+    await world.target.query(`UPDATE ${table} ${mend}`);
+    expect((await touched()).map(({ id }) => id)).toEqual(['counts', 'checksum', 'rows']);
+    expect((await touched()).at(-1)).toMatchObject({ id: 'touched', verdict: 'passed' });
+  }
+  await world.target.query(`DELETE FROM ${table} WHERE id = 11`);
+  expect(verdictOf(await touched())).toBe('failed');
+});
+
+test('marks that say nothing of the rows lead to a look at the whole table', async () => {
+  const table = 'renamed';
+  await seeded(table, 10, 'id int PRIMARY KEY, code text, qty text');
+  const copy = copyOf(table);
+  const following = await Following.begin(world, [copy]);
+  await following.copy();
+  // No row is written, and yet every one reads otherwise.
+  await world.target.query(`ALTER TABLE ${table} RENAME code TO was`);
+  await world.target.query(`ALTER TABLE ${table} RENAME qty TO code`);
+  await world.target.query(`ALTER TABLE ${table} RENAME was TO qty`);
+  expect(verdictOf(await verifyTouched(world.gate(following.run, copy)))).toBe('failed');
 });
 
 test('changes wait until the table is copied to its end', async () => {

@@ -1,14 +1,19 @@
 /**
  * Finds what a source of changes cannot tell: rows that vanished without a trace, and rows that came with an instant of
- * long ago. Every row of the source is read and mapped, and the keys it comes to are held against those of the target.
- * Belongs behind the freeze, when everything that was told is applied.
+ * long ago; and of tables that nobody has followed whatever has changed. Every row of the source is read and mapped, and
+ * the keys it comes to are held against those of the target. Belongs behind the freeze, when everything that was told is
+ * applied.
  */
-
+import type { RowOutcome } from '@perennial/domain/migration/row/rules';
+import { bucketOf } from '../checksum/bucket-sums.ts';
 import { inTransaction } from '../ledger/transaction.ts';
 import { copyIn } from '../load/copy-in.ts';
+import { encodeLine } from '../postgres/copy-text/encode.ts';
 import { LineWriter } from '../postgres/copy-text/line-writer.ts';
 import { ident, identList, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
+import { correcting, correctionsOf } from '../quarantine/corrections.ts';
+import type { Differing } from '../verify/verify-source.ts';
 import { type ApplyDelta, applyDelta, retryHeldBack } from './apply-delta.ts';
 import type { OpenDelta, OpenTable } from './open-delta.ts';
 import type { Change } from './ports.ts';
@@ -17,25 +22,51 @@ const stage = 'pg_temp.perennial_keys';
 /** Rows looked at again in one transaction. */
 const most = 2_000;
 
-/** The keys the source's rows come to in the target, each with the source's own. */
-const stageKeys = async ({ target, schema }: OpenDelta, table: OpenTable, job: ApplyDelta): Promise<void> => {
+/** Whether what a row comes to, or a part of it, lies where the target differs; of a row that is refused nobody knows. */
+const changedIn =
+  ({ writes, hold }: OpenTable, differing: Differing) =>
+  (outcome: RowOutcome): boolean => {
+    if (outcome.kind !== 'written') return true;
+    const [main] = writes;
+    return [{ into: main.table, row: outcome.row }, ...outcome.splits].some(({ into, row }) => {
+      const key = writes.find((write) => write.table === into)?.upsertKey.length ?? 0;
+      const line = Buffer.from(encodeLine(row).slice(0, -1));
+      return differing.get(into)?.has(bucketOf(line, 0, line.length, key, hold.buckets)) ?? false;
+    });
+  };
+
+/** The keys the source's rows come to in the target, each with the source's own, and whether to look at the row again. */
+const stageKeys = async (
+  { target, schema }: OpenDelta,
+  table: OpenTable,
+  job: ApplyDelta,
+  differing: Differing | undefined,
+): Promise<void> => {
   const [main] = table.writes;
+  const { run, name } = table.hold;
+  const isChanged = differing === undefined ? () => false : changedIn(table, differing);
+  const asWritten = correcting(table.spec, await correctionsOf({ target, run, name, spec: table.spec }));
   await target.query(`DROP TABLE IF EXISTS ${stage}`);
   await target.query(
-    `CREATE TEMP TABLE perennial_keys AS SELECT ''::text AS perennial_source, ${identList(main.upsertKey)}
+    `CREATE TEMP TABLE perennial_keys AS SELECT ''::text AS perennial_source, true AS perennial_again, ${identList(main.upsertKey)}
      FROM ${qualified(schema, main.table)} WITH NO DATA`,
   );
-  const copy = copyIn(target, `${stage} (perennial_source, ${identList(main.upsertKey)})`);
+  const copy = copyIn(target, `${stage} (perennial_source, perennial_again, ${identList(main.upsertKey)})`);
   const pieces: Buffer[] = [];
   const lines = new LineWriter(({ bytes }) => void pieces.push(bytes));
   const places = table.spec.key.map((column) => table.spec.columns.indexOf(column));
   for await (const batch of job.source.read(table.spec, {}, job.signal)) {
     batch.each((row) => {
-      const outcome = table.mapper.map(row);
+      const written = asWritten(row);
+      const outcome = table.mapper.map(written);
+      // Somebody's correction holds for as long as the source has the row as it was.
+      const again = written === row && isChanged(outcome);
       // What a rule holds back has no place in the target.
-      if (outcome.kind !== 'written') return;
+      if (outcome.kind !== 'written' && !again) return;
       lines.text(JSON.stringify(places.map((at) => row[at])));
-      for (const value of outcome.row.slice(0, main.upsertKey.length)) lines.text(value);
+      lines.text(again ? 't' : 'f');
+      for (const i of main.upsertKey.keys())
+        lines.text(outcome.kind === 'written' ? (outcome.row[i] ?? null) : null);
       lines.end();
     });
     for (const piece of pieces.splice(0)) await copy.write(piece);
@@ -67,7 +98,7 @@ const missed = async ({ target, schema }: OpenDelta, table: OpenTable): Promise<
   const [main] = table.writes;
   const rows = await textRows(
     target,
-    `SELECT perennial_source FROM ${stage} k WHERE NOT EXISTS (SELECT FROM ${qualified(schema, main.table)} t WHERE ${sameKey(table)})`,
+    `SELECT perennial_source FROM ${stage} k WHERE perennial_again OR NOT EXISTS (SELECT FROM ${qualified(schema, main.table)} t WHERE ${sameKey(table)})`,
   );
   return rows.map(([json]) => {
     const key: unknown = JSON.parse(json ?? '[]');
@@ -75,15 +106,19 @@ const missed = async ({ target, schema }: OpenDelta, table: OpenTable): Promise<
   });
 };
 
-/** Of the tables named, in the plan's words. Answers how many rows were found. */
+/**
+ * Of the tables named, in the plan's words. `differing`: of those that nobody has followed. Answers how many rows were
+ * looked at again.
+ */
 export const compareKeys = async (
   delta: OpenDelta,
   job: ApplyDelta,
   names: readonly string[],
+  differing: ReadonlyMap<string, Differing> = new Map(),
 ): Promise<number> => {
   let found = 0;
   for (const table of delta.tables.filter(({ name }) => names.includes(name))) {
-    await stageKeys(delta, table, job);
+    await stageKeys(delta, table, job, differing.get(table.name));
     found += await inTransaction(delta.target, () => dropVanished(delta, table));
     const late = await missed(delta, table);
     found += late.length;

@@ -63,9 +63,12 @@ export const settleEntries = async (
   );
 };
 
+/** Of a row that waits for others, not for people: it may be let in as it is. */
+export const waitsForOthers = (rule: string): boolean => /^(target|key)[.]/.test(rule);
+
 /**
  * A row that is held back again with other contents is another case: whoever waived it has not seen this one. The same
- * bytes for the same rules change nothing.
+ * bytes for the same rules change nothing. Answers whether it is another.
  */
 const again = async (
   client: pg.Client,
@@ -73,9 +76,9 @@ const again = async (
   entry: Entry,
   held: HeldRow,
   columns: readonly string[],
-) => {
+): Promise<boolean> => {
   const same = Buffer.from(held.raw).toString('hex') === entry.rawHex;
-  if (same && (entry.waived || held.reasons.every((r) => entry.rules.includes(r.rule)))) return;
+  if (same && (entry.waived || held.reasons.every((r) => entry.rules.includes(r.rule)))) return false;
   const { run, name } = hold;
   await client.query(
     'DELETE FROM perennial.quarantine WHERE run = $1 AND name = $2 AND chunk = $3 AND ordinal = $4',
@@ -84,21 +87,26 @@ const again = async (
   await quarantineRows(client, { ...hold, no: entry.chunk, range: {} }, columns, [
     { ordinal: entry.ordinal, raw: held.raw, row: held.row, reasons: [...held.reasons] },
   ]);
+  return true;
 };
 
-/** Holds rows back, each once. Answers how many were not held back before. */
+/** `fresh`: how many were not held back before; `cases`: those, and the ones that are held back for something else now. */
+export type HeldBack = { fresh: number; cases: readonly HeldRow[] };
+
+/** Holds rows back, each once. */
 export const holdBack = async (
   client: pg.Client,
   hold: Hold,
   columns: readonly string[],
   rows: readonly HeldRow[],
   entries: ReadonlyMap<string, readonly Entry[]>,
-): Promise<number> => {
+): Promise<HeldBack> => {
   const fresh: HeldRow[] = [];
+  const others: HeldRow[] = [];
   for (const held of rows) {
     const [entry] = entries.get(held.key) ?? [];
     if (entry === undefined) fresh.push(held);
-    else await again(client, hold, entry, held, columns);
+    else if (await again(client, hold, entry, held, columns)) others.push(held);
   }
   const [last] = await textRows(
     client,
@@ -117,5 +125,5 @@ export const holdBack = async (
       reasons: [...held.reasons],
     })),
   );
-  return fresh.length;
+  return { fresh: fresh.length, cases: [...fresh, ...others] };
 };

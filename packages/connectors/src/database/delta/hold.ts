@@ -4,7 +4,9 @@
  */
 import type pg from 'pg';
 import { BucketSums } from '../checksum/bucket-sums.ts';
+import { forgetVerified, noteVerified, type Verified, verifiedOf } from '../ledger/verified.ts';
 import { textRows } from '../postgres/session.ts';
+import type { Line } from './target-rows.ts';
 
 export type Hold = { run: string; name: string; epoch: number; buckets: number };
 
@@ -49,10 +51,22 @@ export class Net {
   readonly splits: Record<string, number>;
   readonly #sums = new Map<string, BucketSums>();
   readonly #buckets: number;
+  /** What the last whole verification has proven, less what is taken out since. */
+  readonly verified: Verified | undefined;
+  /** Rows were taken out of it. */
+  touched = false;
+  /** Rows that were taken out lie there still: only a look at the whole table tells which. */
+  unsure = false;
 
-  constructor(buckets: number, splits: Record<string, number>, sums: Record<string, string>) {
+  constructor(
+    buckets: number,
+    splits: Record<string, number>,
+    sums: Record<string, string>,
+    verified: Verified | undefined,
+  ) {
     this.#buckets = buckets;
     this.splits = splits;
+    this.verified = verified;
     for (const [table, text] of Object.entries(sums)) this.#sums.set(table, BucketSums.fromBase64(text));
   }
 
@@ -60,6 +74,16 @@ export class Net {
     const there = this.#sums.get(table) ?? new BucketSums(this.#buckets);
     this.#sums.set(table, there);
     return there;
+  }
+
+  /** A row that is gone, or written over. */
+  takeOut(table: string, line: Line): void {
+    this.sumsOf(table).subtract(line);
+    const untouched = line.later ? undefined : this.verified?.tables.get(table);
+    if (untouched === undefined) return;
+    untouched.rows -= 1;
+    untouched.sums.subtract(line);
+    this.touched = true;
   }
 
   split(table: string, rows: number): void {
@@ -71,18 +95,26 @@ export class Net {
   }
 }
 
-/** Locks the table's chunk 0 until the transaction ends. Throws `DeltaFenced`. */
+/**
+ * Locks the table's chunk 0 until the transaction ends, and with the table itself whoever is about to note what was verified.
+ * Throws `DeltaFenced`.
+ */
 export const lockDelta = async (client: pg.Client, hold: Hold): Promise<Net> => {
   const [row] = await textRows(
     client,
-    'SELECT split_written, sums FROM perennial.chunk WHERE run = $1 AND name = $2 AND no = 0 AND epoch = $3 FOR UPDATE',
+    `SELECT c.split_written, c.sums FROM perennial.copy_table t JOIN perennial.chunk c ON c.run = t.run AND c.name = t.name
+     WHERE t.run = $1 AND t.name = $2 AND c.no = 0 AND c.epoch = $3 FOR UPDATE OF c FOR NO KEY UPDATE OF t`,
     [hold.run, hold.name, hold.epoch],
   );
   if (row === undefined) throw new DeltaFenced(hold);
-  return new Net(hold.buckets, JSON.parse(row[0] ?? '{}'), JSON.parse(row[1] ?? '{}'));
+  const verified = await verifiedOf(client, hold);
+  return new Net(hold.buckets, JSON.parse(row[0] ?? '{}'), JSON.parse(row[1] ?? '{}'), verified);
 };
 
-export const settleDelta = async (client: pg.Client, { run, name }: Hold, net: Net): Promise<void> => {
+export const settleDelta = async (client: pg.Client, hold: Hold, net: Net): Promise<void> => {
+  const { run, name } = hold;
+  if (net.unsure) await forgetVerified(client, hold);
+  else if (net.touched && net.verified) await noteVerified(client, hold, net.verified);
   await client.query(
     `UPDATE perennial.chunk SET read = read + $3, written = written + $4, quarantined = quarantined + $5, split_written = $6, sums = $7,
        done_at = clock_timestamp() WHERE run = $1 AND name = $2 AND no = 0`,

@@ -1,5 +1,5 @@
 /** From the source's word that rows changed to what the target should hold of them; nothing is written here. */
-import type { RowMapper, TargetRow } from '@perennial/domain/migration/row/rules';
+import type { Notice, RowMapper, TargetRow } from '@perennial/domain/migration/row/rules';
 import { StoppedByRule } from '../load/map-chunk.ts';
 import type { ReadSpec, SourceRow } from '../ports.ts';
 import type { HeldRow } from './held-back.ts';
@@ -14,6 +14,8 @@ export type WantedRow = {
   row: TargetRow;
   splits: readonly { into: string; row: TargetRow }[];
   sent: { row: SourceRow; raw: Uint8Array };
+  /** What rules mended or remarked on. */
+  notices: readonly Notice[];
 };
 
 export type Mapped = {
@@ -77,6 +79,7 @@ export const mapChanges = (
         row: outcome.row,
         splits: outcome.splits,
         sent: { row, raw },
+        notices: outcome.notices,
       });
   }
   return { keys: [...keys.values()], wanted, held, before, keyAlone };

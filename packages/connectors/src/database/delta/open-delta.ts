@@ -1,5 +1,6 @@
 import type { RowMapper } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
+import { createLedger } from '../ledger/tables.ts';
 import { prepareStage } from '../load/table-writer.ts';
 import type { ReadSpec, WriteSpec } from '../ports.ts';
 import { type Hold, holdDelta } from './hold.ts';
@@ -64,6 +65,8 @@ export const openDelta = async (
   job: { run: string; schema: string; owner: string; tables: readonly DeltaTable[] },
 ): Promise<OpenDelta> => {
   const { run, schema, owner } = job;
+  // A run that began under an earlier release has not all of the ledger.
+  await createLedger(target);
   const tables: OpenTable[] = [];
   for (const table of job.tables) {
     if (table.collisions === 'merge')

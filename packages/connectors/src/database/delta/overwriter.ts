@@ -7,12 +7,14 @@ import { ident, identList, qualified } from '../postgres/identifier.ts';
 /** Writes staged lines over the rows that have their keys; no key may come twice. Needs `prepareStage`. */
 export const overwriter = (client: pg.Client, schema: string, spec: WriteSpec): TableWriter => {
   const { table, columns, upsertKey } = spec;
+  const target = qualified(schema, table);
   const stage = stageOf(table);
   const all = identList(columns);
   const rest = columns.filter((column) => !upsertKey.includes(column));
   const set = rest.map((column) => `${ident(column)} = excluded.${ident(column)}`).join(', ');
   let used = false;
   return {
+    target,
     columns,
     numbered: true,
     copy: async () => {
@@ -22,7 +24,7 @@ export const overwriter = (client: pg.Client, schema: string, spec: WriteSpec): 
     },
     settle: async () => {
       await client.query(
-        `INSERT INTO ${qualified(schema, table)} (${all}) OVERRIDING SYSTEM VALUE SELECT ${all} FROM ${stage} ORDER BY perennial_n
+        `INSERT INTO ${target} (${all}) OVERRIDING SYSTEM VALUE SELECT ${all} FROM ${stage} ORDER BY perennial_n
          ON CONFLICT (${identList(upsertKey)}) DO ${rest.length === 0 ? 'NOTHING' : `UPDATE SET ${set}`}`,
       );
       return new Set();

@@ -2,6 +2,7 @@ import type pg from 'pg';
 import { readSums } from '../checksum/read-sums.ts';
 import { sumsOf, totalsOf } from '../ledger/totals.ts';
 import { inTransaction } from '../ledger/transaction.ts';
+import { forgetVerified } from '../ledger/verified.ts';
 import type { WriteSpec } from '../ports.ts';
 import { textRows } from '../postgres/session.ts';
 import { holdDelta, lockDelta, settleDelta } from './hold.ts';
@@ -53,5 +54,6 @@ export const resealTable = async (
       for (const [bucket, hash] of expected?.get(table)?.sums.entries() ?? []) own.subtract({ bucket, hash });
     }
     await settleDelta(client, hold, net);
+    await forgetVerified(client, hold);
   });
 };

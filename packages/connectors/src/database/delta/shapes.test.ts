@@ -61,7 +61,7 @@ test('a key that changes while its table is copied, from behind the copy to befo
   await world.legacy.query('UPDATE moving SET a = 9999 WHERE a = 450');
   await world.legacy.query('UPDATE moving SET a = 450 WHERE a = 10');
   await world.legacy.query('UPDATE moving SET a = 10 WHERE a = 9999');
-  await world.lane(following.run, copy);
+  await following.copy();
   await following.catchUp();
   expect(await missing('moving')).toEqual([]);
   await following.settled();

@@ -2,21 +2,23 @@
 import type { TargetRow } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
 import type { XXHashAPI } from 'xxhash-wasm';
+import { addRuleCounts, takeBackRejected } from '../ledger/add-rule-counts.ts';
 import { LineStore } from '../load/line-store.ts';
 import { refusal } from '../load/refusal.ts';
+import { RuleCounts } from '../load/rule-counts.ts';
 import { tableWriter } from '../load/table-writer.ts';
 import { type TableLines, writeRows } from '../load/write-rows.ts';
 import type { WriteSpec } from '../ports.ts';
-import { encodeLine } from '../postgres/copy-text/encode.ts';
 import { textRows } from '../postgres/session.ts';
 import { type Decision, decide, releasedBy } from './decide.ts';
-import { type Entry, entriesOf, type HeldRow, holdBack, settleEntries } from './held-back.ts';
+import { type Entry, entriesOf, type HeldRow, holdBack, settleEntries, waitsForOthers } from './held-back.ts';
 import { lockDelta, type Net, settleDelta } from './hold.ts';
 import type { Mapped, WantedRow } from './map-changes.ts';
 import type { OpenTable } from './open-delta.ts';
 import { overwriter } from './overwriter.ts';
 import { json, keyOfJson, noteOwners, ownersOf } from './owners.ts';
 import { deleteRows, type Line, readLines, unreferenced } from './target-rows.ts';
+import { unchangedRows } from './unchanged.ts';
 
 type Key = readonly string[];
 
@@ -41,6 +43,7 @@ export class TableWork {
   #held: HeldRow[] = [];
   #leaving = new Set<string>();
   #pending = new Set<string>();
+  readonly #rules = new RuleCounts();
   readonly #goneKeys = new Set<string>();
   #written = 0;
   #removed = 0;
@@ -100,25 +103,29 @@ export class TableWork {
     );
     if (free.length === 0) return;
     await this.#removeSplits(free);
-    await deleteRows(
+    const gone = await deleteRows(
       this.#client,
       { schema: this.#schema, table: main.table, by: main.upsertKey, shape },
       free,
     );
+    if (gone !== free.length) this.#account.unsure = true;
     for (const key of free) this.#gone(json(key));
   }
 
   /** What the target refuses is held back, and what lay there of it goes. */
   async write(): Promise<void> {
-    const { splits } = this.#table;
-    const unchanged = ({ key, row }: WantedRow): boolean =>
-      splits.length === 0 && this.#there.get(json(key))?.text === encodeLine(row).slice(0, -1);
-    const rows = this.#decision.write.filter((wanted) => !unchanged(wanted));
+    const unchanged = await unchangedRows(this.#decision.write, {
+      there: this.#there,
+      splits: this.#table.splits,
+      partsOf: ({ write, parent, shape }, keys) => this.#read(write, parent, shape, keys),
+    });
+    const rows = this.#decision.write.filter((wanted) => !unchanged.has(wanted));
     if (rows.length === 0) return;
     await this.#removeSplits(rows.map(({ key }) => key));
     const tables = this.#stores(rows);
     const { refused, collided } = await writeRows(this.#client, tables, 0, rows.length);
     const without = new Set(refused.map(({ row }) => row));
+    for (const [i, { notices }] of rows.entries()) if (!without.has(i)) this.#rules.noticed(notices);
     for (const one of refused) {
       const wanted = rows[one.row];
       if (wanted === undefined) continue;
@@ -147,7 +154,15 @@ export class TableWork {
     await settleEntries(this.#client, hold, mended, 'the row can be written as it is now');
     const ended = over.filter(({ key }) => !found.has(key));
     await settleEntries(this.#client, hold, ended, 'the row is gone from the source');
-    const fresh = await holdBack(this.#client, hold, spec.columns, this.#held, this.#entries);
+    const { fresh, cases } = await holdBack(this.#client, hold, spec.columns, this.#held, this.#entries);
+    for (const { reasons } of cases)
+      for (const { rule, column = '' } of reasons) this.#rules.rejected(rule, column);
+    await addRuleCounts(this.#client, { ...hold, no: 0 }, this.#rules.list());
+    await takeBackRejected(
+      this.#client,
+      hold,
+      mended.flatMap(({ chunk, rules }) => rules.filter(waitsForOthers).map((rule) => ({ chunk, rule }))),
+    );
     this.#account.quarantined += fresh - over.length;
     this.#account.written += this.#written - this.#removed;
     if (this.#table.keysMeet) await this.#noteOwners();
@@ -179,7 +194,10 @@ export class TableWork {
     return readLines(
       this.#client,
       this.#hash,
-      { schema: this.#schema, table, columns, keyColumns: upsertKey.length, by, shape, buckets },
+      {
+        ...{ schema: this.#schema, table, columns, keyColumns: upsertKey.length, by, shape, buckets },
+        verifiedAt: this.#account.verified?.since,
+      },
       keys,
     );
   }
@@ -187,12 +205,13 @@ export class TableWork {
   async #removeSplits(parents: readonly Key[]): Promise<void> {
     for (const { write, parent, shape } of this.#table.splits) {
       const lines = await this.#read(write, parent, shape, parents);
-      await deleteRows(
+      const gone = await deleteRows(
         this.#client,
         { schema: this.#schema, table: write.table, by: parent, shape },
         parents,
       );
-      for (const line of lines) this.#account.sumsOf(write.table).subtract(line);
+      if (gone !== lines.length) this.#account.unsure = true;
+      for (const line of lines) this.#account.takeOut(write.table, line);
       this.#account.split(write.table, -lines.length);
     }
   }
@@ -200,7 +219,7 @@ export class TableWork {
   #gone(key: string): void {
     const [main] = this.#table.writes;
     const line = this.#there.get(key);
-    if (line !== undefined) this.#account.sumsOf(main.table).subtract(line);
+    if (line !== undefined) this.#account.takeOut(main.table, line);
     this.#there.delete(key);
     this.#leaving.delete(key);
     this.#goneKeys.add(key);
@@ -209,11 +228,13 @@ export class TableWork {
 
   /** Of rows that were written over, the old line goes out of the sums and the count stays. */
   #came(rows: readonly WantedRow[]): void {
-    const [main] = this.#table.writes;
+    const [{ table, columns, upsertKey }] = this.#table.writes;
     for (const { key } of rows) {
       const line = this.#there.get(json(key));
       if (line === undefined) this.#written += 1;
-      else this.#account.sumsOf(main.table).subtract(line);
+      // Beside its key there is nothing to write over, and the row stays as it lies.
+      else if (columns.length === upsertKey.length) this.#account.sumsOf(table).subtract(line);
+      else this.#account.takeOut(table, line);
     }
   }
 

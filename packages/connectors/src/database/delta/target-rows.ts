@@ -2,6 +2,7 @@
 import type pg from 'pg';
 import type { XXHashAPI } from 'xxhash-wasm';
 import { hashRow, type RowHash } from '../checksum/bucket-sums.ts';
+import { isLater } from '../ledger/verified.ts';
 import { encodeLine } from '../postgres/copy-text/encode.ts';
 import { ident, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
@@ -58,12 +59,20 @@ const joined = (types: Shape['types'], columns: Columns): { from: string; on: st
 const arrays = (columns: Columns, keys: Keys): string[][] =>
   columns.map((_, i) => keys.map((key) => key[i] ?? ''));
 
-type Rows = { schema: string; table: string; columns: Columns; by: Columns; shape: Pick<Shape, 'types'> };
+type Rows = {
+  schema: string;
+  table: string;
+  columns: Columns;
+  by: Columns;
+  shape: Pick<Shape, 'types'>;
+  /** SQL of one more value at the end of each row. */
+  also?: string;
+};
 
 /** Rows whose `by` columns have one of the keys, every value as text; locked until the transaction ends where asked. */
 export const rowsWith = async (
   client: pg.Client,
-  { schema, table, columns, by, shape }: Rows,
+  { schema, table, columns, by, shape, also }: Rows,
   keys: Keys,
   lock: '' | ' FOR UPDATE OF t' = '',
 ): Promise<(string | null)[][]> => {
@@ -71,7 +80,7 @@ export const rowsWith = async (
   const { from, on } = joined(shape.types, by);
   return textRows(
     client,
-    `SELECT ${columns.map((c) => `t.${ident(c)}`).join(', ')} FROM ${qualified(schema, table)} t JOIN ${from} ON ${on}${lock}`,
+    `SELECT ${[...columns.map((c) => `t.${ident(c)}`), ...(also === undefined ? [] : [also])].join(', ')} FROM ${qualified(schema, table)} t JOIN ${from} ON ${on}${lock}`,
     arrays(by, keys),
   );
 };
@@ -97,22 +106,26 @@ export const writtenSince = async (
   return rows.map((row) => row.map((value) => value ?? ''));
 };
 
-export type Line = RowHash & { key: readonly string[]; text: string };
+/** `later`: written since the last whole verification, or there was none. */
+export type Line = RowHash & { key: readonly string[]; text: string; later: boolean };
 
-/** The same rows as lines, locked until the transaction ends. */
+/** The same rows as lines, locked until the transaction ends. `verifiedAt`: as `Verified.since`. */
 export const readLines = async (
   client: pg.Client,
   hash: XXHashAPI,
-  spec: Rows & { keyColumns: number; buckets: number },
+  spec: Omit<Rows, 'also'> & { keyColumns: number; buckets: number; verifiedAt: string | undefined },
   keys: Keys,
 ): Promise<Line[]> => {
-  const rows = await rowsWith(client, spec, keys, ' FOR UPDATE OF t');
+  const also = spec.verifiedAt === undefined ? 'true' : isLater(spec.verifiedAt);
+  const rows = await rowsWith(client, { ...spec, also }, keys, ' FOR UPDATE OF t');
   const places = spec.by.map((column) => spec.columns.indexOf(column));
   return rows.map((row) => {
+    const later = row.pop() === 't';
     const text = encodeLine(row).slice(0, -1);
     return {
       key: places.map((at) => row[at] ?? ''),
       text,
+      later,
       ...hashRow(hash, Buffer.from(text), spec.keyColumns, spec.buckets),
     };
   });
@@ -148,15 +161,17 @@ export const unreferenced = async (
   }
 };
 
+/** Answers how many went: a trigger of the target may keep some. */
 export const deleteRows = async (
   client: pg.Client,
   spec: { schema: string; table: string; by: Columns; shape: Shape },
   keys: Keys,
-): Promise<void> => {
-  if (keys.length === 0) return;
+): Promise<number> => {
+  if (keys.length === 0) return 0;
   const { from, on } = joined(spec.shape.types, spec.by);
-  await client.query(
+  const { rowCount } = await client.query(
     `DELETE FROM ${qualified(spec.schema, spec.table)} t USING ${from} WHERE ${on}`,
     arrays(spec.by, keys),
   );
+  return rowCount ?? 0;
 };

@@ -79,7 +79,7 @@ test('GBK bytes that look like a separator or a backslash stay within their char
     'bar.txt',
     Buffer.concat([Buffer.from('1|'), Buffer.from([0x81, 0x7c, 0x81, 0x5c]), Buffer.from('|x\n')]),
   );
-  await world.put('bar.columns', '{"columns": ["id", "name", "note"], "separator": "|", "encoding": "gbk"}');
+  await world.put('bar.columns', '{"columns": ["id", "name", "note"], "encoding": "gbk"}');
   expect(await readAll(source, spec('bar', ['id', 'name', 'note']), {})).toEqual([['1', '亅乗', 'x']]);
 });
 

@@ -15,7 +15,7 @@ export type FileSourceOptions = {
   encoding?: Encoding;
 };
 
-const infoOf = (name: string, { columns, bytes }: FileTable): TableInfo => ({
+const infoOf = (name: string, { columns, bytes, encoding }: FileTable, usual: string): TableInfo => ({
   name,
   columns: columns.map((column) => ({
     name: column,
@@ -30,6 +30,7 @@ const infoOf = (name: string, { columns, bytes }: FileTable): TableInfo => ({
   foreignKeys: [],
   rows: -1,
   bytes,
+  ...(encoding === usual ? {} : { encoding }),
 });
 
 /** Said of the file, whose folder is nobody's business. */
@@ -106,11 +107,12 @@ export const fileSource = async ({ folder, encoding }: FileSourceOptions): Promi
   return {
     introspect: async () => {
       const tables: TableInfo[] = [];
+      const usual = encoding ?? 'utf-8';
       for (const entry of await listFolder(folder)) {
         opened.delete(entry.file);
-        for (const [name, table] of await open(entry)) tables.push(infoOf(name, table));
+        for (const [name, table] of await open(entry)) tables.push(infoOf(name, table, usual));
       }
-      return { engine: 'files', version: '', encoding: encoding ?? 'utf-8', tables };
+      return { engine: 'files', version: '', encoding: usual, tables };
     },
     upperBound: async (spec) => listed(await (await tableOf(spec)).upperBound()),
     cut: async (spec, after, upTo, rows) => {

@@ -1,5 +1,6 @@
 /** What the first lines of a text file say of it: how it is written, what its columns are called, where its rows begin. */
 import { type FileHandle, open } from 'node:fs/promises';
+import { toldSeparator } from '@perennial/domain/input/told-separator';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import type { Field } from '@perennial/domain/migration/row/rules';
 import type { Description } from './description.ts';
@@ -92,8 +93,6 @@ const separatorOf = async (handle: FileHandle, dialect: Dialect, part: Part): Pr
   return widest.separator;
 };
 
-/** `sep=;`, which Excel writes and reads as a line above the names. */
-const toldSeparator = /^sep=([^\w\s]|\t)$/i;
 /** Parts nothing. */
 const never = '\x01';
 
@@ -108,7 +107,7 @@ const lookAt = async (handle: FileHandle, file: TextFile, usual: Dialect, part: 
   const dialect = isOld ? { ...usual, terminator: '\r' } : usual;
   if (separator !== undefined) return { dialect, from: part.from };
   const line = isOld ? await whole(dialect) : first;
-  const [, told] = toldSeparator.exec(String(line?.fields[0])) ?? [];
+  const told = toldSeparator(String(line?.fields[0]));
   if (line && told) return { dialect: { ...dialect, separator: told }, from: line.end };
   return {
     dialect: { ...dialect, separator: await separatorOf(handle, dialect, part) },
@@ -120,9 +119,24 @@ const namesIn = ({ fields, isFaulty }: Line, { encoding }: Dialect): (string | n
   if (isFaulty) throw new Error('its first line, which names the columns, has quotes that do not pair');
   return fields.map((name) => {
     if (name !== null && typeof name !== 'string')
-      throw new Error(`its first line is not written in ${encoding}; name the encoding in the plan`);
+      throw new Error(
+        `its first line is not written in ${encoding}; name the encoding: source.encoding in the plan, --encoding for a draft`,
+      );
     return name;
   });
+};
+
+/** Of a file without names, whose columns are described: the separator that parts its first line into as many. */
+const partedInto = async (
+  count: number,
+  { handle, file, usual, part }: { handle: FileHandle; file: TextFile; usual: Dialect; part: Part },
+): Promise<Dialect> => {
+  if (file.description.dialect.separator !== undefined) return usual;
+  for (const separator of [usual.separator, ...separators]) {
+    const [line] = await firstLines(handle, { ...usual, separator }, part, 1);
+    if (line?.fields.length === count) return { ...usual, separator };
+  }
+  return usual;
 };
 
 export const headOf = async (file: TextFile): Promise<Head> => {
@@ -137,11 +151,13 @@ export const headOf = async (file: TextFile): Promise<Head> => {
   if (!header) {
     if (columns === undefined)
       throw new Error('it has no header and no .columns file that names its columns');
-    return { dialect: usual, columns, from };
+    const part = { from, to, blank: true };
+    return { dialect: await partedInto(columns.length, { handle, file, usual, part }), columns, from };
   }
   const { dialect, from: named } = await lookAt(handle, file, usual, { from, to, blank: false });
   const [first, ...rows] = await firstLines(handle, dialect, { from: named, to, blank: false }, 10);
-  if (first === undefined) throw new Error('it is empty: not even a line that names the columns');
+  if (first === undefined)
+    throw new Error('it is empty: take it out of the folder, or name its columns in a .columns file');
   const names = namesIn(first, dialect);
   const below = Math.max(0, ...rows.map(({ fields }) => fields.length));
   return { dialect, columns: columns ?? columnNames(names, below), from: first.end };

@@ -18,15 +18,18 @@ const bucketsFor = (rows: bigint): number => {
 
 /**
  * Freezes how far a table is copied, once: whoever comes later, after a crash too, goes on with the same bound. Lanes cut
- * its chunks as they go. An empty table has none.
+ * its chunks as they go. An empty table has none. Answers into how many buckets the rows are summed.
  */
 export const beginTable = async (
   client: pg.Client,
   source: SourcePort,
   { run, name, planHash, spec }: BeginTable,
-): Promise<void> => {
+): Promise<number> => {
   const look = () =>
-    textRows(client, 'SELECT plan_hash FROM perennial.copy_table WHERE run = $1 AND name = $2', [run, name]);
+    textRows(client, 'SELECT plan_hash, buckets FROM perennial.copy_table WHERE run = $1 AND name = $2', [
+      run,
+      name,
+    ]);
   const [there] = await look();
   if (there === undefined) {
     const bound = await source.upperBound(spec);
@@ -42,4 +45,5 @@ export const beginTable = async (
     throw new Error(
       `${name} was begun under another plan (${row?.[0]}); a changed plan needs a run of its own`,
     );
+  return Number(row[1]);
 };

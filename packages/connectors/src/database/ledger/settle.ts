@@ -1,5 +1,7 @@
+import type { RuleCount } from '@perennial/domain/migration/report/rules';
 import type pg from 'pg';
 import type { ChunkCount } from '../ports.ts';
+import { addRuleCounts } from './add-rule-counts.ts';
 import type { Claim } from './claim.ts';
 
 /** Another lane has taken the chunk over: what this one wrote must not be committed. */
@@ -9,8 +11,6 @@ export class Fenced extends Error {
     this.name = 'Fenced';
   }
 }
-
-export type RuleCount = { rule: string; column: string; fixed: number; warned: number; rejected: number };
 
 export type Settled = ChunkCount & {
   /** Rows written to each table the rows are split into. */
@@ -44,19 +44,5 @@ export const settleChunk = async (client: pg.Client, claim: Claim, settled: Sett
     ],
   );
   if (rowCount !== 1) throw new Fenced(claim);
-  if (rules.length > 0)
-    await client.query(
-      `INSERT INTO perennial.rule_count (run, name, chunk, rule, column_name, fixed, warned, rejected)
-       SELECT $1, $2, $3, * FROM unnest($4::text[], $5::text[], $6::bigint[], $7::bigint[], $8::bigint[])`,
-      [
-        run,
-        name,
-        no,
-        rules.map((r) => r.rule),
-        rules.map((r) => r.column),
-        rules.map((r) => r.fixed),
-        rules.map((r) => r.warned),
-        rules.map((r) => r.rejected),
-      ],
-    );
+  await addRuleCounts(client, claim, rules);
 };

@@ -115,10 +115,28 @@ CREATE TABLE IF NOT EXISTS perennial.correction (
   decoded jsonb NOT NULL,
   PRIMARY KEY (run, name, chunk, ordinal),
   FOREIGN KEY (run, name, chunk, ordinal) REFERENCES perennial.quarantine ON DELETE CASCADE
+);
+-- Which system is in service. Long there before a cut-over, so that whoever will ask can be given the right to.
+CREATE TABLE IF NOT EXISTS perennial.alias (
+  name text NOT NULL PRIMARY KEY,
+  side text NOT NULL CHECK (side IN ('source', 'target')),
+  run text NOT NULL,
+  fence integer NOT NULL,
+  at timestamptz NOT NULL DEFAULT clock_timestamp()
+);
+-- What the last whole verification of a table has left proven; see verified.ts.
+CREATE TABLE IF NOT EXISTS perennial.verified (
+  run text NOT NULL,
+  name text NOT NULL,
+  -- Whatever a transaction from here on has written came later.
+  since bigint NOT NULL,
+  -- By table written to: rows that were read then and that nobody has touched since, their sums, and what the table is made of.
+  tables jsonb NOT NULL,
+  PRIMARY KEY (run, name)
 );`;
 
 /** They are made together: where the last one is, all are. */
-const last = 'perennial.correction';
+const last = 'perennial.verified';
 
 /** Any fixed number will do; it keeps two workers from creating the same table at once. */
 const createLock = 7_213_001;

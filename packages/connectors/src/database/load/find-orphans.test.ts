@@ -22,7 +22,7 @@ test.each(['copy', 'upsert'] as const)(
     await world.legacy.query(`CREATE TABLE ${table} (id int PRIMARY KEY, parent int, name text)`);
     await world.target.query(`CREATE TABLE parent_${mode} (id int PRIMARY KEY)`);
     await world.target.query(
-      `CREATE TABLE ${table} (id int PRIMARY KEY, parent int REFERENCES parent_${mode}, name text)`,
+      `CREATE TABLE ${table} (id int PRIMARY KEY, parent int REFERENCES parent_${mode} ${mode === 'copy' ? 'DEFERRABLE INITIALLY DEFERRED' : ''}, name text)`,
     );
     await world.target.query(`INSERT INTO parent_${mode} SELECT generate_series(0, 9)`);
     await world.legacy.query(
@@ -46,10 +46,10 @@ test.each(['copy', 'upsert'] as const)(
 );
 
 test('rows of a tree may refer to later ones; who hangs on a missing one is held back with it', async () => {
-  await world.legacy.query('CREATE TABLE tree (id int PRIMARY KEY, parent int, name text)');
-  await world.target.query('CREATE TABLE tree (id int PRIMARY KEY, parent int REFERENCES tree, name text)');
+  await world.legacy.query('CREATE TABLE tree (id int PRIMARY KEY, parent int, name json)');
+  await world.target.query('CREATE TABLE tree (id int PRIMARY KEY, parent int REFERENCES tree, name json)');
   await world.legacy.query(
-    `INSERT INTO tree SELECT i, CASE WHEN i = 100 THEN NULL WHEN i = 50 THEN 999 ELSE i + 1 END, 'x' FROM generate_series(1, 100) i`,
+    `INSERT INTO tree SELECT i, CASE WHEN i = 100 THEN NULL WHEN i = 50 THEN 999 ELSE i + 1 END, '"x"' FROM generate_series(1, 100) i`,
   );
   const run = world.run();
   await world.plan(run, copyOf('tree', 'upsert'));

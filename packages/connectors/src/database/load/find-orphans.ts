@@ -46,10 +46,13 @@ const orphansSql = ({ columns, parent, references, own }: ForeignKey): string =>
     columns.map((column) => `${child}.${ident(column)} IS NOT NULL`).join(' AND ');
   const missing = (child: string) =>
     `NOT EXISTS (SELECT FROM ${parent} p WHERE ${equal(child, 'p', references)})`;
-  const first = `SELECT s.* FROM ${stage} s WHERE ${refers('s')} AND ${missing('s')}`;
+  // Only keys: values of other columns, json for one, need not be comparable.
+  const keys = [...new Set([...columns, ...(own ? references : [])])];
+  const line = `s.perennial_n, ${keys.map((column) => `s.${ident(column)}`).join(', ')}`;
+  const first = `SELECT ${line} FROM ${stage} s WHERE ${refers('s')} AND ${missing('s')}`;
   const all = own
     ? `${first} AND NOT EXISTS (SELECT FROM ${stage} o WHERE ${equal('s', 'o', references)})
-       UNION SELECT s.* FROM ${stage} s JOIN lost o ON ${equal('s', 'o', references)} WHERE ${missing('s')}`
+       UNION SELECT ${line} FROM ${stage} s JOIN lost o ON ${equal('s', 'o', references)} WHERE ${missing('s')}`
     : first;
   return `WITH RECURSIVE lost AS (${all})
     SELECT perennial_n, concat_ws(', ', ${columns.map((column) => ident(column)).join(', ')}) FROM lost ORDER BY perennial_n`;

@@ -5,6 +5,7 @@
 import type { Rejection } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
 import { BucketSums, loadHash } from '../checksum/bucket-sums.ts';
+import { takeBackRejected } from '../ledger/add-rule-counts.ts';
 import { bucketsOf } from '../ledger/buckets.ts';
 import { inTransaction } from '../ledger/transaction.ts';
 import { textRows } from '../postgres/session.ts';
@@ -102,9 +103,10 @@ const settle = async (
     'DELETE FROM perennial.quarantine WHERE run = $1 AND name = $2 AND chunk = $3 AND ordinal = ANY ($4::bigint[])',
     [...where, ordinals],
   );
-  await client.query(
-    `UPDATE perennial.rule_count SET rejected = greatest(0, rejected - $4) WHERE run = $1 AND name = $2 AND chunk = $3 AND rule = '${parentMissing}'`,
-    [...where, ordinals.length],
+  await takeBackRejected(
+    client,
+    { run, name },
+    ordinals.map(() => ({ chunk, rule: parentMissing })),
   );
 };
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { claimChunk, ownerOf, releaseEarlier } from '../ledger/claim.ts';
+import { ruleTotals } from '../ledger/rule-totals.ts';
 import { Fenced } from '../ledger/settle.ts';
 import type { SourcePort, WriteSpec } from '../ports.ts';
 import { literal } from '../postgres/identifier.ts';
@@ -80,6 +81,11 @@ test.each(['copy', 'upsert'] as const)(
     await world.target.query(
       `CREATE TABLE ${table} (id int PRIMARY KEY, code varchar(5) NOT NULL, qty numeric CHECK (qty >= 0), parent int REFERENCES ${table}_parent)`,
     );
+    await world.target.query(`CREATE FUNCTION ${table}() RETURNS trigger LANGUAGE plpgsql AS
+      $$ BEGIN IF NEW.id = 45 THEN RAISE 'the period is closed'; END IF; RETURN NEW; END $$`);
+    await world.target.query(
+      `CREATE TRIGGER closed BEFORE INSERT ON ${table} FOR EACH ROW EXECUTE FUNCTION ${table}()`,
+    );
     const faults: [number, string | null, string, string][] = [
       [10, 'toolong', '1', '1'],
       [20, 'ok', '-1', '1'],
@@ -98,7 +104,7 @@ test.each(['copy', 'upsert'] as const)(
     const run = world.run();
     await world.plan(run, copy);
     await world.lane(run, copy);
-    expect(await world.totals(run)).toEqual({ read: '60', written: '55', quarantined: '5', merged: '0' });
+    expect(await world.totals(run)).toEqual({ read: '60', written: '54', quarantined: '6', merged: '0' });
     const found = Object.fromEntries(
       (await world.quarantine(run)).map((q) => [JSON.parse(q.decoded).id, JSON.parse(q.reasons)[0].rule]),
     );
@@ -107,6 +113,7 @@ test.each(['copy', 'upsert'] as const)(
       20: 'target.23514',
       30: 'target.22P02',
       40: 'target.23503',
+      45: 'target.P0001',
       50: 'target.23502',
     });
     expect(await world.differences(run, copy)).toEqual({ [table]: [] });
@@ -219,9 +226,9 @@ test('a rule holds rows back with their bytes; one that stops writes nothing of 
     `SELECT convert_from(raw, 'UTF8'), decoded->>'name', reasons->0->>'rule' FROM perennial.quarantine WHERE run = '${run}'`,
   );
   expect(kept).toEqual([['2\tx\\ty', 'x\ty', 'R7']]);
-  expect(
-    await targetRows(`SELECT rule, column_name, rejected FROM perennial.rule_count WHERE run = '${run}'`),
-  ).toEqual([['R7', 'name', '1']]);
+  expect(await ruleTotals(world.target, run)).toEqual([
+    { name: 'ruled', rule: 'R7', column: 'name', fixed: 0, warned: 0, rejected: 1 },
+  ]);
   const stopping: Copy = {
     ...base,
     mapper: {
@@ -246,6 +253,7 @@ test('a zombie cannot commit what another lane has taken over; the rows are ther
   expect(claim?.epoch).toBe(1);
   if (claim === undefined) return;
   await world.lane(run, copy);
+  await world.target.query('CREATE TABLE zombie_free (id int)');
   const late = loadChunk({
     source: world.source,
     spec: copy.spec,
@@ -259,7 +267,6 @@ test('a zombie cannot commit what another lane has taken over; the rows are ther
     claim,
     signal: new AbortController().signal,
   });
-  await world.target.query('CREATE TABLE IF NOT EXISTS zombie_free (id int)');
   await expect(late).rejects.toThrow(Fenced);
   expect(
     await targetRows('SELECT (SELECT count(*) FROM zombie), (SELECT count(*) FROM zombie_free)'),

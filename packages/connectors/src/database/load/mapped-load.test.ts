@@ -2,6 +2,7 @@
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf } from '@perennial/domain/migration/row/mapper';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ruleTotals } from '../ledger/rule-totals.ts';
 import { introspect } from '../postgres/introspect.ts';
 import { postgresSource } from '../postgres/source.ts';
 import { type Copy, CopyWorld } from '../testing/copy-world.ts';
@@ -109,6 +110,20 @@ test('what was written is what the mapping said, row by row; what it refused is 
   expect(await world.differences(run, copy)).toEqual({ item: [], lot: [] });
   const held = (await world.quarantine(run)).map(({ reasons }) => JSON.parse(reasons)[0].rule);
   expect(held.toSorted()).toEqual(['codes.unknown', 'key.collision', 'value.date', 'value.decimal']);
+  // 1,997 rows could be mapped; two of them had their code in capitals already. Each has two lots.
+  const counted = await ruleTotals(world.target, run);
+  expect(counted.map(({ rule, column, fixed, rejected }) => [rule, column, fixed, rejected])).toEqual([
+    ['code-trim', 'code', 1, 0],
+    ['code-upper', 'code', 1_995, 0],
+    ['code-width', 'code', 1, 0],
+    ['codes.unknown', 'active', 0, 1],
+    ['key.collision', '', 0, 1],
+    ['lot-trim', 'item', 2, 0],
+    ['lot-upper', 'item', 3_990, 0],
+    ['lot-width', 'item', 2, 0],
+    ['value.date', 'made', 0, 1],
+    ['value.decimal', 'price', 0, 1],
+  ]);
   const { rows } = await world.target.query(
     `SELECT i.*, (SELECT string_agg(no || lot, ',' ORDER BY no) FROM lot WHERE item = code) AS lots FROM item i WHERE code = 'C-12'`,
   );

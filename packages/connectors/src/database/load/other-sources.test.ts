@@ -3,7 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mariadbMissing, mariadbTitle } from '../../testing/mariadb.ts';
 import { fileSource } from '../files/source.ts';
 import type { SourcePort } from '../ports.ts';
-import { waiveRow } from '../quarantine/settle-row.ts';
+import { listQuarantine } from '../quarantine/list.ts';
+import { fixRow, waiveRow } from '../quarantine/settle-row.ts';
 import { type Copy, CopyWorld, sameRow } from '../testing/copy-world.ts';
 import { FileWorld } from '../testing/file-world.ts';
 import { MysqlWorld } from '../testing/mysql-world.ts';
@@ -103,7 +104,7 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a table of MariaDB'), () => {
     mapper: sameRow(columns),
     rows: 70,
   });
-  const load = async (table: string, key: string[]) => {
+  const load = async (table: string, key: string[], check = '') => {
     const types = 'item bigint unsigned NOT NULL, lot varchar(20) CHARACTER SET latin1 NOT NULL';
     const primary = key.length === 0 ? '' : `, PRIMARY KEY (${key.join(', ')})`;
     await mariadb.run(
@@ -113,7 +114,7 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a table of MariaDB'), () => {
     await mariadb.run(`INSERT INTO ${table} SELECT 9007199254740990 + seq DIV 10, CONCAT(_latin1 x'CEDE', seq % 10), seq / 7,
       x'0a5c', CASE seq % 3 WHEN 0 THEN NULL WHEN 1 THEN '' ELSE CONCAT('a\\tb\\\\', seq) END FROM seq_1_to_500`);
     await world.target.query(
-      `CREATE TABLE ${table} (item numeric(20), lot text, price numeric(18,6), photo bytea, note text, PRIMARY KEY (item, lot))`,
+      `CREATE TABLE ${table} (item numeric(20), lot text, price numeric(18,6), photo bytea, note text, PRIMARY KEY (item, lot)${check})`,
     );
     const source = await mariadb.connect({ encoding: 'gbk' });
     const copy = copyOf(table, key);
@@ -135,6 +136,20 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a table of MariaDB'), () => {
     expect((await verdicts(run, source, copy)).at(-1)).toBe(
       'rows failed: stock 9007199254740990, 无1: note is NULL, expected ""',
     );
+  });
+
+  test('keeps the bytes of a row that is held back for another reason, and mends it with them', async () => {
+    const { copy, run } = await load('mended', ['item', 'lot'], ', CHECK (price <> 0.142857)');
+    const [row] = await listQuarantine(world.target, { run, limit: 2 });
+    expect(row?.decoded).toMatchObject({ price: '0.142857', photo: { hex: '0a5c00', binary: true } });
+    const fixed = await fixRow(world.target, {
+      ...{ row: { run, name: 'mended', chunk: row?.chunk ?? 0, ordinal: row?.ordinal ?? 0 }, buckets: 1 },
+      ...{ by: 'ann', why: 'asked the customer', values: { price: '0.15' }, schema: 'public' },
+      ...{ writes: copy.writes, mapper: copy.mapper },
+    });
+    expect(fixed).toEqual({ kind: 'fixed' });
+    const { rows } = await world.target.query('SELECT photo FROM mended WHERE price = 0.15');
+    expect(rows).toEqual([{ photo: '\\x0a5c00' }]);
   });
 
   test('without a key is one chunk and agrees', async () => {

@@ -1,19 +1,18 @@
 import type { SourceRow } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
 import type { Claim } from '../ledger/claim.ts';
+import type { HexField } from '../quarantine/list.ts';
 import type { HeldBack } from './map-chunk.ts';
 
 /** What could be read of a row, by column; bytes as hex, so that whoever mends it sees them. */
-const decodedOf = (
-  columns: readonly string[],
-  row: SourceRow,
-): Record<string, string | null | { hex: string }> =>
+const decodedOf = (columns: readonly string[], row: SourceRow): Record<string, string | null | HexField> =>
   Object.fromEntries(
     columns.map((column, i) => {
       const field = row[i] ?? null;
       if (field === null || typeof field === 'string')
         return [column, field?.replaceAll('\0', '\u2400') ?? null];
-      return [column, { hex: Buffer.from(field.bytes).toString('hex') }];
+      const hex = Buffer.from(field.bytes).toString('hex');
+      return [column, field.undecodable ? { hex } : { hex, binary: true }];
     }),
   );
 

@@ -6,6 +6,8 @@ import { type CopyIn, copyIn } from './copy-in.ts';
 
 /** Where a table's lines go within the chunk's transaction. */
 export type TableWriter = {
+  /** The table as SQL names it. */
+  target: string;
   /** The table's own columns, key first; a staging table has the line's number before them. */
   columns: readonly string[];
   readonly numbered: boolean;
@@ -48,6 +50,7 @@ export const tableWriter = (
   const straight = (): CopyIn => copyIn(client, `${target} (${columns})`);
   if (spec.mode === 'copy')
     return {
+      target,
       columns: spec.columns,
       numbered: false,
       copy: async () => straight(),
@@ -61,6 +64,7 @@ export const tableWriter = (
   const isStaged = (): boolean => met.has(spec.table);
   let used = false;
   return {
+    target,
     columns: spec.columns,
     get numbered() {
       return isStaged();

@@ -3,6 +3,8 @@
  * to single rows, by the line the server names or else by halves, so that one bad row never holds up the others.
  */
 import type pg from 'pg';
+import { isAboutData } from '../is-refused.ts';
+import { textRows } from '../postgres/session.ts';
 import { type BrokenKey, findOrphans } from './find-orphans.ts';
 import type { LineStore } from './line-store.ts';
 import type { TableWriter } from './table-writer.ts';
@@ -30,8 +32,7 @@ const isDatabaseError = (error: unknown): error is DatabaseError =>
   typeof error.code === 'string' &&
   /^[0-9A-Z]{5}$/.test(error.code);
 
-/** Classes of errors that are about data: 22 data exception, 23 integrity constraint. Source: PostgreSQL, appendix A. */
-const aboutData = ({ code }: DatabaseError): boolean => code.startsWith('22') || code.startsWith('23');
+const aboutData = ({ code }: DatabaseError): boolean => isAboutData(code);
 
 const keyTaken = '23505';
 const parentMissing = '23503';
@@ -54,7 +55,7 @@ const brokenKey = ({ code, schema, table, constraint }: DatabaseError): BrokenKe
 /** `sent`: which line of the store the server's first, second, … line was. */
 const refusedOf = (error: unknown, { table, store }: TableLines, sent: (line: number) => number): unknown => {
   if (!isDatabaseError(error) || !aboutData(error)) return error;
-  const line = /^COPY .*?, line (\d+)/.exec(error.where ?? '')?.[1];
+  const line = /^COPY .*?, line (\d+)/m.exec(error.where ?? '')?.[1];
   const row = line === undefined ? undefined : store.rowOf(sent(Number(line)));
   const column = error.column ?? /, column ([^:]+)(?::|$)/.exec(error.where ?? '')?.[1];
   const refused = {
@@ -144,11 +145,7 @@ const orphansOf = async (
   return [...rows].map(([row, message]) => ({ row, table, code: parentMissing, message }));
 };
 
-/**
- * Rows from `from` to before `to` but for those `without`, all or, of those the target refuses, none. Within the chunk's
- * transaction.
- */
-export const writeRows = async (
+const write = async (
   client: pg.Client,
   tables: readonly TableLines[],
   from: number,
@@ -167,13 +164,12 @@ export const writeRows = async (
     await client.query('RELEASE perennial_rows');
     const { row: named, ...refused } = error.refused;
     const lines = tables.find(({ table }) => table === refused.table);
-    if (refused.code === keyTaken && lines?.writer.stage?.())
-      return writeRows(client, tables, from, to, without);
+    if (refused.code === keyTaken && lines?.writer.stage?.()) return write(client, tables, from, to, without);
     if (error.broken !== undefined && lines !== undefined && to - from > 1) {
       const parts = stretches(lines.store, lines.store.linesOf(from, to), without);
       const orphans = await orphansOf(client, error.broken, lines, parts);
       if (orphans.length > 0) {
-        const rest = await writeRows(
+        const rest = await write(
           client,
           tables,
           from,
@@ -198,10 +194,39 @@ export const writeRows = async (
           ];
     const all: Written = { refused: row === undefined ? [] : [{ ...refused, row }], collided: [] };
     for (const [start, end] of parts) {
-      const part = await writeRows(client, tables, start, end, without);
+      const part = await write(client, tables, start, end, without);
       all.refused.push(...part.refused);
       all.collided.push(...part.collided);
     }
     return all;
   }
+};
+
+/**
+ * Missing parents and taken keys that the target would tell of only as it commits: by then no row could be told from the
+ * others. What its triggers look at then may take several tables, and stays where it is.
+ */
+const checkAtOnce = async (client: pg.Client, tables: readonly TableLines[]): Promise<void> => {
+  const [row] = await textRows(
+    client,
+    `SELECT string_agg(format('%I.%I', n.nspname, c.conname), ', ') FROM pg_constraint c JOIN pg_namespace n ON n.oid = c.connamespace
+     WHERE c.conrelid = ANY ($1::regclass[]) AND c.condeferred AND c.contype <> 't'`,
+    [tables.map(({ writer }) => writer.target)],
+  );
+  if (row?.[0]) await client.query(`SET CONSTRAINTS ${row[0]} IMMEDIATE`);
+};
+
+/**
+ * Rows from `from` to before `to` but for those `without`, all or, of those the target refuses, none. Within the chunk's
+ * transaction.
+ */
+export const writeRows = async (
+  client: pg.Client,
+  tables: readonly TableLines[],
+  from: number,
+  to: number,
+  without?: ReadonlySet<number>,
+): Promise<Written> => {
+  if (from < to) await checkAtOnce(client, tables);
+  return write(client, tables, from, to, without);
 };

@@ -9,6 +9,7 @@ import { setupFault } from '../source-error.ts';
 import { catalogColumns } from './catalog.ts';
 import { literal } from './identifier.ts';
 import { type CatalogColumn, kindOf } from './kinds.ts';
+import { takesAnyBytes } from './read-column.ts';
 import { type MysqlSession, textRows } from './session.ts';
 
 const numeric = new Set(['tinyint', 'smallint', 'mediumint', 'int', 'bigint', 'decimal', 'float', 'double']);
@@ -31,6 +32,7 @@ const columnOf = (column: CatalogColumn): ColumnInfo => {
     ...(size === undefined ? {} : { length: size }),
     ...(kind === 'decimal' && precision !== undefined ? { precision } : {}),
     ...(kind === 'decimal' && scale !== undefined ? { scale } : {}),
+    ...(takesAnyBytes(column.charset) ? { anyBytes: true } : {}),
     ...(dataType === 'enum' ? { labels: labelsOf(type) } : {}),
     ...(numeric.has(dataType) && / unsigned\b/.test(type) ? { unsigned: true } : {}),
     // MariaDB writes the default of a column that has none as the word NULL.

@@ -64,6 +64,10 @@ const decodable: Readonly<Record<string, string>> = {
   euckr: 'euc-kr',
 };
 
+/** Character sets that take any bytes. */
+export const takesAnyBytes = (charset: string | undefined): boolean =>
+  charset === 'latin1' || charset === 'ascii';
+
 /**
  * A column that says utf8mb4 or gbk is taken at its word, since the server lets nothing else in. One that says latin1 or
  * ascii takes any bytes, and then it is the plan that knows what they are. Of other character sets the server makes
@@ -76,8 +80,7 @@ const textColumn = (name: string, charset: string, encoding: Encoding | undefine
   const label = decodable[charset];
   if (label !== undefined)
     return { select, read: text(new TextDecoder(label, { fatal: true, ignoreBOM: true })) };
-  if (charset === 'latin1' || charset === 'ascii')
-    return { select, read: text(decoderOf(encoding ?? 'latin1')) };
+  if (takesAnyBytes(charset)) return { select, read: text(decoderOf(encoding ?? 'latin1')) };
   return { select: `CONVERT(${select} USING utf8mb4)`, read: text(decoderOf('utf-8')) };
 };
 

@@ -14,6 +14,9 @@ const settings = [
   'SET SESSION TRANSACTION READ ONLY',
 ];
 
+/** How whoever runs the server sees in its process list who asks. */
+export const ourQuery = '/* perennial */';
+
 const textOf = (field: unknown): string | null => {
   if (field === null) return null;
   if (!Buffer.isBuffer(field)) throw new TypeError('the server sent something that is no text');
@@ -23,9 +26,26 @@ const textOf = (field: unknown): string | null => {
 /** Rows as arrays of text, NULL as null; for what is known to be UTF-8, as the catalogue is. */
 export const textRows = (client: MysqlSession, sql: string): Promise<(string | null)[][]> =>
   new Promise((resolve, reject) => {
-    client.query({ sql, rowsAsArray: true, typeCast: false }, (error: unknown, rows: unknown) => {
+    client.query(
+      { sql: `${ourQuery} ${sql}`, rowsAsArray: true, typeCast: false },
+      (error: unknown, rows: unknown) => {
+        if (error !== null) return reject(sourceError(error, 'the MySQL server refused'));
+        resolve(Array.isArray(rows) ? rows.map((row) => (Array.isArray(row) ? row.map(textOf) : [])) : []);
+      },
+    );
+  });
+
+/** The same by the names of the columns, for answers whose columns differ from server to server. */
+export const namedRows = (client: MysqlSession, sql: string): Promise<Record<string, string | null>[]> =>
+  new Promise((resolve, reject) => {
+    client.query({ sql: `${ourQuery} ${sql}`, typeCast: false }, (error: unknown, rows: unknown) => {
       if (error !== null) return reject(sourceError(error, 'the MySQL server refused'));
-      resolve(Array.isArray(rows) ? rows.map((row) => (Array.isArray(row) ? row.map(textOf) : [])) : []);
+      const all: object[] = Array.isArray(rows) ? rows : [];
+      resolve(
+        all.map((row) =>
+          Object.fromEntries(Object.entries(row).map(([name, value]) => [name, textOf(value)])),
+        ),
+      );
     });
   });
 

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mariadbMissing, mariadbTitle } from '../../testing/mariadb.ts';
 import type { SourcePort } from '../ports.ts';
+import { sampleTexts } from '../probe/sample-texts.ts';
 import { MysqlWorld } from '../testing/mysql-world.ts';
 import { readAll, readInChunks, sourceContract } from '../testing/source-contract.ts';
 
@@ -88,6 +89,13 @@ describe.skipIf(mariadbMissing)(mariadbTitle('MariaDB as a source'), () => {
       [{ bytes: Uint8Array.from([0x41, 0xff]), undecodable: true }],
     ]);
     expect(await readAll(source, spec, {})).toEqual([['\x81\\ÎÞ'], ['Aÿ']]);
+    await world.run(`INSERT INTO gbk VALUES (3, _latin1 x'CEDEBEFA')`);
+    const { tables } = await source.introspect();
+    const [, name] = tables.find((table) => table.name === 'gbk')?.columns ?? [];
+    expect(name).toMatchObject({ anyBytes: true });
+    expect(await sampleTexts(source, new Map([['gbk', ['name']]]), { encoding: 'latin1' })).toEqual([
+      { table: 'gbk', column: 'name', texts: 3, unread: 1, readAs: { 'utf-8': 0, 'gb18030': 1 } },
+    ]);
   });
 
   test('columns of other character sets come out as the text they hold, whatever the plan names for latin1', async () => {
@@ -154,7 +162,7 @@ describe.skipIf(mariadbMissing)(mariadbTitle('MariaDB as a source'), () => {
     await world.run('SET GLOBAL general_log = 0');
     expect(part.length).toBeGreaterThan(50);
     const [said] = await world.run(
-      "SELECT argument FROM mysql.general_log WHERE argument LIKE 'SELECT `item`%`ranged`%' ORDER BY event_time DESC LIMIT 1",
+      "SELECT argument FROM mysql.general_log WHERE argument LIKE '/* perennial */ SELECT `item`%`ranged`%' ORDER BY event_time DESC LIMIT 1",
     );
     const [plan] = await world.run(`EXPLAIN ${said?.[0]}`);
     const [, , , type, , key, , , looked] = plan ?? [];

@@ -14,6 +14,7 @@ import { conditionsOf, orderOf } from './keyset.ts';
 import type { CatalogColumn } from './kinds.ts';
 import { type FieldReader, type RowBlock, readRow } from './row-block.ts';
 import { columnIn, selectRows } from './select-rows.ts';
+import { mysqlServer } from './server.ts';
 import { textRows } from './session.ts';
 import { SessionPool } from './session-pool.ts';
 import { streamRows } from './stream-rows.ts';
@@ -116,6 +117,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
     },
     ask: (sql, limit, timeoutMs) => askMysql(connectionString, database, { sql, limit, timeoutMs }),
     inspect: (tables) => pool.use((client) => inspectMysql(client, database, tables)),
+    server: mysqlServer(pool),
     freezing: mysqlFreezing(connectionString, database),
     close: () => pool.close(),
   };

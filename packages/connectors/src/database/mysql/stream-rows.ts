@@ -1,7 +1,7 @@
 import { BlockQueue } from '../block-queue.ts';
 import { sourceError } from '../source-error.ts';
 import { type RowBlock, RowBlockWriter } from './row-block.ts';
-import type { MysqlSession } from './session.ts';
+import { type MysqlSession, ourQuery } from './session.ts';
 
 const isRow = (row: unknown): row is (Buffer | null)[] =>
   Array.isArray(row) && row.every((field) => field === null || Buffer.isBuffer(field));
@@ -24,7 +24,7 @@ export async function* streamRows(
   };
   const lost = (): void => queue.fail(new Error('the connection to the database was lost'));
   const abort = (): void => queue.fail(new Error('stopped', { cause: signal.reason }));
-  const query = client.query({ sql, rowsAsArray: true, typeCast: false });
+  const query = client.query({ sql: `${ourQuery} ${sql}`, rowsAsArray: true, typeCast: false });
   query.on('result', (row: unknown) => {
     if (!isRow(row)) return queue.fail(new TypeError('the server answered with something that is no row'));
     writer.add(row);

@@ -8,6 +8,7 @@ import type {
 } from '@perennial/domain/migration/schema-info/rules';
 import type pg from 'pg';
 import { setupFault } from '../source-error.ts';
+import { names } from './names.ts';
 import { textRows } from './session.ts';
 
 const kinds: Readonly<Record<string, ValueKind>> = {
@@ -39,39 +40,50 @@ const kinds: Readonly<Record<string, ValueKind>> = {
   jsonb: 'json',
 };
 
-/** Columns of the catalogue that old servers lack (identities 10, partitions 10, generated columns 12) are read by name. */
-const lately = (row: string, column: string): string => `coalesce(row_to_json(${row})->>'${column}', '')`;
-const isPartition = `${lately('c', 'relispartition')} = 'true'`;
+/**
+ * Columns of the catalogue that old servers lack: partitions and identities came with 10, columns that an index only
+ * carries with 11, generated ones with 12.
+ */
+const lately = ['relispartition', 'attidentity', 'attgenerated', 'conparentid', 'indnkeyatts'] as const;
+
+/** A column of `lately` as text, empty where the server has none. */
+type Lately = (row: string, column: (typeof lately)[number]) => string;
+
+const isPartition = (of: Lately): string => `${of('c', 'relispartition')} = 'true'`;
 
 /** Of a domain the type beneath it: that is how its values are printed. */
-const columnsSql = `
+const columnsSql = (of: Lately): string => `
   SELECT c.relname, a.attname,
          format_type(coalesce(base.oid, a.atttypid), CASE WHEN base.oid IS NULL THEN a.atttypmod ELSE t.typtypmod END),
          coalesce(base.typname, t.typname),
-         NOT (a.attnotnull OR t.typnotnull), a.atthasdef OR ${lately('a', 'attidentity')} <> '',
-         ${lately('a', 'attgenerated')} <> '' OR ${lately('a', 'attidentity')} = 'a',
+         NOT (a.attnotnull OR t.typnotnull), a.atthasdef OR ${of('a', 'attidentity')} <> '',
+         ${of('a', 'attgenerated')} <> '' OR ${of('a', 'attidentity')} = 'a',
          CASE WHEN a.atttypmod < 0 THEN t.typtypmod ELSE a.atttypmod END,
-         ${lately('a', 'attidentity')} = 'a' AND EXISTS (SELECT FROM pg_index i WHERE i.indrelid = c.oid AND i.indisprimary AND a.attnum = ANY (i.indkey)),
+         ${of('a', 'attidentity')} = 'a' AND EXISTS (SELECT FROM pg_index i WHERE i.indrelid = c.oid AND i.indisprimary AND a.attnum = ANY (i.indkey)),
          (SELECT json_agg(e.enumlabel ORDER BY e.enumsortorder) FROM pg_enum e WHERE e.enumtypid = coalesce(base.oid, t.oid))
   FROM pg_class c
   JOIN pg_namespace n ON n.oid = c.relnamespace
   JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
   JOIN pg_type t ON t.oid = a.atttypid
   LEFT JOIN pg_type base ON base.oid = t.typbasetype
-  WHERE n.nspname = $1 AND c.relkind IN ('r', 'p', 'f') AND NOT ${isPartition}
+  WHERE n.nspname = $1 AND c.relkind IN ('r', 'p', 'f') AND NOT ${isPartition(of)}
   ORDER BY c.relname, a.attnum`;
 
-const keysSql = `
+/** Without what an index only carries (INCLUDE). One that is checked late does not recognise a row as it is written. */
+const keysSql = (of: Lately): string => `
   SELECT c.relname, i.indisprimary,
          (SELECT json_agg(a.attname ORDER BY k.at) FROM unnest(i.indkey) WITH ORDINALITY AS k(num, at)
-          JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum = k.num)
+          JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum = k.num
+          WHERE k.at <= coalesce(nullif(${of('i', 'indnkeyatts')}, '')::int, i.indnatts)),
+         NOT i.indimmediate
   FROM pg_index i
   JOIN pg_class c ON c.oid = i.indrelid
   JOIN pg_namespace n ON n.oid = c.relnamespace
   WHERE n.nspname = $1 AND i.indisunique AND i.indpred IS NULL AND i.indexprs IS NULL AND i.indisvalid
   ORDER BY c.relname, i.indexrelid`;
 
-const foreignSql = `
+/** Of one schema only: a table of that name may be in each. */
+const foreignSql = (of: Lately): string => `
   SELECT c.relname, f.relname,
          (SELECT json_agg(a.attname ORDER BY k.at) FROM unnest(con.conkey) WITH ORDINALITY AS k(num, at)
           JOIN pg_attribute a ON a.attrelid = con.conrelid AND a.attnum = k.num),
@@ -81,22 +93,31 @@ const foreignSql = `
   JOIN pg_class c ON c.oid = con.conrelid
   JOIN pg_class f ON f.oid = con.confrelid
   JOIN pg_namespace n ON n.oid = c.relnamespace
-  WHERE n.nspname = $1 AND con.contype = 'f' AND ${lately('con', 'conparentid')} IN ('', '0')
+  WHERE n.nspname = $1 AND f.relnamespace = c.relnamespace AND con.contype = 'f' AND ${of('con', 'conparentid')} IN ('', '0')
   ORDER BY c.relname, con.conname`;
 
-/** A partitioned table is as large as its parts: of those that were never counted nothing is known, nor of the whole. */
-const tablesSql = `
+/** Of a table that was never counted, as after a restore: by its size, with 32 bytes for a text, as the planner has it. */
+const rowsSql = `
+  CASE WHEN c.reltuples > 0 OR c.relkind <> 'r' THEN c.reltuples ELSE pg_relation_size(c.oid) /
+    (SELECT 28 + coalesce(sum(CASE WHEN a.attlen > 0 THEN a.attlen ELSE 32 END), 0) FROM pg_attribute a
+     WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped) END`;
+
+/** A partitioned table is as large as its parts; of one that lies elsewhere nothing may be known, nor then of the whole. */
+const tablesSql = (of: Lately): string => `
   WITH RECURSIVE part AS (
-    SELECT c.oid AS whole, c.oid, c.relkind, c.reltuples FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = $1 AND c.relkind = 'p'
+    SELECT c.oid AS whole, c.oid, c.relkind, c.reltuples::double precision AS rows FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = $1 AND c.relkind = 'p'
     UNION ALL
-    SELECT p.whole, c.oid, c.relkind, c.reltuples FROM part p JOIN pg_inherits i ON i.inhparent = p.oid JOIN pg_class c ON c.oid = i.inhrelid
+    SELECT p.whole, c.oid, c.relkind, (${rowsSql})::double precision FROM part p JOIN pg_inherits i ON i.inhparent = p.oid JOIN pg_class c ON c.oid = i.inhrelid
   ), size AS (
-    SELECT whole, CASE WHEN min(reltuples) < 0 THEN -1 ELSE sum(reltuples) END AS rows, sum(pg_total_relation_size(oid)) AS bytes
+    SELECT whole, CASE WHEN min(rows) < 0 THEN -1 ELSE sum(rows) END AS rows, sum(pg_total_relation_size(oid)) AS bytes
     FROM part WHERE relkind <> 'p' GROUP BY whole
   )
-  SELECT c.relname, coalesce(size.rows, c.reltuples)::bigint, coalesce(size.bytes, pg_total_relation_size(c.oid))
+  SELECT c.relname, coalesce(size.rows, ${rowsSql})::bigint, coalesce(size.bytes, pg_total_relation_size(c.oid)),
+         (SELECT json_agg(k.relname ORDER BY k.relname) FROM pg_inherits i JOIN pg_class k ON k.oid = i.inhrelid WHERE i.inhparent = c.oid AND c.relkind <> 'p'),
+         (SELECT json_agg(r.rulename ORDER BY r.rulename) FROM pg_rewrite r WHERE r.ev_class = c.oid AND r.ev_type IN ('2', '3')),
+         (SELECT json_agg(t.tgname ORDER BY t.tgname) FROM pg_trigger t WHERE t.tgrelid = c.oid AND t.tginitdeferred AND NOT t.tgisinternal AND t.tgenabled <> 'D')
   FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace LEFT JOIN size ON size.whole = c.oid
-  WHERE n.nspname = $1 AND c.relkind IN ('r', 'p', 'f') AND NOT ${isPartition}
+  WHERE n.nspname = $1 AND c.relkind IN ('r', 'p', 'f') AND NOT ${isPartition(of)}
   ORDER BY c.relname`;
 
 const withTablesSql = `
@@ -133,11 +154,6 @@ const columnOf = ([, name, type, typname, nullable, hasDefault, generated, mod, 
   ...(typeof labels === 'string' ? { labels: names(labels) } : {}),
 });
 
-const names = (json: string | null | undefined): string[] => {
-  const list: unknown = JSON.parse(json ?? '[]');
-  return Array.isArray(list) ? list.map(String) : [];
-};
-
 const groupBy = (rows: (string | null)[][]): Map<string, (string | null)[][]> =>
   Map.groupBy(rows, ([table]) => table ?? '');
 
@@ -145,8 +161,10 @@ const groupBy = (rows: (string | null)[][]): Map<string, (string | null)[][]> =>
 export const introspect = async (client: pg.Client, schema: string): Promise<SchemaInfo> => {
   const [about] = await textRows(
     client,
-    "SELECT current_setting('server_version'), current_setting('server_encoding'), to_regnamespace(quote_ident($1)) IS NOT NULL",
-    [schema],
+    `SELECT current_setting('server_version'), current_setting('server_encoding'), to_regnamespace(quote_ident($1)) IS NOT NULL,
+            (SELECT json_agg(attname) FROM pg_attribute WHERE attname = ANY ($2)
+             AND attrelid IN ('pg_class'::regclass, 'pg_attribute'::regclass, 'pg_constraint'::regclass, 'pg_index'::regclass))`,
+    [schema, lately],
   );
   if (about?.[2] !== 't') {
     const all = await textRows(
@@ -155,28 +173,33 @@ export const introspect = async (client: pg.Client, schema: string): Promise<Sch
     );
     throw setupFault(`there is no schema "${schema}"; there are: ${all.flat().join(', ')}`);
   }
+  const there = new Set(names(about[3]));
+  const ofServer: Lately = (row, column) => (there.has(column) ? `${row}.${column}::text` : `''`);
   const of = async (sql: string) => groupBy(await textRows(client, sql, [schema]));
-  const tables = await textRows(client, tablesSql, [schema]);
+  const tables = await textRows(client, tablesSql(ofServer), [schema]);
   const elsewhere = tables.length === 0 ? await textRows(client, withTablesSql) : [];
-  const columns = await of(columnsSql);
-  const keys = await of(keysSql);
-  const foreign = await of(foreignSql);
+  const columns = await of(columnsSql(ofServer));
+  const keys = await of(keysSql(ofServer));
+  const foreign = await of(foreignSql(ofServer));
   return {
     engine: 'postgres',
     version: about[0] ?? '',
     encoding: about[1] ?? '',
     ...(tables.length === 0 ? { elsewhere: elsewhere.map(([name]) => name ?? '') } : {}),
-    tables: tables.map(([name, rows, bytes]): TableInfo => {
+    tables: tables.map(([name, rows, bytes, children, rewrites, late]): TableInfo => {
       const table = name ?? '';
-      const unique = (keys.get(table) ?? []).map(([, primary, list]) => ({
+      const unique = (keys.get(table) ?? []).map(([, primary, list, isLate]) => ({
         primary: primary === 't',
         columns: names(list),
+        late: isLate === 't',
       }));
+      const deferrable = unique.filter((k) => k.late).map((k) => k.columns);
       return {
         name: table,
         columns: (columns.get(table) ?? []).map(columnOf),
         primaryKey: unique.find((k) => k.primary)?.columns ?? [],
         uniques: unique.filter((k) => !k.primary).map((k) => k.columns),
+        ...(deferrable.length > 0 ? { deferrable } : {}),
         foreignKeys: (foreign.get(table) ?? []).map(
           ([, to, from, references]): ForeignKey => ({
             columns: names(from),
@@ -184,6 +207,9 @@ export const introspect = async (client: pg.Client, schema: string): Promise<Sch
             references: names(references),
           }),
         ),
+        ...(typeof children === 'string' ? { children: names(children) } : {}),
+        ...(typeof rewrites === 'string' ? { rewrites: names(rewrites) } : {}),
+        ...(typeof late === 'string' ? { lateTriggers: names(late) } : {}),
         rows: Number(rows),
         bytes: Number(bytes),
       };

@@ -13,6 +13,8 @@ const settings = (timeZone: string): Record<string, string> => ({
   standard_conforming_strings: 'on',
 });
 
+export const policies = 'row_security';
+
 export type SessionOptions = {
   connectionString: string;
   /** Shows in pg_stat_activity, so that whoever runs the server sees who asks. */
@@ -59,7 +61,18 @@ export const openSession = async (options: SessionOptions): Promise<pg.Client> =
       .join(', ')}`,
     Object.entries(wanted).flat(),
   );
+  // Rows that a policy hides would be missing without a word: the server refuses the question instead. Before version 9.5
+  // there were no policies, and the setting is unknown.
+  await client.query(
+    `SELECT set_config(name, 'off', false) FROM pg_catalog.pg_settings WHERE name = '${policies}'`,
+  );
   return client;
+};
+
+/** For the rest of the transaction: what policies hide from the role stays hidden, as from its users. */
+export const takeRole = async (client: pg.Client, role: string): Promise<void> => {
+  await client.query(`SET LOCAL ROLE ${ident(role)}`);
+  await client.query(`SET LOCAL ${policies} = on`);
 };
 
 /** Rows as arrays of text, NULL as null. With an empty list of values several statements may stand in one text. */

@@ -220,7 +220,22 @@ test('keys, foreign keys, lengths and scales are described', async () => {
   await admin.query("CREATE TYPE mood AS ENUM ('sad', 'it''s \"ok\"')");
   await admin.query(`CREATE TABLE child (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, a int, b varchar(20),
     price numeric(18,6), code text UNIQUE, felt mood, twice int GENERATED ALWAYS AS (a * 2) STORED, FOREIGN KEY (b, a) REFERENCES parent)`);
+  await admin.query(
+    'CREATE TABLE carried (id int PRIMARY KEY DEFERRABLE, a int, b int, CONSTRAINT ab UNIQUE (a) INCLUDE (b))',
+  );
+  await admin.query('CREATE TABLE inheriting () INHERITS (carried)');
+  await admin.query('CREATE RULE noted AS ON UPDATE TO carried DO ALSO NOTHING');
+  await admin.query(`CREATE FUNCTION balanced() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+    CREATE CONSTRAINT TRIGGER balance AFTER INSERT ON carried DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION balanced()`);
   const { tables, encoding } = await first().introspect();
+  expect(tables.find((t) => t.name === 'carried')).toMatchObject({
+    children: ['inheriting'],
+    rewrites: ['noted'],
+    lateTriggers: ['balance'],
+    primaryKey: ['id'],
+    uniques: [['a']],
+    deferrable: [['id']],
+  });
   const child = tables.find((t) => t.name === 'child');
   expect(encoding).toBe('UTF8');
   expect(tables.find((t) => t.name === 'parent')?.primaryKey).toEqual(['b', 'a']);
@@ -256,9 +271,10 @@ test('a partitioned table is one table with the rows of all its partitions', asy
   await admin.query('CREATE TABLE parted_2 PARTITION OF parted FOR VALUES FROM (5) TO (50)');
   await admin.query('INSERT INTO parted SELECT generate_series(1, 9)');
   const source = await connect();
-  expect((await source.introspect()).tables.map((t) => t.name).filter((n) => n.startsWith('parted'))).toEqual(
-    ['parted'],
-  );
+  const [parted, ...parts] = (await source.introspect()).tables.filter((t) => t.name.startsWith('parted'));
+  expect(parts).toEqual([]);
+  // Nobody has counted it yet.
+  expect(parted).toMatchObject({ name: 'parted', rows: (2 * 8_192) / 32 });
   await admin.query('ANALYZE parted_1, parted_2');
   const { tables } = await source.introspect();
   expect(tables.find(({ name }) => name === 'parted')?.rows).toBe(9);

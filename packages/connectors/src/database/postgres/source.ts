@@ -9,6 +9,7 @@ import { decodeCopy } from './copy-text/decode.ts';
 import { literal, qualified } from './identifier.ts';
 import { introspect } from './introspect.ts';
 import { conditionsOf, ctid, keyList, orderOf } from './keyset.ts';
+import { postgresServer } from './server.ts';
 import { openSession, textRows } from './session.ts';
 import { tableSql } from './table-sql.ts';
 
@@ -107,6 +108,7 @@ export const postgresSource = async (options: PostgresSourceOptions): Promise<So
       ),
     ask: (sql, limit, timeoutMs) => askPostgres(control, timeoutMs)(sql, limit),
     inspect: (tables) => inspectSource(control, schema, tables),
+    server: postgresServer(control),
     freezing: {
       freeze: (statements) => freezeDatabase(control, statements),
       unfreeze: (statements) => unfreezeDatabase(control, statements),

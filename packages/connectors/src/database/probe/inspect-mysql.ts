@@ -1,5 +1,6 @@
 import type { Right } from '@perennial/domain/migration/check/rules';
 import { literal } from '../mysql/identifier.ts';
+import { areTriggersBlind, maySeeLag } from '../mysql/server.ts';
 import { type MysqlSession, textRows } from '../mysql/session.ts';
 import type { SourceFacts } from './inspect-source.ts';
 import { type Allows, grantsOf } from './mysql-grants.ts';
@@ -57,5 +58,7 @@ export const inspectMysql = async (
     indexes: Object.fromEntries(tables.map((table) => [table, indexes(table)])),
     changeLog: false,
     changeTriggers: follows && (await trusts(client, allows)),
+    blindTriggers: await areTriggersBlind(client),
+    sees: { sessions: true, lag: await maySeeLag(client) },
   };
 };

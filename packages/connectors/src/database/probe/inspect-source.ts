@@ -1,16 +1,37 @@
 import type { Right } from '@perennial/domain/migration/check/rules';
 import type pg from 'pg';
+import { replicaIdentities } from '../delta/source/replica-identity.ts';
+import { maySeeOthers } from '../postgres/server.ts';
 import { textRows } from '../postgres/session.ts';
-import { rightsOn } from './inspect-target.ts';
+import { policedOf, rightsOn } from './inspect-target.ts';
 
 export type SourceFacts = {
   rights: Record<string, Right[]>;
+  /** Tables of which its user would see only what their policies let through. */
+  policed?: string[];
   /** Columns of each index, by table. */
   indexes?: Record<string, string[][]>;
   /** Changes can be read from the server's log. */
   changeLog?: boolean;
+  /** Columns by which that log names a changed row, by table. */
+  identities?: Record<string, string[]>;
   /** Triggers that note changes may be set up on these tables. */
   changeTriggers?: boolean;
+  /** It is a replica whose triggers do not see what its primary changes; null: its user may not know. */
+  blindTriggers?: boolean | null;
+  /** What its user is told: what sessions of others do, and how far it is behind where it is a replica. */
+  sees: { sessions: boolean; lag: boolean };
+};
+
+/** What a subscription writes fires no ordinary trigger. There are some since version 10. */
+const isSubscriber = async (client: pg.Client): Promise<boolean> => {
+  const [there] = await textRows(client, "SELECT to_regclass('pg_catalog.pg_subscription')");
+  if (!there?.[0]) return false;
+  const found = await textRows(
+    client,
+    'SELECT subname FROM pg_subscription WHERE subdbid = (SELECT oid FROM pg_database WHERE datname = current_database())',
+  );
+  return found.length > 0;
 };
 
 /** What a PostgreSQL source says of the tables that are read. */
@@ -32,22 +53,27 @@ export const inspectSource = async (
     const list: unknown = JSON.parse(columns ?? '[]');
     if (Array.isArray(list)) indexes[table ?? '']?.push(list.map(String));
   }
-  // Before version 13 partitions are not told as the table they belong to; triggers follow such a server.
+  // Before version 13 partitions are not told as the table they belong to; triggers follow such a server. A standby takes
+  // neither triggers nor what else is set up to read its log.
   const [level] = await textRows(
     client,
-    `SELECT current_setting('wal_level') = 'logical' AND current_setting('server_version_num')::int >= 130000 AND (rolreplication OR rolsuper)
+    `SELECT NOT pg_is_in_recovery() AND current_setting('wal_level') = 'logical' AND current_setting('server_version_num')::int >= 130000 AND (rolreplication OR rolsuper)
      FROM pg_roles WHERE rolname = current_user`,
   );
   const [triggers] = await textRows(
     client,
-    `SELECT has_schema_privilege($1, 'CREATE') AND (SELECT coalesce(bool_and(has_table_privilege(c.oid, 'TRIGGER')), true)
+    `SELECT NOT pg_is_in_recovery() AND has_schema_privilege($1, 'CREATE') AND (SELECT coalesce(bool_and(has_table_privilege(c.oid, 'TRIGGER')), true)
        FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = $1 AND c.relname = ANY ($2))`,
     [schema, [...tables]],
   );
   return {
     rights: await rightsOn(client, schema, tables),
+    policed: await policedOf(client, schema, tables),
     indexes,
     changeLog: level?.[0] === 't',
+    ...(level?.[0] === 't' ? { identities: await replicaIdentities(client, schema, tables) } : {}),
     changeTriggers: triggers?.[0] === 't',
+    ...((await isSubscriber(client)) ? { blindTriggers: true } : {}),
+    sees: { sessions: await maySeeOthers(client), lag: true },
   };
 };

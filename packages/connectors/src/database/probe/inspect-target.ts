@@ -2,14 +2,16 @@ import type { Right } from '@perennial/domain/migration/check/rules';
 import type pg from 'pg';
 import { ledgerSchema } from '../ledger/tables.ts';
 import { qualified } from '../postgres/identifier.ts';
-import { textRows } from '../postgres/session.ts';
+import { maySeeOthers } from '../postgres/server.ts';
+import { policies, textRows } from '../postgres/session.ts';
 import { freeSpace } from './free-space.ts';
-import { maySeeLag } from './lag.ts';
 
 export type TargetFacts = {
   /** 0 or 1: whether a table holds anything. */
   rows: Record<string, number>;
   rights: Record<string, Right[]>;
+  /** By `policedOf`. */
+  policed: string[];
   /** The ledger is there and may be written, or may be made. */
   ledger: boolean;
   /** How far standbys are behind is told to whoever may see it only. */
@@ -18,6 +20,24 @@ export type TargetFacts = {
   roles: string[];
   /** Bytes; absent where the server does not tell. */
   diskFree?: number;
+};
+
+/** Tables of which the user would see, or may write, only those rows that their policies let through. */
+export const policedOf = async (
+  client: pg.Client,
+  schema: string,
+  tables: readonly string[],
+): Promise<string[]> => {
+  const known = await textRows(client, `SELECT name FROM pg_catalog.pg_settings WHERE name = '${policies}'`);
+  // A server before version 9.5.
+  if (known.length === 0) return [];
+  const rows = await textRows(
+    client,
+    `SELECT c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+     WHERE n.nspname = $1 AND c.relname = ANY ($2) AND row_security_active(c.oid) ORDER BY 1`,
+    [schema, [...tables]],
+  );
+  return rows.flatMap(([name]) => (name ? [name] : []));
 };
 
 const asked: readonly Right[] = ['select', 'insert', 'update', 'delete', 'truncate'];
@@ -66,9 +86,10 @@ export const inspectTarget = async (
   tables: readonly string[],
 ): Promise<TargetFacts> => {
   const rights = await rightsOn(client, schema, tables);
+  const policed = await policedOf(client, schema, tables);
   const rows: Record<string, number> = {};
   for (const table of tables) {
-    if (!isReadable(rights[table])) continue;
+    if (!isReadable(rights[table]) || policed.includes(table)) continue;
     const [row] = await textRows(
       client,
       `SELECT count(*) FROM (SELECT FROM ${qualified(schema, table)} LIMIT 1) AS one`,
@@ -79,8 +100,9 @@ export const inspectTarget = async (
   return {
     rows,
     rights,
+    policed,
     ledger: await ledgerFits(client),
-    seesLag: await maySeeLag(client),
+    seesLag: await maySeeOthers(client),
     roles: await rolesOf(client),
     ...(diskFree === undefined ? {} : { diskFree }),
   };

@@ -1,9 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startPostgres } from '../../testing/postgres.ts';
 import { startStandby } from '../../testing/standby.ts';
-import { openSession } from '../postgres/session.ts';
+import { maySeeOthers, replicaLagMs } from '../postgres/server.ts';
+import { openSession, textRows } from '../postgres/session.ts';
 import { postgresSource } from '../postgres/source.ts';
-import { lagOf, maySeeLag } from './lag.ts';
+import { lagOf } from './lag.ts';
 
 const closing: (() => Promise<unknown>)[] = [];
 let primary: string;
@@ -25,6 +26,11 @@ const sessionOf = async (connectionString: string) => {
   return session;
 };
 
+const before10 = `
+  CREATE FUNCTION pg_last_xlog_receive_location() RETURNS pg_lsn LANGUAGE sql AS 'SELECT pg_last_wal_receive_lsn()';
+  CREATE FUNCTION pg_last_xlog_replay_location() RETURNS pg_lsn LANGUAGE sql AS 'SELECT pg_last_wal_replay_lsn()';
+  CREATE FUNCTION pg_xlog_location_diff(pg_lsn, pg_lsn) RETURNS numeric LANGUAGE sql AS 'SELECT $1 - $2'`;
+
 test('a standby that no longer applies what it is sent is behind, seen from either side, and catches up', async () => {
   const [target, other] = [await sessionOf(primary), await sessionOf(standby)];
   const [fromPrimary, fromStandby] = [
@@ -36,21 +42,37 @@ test('a standby that no longer applies what it is sent is behind, seen from eith
     target
       .query('CREATE TABLE IF NOT EXISTS noted (at timestamptz)')
       .then(() => target.query('INSERT INTO noted VALUES (now())'));
+  await target.query(before10);
   await write();
-  while ((await lagOf(target, 'postgres', fromPrimary)) > 1_000);
+  // One that is paused before it has asked for changes never does.
+  while ((await textRows(other, "SELECT to_regclass('noted')"))[0]?.[0] === null) await write();
+  // The server shows the last lag it measured for as long as nothing new is written.
+  while ((await lagOf(target, fromPrimary)) > 1_000) await write();
   await other.query('SELECT pg_wal_replay_pause()');
   // As a target with a standby, and as a source that is one itself.
   for (const source of [fromPrimary, fromStandby])
-    while ((await lagOf(source === fromPrimary ? target : other, 'postgres', source)) < 1_000) await write();
+    while ((await lagOf(source === fromPrimary ? target : other, source)) < 1_000) await write();
+  // By the names of version 9.6, which `before10` has given to what is there now.
+  expect(await replicaLagMs(other, 90_624)).toBeGreaterThan(1_000);
+  expect(await fromStandby.inspect?.([])).toMatchObject({ changeLog: false, changeTriggers: false });
   await other.query('SELECT pg_wal_replay_resume()');
-  while ((await lagOf(target, 'postgres', fromStandby)) > 500) await write();
+  while ((await lagOf(target, fromStandby)) > 500) await write();
+});
+
+test('a standby that has applied nothing since its start is behind', async () => {
+  const delayed = await startStandby({ url: primary }, ['recovery_min_apply_delay=1h']);
+  closing.push(delayed.stop);
+  const source = await postgresSource({ connectionString: delayed.url });
+  closing.push(source.close);
+  const target = await sessionOf(primary);
+  while ((await source.server?.lagMs()) === 0) await target.query('CREATE TABLE IF NOT EXISTS later ()');
 });
 
 test('who may not see it is known before it is relied on', async () => {
   const admin = await sessionOf(primary);
-  expect(await maySeeLag(admin)).toBe(true);
+  expect(await maySeeOthers(admin)).toBe(true);
   await admin.query("CREATE ROLE plain LOGIN PASSWORD 'plain'");
   const url = new URL(primary);
   [url.username, url.password] = ['plain', 'plain'];
-  expect(await maySeeLag(await sessionOf(url.href))).toBe(false);
+  expect(await maySeeOthers(await sessionOf(url.href))).toBe(false);
 });

@@ -1,6 +1,7 @@
 import { statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { smokeCheck } from '../cutover/smoke.ts';
 import { openSession, textRows } from '../postgres/session.ts';
 import { CopyWorld } from '../testing/copy-world.ts';
 import { inspectSource } from './inspect-source.ts';
@@ -40,6 +41,7 @@ test('a role that may only read is told apart, and makes no ledger', async () =>
   expect(facts).toEqual({
     rows: { full_one: 1 },
     rights: { full_one: ['select'], empty_one: [] },
+    policed: [],
     ledger: false,
     seesLag: false,
     roles: ['reader'],
@@ -54,6 +56,20 @@ test('a schema that may not be looked into is told, and breaks nothing', async (
   const { rights } = await inspectTarget(world.target, 'shut', ['inside']);
   await world.target.query('RESET ROLE');
   expect(rights).toEqual({ inside: [] });
+});
+
+test('a table whose policies hide rows is told, and never read in part; a role of its users sees its own rows', async () => {
+  await world.target.query('ALTER TABLE full_one ENABLE ROW LEVEL SECURITY');
+  await world.target.query('CREATE POLICY own ON full_one USING (id = 1)');
+  expect((await inspectSource(world.target, 'public', ['full_one'])).policed).toEqual([]);
+  await world.target.query('SET ROLE reader');
+  const facts = await inspectTarget(world.target, 'public', ['full_one']);
+  expect([facts.policed, facts.rows]).toEqual([['full_one'], {}]);
+  await expect(textRows(world.target, 'SELECT id FROM full_one')).rejects.toThrow('row-level security');
+  await world.target.query('RESET ROLE');
+  const smoke = { id: 'own', role: 'reader', sql: 'SELECT id FROM full_one' };
+  expect((await smokeCheck(world.target, smoke)).evidence).toBe('as reader: 1 rows');
+  await world.target.query('ALTER TABLE full_one DISABLE ROW LEVEL SECURITY');
 });
 
 test('a query is judged by its names, its spelling and the rights of its role, and never carried out', async () => {
@@ -75,8 +91,17 @@ test('indexes of the source, and whether its log can be read', async () => {
       full_one: ['select', 'insert', 'update', 'delete', 'truncate'],
       empty_one: ['select', 'insert', 'update', 'delete', 'truncate'],
     },
+    policed: [],
     indexes: { full_one: [['id'], ['b', 'a']], empty_one: [] },
     changeLog: false,
     changeTriggers: true,
+    sees: { sessions: true, lag: true },
   });
+  // What a subscription brings fires no trigger.
+  await world.target.query(
+    "CREATE SUBSCRIPTION above CONNECTION 'dbname=above' PUBLICATION all_of_it WITH (connect = false, slot_name = NONE)",
+  );
+  await world.target.query('SET ROLE reader');
+  expect(await inspectSource(world.target, 'public', [])).toMatchObject({ blindTriggers: true });
+  await world.target.query('RESET ROLE');
 });

@@ -1,8 +1,7 @@
 import type pg from 'pg';
 import { isAway } from '../is-away.ts';
 import { inTransaction } from '../ledger/transaction.ts';
-import { ident } from '../postgres/identifier.ts';
-import { oneStatement } from '../postgres/session.ts';
+import { oneStatement, takeRole } from '../postgres/session.ts';
 
 class Undo extends Error {}
 
@@ -20,7 +19,7 @@ export const refusedQuery = async (
   if (unplanned.test(sql)) return undefined;
   try {
     await inTransaction(client, async () => {
-      if (role !== undefined) await client.query(`SET LOCAL ROLE ${ident(role)}`);
+      if (role !== undefined) await takeRole(client, role);
       await oneStatement(client, `EXPLAIN ${sql}`);
       throw new Undo();
     });

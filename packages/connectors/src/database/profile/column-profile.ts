@@ -10,6 +10,9 @@ export type ColumnFacts = {
   least?: string;
   greatest?: string;
   undecodable: number;
+  /** The same as numbers, of a column that holds them. */
+  low?: number;
+  high?: number;
   /** Values with NUL or other control characters but tab and line ends. */
   control: number;
 };
@@ -22,6 +25,7 @@ const shown = 40;
 
 export class ColumnProfile {
   readonly #column: string;
+  readonly #isNumber: boolean;
   #nulls = 0;
   #empty = 0;
   #longest = 0;
@@ -30,8 +34,12 @@ export class ColumnProfile {
   #least: string | undefined;
   #greatest: string | undefined;
 
-  constructor(column: string) {
+  #low = Number.POSITIVE_INFINITY;
+  #high = Number.NEGATIVE_INFINITY;
+
+  constructor(column: string, isNumber = false) {
     this.#column = column;
+    this.#isNumber = isNumber;
   }
 
   add(field: Field): void {
@@ -49,6 +57,14 @@ export class ColumnProfile {
     if (controls.test(field)) this.#control += 1;
     if (this.#least === undefined || field < this.#least) this.#least = field;
     if (this.#greatest === undefined || field > this.#greatest) this.#greatest = field;
+    if (this.#isNumber) this.#addNumber(Number(field));
+  }
+
+  /** Some engines have numbers without end, and some that are none. */
+  #addNumber(value: number): void {
+    if (!Number.isFinite(value)) return;
+    this.#low = Math.min(this.#low, value);
+    this.#high = Math.max(this.#high, value);
   }
 
   facts(): ColumnFacts {
@@ -61,6 +77,7 @@ export class ColumnProfile {
       control: this.#control,
       ...(this.#least === undefined ? {} : { least: this.#least.slice(0, shown) }),
       ...(this.#greatest === undefined ? {} : { greatest: this.#greatest.slice(0, shown) }),
+      ...(this.#low <= this.#high ? { low: this.#low, high: this.#high } : {}),
     };
   }
 }

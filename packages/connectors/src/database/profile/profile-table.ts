@@ -4,6 +4,7 @@ import { loadHash } from '../checksum/bucket-sums.ts';
 import type { ReadSpec, SourcePort } from '../ports.ts';
 import { type ColumnFacts, ColumnProfile } from './column-profile.ts';
 import { KeyHashes, keyText } from './key-hashes.ts';
+import { type ReadPace, readPaced } from './read-paced.ts';
 
 export type RuleFacts = { rule: string; column: string; rows: number; example?: string };
 
@@ -28,12 +29,16 @@ export type ProfileTable = {
   name: string;
   spec: ReadSpec;
   mapper: RowMapper;
+  /** Source columns that hold numbers. */
+  numbers?: ReadonlySet<string>;
   /** Number of the mapper's leading target columns that form the key. */
   keyColumns: number;
   /** Target columns that point at another table, by a name the caller gives. */
   references: readonly { name: string; columns: readonly string[] }[];
   signal: AbortSignal;
   beat?: (rows: number) => void;
+  /** As fast as it goes, in one piece, unless given. */
+  pace?: ReadPace;
 };
 
 /** What rows point at, and what can be pointed at, to be compared once every table is read. */
@@ -59,9 +64,9 @@ class RuleTally {
 }
 
 export const profileTable = async (job: ProfileTable): Promise<{ facts: TableFacts; keys: TableKeys }> => {
-  const { source, name, spec, mapper, keyColumns, references, signal, beat } = job;
+  const { source, name, spec, mapper, keyColumns, references, signal, beat, numbers, pace } = job;
   const hash = await loadHash();
-  const columns = spec.columns.map((column) => new ColumnProfile(column));
+  const columns = spec.columns.map((column) => new ColumnProfile(column, numbers?.has(column)));
   const rejected = new RuleTally();
   const stopped = new RuleTally();
   let rejectedRows = 0;
@@ -73,7 +78,8 @@ export const profileTable = async (job: ProfileTable): Promise<{ facts: TableFac
     to,
   }));
   let rows = 0;
-  for await (const batch of source.read(spec, {}, signal)) {
+  const batches = pace ? readPaced(source, spec, pace, signal) : source.read(spec, {}, signal);
+  for await (const batch of batches) {
     batch.each((row) => {
       for (const [i, column] of columns.entries()) column.add(row[i] ?? null);
       const outcome = mapper.map(row);

@@ -3,7 +3,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import { CopyWorld, sameRow } from '../testing/copy-world.ts';
 import { KeyHashes, keyText } from './key-hashes.ts';
-import { profileTable } from './profile-table.ts';
+import { type ProfileTable, profileTable } from './profile-table.ts';
+import type { ReadPace } from './read-paced.ts';
 
 let world: CopyWorld;
 beforeAll(async () => {
@@ -40,7 +41,7 @@ test('a table is described and tried, and nothing is written', async () => {
     `INSERT INTO parts VALUES (1, 'a', 'x'), (2, 'A', NULL), (3, '', 'y'), (4, E'b\\x01', 'x')`,
   );
   const same = sameRow(['id', 'code', 'maker']);
-  const { facts, keys } = await profileTable({
+  const job: ProfileTable = {
     source: world.source,
     name: 'parts',
     spec: { table: 'parts', columns: ['id', 'code', 'maker'], key: ['id'] },
@@ -63,7 +64,8 @@ test('a table is described and tried, and nothing is written', async () => {
     keyColumns: 1,
     references: [{ name: 'makers', columns: ['maker'] }],
     signal: new AbortController().signal,
-  });
+  };
+  const { facts, keys } = await profileTable(job);
   expect(facts).toMatchObject({
     rows: 4,
     repeatedKeys: 1,
@@ -85,4 +87,12 @@ test('a table is described and tried, and nothing is written', async () => {
   makers.add('x');
   expect(keys.references.get('makers')?.missingIn(makers)).toBe(0);
   expect(keys.references.get('makers')?.length).toBe(2);
+  // The same by a reader that has to rest.
+  const chunks: number[] = [];
+  const pace: ReadPace = {
+    next: async () => ({ rows: 3 }),
+    done: async ({ read }) => void chunks.push(read),
+  };
+  expect((await profileTable({ ...job, pace })).facts).toEqual(facts);
+  expect(chunks).toEqual([3, 1]);
 });

@@ -2,8 +2,8 @@ import type { Rejection } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
 import { textRows } from '../postgres/session.ts';
 
-/** Of bytes that could not be decoded. */
-export type HexField = { hex: string };
+/** Bytes; unless they are `binary` by their type, a text that could not be decoded. */
+export type HexField = { hex: string; binary?: true };
 
 export type QuarantinedRow = {
   name: string;

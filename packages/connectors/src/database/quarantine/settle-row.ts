@@ -9,6 +9,7 @@ import { writeRows } from '../load/write-rows.ts';
 import type { WriteSpec } from '../ports.ts';
 import { textRows } from '../postgres/session.ts';
 import type { HexField } from './list.ts';
+import { heldField } from './refused-row.ts';
 
 export type RowName = { run: string; name: string; chunk: number; ordinal: number };
 export type Settlement = { by: string; why: string };
@@ -58,11 +59,6 @@ const settle = async (
   );
 };
 
-const fieldOf = (value: string | null | HexField | undefined): Field =>
-  typeof value === 'object' && value !== null
-    ? { bytes: Buffer.from(value.hex, 'hex'), undecodable: true }
-    : (value ?? null);
-
 class Rejected extends Error {
   readonly rejections: Rejection[];
   constructor(rejections: Rejection[]) {
@@ -100,7 +96,7 @@ export const fixRow = async (client: pg.Client, job: FixRow): Promise<Fixed> => 
       if (locked === undefined) return { kind: 'unknown' };
       if (locked.state !== 'open') return { kind: 'settled' };
       const row = job.mapper.sourceColumns.map((column) =>
-        fieldOf(Object.hasOwn(job.values, column) ? job.values[column] : locked.decoded[column]),
+        Object.hasOwn(job.values, column) ? (job.values[column] ?? null) : heldField(locked.decoded[column]),
       );
       const stores = await storesOf(job, row);
       const tables = stores.map(({ write, store }) => ({

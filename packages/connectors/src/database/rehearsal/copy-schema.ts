@@ -26,6 +26,16 @@ const markedBy = async (client: pg.Client, schema: string): Promise<string | nul
   return row?.[0];
 };
 
+/** Foreign keys into other schemas, which hold for the copy as they are. */
+const outwardKeys = (client: pg.Client, schema: string, tables: readonly string[]) =>
+  textRows(
+    client,
+    `SELECT c.relname, pg_get_constraintdef(con.oid) FROM pg_constraint con
+     JOIN pg_class c ON c.oid = con.conrelid JOIN pg_class f ON f.oid = con.confrelid JOIN pg_namespace n ON n.oid = c.relnamespace
+     WHERE n.nspname = $1 AND c.relname = ANY ($2) AND con.contype = 'f' AND f.relnamespace <> c.relnamespace`,
+    [schema, [...tables]],
+  );
+
 /** `plan`: its hash. */
 export type CopySchema = { from: string; to: string; tables: readonly string[]; run: string; plan: string };
 
@@ -63,6 +73,8 @@ export const copySchema = async (
           `ALTER TABLE ${qualified(to, table.name)} ADD FOREIGN KEY (${identList(key.columns)}) REFERENCES ${parent} (${identList(key.references)})`,
         );
       }
+    for (const [table, key] of await outwardKeys(client, from, tables))
+      await client.query(`ALTER TABLE ${qualified(to, table ?? '')} ADD ${key}`);
   });
 };
 

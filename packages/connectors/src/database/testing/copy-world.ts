@@ -135,13 +135,9 @@ export class CopyWorld {
     }).finally(() => Promise.all(own.map((client) => client.end())));
   }
 
-  /** What the gate finds in a copied table; whole, down to rows and columns, unless told otherwise. */
-  verify(
-    run: string,
-    { spec, writes, mapper }: Copy,
-    over: Partial<VerifyTable> = {},
-  ): Promise<CheckResult[]> {
-    return verifyTable({
+  /** How the gate looks at a copied table: whole, down to rows and columns. */
+  gate(run: string, { spec, writes, mapper }: Copy): VerifyTable {
+    return {
       run,
       name: spec.table,
       level: 'L2',
@@ -153,8 +149,11 @@ export class CopyWorld {
       writes,
       merges: false,
       signal: never,
-      ...over,
-    });
+    };
+  }
+
+  verify(run: string, copy: Copy, over: Partial<VerifyTable> = {}): Promise<CheckResult[]> {
+    return verifyTable({ ...this.gate(run, copy), ...over });
   }
 
   /** Buckets in which ledger and target differ, by table. */

@@ -1,4 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { compareKeys } from '../delta/compare-keys.ts';
+import { openDelta } from '../delta/open-delta.ts';
+import { sameKey } from '../delta/target-key.ts';
+import { textRows } from '../postgres/session.ts';
 import { listQuarantine } from '../quarantine/list.ts';
 import { fixRow } from '../quarantine/settle-row.ts';
 import { type Copy, CopyWorld, sameRow } from '../testing/copy-world.ts';
@@ -40,7 +44,16 @@ const copied = async (table: string, key: string[]) => {
       signal: new AbortController().signal,
       ...over,
     });
-  return { run, copy, verify };
+  /** Has the target take what the source has now. */
+  const reread = async () => {
+    const { differing } = await verify();
+    const of = { name: table, from: [table], keyOf: sameKey, collisions: 'quarantine' } as const;
+    const tables = [{ ...copy, ...of }];
+    const delta = await openDelta(await world.connect(), { run, schema: 'public', owner: 'test', tables });
+    const job = { source: world.source, signal: new AbortController().signal };
+    return compareKeys(delta, job, [table], new Map(differing && [[table, differing]]));
+  };
+  return { run, copy, verify, reread };
 };
 
 test.each([
@@ -54,8 +67,8 @@ test.each([
   },
 );
 
-test('a row changed, added or lost at the source since then is seen', async () => {
-  const { verify } = await copied('moved', ['id']);
+test('a row changed, added or lost at the source since then is seen, and written to the target', async () => {
+  const { run, copy, verify, reread } = await copied('moved', ['id']);
   await world.legacy.query(`UPDATE moved SET name = 'other' WHERE id = 7`);
   expect(await verify()).toMatchObject({
     verdict: 'failed',
@@ -68,10 +81,22 @@ test('a row changed, added or lost at the source since then is seen', async () =
     verdict: 'failed',
     evidence: expect.stringContaining('903 rows now, 902 were read'),
   });
+  // One of them is refused now, another no longer.
+  await world.legacy.query(`UPDATE moved SET name = 'far too long' WHERE id = 8`);
+  await world.legacy.query(`UPDATE moved SET name = 'short' WHERE id = 5000`);
+  await world.legacy.query(`UPDATE moved SET name = 'other' WHERE id = 9`);
+  await world.legacy.query('DELETE FROM moved WHERE id = 10');
+  expect(await reread()).toBeGreaterThan(4);
+  expect(await verify()).toMatchObject({ verdict: 'passed' });
+  const now = 'SELECT id, name FROM moved WHERE length(name) <= 6 ORDER BY id';
+  expect(await textRows(world.target, now)).toEqual(await textRows(world.legacy, now));
+  expect(await world.differences(run, copy)).toEqual({ moved: [] });
+  // Only the row that is held back is looked at once more.
+  expect(await reread()).toBe(1);
 });
 
 test('a row that was corrected on its way is no difference, until the source changes it', async () => {
-  const { run, copy, verify } = await copied('corrected', ['id']);
+  const { run, copy, verify, reread } = await copied('corrected', ['id']);
   const [held] = await listQuarantine(world.target, { run, limit: 1 });
   const { chunk = 0, ordinal = 0 } = held ?? {};
   const row = { run, name: 'corrected', chunk, ordinal };
@@ -79,8 +104,17 @@ test('a row that was corrected on its way is no difference, until the source cha
   const fix = { row, by: 'ann', why: 'asked', values: { name: 'short' }, schema: 'public', writes, mapper };
   expect(await fixRow(world.target, { ...fix, buckets: 1 })).toEqual({ kind: 'fixed' });
   expect(await verify()).toMatchObject({ verdict: 'passed' });
+  // Whatever else has changed, the correction holds.
+  await world.legacy.query(`UPDATE corrected SET name = 'other' WHERE id < 9`);
+  await reread();
+  expect(await verify()).toMatchObject({ verdict: 'passed' });
+  const there = 'SELECT name FROM corrected WHERE id = 5000';
+  expect(await textRows(world.target, there)).toEqual([['short']]);
   await world.legacy.query(`UPDATE corrected SET name = 'late' WHERE id = 5000`);
   expect(await verify()).toMatchObject({ verdict: 'failed' });
+  await reread();
+  expect(await textRows(world.target, there)).toEqual([['late']]);
+  expect(await verify()).toMatchObject({ verdict: 'passed' });
 });
 
 test('a load that has not ended, and merged rows, prove nothing', async () => {

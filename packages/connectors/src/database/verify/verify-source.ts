@@ -75,8 +75,11 @@ export async function* refusedRows({
   }
 }
 
+/** By table written to: buckets in which a row differs. */
+export type Differing = ReadonlyMap<string, ReadonlySet<number>>;
+
 /** `inconclusive` where the plan takes several rows for one: which of them was written is not known any more. */
-export const verifySource = async (job: VerifySource): Promise<CheckResult> => {
+export const verifySource = async (job: VerifySource): Promise<CheckResult & { differing?: Differing }> => {
   const { run, name, source, spec, mapper, target, writes, merges, signal, beat } = job;
   const head = { level: 'L1', id: 'source' } as const;
   if (merges)
@@ -93,12 +96,6 @@ export const verifySource = async (job: VerifySource): Promise<CheckResult> => {
   const hash = await loadHash();
   const there = summing(hash, writes, expected);
   const map = batchMapper({ mapper, fields: spec.columns.length, sinks: there.sinks });
-  let read = 0;
-  for await (const batch of source.read(spec, {}, signal)) {
-    map(batch, read);
-    read += batch.length;
-    beat?.(read);
-  }
   const held = summing(hash, writes, expected);
   const [main] = writes;
   const add = ({ sinks }: Summing, row: SourceRow): void => {
@@ -107,18 +104,31 @@ export const verifySource = async (job: VerifySource): Promise<CheckResult> => {
     sinks.get(main.table)?.add(0, outcome.row);
     for (const split of outcome.splits) sinks.get(split.into)?.add(0, split.row);
   };
-  for await (const row of refusedRows(job)) add(held, row);
-  for (const { read: old, written } of await correctionsOf(job)) {
-    add(held, old);
-    add(there, written);
+  /** A correction speaks of a row only for as long as the source has it as it was then. */
+  const corrections = Map.groupBy(await correctionsOf(job), (one) => JSON.stringify(one.read));
+  const correct = (row: SourceRow): void => {
+    const one = corrections.get(JSON.stringify(row))?.shift();
+    if (one === undefined) return;
+    add(held, one.read);
+    add(there, one.written);
+  };
+  let read = 0;
+  for await (const batch of source.read(spec, {}, signal)) {
+    map(batch, read);
+    if (corrections.size > 0) batch.each(correct);
+    read += batch.length;
+    beat?.(read);
   }
+  for await (const row of refusedRows(job)) add(held, row);
   const [found, heldBack] = [there.ended(), held.ended()];
+  const buckets = new Map<string, ReadonlySet<number>>();
   const wrong = tables.flatMap((table) => {
     const [written, refused, all] = [expected.get(table), heldBack.get(table), found.get(table)];
     if (written === undefined || refused === undefined || all === undefined) return [`those of ${table}`];
     written.addAll(refused);
-    const differing = written.differing(all).length;
-    return differing === 0 ? [] : [`${differing} of ${all.sums.length} checksums of ${table}`];
+    const differing = written.differing(all);
+    buckets.set(table, new Set(differing));
+    return differing.length === 0 ? [] : [`${differing.length} of ${all.sums.length} checksums of ${table}`];
   });
   const counts = `the source has ${read} rows now, ${totals.read} were read`;
   return BigInt(read) === totals.read && wrong.length === 0
@@ -126,6 +136,7 @@ export const verifySource = async (job: VerifySource): Promise<CheckResult> => {
     : {
         ...head,
         verdict: 'failed',
+        differing: buckets,
         evidence: [counts, ...(wrong.length > 0 ? [`${wrong.join(', ')} differ`] : [])].join('; '),
       };
 };

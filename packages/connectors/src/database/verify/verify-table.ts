@@ -73,13 +73,12 @@ const boundOf = async ({ target, run, name }: VerifyTable): Promise<string[] | u
   return Array.isArray(bound) ? bound.map(String) : undefined;
 };
 
-type Compared = { table: string; expected: BucketSums; rows: number; differing: number[] };
-type Totals = Awaited<ReturnType<typeof totalsOf>>[number];
+export type Compared = { table: string; expected: BucketSums; rows: number; differing: number[] };
+export type Totals = Awaited<ReturnType<typeof totalsOf>>[number];
+export type Sums = { totals: Totals; compared: Compared[] } | { notEnded: string };
 
 /** Each table written to against what the ledger says of it; why not, where the load has not ended. */
-export const compareSums = async (
-  job: VerifyTable,
-): Promise<{ totals: Totals; compared: Compared[] } | { notEnded: string }> => {
+export const compareSums = async (job: VerifyTable): Promise<Sums> => {
   const { run, name, target, schema, writes, signal, beat } = job;
   const totals = (await totalsOf(target, run)).find((t) => t.name === name);
   const tables = writes.map((write) => write.table);
@@ -137,27 +136,21 @@ export const rowsBehind = async (
   return all;
 };
 
-/**
- * Needs the ledger of a load that has ended. A load that has not is `inconclusive`, and so are the checks behind one
- * that could not be made. Errors of the databases are thrown: they say nothing about the data.
- */
-export const verifyTable = async (job: VerifyTable): Promise<CheckResult[]> => {
-  const { level } = job;
-  const sums = await compareSums(job);
-  if ('notEnded' in sums)
-    return [{ level: 'L0', id: 'counts', verdict: 'inconclusive', evidence: sums.notEnded }];
-  const { totals, compared } = sums;
-  const { read, written, quarantined, merged } = totals;
-  const there = compared[0]?.rows ?? 0;
-  const accounts = `read ${read} = written ${written} + held back ${quarantined} + merged ${merged}; the target has ${there}`;
-  const balanced = read === written + quarantined + merged && BigInt(there) === written;
-  const results: CheckResult[] = [
-    { level: 'L0', id: 'counts', verdict: balanced ? 'passed' : 'failed', evidence: accounts },
-  ];
-  if (level === 'L0') return results;
+/** Every row read is accounted for, and the target has as many as were written. */
+export const accountsCheck = (
+  { read, written, quarantined, merged }: Totals,
+  there: number,
+): CheckResult & { verdict: 'passed' | 'failed' } => ({
+  level: 'L0',
+  id: 'counts',
+  verdict: read === written + quarantined + merged && BigInt(there) === written ? 'passed' : 'failed',
+  evidence: `read ${read} = written ${written} + held back ${quarantined} + merged ${merged}; the target has ${there}`,
+});
+
+export const sumsCheck = (compared: readonly Compared[]): CheckResult => {
   const wrong = compared.filter((c) => c.differing.length > 0);
   const buckets = compared.reduce((sum, c) => sum + c.expected.sums.length, 0);
-  results.push({
+  return {
     level: 'L1',
     id: 'checksum',
     verdict: wrong.length === 0 ? 'passed' : 'failed',
@@ -167,17 +160,32 @@ export const verifyTable = async (job: VerifyTable): Promise<CheckResult[]> => {
         : wrong
             .map((c) => `${c.differing.length} of ${c.expected.sums.length} checksums of ${c.table} differ`)
             .join('; '),
-  });
+  };
+};
+
+export const noneDiffers: CheckResult = {
+  level: 'L2',
+  id: 'rows',
+  verdict: 'passed',
+  evidence: 'no checksum differs',
+};
+
+/** What the plan's level makes of sums that were compared. */
+export const judgeSums = async (job: VerifyTable, sums: Sums): Promise<CheckResult[]> => {
+  const { level } = job;
+  if ('notEnded' in sums)
+    return [{ level: 'L0', id: 'counts', verdict: 'inconclusive', evidence: sums.notEnded }];
+  const { totals, compared } = sums;
+  const results: CheckResult[] = [accountsCheck(totals, compared[0]?.rows ?? 0)];
+  if (level === 'L0') return results;
+  results.push(sumsCheck(compared));
   if (level === 'L1') return results;
-  if (wrong.length === 0) {
-    results.push({ level: 'L2', id: 'rows', verdict: 'passed', evidence: 'no checksum differs' });
-    return results;
-  }
+  const wrong = compared.filter((c) => c.differing.length > 0);
+  if (wrong.length === 0) return [...results, noneDiffers];
   const { found, more } = await rowsBehind(job, wrong, named);
   if (found.length === 0) {
     const evidence = 'every row is as the source has it now, but not as it was copied: load the table again';
-    results.push({ level: 'L2', id: 'rows', verdict: 'failed', evidence });
-    return results;
+    return [...results, { level: 'L2', id: 'rows', verdict: 'failed', evidence }];
   }
   results.push({
     level: 'L2',
@@ -188,3 +196,10 @@ export const verifyTable = async (job: VerifyTable): Promise<CheckResult[]> => {
   });
   return results;
 };
+
+/**
+ * Needs the ledger of a load that has ended. A load that has not is `inconclusive`, and so are the checks behind one
+ * that could not be made. Errors of the databases are thrown: they say nothing about the data.
+ */
+export const verifyTable = async (job: VerifyTable): Promise<CheckResult[]> =>
+  judgeSums(job, await compareSums(job));

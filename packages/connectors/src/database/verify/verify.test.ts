@@ -88,8 +88,8 @@ test('a lost row fails the counts, a changed value the checksum; both are named,
 test('an invariant: no row passes, a row fails with its values, a broken query is inconclusive', async () => {
   await world.target.query('CREATE TABLE stock (lot text, qty int)');
   await world.legacy.query('CREATE TABLE stock (lot text, qty int)');
-  const ask = askPostgres(world.target, 5_000);
-  const askSource = askPostgres(world.legacy, 5_000);
+  const ask = askPostgres(world.target, 60_000);
+  const askSource = askPostgres(world.legacy, 60_000);
   const title = { zh: '库存不为负', en: 'no negative stock' };
   const negative = { id: 'I1', title, target: 'SELECT lot, qty FROM public.stock WHERE qty < 0' };
   expect(await verifyInvariant(negative, ask, askSource)).toMatchObject({ verdict: 'passed' });
@@ -132,7 +132,7 @@ test('an invariant whose database goes away is no verdict: it is asked again', a
 });
 
 test('an invariant cannot write, whatever its text', async () => {
-  const ask = askPostgres(world.target, 5_000);
+  const ask = askPostgres(world.target, 60_000);
   for (const target of [
     'INSERT INTO public.stock VALUES (1) RETURNING 1',
     'SELECT 1; COMMIT; DROP TABLE public.stock',

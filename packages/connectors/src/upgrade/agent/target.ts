@@ -9,6 +9,8 @@ import type { AgentBox } from './port.ts';
 /** Longer than an agent takes to ask again. */
 const silentMs = 45_000;
 
+export const agentSilent = 'its agent has stopped asking for tasks';
+
 /** `lookMs`: between two looks for the answer. */
 export const agentTarget = (box: AgentBox, lookMs = 500): UpgradeTarget => {
   const answerTo = async (work: AgentWork, { signal, beat }: Waiting): Promise<AgentAnswer> => {
@@ -18,7 +20,7 @@ export const agentTarget = (box: AgentBox, lookMs = 500): UpgradeTarget => {
     for (;;) {
       const { answer, silentMs: silence } = await box.look(id);
       if (answer) return answer;
-      if (silence > silentMs) throw new SiteUnavailable(`the agent has been silent for ${silence} ms`);
+      if (silence > silentMs) throw new SiteUnavailable(agentSilent);
       beat?.();
       await wait(lookMs, undefined, { signal }).catch(() => signal.throwIfAborted());
     }

@@ -17,8 +17,9 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 const signal = AbortSignal.timeout(60_000);
-const question = { script: 'echo here', planHash: '', env: {}, timeoutMs: 5_000 };
-const targetAt = (path: string) => journalTarget(localShell(), { folder: path, env: {}, secrets: [] });
+const question = { script: 'echo here', planHash: '', env: {}, timeoutMs: 30_000 };
+const targetAt = (path: string, facts?: string) =>
+  journalTarget(localShell(), { folder: path, env: {}, secrets: [], facts });
 
 test('of a program that was cut off on its way nothing is run', async () => {
   const program = programOf({ folder, env: { A: "it's" } }, ['ask', '5', 'echo "$A" >ran']);
@@ -37,6 +38,15 @@ test('a folder that is not there, or cannot be written, is told as it is', async
   await writeFile(join(folder, '.perennial'), '');
   await chmod(join(folder, '.perennial'), 0o400);
   await expect(targetAt(folder).ask(question, { signal })).rejects.toThrow('the journal cannot be written');
+});
+
+test('a site that is too busy to say which version it has is asked again, and not taken for one that has none', async () => {
+  await expect(targetAt(folder, 'echo version=1.0.0; timeout 0.1 sleep 9').facts({ signal })).rejects.toThrow(
+    SiteUnavailable,
+  );
+  expect(await targetAt(folder, 'echo version=1.0.0; false').facts({ signal })).toMatchObject({
+    version: '1.0.0',
+  });
 });
 
 test.each([

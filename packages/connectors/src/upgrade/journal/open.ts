@@ -31,6 +31,9 @@ const checkOf = ({ step, direction }: Order): string =>
 const undoneCheck = (check: string): string => `(${check}\n)
 case $? in 0) exit 1 ;; 1) exit 0 ;; *) exit 2 ;; esac`;
 
+/** How `steps.sh`, and `timeout` itself, tell of what took too long. */
+const timedOut = 124;
+
 /** The end of an output is as long as the site sends it at most. */
 const sentBytes = 65_536;
 
@@ -75,7 +78,10 @@ export const journalTarget = (
     ask,
     facts: async (waiting) => {
       const script = `df -Pk . | awk 'NR == 2 { printf "free=%.0f\\n", $4 * 1024 }'\n${facts ?? ''}`;
-      return parseFacts((await ask({ script, planHash: '', env: {}, timeoutMs: 60_000 }, waiting)).output);
+      const question = { script, planHash: '', env: {}, timeoutMs: 60_000 };
+      const { exitCode, output } = await ask(question, waiting);
+      if (exitCode === timedOut) throw new SiteUnavailable('it takes too long to say which version it has');
+      return parseFacts(output);
     },
     close: shell.close,
   };

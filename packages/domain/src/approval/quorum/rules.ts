@@ -1,6 +1,6 @@
 /** Whether a quorum is reached, what a signature is refused for, and whom an approval waits for. */
 import type { Role } from '../../scope/rules.ts';
-import type { ApprovalRecord, Refusal, Seat, Signed } from '../rules.ts';
+import type { ApprovalRecord, Refusal, Retrospective, Seat, Signed } from '../rules.ts';
 
 /** Signatures that count for the quorum. */
 export const counted = ({ signatures }: Pick<ApprovalRecord, 'signatures'>): Signed[] =>
@@ -36,9 +36,22 @@ export const mayNotExecute = ({
   ...(policy.executorMayBeAuthor ? [] : [author.id]),
 ];
 
+/** The review of an emergency, whoever let it begin. */
+export const reviewOf = ({
+  breakGlass,
+  retrospective,
+}: Pick<ApprovalRecord, 'breakGlass' | 'retrospective'>): Retrospective | undefined =>
+  breakGlass ?? retrospective;
+
+const awaitsReview = (record: ApprovalRecord): boolean => {
+  const due = reviewOf(record);
+  return due !== undefined && !due.review;
+};
+
 /** Whether nothing can happen to it any more. */
-export const isClosed = ({ state, policy, breakGlass }: ApprovalRecord): boolean => {
-  if (breakGlass && !breakGlass.review) return false;
+export const isClosed = (record: ApprovalRecord): boolean => {
+  const { state, policy } = record;
+  if (awaitsReview(record)) return false;
   if (state === 'rejected' || state === 'expired') return true;
   return state === 'executing' || (state === 'approved' && policy.validForMs === undefined);
 };
@@ -75,14 +88,13 @@ const ofEmergency = (record: ApprovalRecord, signed: Signed): Refusal | undefine
   return signed.reason ? undefined : 'reason.missing';
 };
 
-const ofReview = (
-  { policy, breakGlass, executor, author }: ApprovalRecord,
-  signed: Signed,
-): Refusal | undefined => {
-  if (!breakGlass || breakGlass.review || !policy.breakGlass) return 'review.none';
+const ofReview = (record: ApprovalRecord, signed: Signed): Refusal | undefined => {
+  const { policy, breakGlass, executor, author } = record;
+  if (!awaitsReview(record) || !policy.breakGlass) return 'review.none';
   if (!policy.breakGlass.reviewers.includes(signed.role)) return 'role.notAsked';
   if (signed.onBehalfOf) return 'delegation.notAllowed';
-  if (signed.by.id === breakGlass.by.id) return 'person.brokeGlass';
+  if (signed.by.id === breakGlass?.by.id) return 'person.brokeGlass';
+  if (!breakGlass && hasActed(record, [signed.by.id])) return 'person.alreadySigned';
   if (signed.by.id === author.id) return 'person.author';
   if (signed.by.id === executor?.id) return 'person.executor';
   return signed.verdict === 'reject' && !signed.reason ? 'reason.missing' : undefined;
@@ -107,9 +119,9 @@ export const waitsFor = (
 ): boolean => {
   const { state, policy, breakGlass, author, executor, missing } = record;
   if (author.id === person) return false;
-  if (breakGlass && !breakGlass.review)
+  if (awaitsReview(record))
     return (
-      breakGlass.by.id !== person &&
+      (breakGlass ? breakGlass.by.id !== person : !hasActed(record, [person])) &&
       executor?.id !== person &&
       policy.breakGlass?.reviewers.some((role) => held.includes(role)) === true
     );

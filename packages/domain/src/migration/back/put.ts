@@ -2,6 +2,7 @@
  * Expressions the other way round: what the columns of the old system have to be for an expression to make a value. Each
  * is a proposal; whoever asks looks afterwards whether the plan makes the same of the row.
  */
+import { isComputed } from '../check/find.ts';
 import { compileExpression } from '../expression/compile.ts';
 import { compileCondition } from '../expression/condition.ts';
 import { clockOf } from '../expression/date.ts';
@@ -45,7 +46,7 @@ export const item = '$item';
 const from = ({ from: name }: Of<'from'>, { source, to, clock }: PutContext): Put | undefined => {
   if (name === item) return { writes: [item], rank: 0, put: (value, cells) => !!cells.set(item, value) };
   const column = source.columns.find((one) => one.name === name);
-  if (column === undefined || column.generated) return undefined;
+  if (column === undefined || isComputed(column)) return undefined;
   const written = to === undefined ? (text: string) => text : writtenAs(to, column, clock);
   const put: PutValue = (value, cells) => !!cells.set(name, value === null ? null : written(value));
   return { writes: [name], rank: 0, put };

@@ -327,6 +327,17 @@ describe('keys', () => {
     ],
     ['a key that is not unique', { plan: withItem({ key: ['fname'] }) }, ['key']],
     ['an upsert key without index', { plan: withItem({ upsertKey: ['name'] }) }, ['upsert-key']],
+    [
+      'a target from which others inherit',
+      { target: altered(fresh(), 'item', { children: ['item_old'] }) },
+      ['inherited'],
+    ],
+    ['a target with rules', { target: altered(fresh(), 'item', { rewrites: ['log'] }) }, ['rewrites']],
+    [
+      'a key of the target that is checked late',
+      { target: altered(fresh(), 'item', { deferrable: [['id']] }) },
+      ['upsert-key'],
+    ],
     ['a target without key', { target: altered(fresh(), 'item', { primaryKey: [] }) }, ['upsert-key']],
     ['a split table without key', { target: altered(fresh(), 'lot', { primaryKey: [] }) }, ['upsert-key']],
     [
@@ -367,13 +378,14 @@ describe('keys', () => {
   test('changes of rows that are taken for one are not followed', () =>
     expect(told(check({ plan: withItem({ mergeOn: ['name'] }) }))).toEqual(['error /tables/0/delta delta']));
 
-  test('changes of what is looked up are no changes of the rows that look it up: it is said', () => {
+  test('changes of what is looked up are no changes of the rows that look it up, and some tables are not followed: it is said', () => {
     const plan = withColumn('qty', {
       lookup: { table: 't_unit', key: [{ from: 'funit' }], value: 'fname', else: 'null' },
     });
     const found = checkPlan({ ...plan }, legacy(), fresh(), facts());
     expect(found.filter(({ code, level }) => code === 'delta' && level === 'info')).toMatchObject([
       { path: '/tables/0/delta', message: expect.stringContaining('a change of "t_unit" alone') },
+      { path: '/tables/1/delta', message: expect.stringContaining('"t_unit" is not followed') },
     ]);
   });
   test('changes of a table that is joined by something else than the key are not followed', () => {
@@ -484,6 +496,11 @@ describe('what both databases are like', () => {
       ['error /tables/0/to rights'],
     ],
     [
+      'policies that hide rows',
+      { facts: { ...facts(), policed: { source: ['t_item'], target: ['lot'] } } },
+      ['error /tables/0/from policies', 'error /tables/0/to policies'],
+    ],
+    [
       'no place for the ledger',
       { facts: { ...facts(), rights: { ...rights, ledger: false } } },
       ['error /target rights'],
@@ -505,7 +522,32 @@ describe('what both databases are like', () => {
       ['error /source/encoding encoding'],
     ],
     ['another engine', { source: { ...legacy(), engine: 'mysql' } }, ['error /source/kind engine']],
+    ['a target that is too old', { target: { ...fresh(), version: '9.6.24' } }, ['error /target version']],
+    [
+      'a replica whose triggers miss changes',
+      {
+        plan: { ...aPlan(), source: { ...aPlan().source, kind: 'mysql' } },
+        source: { ...legacy(), engine: 'mysql' },
+        facts: { ...facts(), changeLog: false, changeTriggers: true, blindTriggers: true },
+      },
+      expect.arrayContaining(['error /source replica']),
+    ],
+    [
+      'a subscriber whose log tells what its triggers miss',
+      { facts: { ...facts(), blindTriggers: true } },
+      [],
+    ],
     ['a source without log', { facts: { ...facts(), changeLog: false } }, ['error /tables/0/delta delta']],
+    [
+      'a trigger of the target that looks at whole transactions',
+      { target: altered(fresh(), 'item', { lateTriggers: ['balance'] }) },
+      ['warning /tables/0/to trigger'],
+    ],
+    [
+      'a log that names no changed row',
+      { facts: { ...facts(), identities: { t_item: [] } } },
+      ['error /tables/0/delta delta'],
+    ],
     [
       'changes by a column',
       { plan: withItem({ delta: { by: 'updatedAt', column: 'fmade' } }) },

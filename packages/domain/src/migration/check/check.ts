@@ -11,6 +11,9 @@ import type { Finding, PlanFacts } from './rules.ts';
 import { stateFindings } from './state.ts';
 import { tableFindings } from './table.ts';
 
+/** The first that can be told to keep the numbers of rows as they come. */
+const oldestTarget = 10;
+
 const engineFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Finding[] => [
   ...(plan.source.kind === source.engine
     ? []
@@ -32,6 +35,16 @@ const engineFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Fin
           'correct the connection',
         ),
       ]),
+  ...(target.engine === 'postgres' && Number.parseInt(target.version, 10) < oldestTarget
+    ? [
+        error(
+          '/target',
+          'version',
+          `the target is PostgreSQL ${target.version}: a load takes ${oldestTarget} or newer`,
+          'upgrade it, or name a newer one',
+        ),
+      ]
+    : []),
 ];
 
 /**

@@ -2,7 +2,7 @@
 import { lookupsOf } from '../expression/lookup.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
-import { columnOf, error, finding, sameSet, tableOf, unknownColumn, warning } from './find.ts';
+import { columnOf, error, finding, sameSet, tableOf, unknownColumn, unmeasured, warning } from './find.ts';
 import { keyOf, upsertKeyOf } from './keys.ts';
 import { columnsRead, tablesWritten } from './reads.ts';
 import type { Finding, PlanFacts } from './rules.ts';
@@ -26,6 +26,16 @@ const keyFollows = ({ table, from, target }: Followed): boolean => {
   const read = columnsRead({ name, from: of, to: into, columns });
   return [...read].every((column) => keyOf(table, from).includes(column));
 };
+
+/**
+ * Behind the freeze its rows are read again anyway: what has changed can be written then, where each row of the target is
+ * known to be of one row here.
+ */
+const isFoundLater = (of: Followed): boolean =>
+  keyOf(of.table, of.from).length > 0 &&
+  !of.table.mergeOn &&
+  keyFollows(of) &&
+  of.plan.tables.every((one) => one === of.table || !tablesWritten(one).includes(of.table.to));
 
 /** What no way of following can do without. */
 const nameless = ({ table, from, path }: Followed): Finding[] => {
@@ -117,6 +127,23 @@ const grants = {
     'grant CREATE, DROP and TRIGGER on the database, and where it has a binary log set log_bin_trust_function_creators = ON; or use { by: none }',
 } as const;
 
+/** The log of such a table names no changed row: the database would refuse to change one while it is followed. */
+const unnamed = ({ table, from, facts, path }: Followed): Finding[] =>
+  [from.name, ...(table.merge ?? []).map((one) => one.table)].flatMap((name) => {
+    const told = facts.identities?.[name];
+    const missing = keyOf(table, from).filter((column) => told !== undefined && !told.includes(column));
+    return missing.length === 0
+      ? []
+      : [
+          error(
+            path,
+            'delta',
+            `the log does not tell ${missing.join(', ')} of changed rows of "${name}", by which they are found`,
+            `ALTER TABLE "${name}" REPLICA IDENTITY FULL before the run begins`,
+          ),
+        ];
+  });
+
 /** By its log or, where that cannot be read, by triggers. */
 const wayFindings = (of: Followed, engine: 'postgres' | 'mysql'): Finding[] => {
   const { from, facts, path } = of;
@@ -138,7 +165,8 @@ const wayFindings = (of: Followed, engine: 'postgres' | 'mysql'): Finding[] => {
         grants[engine],
       ),
     ];
-  if (keyFollows(of)) return [];
+  const found = facts.changeLog ? unnamed(of) : [];
+  if (found.length > 0 || keyFollows(of)) return found;
   return facts.changeLog
     ? [
         warning(
@@ -179,11 +207,33 @@ const byLog = (of: Followed): Finding[] => {
         'info',
         path,
         'delta',
-        `a change of "${name}" alone does not reach rows of "${from.name}" that were copied before: the cut-over is called off where one differs`,
+        isFoundLater(of)
+          ? `a change of "${name}" alone reaches rows of "${from.name}" that were copied before once the source stands still`
+          : `a change of "${name}" alone does not reach rows of "${from.name}" that were copied before: the cut-over is called off where one differs`,
         `leave "${name}" as it is until then, or update the rows it concerns, if only to what they are`,
       ),
     );
   return [...found, ...wayFindings(of, source.engine)];
+};
+
+/** Nothing else would find an update that no trigger has seen. */
+const replicaFindings = ({ source, tables }: Plan, { blindTriggers, changeLog }: PlanFacts): Finding[] => {
+  if (source.kind === 'files' || changeLog === true || tables.every(({ delta }) => delta?.by !== 'log'))
+    return [];
+  if (blindTriggers === null)
+    return [unmeasured('whether the source is a replica, whose triggers may miss changes', 'REPLICA STATUS')];
+  return blindTriggers === true
+    ? [
+        error(
+          '/source',
+          'replica',
+          'the source is a replica: its triggers do not see the rows that its primary changes',
+          source.kind === 'postgres'
+            ? 'name the primary as the source; or set wal_level = logical and use a role with REPLICATION; or use { by: updatedAt, column: … }'
+            : 'name the primary as the source; or, on MariaDB, SET GLOBAL slave_run_triggers_for_rbr = YES; or use { by: updatedAt, column: … }',
+        ),
+      ]
+    : [];
 };
 
 export const deltaFindings = (
@@ -191,15 +241,30 @@ export const deltaFindings = (
   source: SchemaInfo,
   target: SchemaInfo,
   facts: PlanFacts,
-): Finding[] =>
-  plan.tables.flatMap((table, i) => {
+): Finding[] => [
+  ...replicaFindings(plan, facts),
+  ...plan.tables.flatMap((table, i) => {
     const path = `/tables/${i}/delta`;
     const { delta } = table;
     const from = tableOf(source, table.from);
     const of = from && { table, from, plan, source, target, facts, path };
     if (delta?.by === 'updatedAt') return of ? byUpdatedAt(delta.column, of) : [];
     if (delta?.by === 'log') return of ? byLog(of) : [];
-    if (!plan.cutover || delta?.by === 'none') return [];
+    if (!plan.cutover) return [];
+    if (delta?.by === 'none')
+      return plan.source.kind === 'files'
+        ? []
+        : [
+            finding(
+              'info',
+              path,
+              'delta',
+              of && isFoundLater(of)
+                ? `"${table.from}" is not followed: what changes in it after it was copied is found and written once the source stands still`
+                : `"${table.from}" is not followed: whatever changes in it after it was copied calls the cut-over off`,
+              'let nobody write to it meanwhile, or say { by: log }, which takes a key',
+            ),
+          ];
     return [
       warning(
         `/tables/${i}`,
@@ -208,4 +273,5 @@ export const deltaFindings = (
         'say delta: { by: log }, or { by: none } where it does not change',
       ),
     ];
-  });
+  }),
+];

@@ -16,6 +16,14 @@ export const error = (path: string, code: string, message: string, remedy: strin
 export const warning = (path: string, code: string, message: string, remedy: string): Finding =>
   finding('warning', path, code, message, remedy);
 
+export const unmeasured = (what: string, code: string): Finding =>
+  warning(
+    '',
+    'unmeasured',
+    `${what}: not measured`,
+    `check again with a connection that may see it (${code})`,
+  );
+
 export const tableOf = (schema: SchemaInfo, name: string): TableInfo | undefined =>
   schema.tables.find((table) => table.name === name);
 

@@ -1,5 +1,7 @@
 /** What stands between the phases: approvals, rehearsals, cut-over and the way back. */
+import { daysInMs } from '../../flow/phase-plan/of-plan.ts';
 import { type Phase, type Plan, phases } from '../plan/rules.ts';
+import { waitingPhases } from '../run/terms/of-plan.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { columnOf, error, finding, tableOf, unknownColumn, unknownTable, warning } from './find.ts';
 import type { Finding } from './rules.ts';
@@ -33,6 +35,17 @@ const lossyFindings = (plan: Plan): Finding[] => {
 };
 
 const later: readonly Phase[] = ['go-no-go', 'cut-over', 'smoke', 'hypercare'];
+
+/** Time in which nobody is there does not count where people are waited for. */
+const dayFindings = ({ phases: said = {} }: Plan): Finding[] =>
+  daysInMs(phases, said, waitingPhases).map(({ phase, workingDays }) =>
+    warning(
+      `/phases/${phase}/plannedMs`,
+      'hours',
+      `"${phase}" waits for people, and only the hours in which they work count: that is longer than ${workingDays} days`,
+      `say ${phase}: { workingDays: ${workingDays} }, or add hours: 24x7`,
+    ),
+  );
 
 const phaseFindings = (plan: Plan): Finding[] => {
   const runs = phases.filter(
@@ -163,6 +176,7 @@ export const gateFindings = (plan: Plan, target: SchemaInfo): Finding[] => [
   ...irreversibleFindings(plan, target),
   ...lossyFindings(plan),
   ...phaseFindings(plan),
+  ...dayFindings(plan),
   ...cutoverFindings(plan),
   ...wayBackFindings(plan),
   ...(plan.approvals.waive === undefined

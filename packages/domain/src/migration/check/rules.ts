@@ -15,6 +15,17 @@ export type Finding = {
 export const rights = ['select', 'insert', 'update', 'delete', 'truncate'] as const;
 export type Right = (typeof rights)[number];
 
+/** What a look at some texts beyond ASCII says of a column's encoding: counts of different texts. */
+export type TextSample = {
+  table: string;
+  column: string;
+  texts: number;
+  /** Of these, how many are none of the encoding in which the plan has them read. */
+  unread: number;
+  /** How many are sound in either encoding, rows as a whole. */
+  readAs: Record<'utf-8' | 'gb18030', number>;
+};
+
 /** What was measured at both databases. What is absent was not measured, and is said to be unknown: never taken for sound. */
 export type PlanFacts = {
   /** Rows in the target's tables now; one row is as good as many. */
@@ -26,18 +37,28 @@ export type PlanFacts = {
     /** The schema `perennial` with the ledger is there, or may be created. */
     ledger: boolean;
   };
+  /** Tables of which a user would see only those rows that their policies (row level security) let through. */
+  policed?: { source: readonly string[]; target: readonly string[] };
   /** The target's user may see how far standbys are behind. */
   seesLag?: boolean;
+  /** What the source's user may see of its server. Absent for files, which have none. */
+  sourceSees?: { sessions: boolean; lag: boolean };
   /** Roles that the target's user may take on, as the smoke checks of a cut-over do. */
   targetRoles?: readonly string[];
   /** Why the target refuses queries of the plan, by their path in it. */
   refusedQueries?: Readonly<Record<string, string>>;
   /** Bytes free where the target keeps its data. */
   diskFree?: number;
+  /** Only of sources whose bytes are read in the plan's encoding. */
+  sourceTexts?: readonly TextSample[];
   /** Columns of the source's indexes by table, unique or not, primary keys included. */
   sourceIndexes?: Readonly<Record<string, readonly (readonly string[])[]>>;
   /** Changes can be read from the source's own log (PostgreSQL's `wal_level = logical`). */
   changeLog?: boolean;
+  /** Where they can: columns by which the log names a changed row, by table. */
+  identities?: Readonly<Record<string, readonly string[]>>;
+  /** The source is a replica, and triggers there do not see what its primary changes; null: nobody may tell. */
+  blindTriggers?: boolean | null;
   /** Where they cannot: triggers that note them may be set up on every table that is read. */
   changeTriggers?: boolean;
 };

@@ -2,17 +2,11 @@
 import { listedBecause } from '../back/listed.ts';
 import { type Encoding, encodings, type Plan, type TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
-import { error, tableOf, warning } from './find.ts';
+import { error, tableOf, unmeasured, warning } from './find.ts';
 import { tablesRead, tablesWritten } from './reads.ts';
 import type { Finding, PlanFacts, Right } from './rules.ts';
-
-const unmeasured = (what: string, code: string): Finding =>
-  warning(
-    '',
-    'unmeasured',
-    `${what}: not measured`,
-    `check again with a connection that may see it (${code})`,
-  );
+import { textFindings } from './texts.ts';
+import { throttleFindings } from './throttle.ts';
 
 /** Rows that were there before would collide with those of the load, be counted with them, and be lost when it is taken back. */
 const rowFindings = (plan: Plan, { targetRows }: PlanFacts): Finding[] => {
@@ -118,11 +112,28 @@ const rightFindings = (
   ];
 };
 
-const lagFindings = ({ throttle }: Plan, { seesLag }: PlanFacts): Finding[] => {
-  if (throttle?.maxLagMs === undefined || seesLag === true) return [];
-  if (seesLag === undefined) return [unmeasured('whether the lag of standbys can be seen', 'seesLag')];
-  const message = "the target's user may not see how far its standbys are behind";
-  return [error('/throttle/maxLagMs', 'rights', message, 'GRANT pg_read_all_stats to that user')];
+const hidden = {
+  source: (name: string) => `policies of "${name}" (row level security) hide rows from the source's user`,
+  target: (name: string) => `policies of "${name}" (row level security) hide rows from the target's user`,
+};
+
+/** Whoever may read such a table gets part of it, and no error: what is hidden would not be missed anywhere. */
+const policyFindings = (plan: Plan, { policed }: PlanFacts): Finding[] => {
+  const told = (side: 'source' | 'target', name: string, path: string): Finding[] =>
+    policed?.[side].includes(name) === true
+      ? [
+          error(
+            path,
+            'policies',
+            hidden[side](name),
+            'ALTER ROLE that user BYPASSRLS; or, where it owns the table, ALTER TABLE … NO FORCE ROW LEVEL SECURITY for the time of the move',
+          ),
+        ]
+      : [];
+  return plan.tables.flatMap((table, i) => [
+    ...[...tablesRead(table)].flatMap((name) => told('source', name, `/tables/${i}/from`)),
+    ...tablesWritten(table).flatMap((name) => told('target', name, `/tables/${i}/to`)),
+  ]);
 };
 
 const roleFindings = ({ cutover }: Plan, { targetRoles }: PlanFacts): Finding[] => {
@@ -230,9 +241,11 @@ export const stateFindings = (
   facts: PlanFacts,
 ): Finding[] => [
   ...encodingFindings(plan, source, target),
+  ...textFindings(plan, source, facts),
   ...rowFindings(plan, facts),
   ...rightFindings(plan, source, target, facts),
-  ...lagFindings(plan, facts),
+  ...policyFindings(plan, facts),
+  ...throttleFindings(plan, facts),
   ...roleFindings(plan, facts),
   ...queryFindings(facts),
   ...diskFindings(plan, source, facts),

@@ -16,6 +16,7 @@ import {
 } from './find.ts';
 import { infer, inferTest } from './infer.ts';
 import { keyFindings, mergeOnFindings, upsertKeyFindings } from './keys.ts';
+import { ownWaysFindings } from './own-ways.ts';
 import { columnsRead } from './reads.ts';
 import type { Finding } from './rules.ts';
 import { partsOf, type Scope, scopeOf } from './scope.ts';
@@ -123,7 +124,12 @@ const splitFindings = (
     target: into,
     path: `${path}/columns`,
   };
-  return [...whole.findings, ...splitKey(split, into, path), ...writtenFindings(columns, table, sides.plan)];
+  return [
+    ...whole.findings,
+    ...ownWaysFindings(into, `${path}/into`),
+    ...splitKey(split, into, path),
+    ...writtenFindings(columns, table, sides.plan),
+  ];
 };
 
 export const tableFindings = (table: TablePlan, sides: Sides, path: string): Finding[] => {
@@ -145,6 +151,7 @@ export const tableFindings = (table: TablePlan, sides: Sides, path: string): Fin
   return [
     ...mergeFindings(table, from, sides.source, path),
     ...keyFindings(table, from, sides.source.engine, path),
+    ...ownWaysFindings(to, `${path}/to`),
     ...upsertKeyFindings(table, from, to, path),
     ...mergeOnFindings(table, to, path),
     ...writtenFindings(columns, table, sides.plan),

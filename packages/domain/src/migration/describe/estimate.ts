@@ -1,24 +1,51 @@
 /** How long loading and verifying takes, roughly: good for planning a night, not for promising an hour. */
 import type { Plan } from '../plan/rules.ts';
+import type { TableRun } from '../run/rules.ts';
 
-/** Rows a second. */
-export type Pace = { copy: number; upsert: number; verify: number };
+/** Rows a second; `count`: of a table that is counted and not read. */
+export type Pace = { copy: number; upsert: number; verify: number; count: number };
+
+/** A table that was copied at the site before, in a rehearsal or a load. */
+export type Copied = { rows: number; ms: number };
 
 /**
  * Two lanes on two cores, rows of about 180 bytes, PostgreSQL on the same machine: what was measured when the engine was
  * built. Networks and busy servers are slower; a rehearsal says by how much.
  */
-const measured: Pace = { copy: 120_000, upsert: 80_000, verify: 180_000 };
+const measured: Pace = { copy: 120_000, upsert: 80_000, verify: 180_000, count: 8_000_000 };
+
+/** Fewer rows say more about connecting than about copying. */
+const tellingRows = 100_000;
+
+/** The largest table of the latest run that has copied one large enough to tell. */
+export const copiedBefore = (
+  runs: readonly { tables: readonly Pick<TableRun, 'read' | 'startedAt' | 'endedAt'>[] }[],
+): Copied | undefined => {
+  for (const { tables } of runs) {
+    const [largest] = tables
+      .flatMap(({ read, startedAt, endedAt }) =>
+        startedAt === undefined || endedAt === undefined ? [] : [{ rows: read, ms: endedAt - startedAt }],
+      )
+      .sort((a, b) => b.rows - a.rows);
+    if (largest !== undefined && largest.rows >= tellingRows) return largest;
+  }
+  return undefined;
+};
+
+/** How much quicker the machines of the site are than those that were measured, or slower. */
+const shareOf = ({ rows, ms }: Copied): number => rows / measured.upsert / (Math.max(1, ms) / 1_000);
 
 /** A throttle is a ceiling on what is read of the source. Verifying reads the target, unless rows differ. */
-export const paceOf = ({ throttle, verify }: Pick<Plan, 'throttle' | 'verify'>): Pace => {
+export const paceOf = ({ throttle, verify }: Pick<Plan, 'throttle' | 'verify'>, copied?: Copied): Pace => {
+  const share = copied === undefined ? 1 : shareOf(copied);
   // With hours, the limit holds only outside them: nobody knows yet when the load runs.
   const limit = throttle?.hours ? undefined : throttle?.rowsPerSecond;
   const under = (rate: number) => Math.min(rate, limit ?? rate);
   return {
-    copy: under(measured.copy),
-    upsert: under(measured.upsert),
-    verify: verify.level === 'L0' ? Number.POSITIVE_INFINITY : measured.verify,
+    copy: under(measured.copy * share),
+    upsert: under(measured.upsert * share),
+    verify: verify.level === 'L0' ? Number.POSITIVE_INFINITY : measured.verify * share,
+    count: measured.count * share,
   };
 };
 

@@ -3,6 +3,8 @@ import { checkPlan } from '../check/check.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { aPlan, facts, fresh, itemPlan, legacy } from '../testing/a-migration.ts';
+import { downtimeFindings, downtimeOf } from './downtime.ts';
+import { copiedBefore } from './estimate.ts';
 import { planSummary } from './summary.ts';
 
 const summary = (plan: Plan = aPlan(), source: SchemaInfo = legacy(), target: SchemaInfo = fresh()) =>
@@ -28,8 +30,8 @@ test('it says what is read, what is written and in which order', () => {
     rules: [],
   });
   expect(waves).toEqual([['units'], ['items']]);
-  // That later writes are only listed, as the plan goes back by a restore.
-  expect(findings).toEqual({ error: 0, warning: 0, info: 1 });
+  // That one table is not followed, and that later writes are only listed, as the plan goes back by a restore.
+  expect(findings).toEqual({ error: 0, warning: 0, info: 2 });
 });
 
 test('rules stand once, with their columns; lossy columns with their reason', () => {
@@ -81,4 +83,29 @@ test('a circle has no order, and is named', () => {
   const unit = target.tables.find((one) => one.name === 'unit');
   unit?.foreignKeys.push({ columns: ['name'], table: 'item', references: ['id'] });
   expect(summary(aPlan(), legacy(), target)).toMatchObject({ waves: [], cycle: ['items', 'units', 'items'] });
+});
+
+test('the old system stands still longer the more of it is read again, and that is warned of where the plan gives less time', () => {
+  const cutover = { checklist: [], freezeMs: 60_000 };
+  const followed = { ...aPlan(), cutover, tables: [{ ...itemPlan(), delta: { by: 'log' } as const }] };
+  const unfollowed = { ...followed, tables: [{ ...itemPlan(), delta: { by: 'none' } as const }] };
+  const ms = (plan: Plan, rows: number) => downtimeOf(plan, sized(rows))?.ms ?? 0;
+  expect(ms(followed, 20_000_000)).toBeLessThan(60_000);
+  expect(downtimeFindings(followed, sized(20_000_000))).toEqual([]);
+  expect(ms(unfollowed, 20_000_000)).toBeGreaterThan(2 * 60_000);
+  expect(downtimeFindings(unfollowed, sized(20_000_000))).toMatchObject([
+    {
+      level: 'warning',
+      path: '/cutover/freezeMs',
+      message: expect.stringMatching(
+        /^the cut-over takes about \d min, and the old system goes back into service after 60 s$/,
+      ),
+      remedy: expect.stringContaining('for items'),
+    },
+  ]);
+  // A rehearsal has shown that the machines of the site take ten times as long.
+  const run = (read: number) => ({ tables: [{ read, startedAt: 0, endedAt: read / 8 }] });
+  const slow = copiedBefore([run(500), run(1_000_000)]);
+  expect(downtimeFindings(followed, sized(20_000_000), slow)).toHaveLength(1);
+  expect(downtimeOf({ ...aPlan(), cutover }, sized(-1))?.unknown).toEqual(['items', 'units']);
 });

@@ -6,7 +6,8 @@ import { orderOf } from '../check/order.ts';
 import type { Finding, FindingLevel } from '../check/rules.ts';
 import type { ColumnPlan, Plan, Rule, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
-import { loadMs, type Pace, paceOf } from './estimate.ts';
+import { type Downtime, downtimeOf } from './downtime.ts';
+import { type Copied, loadMs, type Pace, paceOf } from './estimate.ts';
 
 export type TableSummary = {
   name: string;
@@ -38,6 +39,8 @@ export type PlanSummary = {
   totalMs: number;
   /** Tables without an estimate: their time comes on top. */
   unknown: string[];
+  /** Absent where the plan has no cut-over. */
+  downtime?: Downtime;
   findings: Record<FindingLevel, number>;
 };
 
@@ -99,20 +102,23 @@ const summaryOf = (
   };
 };
 
-/** `findings` are those of `checkPlan` for the same plan and schemas. */
+/** `findings` are those of `checkPlan` for the same plan and schemas; `copied`: as `copiedBefore` tells it. */
 export const planSummary = (
   plan: Plan,
   source: SchemaInfo,
   target: SchemaInfo,
   findings: readonly Finding[],
+  copied?: Copied,
 ): PlanSummary => {
-  const known = { source, target, findings, pace: paceOf(plan) };
+  const known = { source, target, findings, pace: paceOf(plan, copied) };
+  const downtime = downtimeOf(plan, source, copied);
   const tables = plan.tables.map((table, i) => summaryOf(table, `/tables/${i}`, known));
   return {
     tables,
     ...orderOf(plan, target),
     totalMs: tables.reduce((sum, table) => sum + (table.estimateMs ?? 0), 0),
     unknown: tables.filter((table) => table.estimateMs === undefined).map((table) => table.name),
+    ...(downtime === undefined ? {} : { downtime }),
     findings: count(findings),
   };
 };

@@ -64,6 +64,17 @@ test('tables whose names say nothing are drafted once they are named; until then
   expect(text).not.toContain('is it this one?');
 });
 
+test('a sheet of a workbook is known by its own name', () => {
+  const columns = [col('code', 'text', { nullable: false })];
+  const sheets = schema(['stock.物料', 'stock.仓库'].map((name) => table(name, columns)));
+  const to = schema(['物料', '仓库'].map((name) => table(name, columns, { primaryKey: ['code'] })));
+  const { plan } = draftPlan({ ...sheets, engine: 'files' }, to);
+  expect(plan.tables.map((one) => `${one.from} ${one.to}`).toSorted()).toEqual([
+    'stock.仓库 仓库',
+    'stock.物料 物料',
+  ]);
+});
+
 test('the check of a draft finds what only its author can decide, all of it and nothing else', () =>
   fc.assert(
     fc.property(schemaPairs(), (pair) => {

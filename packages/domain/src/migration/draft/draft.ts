@@ -1,6 +1,6 @@
 /** A plan proposed from two schemas, for its author to finish. */
 import { backFindings } from '../check/back.ts';
-import { isComputed, tableOf, uniqueKeys } from '../check/find.ts';
+import { isComputed, sameSet, tableOf, uniqueKeys } from '../check/find.ts';
 import { orderOf } from '../check/order.ts';
 import type { ColumnPlan, ConnectionName, Encoding, Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
@@ -47,7 +47,8 @@ const keysOf = (
   mapped: ReadonlySet<string>,
 ): Pick<TablePlan, 'key' | 'upsertKey'> => {
   const key = from.primaryKey.length === 0 ? notNullKeys(from)[0] : undefined;
-  const written = notNullKeys(to).find((one) => one.every((name) => mapped.has(name)));
+  const late = (one: string[]) => to.deferrable?.some((key) => sameSet(key, one)) === true;
+  const written = notNullKeys(to).find((one) => one.every((name) => mapped.has(name)) && !late(one));
   const upsertKey = written === to.primaryKey ? undefined : written;
   return { ...(key ? { key } : {}), ...(upsertKey ? { upsertKey } : {}) };
 };
@@ -163,14 +164,14 @@ const frame = (options: DraftOptions, { source, zone }: Sides): Omit<Plan, 'tabl
   rehearsals: { count: 1 },
   approvals: { load: 'change', goNoGo: 'two-of-three', waive: 'change', rollbackLate: 'two-of-three' },
   phases: {
-    requirements: { plannedMs: 24 * hour },
+    requirements: { workingDays: 1 },
     profile: { plannedMs: 4 * hour },
     rehearsal: { plannedMs: 24 * hour },
-    approval: { plannedMs: 24 * hour },
+    approval: { workingDays: 1 },
     load: { plannedMs: 8 * hour },
     verify: { plannedMs: 4 * hour },
     delta: { plannedMs: 4 * hour },
-    'go-no-go': { plannedMs: 72 * hour },
+    'go-no-go': { workingDays: 3 },
     'cut-over': { plannedMs: hour },
     'smoke': { plannedMs: hour / 2 },
     'hypercare': { plannedMs: 14 * 24 * hour },
@@ -215,9 +216,12 @@ const withWayBack = (plan: Plan, drafted: readonly DraftTable[], { source, targe
 /** Tables and columns are matched by name; what is not sure is left open and said in a comment. */
 export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: DraftOptions = {}): Draft => {
   const sides = { source, target, zone: options.timeZone ?? 'Asia/Shanghai' };
-  const side = ({ tables }: SchemaInfo) => {
+  const side = ({ engine, tables }: SchemaInfo) => {
     const names = tables.map((table) => table.name);
-    return { names, prefix: tablePrefix(names) };
+    const prefix = tablePrefix(names);
+    // A sheet of a workbook stands for itself: `stock.items` is `items`.
+    const sheetOf = (name: string) => (engine === 'files' ? /[.]([^.]+)$/.exec(name)?.[1] : undefined);
+    return { names, prefix: (name: string) => sheetOf(name) ?? prefix(name) };
   };
   const { pairs: named, loose, unclear } = matchNames(side(source), side(target));
   const pairs = new Map([...named, ...(options.pairs ?? [])]);

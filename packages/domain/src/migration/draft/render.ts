@@ -72,7 +72,8 @@ const layOut = (doc: Document, plan: Plan): void => {
   for (const list of ['checklist', 'smoke'] as const)
     for (const i of plan.cutover?.[list]?.keys() ?? []) flow(doc.getIn(['cutover', list, i], true));
   for (const [phase, planned] of Object.entries(plan.phases ?? {})) {
-    doc.setIn(['phases', phase, 'plannedMs'], formatDuration(planned.plannedMs));
+    const { plannedMs } = planned;
+    if (plannedMs !== undefined) doc.setIn(['phases', phase, 'plannedMs'], formatDuration(plannedMs));
     flow(doc.getIn(['phases', phase], true));
   }
 };

@@ -4,6 +4,7 @@
  */
 
 import type { PolicyId } from '../../approval/rules.ts';
+import type { PhasePlan } from '../../flow/phase-plan/rules.ts';
 
 /** `secret:NAME` of the tenant or `env:NAME` of the worker; never the credential itself. */
 export type ConnectionName = `secret:${string}` | `env:${string}`;
@@ -187,6 +188,9 @@ export type Requirement = {
   invariants?: string[];
 };
 
+/** Tables of one run: its workflow holds what becomes of each. */
+export const mostTables = 200;
+
 export const verifyLevels = ['L0', 'L1', 'L2'] as const;
 export type VerifyLevel = (typeof verifyLevels)[number];
 
@@ -229,9 +233,11 @@ export type Plan = {
     /** Sessions of all lanes with the source; each lane has two. */
     maxSourceSessions?: number;
     /**
-     * No chunk begins while a standby of the target is further behind than this, or a PostgreSQL source that is itself a
-     * standby.
+     * No chunk begins while more sessions than this are at work on the source's server, ours left out: `active` ones of
+     * PostgreSQL, `Threads_running` of MySQL and MariaDB.
      */
+    maxActiveSessions?: number;
+    /** No chunk begins while a standby of the target is further behind than this, or a source that is itself a replica. */
     maxLagMs?: number;
     /** Local hours of the source in which it runs at full speed; outside them at `rowsPerSecond`. */
     hours?: { from: string; to: string };
@@ -240,12 +246,14 @@ export type Plan = {
   rehearsals?: { count: number; connection?: ConnectionName };
   /** Id of the approval policy at each gate. */
   approvals: { load: PolicyId; goNoGo: PolicyId; waive?: PolicyId; rollbackLate?: PolicyId };
-  phases?: Partial<Record<Phase, { plannedMs: number }>>;
+  phases?: Partial<Record<Phase, PhasePlan>>;
   cutover?: {
     checklist: { id: string; title: string }[];
     /** The source is back in service after this at the latest, moved or not. */
     freezeMs: number;
     countdownMs?: number;
+    /** The source is stopped within a maintenance window of its site, and never while a freeze holds. */
+    withinWindows?: boolean;
     freeze?: string[];
     unfreeze?: string[];
     flip?: { alias: string };

@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { timeZone } from '../../calendar/time-zone.ts';
+import { phasePlan } from '../../flow/phase-plan/schema.ts';
 import { closed } from '../../input/closed.ts';
 import { milliseconds } from '../../input/milliseconds.ts';
 import { registerId } from '../../register/schema.ts';
 import { identifier } from './expression-schema.ts';
-import { type ConnectionName, encodings, phases, verifyLevels } from './rules.ts';
+import { type ConnectionName, encodings, mostTables, phases, verifyLevels } from './rules.ts';
 import { planId, planSql, planText, tablePlan } from './table-schema.ts';
 
 const isConnection = (name: string): name is ConnectionName =>
@@ -53,6 +54,7 @@ const cutover = closed({
   checklist: z.array(closed({ id: planId, title: planText })).max(200),
   freezeMs: milliseconds,
   countdownMs: milliseconds.optional(),
+  withinWindows: z.boolean().optional(),
   freeze: z.array(planSql).max(100).optional(),
   unfreeze: z.array(planSql).max(100).optional(),
   flip: closed({ alias: planId }).optional(),
@@ -73,7 +75,13 @@ export const planFile = closed({
   requirements: z.array(requirement).max(200).optional(),
   source,
   target: closed({ kind: z.literal('postgres'), connection, schema: identifier.optional() }),
-  tables: z.array(tablePlan).min(1, 'name at least one table').max(5_000),
+  tables: z
+    .array(tablePlan)
+    .min(1, 'name at least one table')
+    .max(
+      mostTables,
+      `one run takes ${mostTables} tables: split the plan, and keep those together that refer to each other`,
+    ),
   chunk: closed({
     rows: z.int().min(1).max(1_000_000).optional(),
     targetMs: milliseconds.optional(),
@@ -82,6 +90,7 @@ export const planFile = closed({
   throttle: closed({
     rowsPerSecond: z.int().positive().optional(),
     maxSourceSessions: z.int().min(2, 'a lane has two sessions with the source').max(1_000).optional(),
+    maxActiveSessions: z.int().min(0).max(100_000).optional(),
     maxLagMs: milliseconds.optional(),
     hours: closed({ from: wallTime, to: wallTime }).optional(),
   })
@@ -101,7 +110,7 @@ export const planFile = closed({
     waive: policy.optional(),
     rollbackLate: policy.optional(),
   }),
-  phases: z.partialRecord(z.enum(phases), closed({ plannedMs: milliseconds })).optional(),
+  phases: z.partialRecord(z.enum(phases), phasePlan).optional(),
   cutover: cutover.optional(),
   hypercareMs: milliseconds.optional(),
   rollback: closed({

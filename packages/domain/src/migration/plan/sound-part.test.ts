@@ -42,6 +42,10 @@ test.each<[string, unknown]>([
   ['/cutover/freezeMs', 'soon'],
   ['/irreversible', ['item']],
   ['/sites', 'acme'],
+  ['/approvals/goNoGo', 'two-of-thre'],
+  ['/approvals', undefined],
+  ['/verify/level', 'L7'],
+  ['/site', undefined],
 ])('what %s = %j spoils is not told of the rest, and a missing table elsewhere is', (path, value) => {
   const plan = changed(path, value);
   expect(readPlan(plan)).toHaveProperty('faults');

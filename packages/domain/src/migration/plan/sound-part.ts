@@ -28,6 +28,18 @@ const ownRight: ReadonlySet<string> = new Set([
 const anyValue = { from: '?' };
 const isValue = (path: string): boolean => /\/columns\/\d+\/value$/.test(path);
 
+/** Every plan has to say them, and no database is asked by them. */
+const standIns: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+  ['/version', 1],
+  ['/name', 'plan'],
+  ['/site', 'site'],
+  ['/verify', { level: 'L0' }],
+  ['/verify/level', 'L0'],
+  ['/approvals', { load: 'fix', goNoGo: 'fix' }],
+  ['/approvals/load', 'fix'],
+  ['/approvals/goNoGo', 'fix'],
+]);
+
 const isWithin = (path: string, outer: string): boolean => path === outer || path.startsWith(`${outer}/`);
 
 const around = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
@@ -44,6 +56,7 @@ const without = (
   const left = (key: string | number): boolean => !dropped.has(`${path}/${key}`) || isValue(`${path}/${key}`);
   const inner = (one: unknown, key: string | number): unknown =>
     dropped.has(`${path}/${key}`) ? anyValue : without(one, `${path}/${key}`, dropped, kept);
+  const instead = [...standIns].filter(([of]) => dropped.has(of) && around(of) === path);
   if (Array.isArray(value)) {
     const places = [...value.keys()].filter(left);
     kept.set(path, places);
@@ -51,7 +64,10 @@ const without = (
   }
   if (typeof value !== 'object' || value === null) return value;
   const members = Object.entries(value).filter(([name]) => left(escaped(name)));
-  return Object.fromEntries(members.map(([name, one]) => [name, inner(one, escaped(name))]));
+  return Object.fromEntries([
+    ...members.map(([name, one]) => [name, inner(one, escaped(name))]),
+    ...instead.map(([of, one]) => [of.slice(path.length + 1), one]),
+  ]);
 };
 
 /** Items that were left out shift those behind them. */
@@ -83,7 +99,7 @@ export const soundPart = (value: unknown): SoundPart | undefined => {
     for (const fault of faultsOf(parsed.error)) {
       // What is missing, also because it was dropped, takes with it what cannot do without it.
       let path = placeIn(fault.path, kept);
-      if (fault.code === 'missing' && !isValue(path)) path = around(path);
+      if (fault.code === 'missing' && !isValue(path) && !standIns.has(path)) path = around(path);
       while (before.has(path)) path = around(path);
       if (path === '') return undefined;
       dropped.add(path);

@@ -1,7 +1,8 @@
 /** How far a run is: what bars, boards and `watch` show. Figures of rows are exact; rates and what is left are estimates. */
+import type { CalendarLookup } from '../../calendar/hours.ts';
 import { type PhaseProgressOf, phaseProgress } from '../../flow/phase-progress.ts';
 import type { Phase } from '../plan/rules.ts';
-import type { MigrationRecord, RowCounts, TableRun } from '../run/rules.ts';
+import type { HoldUp, MigrationRecord, RowCounts, TableRun } from '../run/rules.ts';
 import { type Verdict, verdictOf } from '../verdict/rules.ts';
 
 export type Share = RowCounts & {
@@ -39,6 +40,7 @@ export type Progress = Pick<
   verdict: Verdict | null;
   /** Approvals that are waited for. */
   waitingFor: string[];
+  heldUp: HoldUp[];
 };
 
 const copied: ReadonlySet<TableRun['state']> = new Set(['copied', 'verified', 'sealed']);
@@ -93,7 +95,13 @@ const verdictOfTables = (tables: readonly TableProgress[]): Verdict | null => {
   return verdictOf(judged.map((verdict) => ({ level: 'L0', id: 'table', verdict, evidence: '' })));
 };
 
-export const progressOf = (record: MigrationRecord, now: number): Progress => {
+/** `calendars` answers those the hours of its phases name. */
+export const progressOf = (
+  record: MigrationRecord,
+  now: number,
+  calendars?: CalendarLookup,
+  heldUp: HoldUp[] = [],
+): Progress => {
   const { no, title, state, phase, blockers, outcome, throttle, cutover, delta, reverse, rev, seq } = record;
   const tables = record.tables.map((table) => tableOf(table, state === 'running' || state === 'blocked'));
   return {
@@ -105,8 +113,9 @@ export const progressOf = (record: MigrationRecord, now: number): Progress => {
     ...(reverse === undefined ? {} : { reverse }),
     total: totalOf(tables),
     tables,
-    phases: record.phases.map((run) => phaseProgress(run, record.pausedAt, now)),
+    phases: record.phases.map((run) => phaseProgress(run, record.pausedAt, now, calendars)),
     verdict: verdictOfTables(tables),
     waitingFor: record.approvals.flatMap((one) => (one.state === 'pending' ? [one.no] : [])),
+    heldUp,
   };
 };

@@ -4,7 +4,15 @@ import { type Verdict, verdicts } from '../verdict/rules.ts';
 import type { ReportCutover, ReportDeed, ReportPhase, ReportRehearsal } from './rules.ts';
 import { isKind, iso, type Told } from './trail.ts';
 
-type Run = { phase: Phase; startedAt: number; endedAt?: number; pausedMs: number; late: boolean };
+type Run = {
+  phase: Phase;
+  startedAt: number;
+  endedAt?: number;
+  pausedMs: number;
+  late: boolean;
+  /** As the SLA engine has planned it. */
+  planned?: { ms: number; dueAt: number };
+};
 
 const isPhase = (text: string | undefined): text is Phase => phases.some((phase) => phase === text);
 
@@ -22,6 +30,9 @@ const runsOf = (events: readonly Told[], until: number): Run[] => {
     if (kind === 'paused') pausedAt = at;
     if (kind === 'resumed' || kind === 'abort-called') goOn(at);
     if (kind === 'phase-late' && last) last.late = true;
+    const [ms, dueAt] = [event.number('plannedMs'), event.number('dueAt')];
+    if (kind === 'phase-planned' && last && ms !== undefined && dueAt !== undefined)
+      last.planned = { ms, dueAt };
     if (isKind('closed', 'rolled-back', 'aborted')(event) && last) last.endedAt = at;
     const phase = event.text('phase');
     if (kind !== 'phase-entered' || !isPhase(phase)) continue;
@@ -37,11 +48,12 @@ export const phasesOf = (
   until: number,
   plannedMs: (phase: Phase, at: number) => number,
 ): ReportPhase[] =>
-  runsOf(events, until).map(({ phase, startedAt, endedAt, pausedMs, late }) => ({
+  runsOf(events, until).map(({ phase, startedAt, endedAt, pausedMs, late, planned }) => ({
     phase,
     startedAt: iso(startedAt),
     ...(endedAt === undefined ? {} : { endedAt: iso(endedAt) }),
-    plannedMs: plannedMs(phase, startedAt),
+    plannedMs: planned?.ms ?? plannedMs(phase, startedAt),
+    ...(planned ? { dueAt: iso(planned.dueAt) } : {}),
     tookMs: Math.max(0, (endedAt ?? until) - startedAt - pausedMs),
     pausedMs,
     late,

@@ -15,6 +15,7 @@ const nameOf = (item: JsonValue, i: number): string => {
     'id',
     'table',
     'rule',
+    'column',
     'state',
     'ticket',
     'finding',
@@ -22,9 +23,10 @@ const nameOf = (item: JsonValue, i: number): string => {
     'number',
     'version',
   ];
-  const said = names.flatMap((name) =>
-    typeof item[name] === 'string' || typeof item[name] === 'number' ? [`${item[name]}`] : [],
-  );
+  const said = names.flatMap((name) => {
+    const value = item[name];
+    return (typeof value === 'string' && value !== '') || typeof value === 'number' ? [`${value}`] : [];
+  });
   return said.length === 0 ? `${i}` : said.slice(0, 3).join('.');
 };
 

@@ -15,7 +15,8 @@ const inPlaceOf = (known: readonly Measured[], fresh: readonly Measured[]): Meas
     const checks = one.checks.map(
       (check) => now.checks.find(({ level, id }) => level === check.level && id === check.id) ?? check,
     );
-    return { ...now, at: one.at, checks };
+    const { rules: _, ...rest } = now;
+    return { ...(one.rules ? now : rest), at: one.at, checks };
   });
 
 /** Words about people can be erased from the trail, and the report keeps them: no number depends on them. */

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { planHash } from '../plan/hash.ts';
 import { reportText, textHash } from './hash.ts';
 import { proveReport } from './prove.ts';
+import { latestRuleCounts } from './rule-counts.ts';
 import type { LaterWrites, Measured } from './rules.ts';
 import {
   after,
@@ -198,6 +199,62 @@ test('what the databases say otherwise now is named, with the check that says so
     '/verification/tables/items/checks/checksum/verdict',
     '/verification/tables/items/verdict',
   ]);
+});
+
+test('what each rule did to the values stands by table and column, and a count that is wrong or gone is named', () => {
+  const report = aReport();
+  const [held, trim, old] = report.rules ?? [];
+  if (!held || !trim || !old) throw new Error('no rule was counted');
+  expect([held, trim, old]).toEqual([
+    { table: 'items', rule: 'name.none', column: 'name', fixed: 0, warned: 0, rejected: 1 },
+    { table: 'items', rule: 'trim', column: 'name', fixed: 12, warned: 0, rejected: 0 },
+    { table: 'items', rule: 'old', column: '', fixed: 0, warned: 3, rejected: 0 },
+  ]);
+  const forged = { ...report, rules: [held, { ...trim, fixed: 2 }] };
+  expect(proveReport(forged, someSources(), [])).toEqual([
+    { path: '/rules/items.trim.name/fixed', reported: 2, recomputed: 12 },
+    { path: '/rules/items.old', reported: null, recomputed: old },
+  ]);
+  const now = someMeasured().map((one) => ({ ...one, ...(one.load === 'load' ? { rules: [] } : {}) }));
+  expect(proveReport(report, someSources(), now).map(({ path }) => path)).toContain('/rules/items.trim.name');
+});
+
+test('what the source held stands by table and column, and a figure that was changed is named', () => {
+  const [items] = aReport().profile ?? [];
+  if (!items) throw new Error('the source was not profiled');
+  expect(items).toMatchObject({
+    table: 'items',
+    rows: 100,
+    orphans: 4,
+    columns: [{ range: [1, 2_000] }, { nulls: 7 }],
+  });
+  const columns = items.columns.map((one) => ({ ...one, nulls: 0 }));
+  expect(
+    proveReport({ ...aReport(), profile: [{ ...items, columns }] }, someSources(), someMeasured()),
+  ).toEqual([{ path: '/profile/items/columns/fname/nulls', reported: 0, recomputed: 7 }]);
+});
+
+test('a report from before rules were counted is proven without them', () => {
+  const measured = someMeasured()
+    .filter(({ part }) => part !== 'profile')
+    .map(({ rules: _, ...one }) => one);
+  const before = aReport({ measured });
+  expect(before).not.toHaveProperty('rules');
+  expect(before).not.toHaveProperty('profile');
+  expect(proveReport(before, someSources({ measured }), someMeasured())).toEqual([]);
+});
+
+test('whoever signs sees the counts of the load, and before it those of the last rehearsal', () => {
+  const [, load, first] = someMeasured();
+  if (!load || !first) throw new Error('nothing was measured');
+  const tenth = { ...first, load: 'rehearsal-10', rules: [] };
+  expect(latestRuleCounts([first, load])).toMatchObject({ load: 'load', items: { length: 3 } });
+  expect(latestRuleCounts([first])).toMatchObject({ load: 'rehearsal-1', items: [{ fixed: 11 }] });
+  expect(latestRuleCounts([tenth, { ...first, load: 'rehearsal-9' }])).toEqual({
+    load: 'rehearsal-10',
+    items: [],
+  });
+  expect(latestRuleCounts([])).toBeUndefined();
 });
 
 test('words that were erased from the trail are no difference; words that were changed are', () => {

@@ -26,17 +26,54 @@ export type HeldRows = {
   approval?: string;
 };
 
+/**
+ * What a rule did at a column while the rows were copied; `column` is empty for a rule about the whole row. One value may be
+ * counted by several rules, and `rejected` stays what it was when a row that was held back is mended or left out.
+ */
+export type RuleCount = { rule: string; column: string; fixed: number; warned: number; rejected: number };
+
+/** `table`: as the plan calls it. */
+export type TableRuleCount = RuleCount & { table: string };
+
 /** Rows written in the new system while it was followed. `table`: absent where only their number is known. */
 export type LaterWrites = { table?: string; state: LaterWriteState; rows: number };
 
-export const measuredParts = ['table', 'invariants', 'smoke', 'later-writes'] as const;
+/** What a column of the source holds. Counts of values; `longest` in characters, of bytes their number. */
+export type ProfiledColumn = {
+  column: string;
+  /** In the engine's own words; absent for a column of a table that is merged in. */
+  type?: string;
+  nulls: number;
+  empty: number;
+  longest: number;
+  /** Of dates the years, of numbers bounds of one digit and zeros: values lie within, and none is named. */
+  range?: [from: number, to: number];
+  /** Values that cannot be read in the encoding the plan names. */
+  undecodable: number;
+  /** Values with control characters. */
+  control: number;
+};
+
+/** A table of the source as the plan reads it. Counts of rows. */
+export type TableProfile = {
+  rows: number;
+  /** Those that the mapping would hold back. */
+  rejected: number;
+  /** Those whose key in the target an earlier one has. */
+  repeatedKeys: number;
+  /** Those that refer to a row which is not in the source; one that refers to several counts for each. */
+  orphans: number;
+  columns: ProfiledColumn[];
+};
+
+export const measuredParts = ['profile', 'table', 'invariants', 'smoke', 'later-writes'] as const;
 
 /** What a worker has measured in the databases, and when; a later measurement of the same part takes its place. */
 export type Measured = {
-  /** `load`, or `rehearsal-1`. */
+  /** `load`, or `rehearsal-1`; `source` for a profile. */
   load: string;
   part: (typeof measuredParts)[number];
-  /** Of part `table`; empty for the others. */
+  /** Of parts `table` and `profile`; empty for the others. */
   table: string;
   /** Epoch ms. */
   at: number;
@@ -44,8 +81,12 @@ export type Measured = {
   /** As the ledger in the target has it. */
   rows?: RowCounts;
   held?: HeldRows[];
+  /** Absent where it was measured before rules were counted in reports. */
+  rules?: RuleCount[];
   /** Of part `later-writes`. */
   later?: LaterWrites[];
+  /** Of part `profile`. */
+  profile?: TableProfile;
 };
 
 /** `verdict`: null where the plan names nothing that could show it, and a person has to say so. */
@@ -142,6 +183,8 @@ export type ReportPhase = {
   startedAt: string;
   endedAt?: string;
   plannedMs: number;
+  /** By the hours of the phase; absent where it counts around the clock. */
+  dueAt?: string;
   /** Without the time it was paused; up to the report's instant where it still runs. */
   tookMs: number;
   pausedMs: number;
@@ -187,11 +230,15 @@ export type MigrationReport = {
   requirements: ReportRequirement[];
   plans: ReportPlan[];
   mapping: ReportMapping[];
+  /** Absent where the source was not profiled, and in reports from before it stood in them. */
+  profile?: (TableProfile & { table: string })[];
   rehearsals: ReportRehearsal[];
   approvals: ReportApproval[];
   ledger: { tables: (ReportAccount & { name: string })[]; total: ReportAccount };
   verification: { tables: ReportTable[]; invariants: ReportCheck[]; smoke: ReportCheck[] };
   quarantine: (HeldRows & { table: string })[];
+  /** Absent in reports from before rules were counted in them. */
+  rules?: TableRuleCount[];
   risks: ReportRisk[];
   cutovers: ReportCutover[];
   /** Absent where the new system was never in service. */

@@ -2,27 +2,32 @@
 import { accountsOf } from '../accounts/rules.ts';
 import type { Plan } from '../plan/rules.ts';
 import { type Verdict, verdictOf } from '../verdict/rules.ts';
+import { ruleCountsOf } from './rule-counts.ts';
 import type { Measured, MigrationReport, ReportCheck, ReportRequirement, ReportRisk } from './rules.ts';
 import { iso } from './trail.ts';
 
 const loads = ({ load }: Measured): boolean => load === 'load';
 
 /** Tables in the plan's order, and those of an earlier plan after them. */
-const inOrder = (measured: readonly Measured[], plan: Plan): Measured[] => {
+const inOrder = (measured: readonly Measured[], plan: Plan, part: Measured['part']): Measured[] => {
   const place = new Map(plan.tables.map(({ name }, i) => [name, i]));
   const placeOf = ({ table }: Measured): number => place.get(table) ?? plan.tables.length;
   return measured
-    .filter((one) => loads(one) && one.part === 'table')
+    .filter((one) => one.part === part)
     .sort((a, b) => placeOf(a) - placeOf(b) || a.table.localeCompare(b.table));
 };
 
 export const databasesOf = (
   measured: readonly Measured[],
   plan: Plan,
-): Pick<MigrationReport, 'ledger' | 'verification' | 'quarantine'> => {
-  const tables = inOrder(measured, plan);
+): Pick<MigrationReport, 'ledger' | 'verification' | 'quarantine' | 'rules' | 'profile'> => {
+  const tables = inOrder(measured.filter(loads), plan, 'table');
+  const profile = inOrder(measured, plan, 'profile').flatMap(({ table, profile: of }) =>
+    of ? [{ table, ...of }] : [],
+  );
   const checksOf = (part: Measured['part']) =>
     measured.filter((one) => loads(one) && one.part === part).flatMap(({ checks }) => checks);
+  const rules = ruleCountsOf(tables);
   return {
     ledger: accountsOf(tables.flatMap(({ table, rows }) => (rows ? [{ name: table, ...rows }] : []))),
     verification: {
@@ -36,6 +41,8 @@ export const databasesOf = (
       smoke: checksOf('smoke'),
     },
     quarantine: tables.flatMap(({ table, held = [] }) => held.map((rows) => ({ table, ...rows }))),
+    ...(rules ? { rules } : {}),
+    ...(profile.length === 0 ? {} : { profile }),
   };
 };
 

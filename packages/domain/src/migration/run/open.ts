@@ -1,7 +1,10 @@
 /** The record a run begins with; its workflow says the rest. */
+
+import type { KnownHours } from '../../flow/phase-plan/of-plan.ts';
 import type { Person } from '../../signature/rules.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { MigrationEvent, MigrationRecord } from './rules.ts';
+import { runTermsOf } from './terms/of-plan.ts';
 import { termsOf } from './terms/rules.ts';
 
 export type Opening = {
@@ -13,10 +16,12 @@ export type Opening = {
   author: Person;
   workflowId: string;
   requestId: string;
+  /** By which phases count that wait for people; absent: every phase counts around the clock. */
+  hours?: KnownHours;
 };
 
 export const openRun = (
-  { plan, author, workflowId, requestId, ...ids }: Opening,
+  { plan, author, workflowId, requestId, hours, ...ids }: Opening,
   now: number,
 ): { record: MigrationRecord; event: MigrationEvent } => {
   const record: MigrationRecord = {
@@ -24,7 +29,7 @@ export const openRun = (
     site: plan.site,
     title: plan.name,
     planVersion: 1,
-    terms: termsOf(plan),
+    terms: hours ? runTermsOf(plan, hours) : termsOf(plan),
     author,
     state: 'ready',
     phase: 'requirements',

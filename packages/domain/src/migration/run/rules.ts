@@ -127,6 +127,9 @@ export const isLimited = ({ lanes, rowsPerSecond }: Limits): boolean =>
 /** Set by hand, and counted before what the plan says; without limits it is as planned again. `seq`: of its event. */
 export type Throttle = Limits & { seq: number; at: number; by: Pick<Actor, 'id' | 'kind'> };
 
+/** Why a copy, or the profile before there are tables, does not go on, or no faster; told by its workers. */
+export type HoldUp = { table?: string; reason: string };
+
 export const cutoverSteps = [
   'freeze',
   'barrier',
@@ -246,6 +249,7 @@ export const migrationEventKinds = [
   'opened',
   'started',
   'phase-entered',
+  'phase-planned',
   'phase-warning',
   'phase-late',
   'phase-escalated',

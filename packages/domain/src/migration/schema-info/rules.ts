@@ -29,6 +29,8 @@ export type ColumnInfo = {
   length?: number;
   precision?: number;
   scale?: number;
+  /** Its character set says nothing of its bytes, as latin1 does not: the plan's encoding does. */
+  anyBytes?: boolean;
   /** The only values it takes, where its type lists them. */
   labels?: string[];
   /** MySQL's unsigned integers reach twice as far. */
@@ -48,10 +50,20 @@ export type TableInfo = {
   /** Empty where the table has none. */
   primaryKey: string[];
   uniques: string[][];
+  /** Those of its keys that are checked late: no row is recognised by them as it is written. */
+  deferrable?: string[][];
   foreignKeys: ForeignKey[];
+  /** Tables that inherit from it and are no partitions: whoever asks it for rows gets theirs, too. */
+  children?: string[];
+  /** PostgreSQL's rules that rewrite INSERT or UPDATE: a row of such a table cannot be written over. */
+  rewrites?: string[];
+  /** Triggers that look at what a whole transaction has written, as it commits. */
+  lateTriggers?: string[];
   /** The engine's estimate; -1 where it has none. */
   rows: number;
   bytes?: number;
+  /** Of a file that says its own, another than the plan's. */
+  encoding?: string;
 };
 
 export type SchemaInfo = {

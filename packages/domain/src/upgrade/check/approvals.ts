@@ -1,14 +1,13 @@
 /** Whether there is anybody to sign what the plan needs signed. */
 import { policies } from '../../approval/policies.ts';
 import type { ApprovalPolicy, PolicyId, Seat } from '../../approval/rules.ts';
-import { policyOfRisk } from '../../change/rules.ts';
 import { isCustomerRole } from '../../scope/rules.ts';
 import type { SoundFields } from '../plan/sound-fields.ts';
-import { planPolicyOf } from '../run/terms/of-plan.ts';
+import { leastPolicyOf, planPolicyOf } from '../run/terms/of-plan.ts';
 import type { KnownSite, PlanFinding, UpgradeFacts } from './facts.ts';
 import { error } from './find.ts';
 
-type Asked = { path: string; id: PolicyId; customer: string | undefined };
+type Asked = { path: string; id: PolicyId; least: PolicyId; customer: string | undefined };
 
 const seatsOf = (id: PolicyId): ApprovalPolicy => policies[id];
 
@@ -31,7 +30,9 @@ const seatFindings = ({ path, id, customer }: Asked, facts: UpgradeFacts): PlanF
   const filled = total - empty.reduce((sum, { count }) => sum + count, 0);
   const isEnough = filled >= (policy.need ?? total) && !empty.some(({ required }) => required);
   if (isEnough) return [];
-  return empty.map(({ role }) => {
+  // Of several customers nobody signs as the owner, and nobody is to be granted that.
+  const toGrant = empty.filter(({ role }) => customer !== undefined || !isCustomerRole(role));
+  return toGrant.map(({ role }) => {
     const [of, ofZh] =
       isCustomerRole(role) && customer ? [` of ${customer}`, `客户 ${customer} 中`] : ['', ''];
     return error(
@@ -49,17 +50,23 @@ const seatFindings = ({ path, id, customer }: Asked, facts: UpgradeFacts): PlanF
   });
 };
 
+/** What may stand in the place of a policy: never fewer signatures, nor an emergency without its review. */
+const orMore: Partial<Record<PolicyId, readonly PolicyId[]>> = {
+  change: ['two-of-three', 'major-change'],
+  fleet: ['major-fleet'],
+};
+
 /** Fewer signatures than the risk asks for, or ones that owners of several customers would have to give for each other. */
-const policyFindings = ({ path, id, customer }: Asked, least: PolicyId): PlanFinding[] => {
-  const enough: PolicyId[] = customer === undefined ? ['fleet'] : [least, 'two-of-three'];
+const policyFindings = ({ path, id, least }: Asked): PlanFinding[] => {
+  const enough = [least, ...(orMore[least] ?? [])];
   return enough.includes(id)
     ? []
     : [
         error(
           path,
           'policy',
-          [`\`${id}\` does not approve this upgrade`, `use ${enough[0]}, or leave it out`],
-          [`\`${id}\` 不能用于审批此升级`, `请使用 ${enough[0]}，或删除该项`],
+          [`\`${id}\` does not approve this upgrade`, `use ${enough.join(' or ')}, or leave it out`],
+          [`\`${id}\` 不能用于审批此升级`, `请使用 ${enough.join(' 或 ')}，或删除该项`],
         ),
       ];
 };
@@ -74,13 +81,26 @@ export const approvalFindings = (
   const [first] = customers;
   const customer = customers.size === 1 ? first : undefined;
   const asked: Asked[] = [
-    { path: '/approvals/plan', id: planPolicyOf({ approvals, risk }, customer), customer },
+    {
+      path: '/approvals/plan',
+      id: planPolicyOf({ approvals, risk }, customer),
+      least: leastPolicyOf(risk, customer),
+      customer,
+    },
     ...(approvals.passFreeze === undefined
       ? []
-      : [{ path: '/approvals/passFreeze', id: approvals.passFreeze, customer }]),
+      : [
+          {
+            path: '/approvals/passFreeze',
+            id: approvals.passFreeze,
+            // Whoever froze the site agreed to less haste than the emergency itself has.
+            least: leastPolicyOf('normal', customer),
+            customer,
+          },
+        ]),
   ];
   return asked.flatMap((one) => {
-    const wrong = policyFindings(one, policyOfRisk[risk]);
+    const wrong = policyFindings(one);
     return wrong.length > 0 ? wrong : seatFindings(one, facts);
   });
 };

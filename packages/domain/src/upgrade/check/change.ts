@@ -4,7 +4,7 @@ import type { SoundFields } from '../plan/sound-fields.ts';
 import type { PlanFinding, UpgradeFacts } from './facts.ts';
 import { error } from './find.ts';
 
-const over: readonly ChangeState[] = ['closed', 'rolled-back', 'rejected', 'withdrawn'];
+const over: readonly ChangeState[] = ['closed', 'rolled-back', 'withdrawn'];
 
 const isLower = (entered: RiskClass, planned: RiskClass): boolean =>
   riskClasses.indexOf(entered) < riskClasses.indexOf(planned);
@@ -32,7 +32,8 @@ export const changeFindings = ({ risk }: SoundFields, { change }: UpgradeFacts):
           ),
         ]
       : []),
-    ...(risk !== undefined && isLower(entry.risk, risk)
+    // The upgrade's own entry is written anew with its plan.
+    ...(entry.kind !== 'upgrade' && risk !== undefined && isLower(entry.risk, risk)
       ? [
           error(
             '/risk',

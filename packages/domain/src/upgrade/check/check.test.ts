@@ -29,7 +29,7 @@ const tuesday = '2026-01-06T22:00:00+08:00';
 const emergency = { risk: 'emergency', approvals: { passFreeze: 'fleet' } } as const;
 const acme = { select: { sites: ['acme-shanghai'] } };
 const change = (risk: 'standard' | 'normal' | 'major', state: 'open' | 'withdrawn' = 'open') => ({
-  change: { no: 'C-1', entry: { risk, state } },
+  change: { no: 'C-1', entry: { kind: 'configuration' as const, risk, state } },
 });
 
 test('a plan the registers have nothing against has no finding', () => {
@@ -120,6 +120,18 @@ test.each<[string, Partial<UpgradePlan>, Partial<UpgradeFacts>, string[]]>([
     {},
     ['error /approvals/plan role'],
   ],
+  [
+    'a major one without its lead',
+    { ...acme, risk: 'major' },
+    { author: 'li' },
+    ['error /approvals/plan role'],
+  ],
+  [
+    'an emergency that would pass its review by',
+    { ...acme, risk: 'emergency', approvals: { plan: 'two-of-three' } },
+    {},
+    ['error /approvals/plan policy'],
+  ],
   ['too few signatures', { ...acme, approvals: { plan: 'fix' } }, {}, ['error /approvals/plan policy']],
   [
     'a window shorter than what was rehearsed',
@@ -181,6 +193,14 @@ test('a site that has begun is not held against registers that follow it', () =>
   const sites = fleetWith({ inventory: { installed: [{ product: 'erp', version: '1.1.0' }] } });
   expect(found({}, { sites })).toContain('error /select/sites/0 installed');
   expect(found({}, { sites, begun: ['acme-shanghai'] })).toEqual([]);
+});
+
+test('where all sites have begun, a plan is for those that did not get the release', () => {
+  const plan = { select: { sites: ['acme-shanghai'] } };
+  const begun = ['acme-shanghai'];
+  expect(found(plan, { begun })).toEqual([]);
+  const sites = fleetWith({ inventory: { installed: [{ product: 'erp', version: '1.1.0' }] } });
+  expect(found(plan, { sites, begun })).toEqual(['error /select nobody']);
 });
 
 test('everything comes at once, with its line, in both languages, with what to do', () => {

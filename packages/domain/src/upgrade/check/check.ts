@@ -5,9 +5,10 @@ import type { SoundFields } from '../plan/sound-fields.ts';
 import { approvalFindings } from './approvals.ts';
 import { changeFindings } from './change.ts';
 import type { KnownSite, PlanFinding, UpgradeFacts } from './facts.ts';
+import { hourFindings } from './hours.ts';
 import { probeFindings } from './probes.ts';
 import { releaseFindings, releaseOf } from './release.ts';
-import { nameFindings, partFindings, placeOf, rehearsalFindings } from './sites.ts';
+import { nameFindings, partFindings, placeOf, rehearsalFindings, versionAt } from './sites.ts';
 import { timeFindings } from './times.ts';
 import { waveFindings } from './waves.ts';
 import { wayBackFindings } from './way-back.ts';
@@ -34,6 +35,10 @@ export const checkUpgrade = (plan: SoundFields, facts: UpgradeFacts, lineOf?: Li
   const all = chosenSites(plan, facts);
   const chosen = all.filter(({ id }) => !facts.begun?.includes(id));
   const takingPart = new Set([plan.rehearsal?.site, ...chosen.map(({ id }) => id)]);
+  // None is left but such that have begun and did not get the release: the plan is for taking those up again.
+  const isForRetries =
+    chosen.length === 0 &&
+    all.some((site) => versionAt(site, plan.release?.product ?? '') !== plan.release?.version);
   const findings = [
     ...releaseFindings(plan, facts),
     ...nameFindings(plan, facts),
@@ -43,10 +48,11 @@ export const checkUpgrade = (plan: SoundFields, facts: UpgradeFacts, lineOf?: Li
       plan,
       facts.sites.filter(({ id }) => takingPart.has(id)),
     ),
-    ...(plan.select && plan.release ? waveFindings(plan, chosen) : []),
+    ...(plan.select && plan.release && !isForRetries ? waveFindings(plan, chosen) : []),
     ...wayBackFindings(plan, release),
     ...approvalFindings(plan, facts, all),
     ...timeFindings(plan, facts, chosen),
+    ...hourFindings(plan, facts),
     ...changeFindings(plan, facts),
   ];
   return lineOf ? withLines(findings, lineOf) : findings;

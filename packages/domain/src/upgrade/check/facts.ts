@@ -49,8 +49,10 @@ export type UpgradeFacts = {
   noticeUntil: Readonly<Record<string, number>>;
   /** From users leaving to users being back, as measured; absent before the rehearsal. */
   rehearsedMs?: number;
+  /** Business calendars, each in its newest version. */
+  calendars: readonly { id: string; version: number }[];
   /** Absent while the upgrade is not opened; `entry` is absent where the register has none of this number. */
-  change?: { no: string; entry?: Pick<ChangeRecord, 'state' | 'risk'> };
+  change?: { no: string; entry?: Pick<ChangeRecord, 'state' | 'risk' | 'kind'> };
   /** Sites that have begun: the registers may say by now that they are done. */
   begun?: readonly string[];
 };

@@ -65,7 +65,7 @@ export const partFindings = (path: string, site: KnownSite, release: Release | u
   ...(release ? siteFindings(release, site.inventory).map((one) => at(path, one)) : []),
 ];
 
-const versionAt = ({ inventory }: KnownSite, product: string): string | undefined =>
+export const versionAt = ({ inventory }: KnownSite, product: string): string | undefined =>
   inventory.installed.find((one) => one.product === product)?.version;
 
 /** A rehearsal that shows nothing of what comes, or that users would notice. */

@@ -4,12 +4,15 @@
  */
 import type { PolicyId } from '../../approval/rules.ts';
 import type { RiskClass } from '../../change/rules.ts';
+import type { PhasePlan } from '../../flow/phase-plan/rules.ts';
 import type { ReleaseRef } from '../../release/rules.ts';
+import type { UpgradePhase } from '../run/rules.ts';
 import type { SiteStage } from '../site/rules.ts';
 
 /**
  * One thing done at a site. `run`, `check` and `undo` are scripts of the site's shell; they see `PERENNIAL_SITE`,
- * `PERENNIAL_FROM`, `PERENNIAL_TO` and whatever the site's target adds.
+ * `PERENNIAL_FROM`, `PERENNIAL_TO`, `PERENNIAL_SHA256SUMS` (the release's artefacts, as `sha256sum -c` reads them) and whatever
+ * the site's target adds.
  */
 export type Step = {
   /** Unique within the plan; stands in evidence and reports. */
@@ -119,6 +122,8 @@ export type UpgradePlan = {
   soakMs?: number;
   /** Free space its pre-flight asks for, in bytes; the age a backup may have. */
   preflight?: { freeBytes?: number; maxBackupAgeMs?: number };
+  /** Planned time of the upgrade's own phases, and of what is done at a site. */
+  phases?: Partial<Record<UpgradePhase, PhasePlan>>;
   stages?: Partial<Record<SiteStage, { plannedMs: number }>>;
   /** `plan`: more than the risk class asks for, never less. `passFreeze`: lets an emergency into a freeze. */
   approvals?: { plan?: PolicyId; passFreeze?: PolicyId };

@@ -1,11 +1,13 @@
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { riskClasses } from '../../change/rules.ts';
+import { phasePlan } from '../../flow/phase-plan/schema.ts';
 import { closed } from '../../input/closed.ts';
 import { milliseconds } from '../../input/milliseconds.ts';
 import { oneOf } from '../../input/one-of.ts';
 import { webUrl } from '../../input/web-url.ts';
 import { registerId } from '../../register/schema.ts';
+import { upgradePhases } from '../run/rules.ts';
 import { siteStages } from '../site/rules.ts';
 import type { Invariant, Probe, WaveTake } from './rules.ts';
 
@@ -116,6 +118,7 @@ export const upgradePlanFile = closed({
     freeBytes: z.int().min(0).optional(),
     maxBackupAgeMs: milliseconds.optional(),
   }).optional(),
+  phases: z.partialRecord(z.enum(upgradePhases), phasePlan).optional(),
   stages: z.partialRecord(z.enum(siteStages), closed({ plannedMs: milliseconds })).optional(),
   approvals: closed({ plan: policy.optional(), passFreeze: policy.optional() }).optional(),
   noticeMs: milliseconds.optional(),

@@ -26,6 +26,8 @@ test('only waves under way are looked into; the rehearsal is wave 0', () => {
   expect(wavesAtWork(running)).toEqual([2]);
   expect(wavesAtWork({ ...running, phase: 'rehearsal' })).toEqual([0]);
   expect(wavesAtWork({ ...running, outcome: 'closed' })).toEqual([]);
+  const takenBack = { ...wave(1, 'done'), sites: { ...noSites, total: 1, open: 1 } };
+  expect(wavesAtWork({ ...running, outcome: 'closed', waves: [takenBack] })).toEqual([1]);
 });
 
 test('what is nearly done is not shown as done', () => {
@@ -33,4 +35,10 @@ test('what is nearly done is not shown as done', () => {
   const { done, atWork } = upgradeProgress(running, sites, 0);
   expect(done).toBe(0.333);
   expect(atWork.map((site) => site.done)).toEqual([0.888, 1]);
+});
+
+test('what holds up a step is told, and nothing where it goes on', () => {
+  const heldUp = { by: 'upgrade', what: 'U-7', since: 5 } as const;
+  const { atWork } = upgradeProgress(running, [aSite({ state: 'running', heldUp }), aSite()], 0);
+  expect(atWork.map((site) => site.heldUp)).toEqual([heldUp, undefined]);
 });

@@ -1,11 +1,13 @@
 /** How far an upgrade is: what `watch` and boards show. */
+import type { CalendarLookup } from '../../calendar/hours.ts';
+import { dueOf } from '../../flow/phase-clock/rules.ts';
 import { type PhaseProgressOf, phaseProgress } from '../../flow/phase-progress.ts';
 import type { UpgradePhase, UpgradeRecord, WaveRun, WaveState } from '../run/rules.ts';
 import { type SiteUpgrade, siteStages } from '../site/rules.ts';
 
 export type SiteProgress = Pick<
   SiteUpgrade,
-  'site' | 'customer' | 'wave' | 'from' | 'to' | 'state' | 'stage' | 'attempt' | 'blockers'
+  'site' | 'customer' | 'wave' | 'from' | 'to' | 'state' | 'stage' | 'attempt' | 'blockers' | 'heldUp'
 > & {
   /** Part of its stages that is behind it, 0 to 1, cut off to three digits; 1 only on the new version. */
   done: number;
@@ -15,6 +17,11 @@ export type SiteProgress = Pick<
   window?: { from: number; to: number };
 };
 
+export type WaveProgress = Pick<WaveRun, 'number' | 'name' | 'state' | 'sites'> & {
+  /** When it should have ended; absent before it begins, and afterwards. */
+  dueAt?: number;
+};
+
 export type UpgradeProgress = Pick<
   UpgradeRecord,
   'no' | 'title' | 'state' | 'phase' | 'blockers' | 'outcome' | 'sites' | 'noticeUntil' | 'rev' | 'seq'
@@ -22,7 +29,7 @@ export type UpgradeProgress = Pick<
   /** Part of the sites that have ended, whatever way; 0 before the waves are known. */
   done: number;
   phases: PhaseProgressOf<UpgradePhase>[];
-  waves: Pick<WaveRun, 'number' | 'name' | 'state' | 'sites'>[];
+  waves: WaveProgress[];
   /** Sites of the waves under way, and the one of a rehearsal under way. */
   atWork: SiteProgress[];
   /** Approvals that are waited for. */
@@ -33,10 +40,12 @@ const share = (part: number, whole: number): number =>
   whole === 0 ? 0 : Math.floor((part * 1_000) / whole) / 1_000;
 
 const siteProgress = (record: SiteUpgrade): SiteProgress => {
-  const { site, customer, wave, from, to, state, stage, attempt, blockers, rollback, window } = record;
+  const { site, customer, wave, from, to, state, stage, attempt, blockers, heldUp, rollback, window } =
+    record;
   return {
     ...{ site, customer, wave, from, to, state, stage, attempt, blockers },
     done: record.outcome === 'done' ? 1 : share(siteStages.indexOf(stage), siteStages.length),
+    ...(heldUp ? { heldUp } : {}),
     ...(rollback ? { rollback: rollback.reason } : {}),
     ...(window ? { window: { from: window.from, to: window.to } } : {}),
   };
@@ -46,11 +55,16 @@ const atWork: readonly WaveState[] = ['running', 'stopped'];
 
 /** Waves whose sites are worth a look now: 0 is the rehearsal. A site may be taken back long after its wave. */
 export const wavesAtWork = ({ phase, waves, outcome }: UpgradeRecord): number[] => {
-  if (outcome !== undefined) return [];
+  if (outcome !== undefined) return waves.filter(({ sites }) => sites.open > 0).map(({ number }) => number);
   if (phase === 'rehearsal') return [0];
   return waves
     .filter(({ state, sites }) => state !== 'planned' && (atWork.includes(state) || sites.open > 0))
     .map(({ number }) => number);
+};
+
+const waveProgress = ({ number, name, state, sites, clock }: WaveRun): WaveProgress => {
+  const due = clock && clock.endedAt === undefined ? dueOf(clock) : undefined;
+  return { number, name, state, sites, ...(due ? { dueAt: due.dueAt } : {}) };
 };
 
 /** `sites`: those of `wavesAtWork`. */
@@ -58,6 +72,7 @@ export const upgradeProgress = (
   record: UpgradeRecord,
   sites: readonly SiteUpgrade[],
   now: number,
+  calendars?: CalendarLookup,
 ): UpgradeProgress => {
   const { no, title, state, phase, blockers, outcome, noticeUntil, rev, seq, approvals, pausedAt } = record;
   return {
@@ -65,10 +80,8 @@ export const upgradeProgress = (
     ...(outcome === undefined ? {} : { outcome }),
     ...(noticeUntil === undefined ? {} : { noticeUntil }),
     done: share(record.sites.total - record.sites.open, record.sites.total),
-    phases: record.phases.map((run) => phaseProgress(run, pausedAt, now)),
-    waves: record.waves.map((wave) => ({
-      ...{ number: wave.number, name: wave.name, state: wave.state, sites: wave.sites },
-    })),
+    phases: record.phases.map((run) => phaseProgress(run, pausedAt, now, calendars)),
+    waves: record.waves.map(waveProgress),
     atWork: sites.map(siteProgress),
     waitingFor: approvals.filter((one) => one.state === 'pending').map((one) => one.no),
   };

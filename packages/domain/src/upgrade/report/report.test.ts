@@ -49,7 +49,7 @@ test('each site says which version it has, and only where that was proven', () =
     aSite({ site: 'c', outcome: 'failed', ...back({ verdict: 'failed' }) }),
     aSite({ site: 'd', outcome: 'skipped' }),
   ];
-  const report = upgradeReport(record, sites, []);
+  const report = upgradeReport(record, sites, [], []);
   expect(report.reported.map(({ site, version }) => [site, version])).toEqual([
     ['a', '1.1.0'],
     ['b', '1.0.0'],

@@ -1,6 +1,10 @@
 /** What is filed about an upgrade: who agreed to what, and what became of each site. Instants are epoch ms, durations ms. */
+
 import type { ApprovalRecord, Signed } from '../../approval/rules.ts';
+import { dueOf } from '../../flow/phase-clock/rules.ts';
+import type { PhaseClock } from '../../flow/rules.ts';
 import type { Verdict } from '../../migration/verdict/rules.ts';
+import type { PlanWarnings } from '../check/warnings.ts';
 import type { UpgradeOutcome, UpgradePhase, UpgradeRecord, WaveRun } from '../run/rules.ts';
 import type { PastRollback, RollbackCause, SiteUpgrade } from '../site/rules.ts';
 
@@ -32,7 +36,8 @@ export type UpgradeReport = Pick<
   state: UpgradeOutcome | 'interim';
   endedAt?: number;
   noticeUntil?: number;
-  phases: { phase: UpgradePhase; startedAt: number; endedAt?: number }[];
+  /** `late`: it had not ended when it was due. */
+  phases: { phase: UpgradePhase; startedAt: number; endedAt?: number; dueAt?: number; late: boolean }[];
   rehearsal?: ReportedSite;
   approvals: {
     no: string;
@@ -41,7 +46,9 @@ export type UpgradeReport = Pick<
     planHash: string;
     signatures: Pick<Signed, 'by' | 'role' | 'meaning' | 'verdict' | 'at'>[];
   }[];
-  waves: Pick<WaveRun, 'number' | 'name' | 'state' | 'sites'>[];
+  /** Of every plan it has followed: what whoever signed could read before. */
+  warnings: PlanWarnings[];
+  waves: (Pick<WaveRun, 'number' | 'name' | 'state' | 'sites'> & { dueAt?: number })[];
   reported: ReportedSite[];
   rollbacks: RollbackFigures;
 };
@@ -105,11 +112,17 @@ const reportApprovals = (
       .map(({ by, role, meaning, verdict, at }) => ({ by, role, meaning, verdict, at })),
   }));
 
-/** `sites`: all of them; `signed`: the approvals the run names. */
+const withDue = (clock: PhaseClock | undefined): { dueAt?: number } => {
+  const due = clock && dueOf(clock);
+  return due ? { dueAt: due.dueAt } : {};
+};
+
+/** `sites`: all of them; `signed`: the approvals the run names; `warnings`: of its plans. */
 export const upgradeReport = (
   record: UpgradeRecord,
   sites: readonly SiteUpgrade[],
   signed: readonly Pick<ApprovalRecord, 'no' | 'signatures'>[],
+  warnings: readonly PlanWarnings[],
 ): UpgradeReport => {
   const { no, title, release, risk, planHash, planVersion, author, openedAt, outcome, noticeUntil } = record;
   const rehearsal = sites.find(({ wave }) => wave === 0);
@@ -123,11 +136,15 @@ export const upgradeReport = (
     phases: record.phases.map((run) => ({
       ...{ phase: run.phase, startedAt: run.startedAt },
       ...(run.endedAt === undefined ? {} : { endedAt: run.endedAt }),
+      ...withDue(run),
+      late: run.lateAt !== undefined,
     })),
     ...(rehearsal ? { rehearsal: reportSite(rehearsal) } : {}),
     approvals: reportApprovals(record, signed),
+    warnings: [...warnings],
     waves: record.waves.map((wave) => ({
       ...{ number: wave.number, name: wave.name, state: wave.state, sites: wave.sites },
+      ...withDue(wave.clock),
     })),
     reported: taken.map(reportSite),
     rollbacks: rollbackFigures(taken),

@@ -1,4 +1,5 @@
 /** The record an upgrade begins with; its workflow says the rest. */
+import type { KnownHours } from '../../flow/phase-plan/of-plan.ts';
 import type { Person } from '../../signature/rules.ts';
 import type { UpgradePlan } from '../plan/rules.ts';
 import { noSites, type UpgradeEvent, type UpgradeRecord } from './rules.ts';
@@ -16,10 +17,12 @@ export type UpgradeOpening = {
   author: Person;
   workflowId: string;
   requestId: string;
+  /** By which phases count that wait for people; absent: every phase counts around the clock. */
+  hours?: KnownHours;
 };
 
 export const openUpgrade = (
-  { plan, author, workflowId, requestId, ...ids }: UpgradeOpening,
+  { plan, author, workflowId, requestId, hours, ...ids }: UpgradeOpening,
   now: number,
 ): { record: UpgradeRecord; event: UpgradeEvent } => {
   const { name, release, risk } = plan;
@@ -29,7 +32,7 @@ export const openUpgrade = (
     release,
     risk,
     planVersion: 1,
-    terms: upgradeTermsOf(plan, ids.customer),
+    terms: upgradeTermsOf(plan, ids.customer, hours),
     author,
     state: 'ready',
     phase: 'impact',

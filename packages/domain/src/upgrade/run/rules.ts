@@ -38,6 +38,10 @@ export type WaveRun = WaveTerms & {
   /** When the next wave may begin. */
   soakUntil?: number;
   stopReason?: string;
+  /** By the windows of its sites; absent once one of them is taken up again after its end. */
+  clock?: PhaseClock;
+  /** It should have begun then. */
+  lateStartAt?: number;
 };
 
 export type UpgradeRollback = {
@@ -77,6 +81,8 @@ export type UpgradeRecord = {
   /** What a site needed in the rehearsal from being drained to users being back. */
   rehearsedMs?: number;
   pausedAt?: number;
+  /** The plan's start has passed, and it was not signed. */
+  startMissedAt?: number;
   rollback?: UpgradeRollback;
   abort?: { at: number; by: Pick<Actor, 'id' | 'kind'>; reason: string };
   outcome?: UpgradeOutcome;
@@ -91,8 +97,10 @@ export type UpgradeRecord = {
 
 export const upgradeEventKinds = [
   'opened',
+  'start-missed',
   'started',
   'phase-entered',
+  'phase-planned',
   'phase-warning',
   'phase-late',
   'phase-escalated',
@@ -106,7 +114,10 @@ export const upgradeEventKinds = [
   'approval-requested',
   'approval-decided',
   'notice-given',
+  'wave-late-start',
   'wave-begun',
+  'wave-late',
+  'wave-escalated',
   'wave-stopped',
   'wave-done',
   'rollback-called',
@@ -137,3 +148,16 @@ export const addCounts = (a: SiteCounts, b: SiteCounts): SiteCounts => ({
   'skipped': a.skipped + b.skipped,
   'failed': a.failed + b.failed,
 });
+
+/** Nothing begins at a site without the signatures for exactly this plan. */
+export const isSigned = ({
+  terms,
+  approvals,
+  planHash,
+}: Pick<UpgradeRecord, 'terms' | 'approvals' | 'planHash'>): boolean =>
+  upgradeGates
+    .filter((gate) => terms.policies[gate] !== undefined)
+    .every((gate) => {
+      const last = approvals.filter((approval) => approval.gate === gate).at(-1);
+      return last?.state === 'executing' && last.planHash === planHash && !last.replaced;
+    });

@@ -54,6 +54,17 @@ export type StepRun = {
   accepted?: { by: string; at: number; reason: string };
 };
 
+/** `upgrade`: another one is at work at the site; `site`: it does not answer; `worker`: the step cannot be done from there. */
+export const heldUpBy = ['upgrade', 'site', 'worker'] as const;
+
+/** Why what is under way does not go on, though it is tried again and again. */
+export type HeldUp = {
+  by: (typeof heldUpBy)[number];
+  /** The number of the other one, or what was said to whoever tried (at most 300 characters). */
+  what: string;
+  since: number;
+};
+
 /** By the id of a check or an invariant; what could not be measured is absent. */
 export type Measured = Record<string, string>;
 
@@ -108,6 +119,8 @@ export type SiteUpgrade = {
   window?: OpenWindow;
   /** `accept` lets the findings of those pass that are waivable. */
   blockers: Blocker[];
+  /** Gone as soon as the step goes on, or is over. */
+  heldUp?: HeldUp;
   rollback?: SiteRollback;
   /** Those before it: a site that is taken up again may be turned back again. */
   rollbacks?: PastRollback[];
@@ -155,6 +168,23 @@ export const siteEventKinds = [
 export type SiteEventKind = (typeof siteEventKinds)[number];
 
 export type SiteEvent = FlowEvent<SiteEventKind>;
+
+const oncePerAttempt: readonly string[] = [
+  'begun',
+  'stage-entered',
+  'in-service',
+  'retried',
+  'rollback-called',
+] satisfies SiteEventKind[];
+
+/**
+ * The name of what happens once in an attempt. It may be written before the server knows of it: a run whose worker died then
+ * tells it again, under another number. Undefined for whatever is known by its number.
+ */
+export const onceOf = ({ kind, data }: Pick<FlowEvent<string>, 'kind' | 'data'>): string | undefined =>
+  oncePerAttempt.includes(kind) && typeof data.attempt === 'number'
+    ? [kind, data.attempt, data.stage].join(' ').trimEnd()
+    : undefined;
 
 /** Whether nobody else may work there: something is done at the site, or was and is not settled yet. */
 export const holdsSite = ({

@@ -43,5 +43,6 @@ export const theFacts = (over: Partial<UpgradeFacts> = {}): UpgradeFacts => ({
     { person: 'wang', role: 'customer-owner', customer: 'acme' },
   ],
   noticeUntil: { acme: monday, bohai: monday },
+  calendars: [],
   ...over,
 });

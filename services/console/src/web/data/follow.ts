@@ -21,11 +21,11 @@ export const unlessTold = async <T>(
   return told !== undefined && times() > before ? told : answer;
 };
 
-/** `live` is false while the connection is being found again. `onChange` hears of each event of the work itself. */
-export const useFollowed = <T extends { seq: number }>(
+/** `live` is false while the connection is being found again. `onChange` hears of what is told, and what was told before it. */
+export const useFollowed = <T>(
   path: string,
   key: readonly unknown[],
-  onChange: () => void,
+  onChange: (now: T, before: T | undefined) => void,
 ): Followed<T> => {
   const client = useQueryClient();
   const [live, setLive] = useState(false);
@@ -37,7 +37,7 @@ export const useFollowed = <T extends { seq: number }>(
     queryFn: ({ signal }) => unlessTold(client, key, () => ask<T>('GET', path, { signal })),
   });
   useEffect(() => {
-    let last = -1;
+    let last: T | undefined;
     let source: EventSource;
     let again: ReturnType<typeof setTimeout> | undefined;
     const open = (): void => {
@@ -51,8 +51,8 @@ export const useFollowed = <T extends { seq: number }>(
       source.addEventListener('progress', (event) => {
         const progress: T = JSON.parse(event.data);
         client.setQueryData(at.current, progress);
-        if (progress.seq !== last) told.current();
-        last = progress.seq;
+        told.current(progress, last);
+        last = progress;
       });
       source.addEventListener('end', () => source.close());
     };

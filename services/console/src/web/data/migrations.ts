@@ -3,7 +3,7 @@ import type { ReadEvent } from '@perennial/domain/audit/rules';
 import type { HeldRow, HeldRowState } from '@perennial/domain/migration/job/rules';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Progress as DomainProgress } from '@perennial/domain/migration/progress/progress';
-import type { MigrationReport } from '@perennial/domain/migration/report/rules';
+import type { MigrationReport, TableRuleCount } from '@perennial/domain/migration/report/rules';
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
 import type { RunView, WithInstants } from '@perennial/intake/routes/migrations/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
@@ -11,7 +11,8 @@ import { useFollowed } from './follow.ts';
 import { ask } from './http.ts';
 import { readAgain } from './read-again.ts';
 
-export type Run = RunView;
+/** `ruleCounts`: only where one run is asked for, and once a load or a rehearsal was verified. */
+export type Run = RunView & { ruleCounts?: { load: string; items: TableRuleCount[] } };
 export type Progress = WithInstants<DomainProgress>;
 export type Held = HeldRow & { id: string };
 export type Page<T> = { items: T[]; nextCursor?: string };
@@ -64,8 +65,8 @@ export const heldQuery = (no: string, filter: HeldFilter) =>
 
 export const useProgress = (no: string) => {
   const client = useQueryClient();
-  return useFollowed<Progress>(`${path(no)}/progress`, [...keyOf(no), 'progress'], () => {
-    void readAgain(client, runQuery(no).queryKey);
+  return useFollowed<Progress>(`${path(no)}/progress`, [...keyOf(no), 'progress'], (now, before) => {
+    if (now.seq !== before?.seq) void readAgain(client, runQuery(no).queryKey);
   });
 };
 

@@ -1,4 +1,5 @@
 /** Upgrades of the fleet: the list, one as it moves, its sites wave by wave, and commands to either. */
+import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
 import type { UpgradeProgress } from '@perennial/domain/upgrade/progress/progress';
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
 import type { UpgradeRecord, UpgradeState } from '@perennial/domain/upgrade/run/rules';
@@ -11,7 +12,9 @@ import { ask } from './http.ts';
 import { readAgain } from './read-again.ts';
 
 type Linked = { links: { self: string; temporal?: string } };
-export type Upgrade = WithInstants<Omit<UpgradeRecord, 'workflow' | 'tenant'>> & Linked;
+/** `warnings`: where one is read by itself, once its plan was checked. */
+export type Upgrade = WithInstants<Omit<UpgradeRecord, 'workflow' | 'tenant'>> &
+  Linked & { warnings?: WithInstants<PlanWarnings> };
 export type Site = WithInstants<Omit<SiteUpgrade, 'workflow' | 'tenant'>> & Linked;
 export type SiteWhole = Site & { evidence: WithInstants<SiteEvidence>[] };
 type Page<T> = { items: T[]; nextCursor?: string };
@@ -49,11 +52,29 @@ export const siteQuery = (no: string, site: string) =>
       ask<SiteWhole>('GET', `${path(no)}/sites/${encodeURIComponent(site)}`, { signal }),
   });
 
+/** Sites move, and are held up, between two events of the upgrade: what is read of them, by the end of its key. */
+export const movedSince = (
+  before: Pick<WithInstants<UpgradeProgress>, 'atWork'>,
+  { atWork }: Pick<WithInstants<UpgradeProgress>, 'atWork'>,
+): (readonly ['wave', number] | readonly ['site', string])[] => {
+  const known = new Map(before.atWork.map((one) => [one.site, JSON.stringify(one)]));
+  const moved = atWork.filter((one) => known.get(one.site) !== JSON.stringify(one));
+  return [
+    ...[...new Set(moved.map(({ wave }) => wave))].map((wave) => ['wave', wave] as const),
+    ...moved.map(({ site }) => ['site', site] as const),
+  ];
+};
+
 export const useUpgradeProgress = (no: string) => {
   const client = useQueryClient();
-  return useFollowed<WithInstants<UpgradeProgress>>(`${path(no)}/progress`, ['upgrade-progress', no], () => {
-    void readAgain(client, keyOf(no));
-  });
+  return useFollowed<WithInstants<UpgradeProgress>>(
+    `${path(no)}/progress`,
+    ['upgrade-progress', no],
+    (now, before) => {
+      if (now.seq !== before?.seq) void readAgain(client, keyOf(no));
+      else for (const key of movedSince(before, now)) void readAgain(client, [...keyOf(no), ...key]);
+    },
+  );
 };
 
 export const useUpgradeCommand = (no: string) => {

@@ -4,6 +4,7 @@ import type { PhaseProgressOf } from '@perennial/domain/flow/phase-progress';
 import { useWords } from '../words/lang.tsx';
 import { words } from '../words/words.ts';
 import { durationWords, sayDuration } from './duration.ts';
+import { Instant } from './instant.tsx';
 import classes from './phase-line.module.css';
 
 const said = words({
@@ -14,13 +15,17 @@ const said = words({
   ],
   late: ['超时', 'late'],
   warned: ['即将超时', 'nearly late'],
+  due: ['截止', 'due'],
 });
+
+/** Instants are text over HTTP. */
+type PhaseShown<P extends string> = Omit<PhaseProgressOf<P>, 'dueAt'> & { dueAt?: string };
 
 type Props<P extends string> = {
   /** In their order. */
   phases: readonly P[];
   names: Readonly<Record<P, string>>;
-  progress: { phase: P; phases: readonly PhaseProgressOf<P>[]; outcome?: string };
+  progress: { phase: P; phases: readonly PhaseShown<P>[]; outcome?: string };
 };
 
 export const PhaseLine = <P extends string>({ phases, names, progress }: Props<P>) => {
@@ -53,6 +58,11 @@ export const PhaseLine = <P extends string>({ phases, names, progress }: Props<P
               {run ? w.of(sayDuration(run.elapsedMs, time), sayDuration(run.plannedMs, time)) : '–'}
               {late ? ` · ${w.late}` : run?.lateness === 'warned' && !run.ended ? ` · ${w.warned}` : null}
             </Text>
+            {current && run.dueAt !== undefined ? (
+              <Text size="xs" c="dimmed">
+                {w.due} <Instant at={run.dueAt} />
+              </Text>
+            ) : null}
           </Box>
         );
       })}

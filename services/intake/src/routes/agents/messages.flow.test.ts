@@ -20,7 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => world.close());
 
-const install = { id: 'install', run: 'echo installed >>runs; cat runs', undo: 'true', timeoutMs: 5_000 };
+const install = { id: 'install', run: 'echo installed >>runs; cat runs', undo: 'true', timeoutMs: 30_000 };
 const base = aPlan();
 const plan: UpgradePlan = { ...base, recipe: { ...base.recipe, apply: [install] } };
 const order = (over: Partial<Order> = {}): Order => ({
@@ -127,6 +127,18 @@ test('what does not stand in the plan that was signed is never run, and is on re
   await expect(target.ask(question, waiting())).rejects.toBeInstanceOf(OrderRefused);
   expect(await target.execute(order(), waiting())).toMatchObject({ result: 'done', output: 'installed\n' });
   expect(new Set(await recorded(agent.id))).toEqual(new Set(['not-planned by agent']));
+});
+
+test('a plan that is not signed lets nothing run at a site, and everything be taken back', async () => {
+  const agent = await anAgent();
+  const unsigned = { ...plan, name: 'unsigned' };
+  await approve(world, unsigned, 'pending');
+  agent.serve();
+  const target = agent.open();
+  const of = { planHash: planHash(unsigned) };
+  await expect(target.execute(order(of), waiting())).rejects.toBeInstanceOf(OrderRefused);
+  const back = order({ ...of, key: 'U-1/s/1/install/undo', direction: 'undo' });
+  expect(await target.execute(back, waiting())).toMatchObject({ result: 'done' });
 });
 
 test('an agent that ends before it has told how a step went is asked again, and runs nothing twice', async () => {

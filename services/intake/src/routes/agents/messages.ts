@@ -29,16 +29,25 @@ const words: Record<AgentRefusal, string> = {
   'not-planned': 'it does not stand in the plan',
 };
 
+/** What the tasks stand in, as far as it is signed: the agent runs nothing of a plan it is not shown. */
 const plansOf = async (
   { upgrades }: Store,
-  tenant: string,
+  { tenant, site }: SiteAgent,
   tasks: readonly AgentTask[],
 ): Promise<ShownPlan[]> => {
-  const hashes = tasks.flatMap(({ work }) => {
-    if (work.kind === 'facts') return [];
-    return work.kind === 'execute' ? [work.order.planHash] : [work.question.planHash];
-  });
-  const plans = await Promise.all([...new Set(hashes)].map((hash) => upgrades.plan(tenant, hash)));
+  /** By hash, whether something is taken back by it, which needs nobody's leave. */
+  const wanted = new Map<string, boolean>();
+  for (const { work } of tasks) {
+    if (work.kind === 'facts') continue;
+    const { planHash } = work.kind === 'execute' ? work.order : work.question;
+    const isBack = work.kind === 'execute' && work.order.direction === 'undo';
+    wanted.set(planHash, isBack || wanted.get(planHash) === true);
+  }
+  const plans = await Promise.all(
+    [...wanted].map(async ([hash, isBack]) =>
+      isBack || (await upgrades.mayFollow(tenant, hash, site)) ? upgrades.plan(tenant, hash) : undefined,
+    ),
+  );
   return plans.flatMap((stored) => (stored ? [showPlan(stored.plan)] : []));
 };
 
@@ -107,7 +116,7 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
     for (const { notPlanned } of message.answers) if (notPlanned) await note('not-planned', 'agent');
     await store.agentTasks.answer(agent, message.answers);
     const tasks = await tasksFor(agent, message);
-    const reply: AgentReply = { to: message.id, tasks, plans: await plansOf(store, tenant, tasks) };
+    const reply: AgentReply = { to: message.id, tasks, plans: await plansOf(store, agent, tasks) };
     const body = JSON.stringify(reply);
     return c.body(body, 200, { 'content-type': 'application/json', [signatureHeader]: sign(body) });
   });

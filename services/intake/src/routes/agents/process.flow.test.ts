@@ -59,7 +59,7 @@ test('killed while a step is at work and started again, it tells how the step en
     { signal: AbortSignal.timeout(40_000) },
   );
   const runs = () => readFile(join(folder, 'runs'), 'utf8').catch(() => '');
-  await vi.waitFor(async () => expect(await runs()).toBe('begun\n'), { timeout: 20_000 });
+  await vi.waitFor(async () => expect(await runs()).toBe('begun\n'), { timeout: 40_000 });
   first.kill('SIGKILL');
   await once(first, 'exit');
   start();

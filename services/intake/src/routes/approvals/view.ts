@@ -1,6 +1,6 @@
 /** An approval as HTTP shows it. */
-import { isClosed, waitsFor } from '@perennial/domain/approval/quorum/rules';
-import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { isClosed, reviewOf, waitsFor } from '@perennial/domain/approval/quorum/rules';
+import type { ApprovalRecord, Retrospective } from '@perennial/domain/approval/rules';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import type { Urls } from '../../deps.ts';
@@ -10,8 +10,25 @@ export const iso = isoIn('Asia/Shanghai');
 
 const when = (at: number | undefined): string | undefined => (at === undefined ? undefined : iso(at));
 
+const reviewView = ({ reviewDueAt, overdueAt, review }: Retrospective) => ({
+  reviewDueAt: iso(reviewDueAt),
+  overdueAt: when(overdueAt),
+  review: review && { ...review, at: iso(review.at) },
+});
+
 export const approvalView = (record: ApprovalRecord, scope: Scope, { self }: Urls, now: number) => {
-  const { openedAt, policy, window, breakGlass, signatures, delegations, workflow: _, ...rest } = record;
+  const {
+    openedAt,
+    policy,
+    window,
+    breakGlass,
+    retrospective,
+    signatures,
+    delegations,
+    workflow: _,
+    ...rest
+  } = record;
+  const review = reviewOf(record);
   const { updatedAt, lastRemindedAt, escalatedAt, approvedAt, ...shown } = rest;
   return {
     ...shown,
@@ -28,14 +45,17 @@ export const approvalView = (record: ApprovalRecord, scope: Scope, { self }: Url
     breakGlass: breakGlass && {
       ...breakGlass,
       at: iso(breakGlass.at),
-      reviewDueAt: iso(breakGlass.reviewDueAt),
-      overdueAt: when(breakGlass.overdueAt),
-      review: breakGlass.review && { ...breakGlass.review, at: iso(breakGlass.review.at) },
+      ...reviewView(breakGlass),
     },
+    retrospective: retrospective && reviewView(retrospective),
     openedAt: iso(openedAt),
     updatedAt: iso(updatedAt),
     approvedAt: when(approvedAt),
-    deadline: policy.deadline && iso(openedAt + policy.deadline.afterMs),
+    // What is waited for now: the review, or the signatures.
+    deadline:
+      review && !review.review
+        ? iso(review.reviewDueAt)
+        : policy.deadline && iso(openedAt + policy.deadline.afterMs),
     links: { self: `${self}/v1/approvals/${record.no}` },
   };
 };

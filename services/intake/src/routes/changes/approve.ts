@@ -1,7 +1,7 @@
 import { policies } from '@perennial/domain/approval/policies';
-import { changeGate, changeRef, changeStatement } from '@perennial/domain/change/approval';
+import { changeGate, changePolicyOf, changeRef, changeStatement } from '@perennial/domain/change/approval';
 import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
-import { changeRefusals, policyOfRisk } from '@perennial/domain/change/rules';
+import { changeRefusals } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
@@ -47,7 +47,7 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
         title: `${no}: ${title}`.slice(0, 200),
         statement: changeStatement(record),
         record: changeRef(record),
-        policy: policies[policyOfRisk[record.risk]],
+        policy: policies[changePolicyOf(record)],
         author,
         openedAt: receivedAt,
       },

@@ -1,5 +1,5 @@
 /** A change's body against the registers: all of its faults at once, and whose change it is. */
-import type { ChangeBody } from '@perennial/domain/change/schema';
+import type { ChangeContent } from '@perennial/domain/change/rules';
 import type { FieldFault } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { invalid } from '@perennial/service-kit/problem';
@@ -10,7 +10,11 @@ type Stores = Pick<Store, 'registers' | 'attachments'>;
 const unknown = (path: string, message: string): FieldFault => ({ path, code: 'unknown', message });
 
 /** @throws DomainError `request.invalid` */
-export const customerOf = async (store: Stores, scope: Scope, body: ChangeBody): Promise<string> => {
+export const customerOf = async (
+  store: Stores,
+  scope: Scope,
+  body: Pick<ChangeContent, 'sites' | 'modules' | 'evidence'>,
+): Promise<string> => {
   const sites = await Promise.all(body.sites.map((id) => store.registers.get(scope, 'sites', id)));
   const modules = await Promise.all(body.modules.map((id) => store.registers.get(scope, 'modules', id)));
   const hashes = body.evidence.flatMap(({ attachments }) => attachments);

@@ -1,11 +1,11 @@
 import { changeBody } from '@perennial/domain/change/schema';
-import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
-import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import type { Routes } from '../../deps.ts';
 import { document } from '../../document.ts';
-import { nameOf, requirePerson } from '../approvals/find.ts';
+import { requirePerson } from '../approvals/find.ts';
 import { customerOf } from './check.ts';
+import { enterChange } from './enter.ts';
 import { tag } from './find.ts';
 import { changeView } from './view.ts';
 
@@ -25,17 +25,10 @@ export const openChangeRoute: Routes = (app, { store }) => {
     const { scope, receivedAt } = c.var;
     requirePerson(scope);
     const key = idempotencyKey(c);
-    const { source, ...body } = await readBody(c, changeBody);
+    const { source, repeatable, ...body } = await readBody(c, changeBody);
     const customer = await customerOf(store, scope, body);
-    const { id } = scope.actor;
-    const opened = await store.changes.open(scope, {
-      content: { ...body, customer, ...(source ? { source } : {}) },
-      author: { id, name: await nameOf(store, scope, id) },
-      openedAt: receivedAt,
-      ...(key === undefined ? {} : { request: { key, bodyHash: bodyHash({ ...body, source }) } }),
-    });
-    if (opened.kind === 'conflict')
-      throw new DomainError('idempotency.conflict', 'this Idempotency-Key was used with another body');
-    return c.json(changeView(opened.record), 201);
+    const more = { ...(source ? { source } : {}), ...(repeatable ? { repeatable } : {}) };
+    const of = { key, body: { ...body, ...more }, openedAt: receivedAt };
+    return c.json(changeView(await enterChange(store, scope, { ...body, ...more, customer }, of)), 201);
   });
 };

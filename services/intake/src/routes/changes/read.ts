@@ -11,6 +11,10 @@ const query = z.strictObject({
   state: z.enum(changeStates).optional(),
   kind: z.enum(changeKinds).optional(),
   customer: registerId.optional(),
+  model: z
+    .string()
+    .regex(/^C-\d{1,12}$/, 'give the number of a change, as C-1001')
+    .optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(400).optional(),
 });
@@ -25,12 +29,13 @@ export const readChangeRoutes: Routes = (app, { store }) => {
     query,
   });
   app.get('/v1/changes', async (c) => {
-    const { state, kind, customer, limit, cursor } = readQuery(c, query);
+    const { state, kind, customer, model, limit, cursor } = readQuery(c, query);
     const { items, nextCursor } = await store.changes.list(c.var.scope, {
       limit,
       ...(state === undefined ? {} : { state }),
       ...(kind === undefined ? {} : { kind }),
       ...(customer === undefined ? {} : { customer }),
+      ...(model === undefined ? {} : { model }),
       ...(cursor === undefined ? {} : { cursor }),
     });
     return c.json({ items: items.map(changeView), ...(nextCursor ? { nextCursor } : {}) });

@@ -31,7 +31,9 @@ const stepRoute =
     });
     app.post(`/v1/changes/:no/${name}`, async (c) => {
       const { scope, receivedAt } = c.var;
-      const { no } = await findOwnChange(store, scope, c.req.param('no'));
+      // What came of it somebody says of an upgrade, too.
+      const find = name === 'assess' ? findChange : findOwnChange;
+      const { no } = await find(store, scope, c.req.param('no'));
       const step = stepOf(await readBody(c, body));
       const id = `${name}:${scope.actor.id}:${idempotencyKey(c) ?? randomUUID()}`;
       const reason = 'reason' in step ? step.reason : undefined;

@@ -37,6 +37,11 @@ export const changeView = (record: ChangeRecord) => {
           },
         }
       : {}),
-    next: record.kind === 'upgrade' ? [] : stepsFrom(record.state).flatMap((name) => posted[name] ?? []),
+    next: [
+      ...stepsFrom(record.state).flatMap((name) => posted[name] ?? []),
+      ...(record.repeatable && record.state === 'closed' ? ['repeat'] : []),
+    ]
+      // The others an upgrade takes itself.
+      .filter((name) => record.kind !== 'upgrade' || name === 'assess'),
   };
 };

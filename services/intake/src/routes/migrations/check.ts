@@ -23,8 +23,8 @@ export const checkRoute: Routes = (app, deps) => {
   app.post('/v1/migrations/check', async (c) => {
     const key = idempotencyKey(c);
     const { given } = await readPlanBody(c, planBody, judgeOf(deps, c.var.scope));
-    const { findings, source, target } = await inspectPlan(deps, c.var.scope, given, key);
-    const summary = planSummary(given.plan, source, target, findings);
+    const { findings, source, target, copied } = await inspectPlan(deps, c.var.scope, given, key);
+    const summary = planSummary(given.plan, source, target, findings, copied);
     return c.json({ planHash: given.hash, findings, summary, source, target });
   });
 };

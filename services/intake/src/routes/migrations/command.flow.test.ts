@@ -1,3 +1,4 @@
+import { registers } from '@perennial/domain/register/schema';
 import { aPlan } from '@perennial/testkit/flow/a-migration';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
@@ -176,4 +177,38 @@ test('the approvals of a run are asked for by the run alone', async () => {
     });
     expect([status, json.errors[0]?.code]).toEqual([422, 'reserved']);
   }
+});
+
+test('where the plan says so the old system is stopped within a window of its site, and never while a freeze holds', async () => {
+  const { store, clock, scopeOf } = m.world;
+  const scope = scopeOf('lead');
+  const id = freshName('site');
+  const put = (maintenance?: object) =>
+    store.registers.put(
+      scope,
+      'sites',
+      [registers.sites.parse({ id, name: id, customer: 'acme', ...(maintenance ? { maintenance } : {}) })],
+      'agreed',
+    );
+  const plan = aPlan({ name: freshName('plan'), site: id });
+  const cutover = { checklist: [], ...plan.cutover, freezeMs: 3_600_000, countdownMs: 600_000 };
+  const windowed = { ...plan, cutover: { ...cutover, withinWindows: true } };
+  await put();
+  expect((await m.say('ann', 'POST', '/v1/migrations', { plan: windowed })).json.errors).toMatchObject([
+    { path: '/cutover/withinWindows', code: 'window' },
+  ]);
+  // It is nine in the morning.
+  await put({ weekly: [{ days: ['mon'], from: '10:00', to: '12:00' }] });
+  const no = await m.opened(windowed);
+  const call = () => post('ann', no, 'cutover', { checklist: [] });
+  const early = await call();
+  expect(early).toMatchObject(refusal('window.closed'));
+  expect(early.json.detail).toContain('call the cut-over at 2026-01-05T09:50:00.000+08:00');
+  clock.now += 50 * 60_000;
+  // Now the run itself has its say.
+  expect(await call()).toMatchObject(refusal('state.ready'));
+  const when = { kind: 'span', from: '2026-01-05', to: '2026-01-06' };
+  const freeze = { id: freshName('freeze'), name: { zh: '盘点', en: 'Stocktaking' }, when, site: id };
+  await store.registers.put(scope, 'freezes', [registers.freezes.parse(freeze)], undefined);
+  expect(await call()).toMatchObject(refusal('window.closed'));
 });

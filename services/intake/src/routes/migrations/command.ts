@@ -20,6 +20,7 @@ import { document } from '../../document.ts';
 import { findRun, requireOpen, tag } from './find.ts';
 import { giveMigration } from './give.ts';
 import { keyed } from './keyed.ts';
+import { requireWindow } from './require-window.ts';
 import { runView } from './view.ts';
 
 const summaries: Record<PostedMigrationCommand, string> = {
@@ -76,9 +77,15 @@ const commandRoute =
       requireOpen(record);
       await checkTicket(store, scope, body);
       const { actor, requestId } = scope;
-      const after = await keyed(store, scope, record, { name, key, body }, (id) =>
-        giveMigration(deps, scope, record, envelopeOf(name, { id, actor, receivedAt, requestId }, body)),
-      );
+      const after = await keyed(store, scope, record, { name, key, body }, async (id) => {
+        if (name === 'cutover') await requireWindow(store, scope, record, receivedAt);
+        return giveMigration(
+          deps,
+          scope,
+          record,
+          envelopeOf(name, { id, actor, receivedAt, requestId }, body),
+        );
+      });
       return c.json(runView(after, urls, scope));
     });
   };

@@ -1,10 +1,11 @@
 import { DomainError } from '@perennial/domain/errors';
-import { termsOf } from '@perennial/domain/migration/run/terms/rules';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { maxReason, reasonText } from '@perennial/domain/reason/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
+import { knownHours } from '@perennial/store/contracts/known-hours';
 import type { Routes } from '../../deps.ts';
 import { document } from '../../document.ts';
 import { envelopeOf } from './command.ts';
@@ -56,7 +57,8 @@ export const editPlanRoute: Routes = (app, deps) => {
     const after = await keyed(store, scope, record, { name, key, body: { hash, reason } }, async (id) => {
       // There before the run may follow it.
       await store.migrations.putPlan(scope, { hash, plan, text }, { no, reason });
-      const edit = { planHash: hash, planVersion: planVersion + 1, terms: termsOf(plan), reason };
+      const terms = runTermsOf(plan, await knownHours(store, scope, record.customer, receivedAt));
+      const edit = { planHash: hash, planVersion: planVersion + 1, terms, reason };
       const head = { id, actor, receivedAt, requestId };
       return giveMigration(deps, scope, record, envelopeOf(name, head, edit));
     });

@@ -41,6 +41,7 @@ const world = (starting: boolean[], answers: (Error | undefined)[]) => {
         const answer = answers.shift();
         if (answer) throw answer;
       },
+      holdUps: async () => [],
       runJob: async () => {},
     },
     command: async () => {},

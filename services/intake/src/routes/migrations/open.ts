@@ -2,6 +2,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { openRun } from '@perennial/domain/migration/run/open';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
+import { knownHours } from '@perennial/store/contracts/known-hours';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import type { Routes } from '../../deps.ts';
 import { document } from '../../document.ts';
@@ -49,6 +50,7 @@ export const openRoute: Routes = (app, deps) => {
         author,
         workflowId: migrationWorkflowId(tenant, no),
         requestId,
+        hours: await knownHours(store, scope, customer, receivedAt),
       },
       receivedAt,
     );

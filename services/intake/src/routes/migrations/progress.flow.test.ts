@@ -63,6 +63,13 @@ test('a listener gets the run as it is, every change of it, and its end', async 
   expect((await events.next()).value).toMatchObject({ event: 'progress', data: { total: { read: 250 } } });
   await m.flow.become(m.workflowOf(no), { tables: [{ ...items, read: 500, written: 490 }] });
   expect((await events.next()).value).toMatchObject({ event: 'progress', data: { total: { read: 500 } } });
+  // No change of the run itself.
+  const busy = { table: 'items', reason: 'more than 20 sessions are at work on the source' };
+  m.flow.heldUp.push(busy);
+  expect((await events.next()).value).toMatchObject({ data: { total: { read: 500 }, heldUp: [busy] } });
+  expect((await m.say('owen', 'GET', `/v1/migrations/${no}`)).json).toMatchObject({ heldUp: [busy] });
+  m.flow.heldUp.pop();
+  expect((await events.next()).value).toMatchObject({ data: { heldUp: [] } });
   await m.flow.become(m.workflowOf(no), { outcome: 'closed', state: 'closed' });
   expect((await events.next()).value).toMatchObject({ event: 'progress', data: { outcome: 'closed' } });
   expect((await events.next()).value).toEqual({ event: 'end', data: 'closed' });

@@ -61,6 +61,21 @@ test('a row that has gone from the ledger since is named with both numbers', asy
   });
 });
 
+test('how many values a rule mended is shown with the run, and proven against the ledger', async () => {
+  const no = await measured();
+  const { json } = await m.say('ann', 'GET', `/v1/migrations/${no}`);
+  const trim = { table: 'items', rule: 'trim', column: 'name', fixed: 12, warned: 0, rejected: 0 };
+  expect(json.ruleCounts).toMatchObject({ load: 'load', items: expect.arrayContaining([trim]) });
+  const now = someMeasured().map((one) => ({
+    ...one,
+    ...(one.rules ? { rules: one.rules.map((rule) => ({ ...rule, fixed: rule.fixed && 13 })) } : {}),
+  }));
+  expect(await prove(no, now)).toMatchObject({
+    verdict: 'failed',
+    differences: [{ path: '/rules/items.trim.name/fixed', reported: 12, recomputed: 13 }],
+  });
+});
+
 test('a sealed report that was changed in the store is neither its hash nor its sources', async () => {
   const no = await measured();
   const { store } = m.world;

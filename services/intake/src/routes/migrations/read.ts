@@ -1,3 +1,4 @@
+import { latestRuleCounts } from '@perennial/domain/migration/report/rule-counts';
 import { outcomes, runStates } from '@perennial/domain/migration/run/rules';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
@@ -20,7 +21,7 @@ const query = z.strictObject({
   cursor: z.string().max(400).optional(),
 });
 
-export const readRoutes: Routes = (app, { store, urls }) => {
+export const readRoutes: Routes = (app, { store, urls, migrations }) => {
   document(app, {
     method: 'get',
     path: '/v1/migrations',
@@ -49,15 +50,25 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     path: '/v1/migrations/{no}',
     permission: 'migration.read',
     summary:
-      'One run: phases, tables, approvals, what stands in the way, and its tickets: requirements, findings, late phases',
+      'One run: phases, tables, approvals, what stands in the way and what holds copies up, its tickets (requirements, findings, late phases), and how many values each rule mended, remarked on or refused, in the load or the last rehearsal',
     tag,
     params: ['no'],
   });
   app.get('/v1/migrations/:no', async (c) => {
     const { scope } = c.var;
     const record = await findRun(store, scope, c.req.param('no'));
-    const tickets = await store.migrationIssues.list(scope, record.no);
-    return c.json({ ...runView(record, urls, scope), tickets });
+    const [tickets, measured, heldUp = []] = await Promise.all([
+      store.migrationIssues.list(scope, record.no),
+      store.migrationReports.measured(record.tenant, record.no),
+      migrations?.holdUps(record),
+    ]);
+    const ruleCounts = latestRuleCounts(measured);
+    return c.json({
+      ...runView(record, urls, scope),
+      tickets,
+      heldUp,
+      ...(ruleCounts ? { ruleCounts } : {}),
+    });
   });
   document(app, {
     method: 'get',

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { document } from '../../document.ts';
 import { findRelease, tag } from './find.ts';
+import { componentsSince } from './sbom.ts';
 
 const query = z.strictObject({
   product: registerId.optional(),
@@ -34,9 +35,14 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/releases/{id}',
     permission: 'release.read',
-    summary: 'One release, as erp@1.3.0',
+    summary: 'One release, as erp@1.3.0; `components` says what differs from the release before it',
     tag,
     params: ['id'],
   });
-  app.get('/v1/releases/:id', async (c) => c.json(await findRelease(store, c.var.scope, c.req.param('id'))));
+  app.get('/v1/releases/:id', async (c) => {
+    const { scope } = c.var;
+    const release = await findRelease(store, scope, c.req.param('id'));
+    const components = await componentsSince(store, scope, release);
+    return c.json({ ...release, ...(components ? { components } : {}) });
+  });
 };

@@ -2,6 +2,7 @@ import { divide } from '@perennial/domain/upgrade/waves/rules';
 import type { Routes } from '../../deps.ts';
 import { document } from '../../document.ts';
 import { planBody } from '../../plan-body.ts';
+import { componentsSince } from '../releases/sbom.ts';
 import { tag } from './find.ts';
 import { inspectPlan, othersIn, readPlanBody } from './inspect.ts';
 
@@ -14,7 +15,7 @@ export const checkRoute: Routes = (app, deps) => {
     tag,
     body: planBody,
     answers: {
-      200: 'The plan’s hash, all findings, and which sites would be upgraded in which wave',
+      200: 'The plan’s hash, all findings, which sites would be upgraded in which wave, and what differs between the components of the release and of the one before',
       422: 'It is no plan',
     },
   });
@@ -23,9 +24,12 @@ export const checkRoute: Routes = (app, deps) => {
     const { given } = await readPlanBody(c, planBody, othersIn(deps, scope));
     const { findings, sites } = await inspectPlan(deps, scope, given, { author: scope.actor.id });
     const { waves } = divide(sites, given.plan.waves);
+    const release = await deps.store.releases.get(scope, given.plan.release);
+    const components = release && (await componentsSince(deps.store, scope, release));
     return c.json({
       ...{ planHash: given.hash, findings },
       waves: waves.map(({ number, name, sites: of }) => ({ number, name, sites: of })),
+      ...(components ? { components } : {}),
     });
   });
 };

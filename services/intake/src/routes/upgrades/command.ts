@@ -10,6 +10,7 @@ import { keyed } from '../migrations/keyed.ts';
 import { findUpgrade, refusedBy, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { refuseNewerIn } from './newest.ts';
+import { takeBack } from './take-back.ts';
 import { upgradeView } from './view.ts';
 
 const summaries: Record<PostedUpgradeCommand, string> = {
@@ -19,7 +20,7 @@ const summaries: Record<PostedUpgradeCommand, string> = {
   abort: 'Leave out what has not begun and take back what is under way; sites that are done stay',
   retry: 'Take up again whatever stands in the way; a stopped wave goes on in spite of the sites that failed',
   accept: 'Let one finding pass',
-  rollback: 'Take back one wave, or every wave that has begun, the last one first',
+  rollback: 'Take back one wave, or every wave that has begun, the last one first; also after the end',
 };
 
 const permissionOf = (name: PostedUpgradeCommand): Procedure =>
@@ -49,12 +50,16 @@ const commandRoute =
       const record = await findUpgrade(store, scope, c.req.param('no'));
       const key = idempotencyKey(c);
       const body = await readBody(c, schema);
-      if (isUpgradeOver(record)) throw refusedBy('state.over');
-      if (name === 'rollback') await refuseNewerIn(store, scope, record, waveOf(body));
+      const isOver = isUpgradeOver(record);
+      if (isOver && name !== 'rollback') throw refusedBy('state.over');
+      const upgraded = name === 'rollback' ? await refuseNewerIn(store, scope, record, waveOf(body)) : [];
       const { actor, requestId } = scope;
-      const after = await keyed(store, scope, record, { name, key, body }, (id) =>
-        giveUpgrade(deps, scope, record, envelopeOf(name, { id, actor, receivedAt, requestId }, body)),
-      );
+      const after = await keyed(store, scope, record, { name, key, body }, async (id) => {
+        const command = envelopeOf(name, { id, actor, receivedAt, requestId }, body);
+        if (!isOver || command.name !== 'rollback') return giveUpgrade(deps, scope, record, command);
+        await takeBack(deps, record, upgraded, command);
+        return findUpgrade(store, scope, record.no);
+      });
       return c.json(upgradeView(after, urls));
     });
   };

@@ -42,8 +42,8 @@ export const inspectPlan = async (
 export const faultsAmong = (findings: readonly PlanFinding[]): FieldFault[] =>
   findings
     .filter(({ level }) => level === 'error')
-    .map(({ path, code, message, remedy, line }) => ({
-      ...{ path, code, message: `${message}: ${remedy}` },
+    .map(({ path, code, message, remedy, zh, line }) => ({
+      ...{ path, code, message: `${message}: ${remedy}`, zh: `${zh.message}：${zh.remedy}` },
       ...(line === undefined ? {} : { line }),
     }));
 

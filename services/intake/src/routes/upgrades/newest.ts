@@ -10,7 +10,8 @@ type Registers = Pick<Store, 'registers' | 'siteUpgrades'>;
 
 const most = 5;
 
-const refused = (code: string, message: string): DomainError =>
+/** What the store knows against a way back, before a workflow is asked. */
+export const refused = (code: string, message: string): DomainError =>
   new DomainError('upgrade.refused', message, { errors: [{ path: '', code, message }] });
 
 /** @throws DomainError `upgrade.refused` naming the sites that have got another version since. */
@@ -34,6 +35,16 @@ const refuseNewer = async (
   throw refused('site.newer', message);
 };
 
+/** @throws DomainError `upgrade.refused` naming the upgrade that is at work there */
+export const refuseBusyAt = async (
+  { siteUpgrades }: Pick<Store, 'siteUpgrades'>,
+  record: SiteUpgrade,
+): Promise<void> => {
+  const other = await siteUpgrades.claim(record);
+  if (other !== undefined)
+    throw refused('site.busy', `${other} is at work at ${record.site}: wait until it has ended there`);
+};
+
 /** Of one site, where nobody else may be at work, either. */
 export const refuseNewerAt = async (
   store: Registers,
@@ -43,23 +54,28 @@ export const refuseNewerAt = async (
 ): Promise<void> => {
   if (record.outcome !== 'done') return;
   await refuseNewer(store, scope, run, [record]);
-  const other = await store.siteUpgrades.claim(record);
-  if (other !== undefined)
-    throw refused('site.busy', `${other} is at work at ${record.site}: wait until it has ended there`);
+  await refuseBusyAt(store, record);
 };
 
-/** Of one wave, or of all. */
+/** Sites that have the new version by this upgrade, of one wave or of all. */
+const upgradedIn = (
+  { siteUpgrades }: Registers,
+  scope: Scope,
+  { no }: UpgradeRecord,
+  wave: number | undefined,
+): Promise<SiteUpgrade[]> =>
+  everyItem((page) =>
+    siteUpgrades.list(scope, no, { ...page, state: 'done', ...(wave === undefined ? {} : { wave }) }),
+  );
+
+/** Of one wave, or of all; answers the sites that have the new version. */
 export const refuseNewerIn = async (
   store: Registers,
   scope: Scope,
   run: UpgradeRecord,
   wave: number | undefined,
-): Promise<void> => {
-  const done = await everyItem((page) =>
-    store.siteUpgrades.list(scope, run.no, {
-      ...{ ...page, state: 'done' },
-      ...(wave === undefined ? {} : { wave }),
-    }),
-  );
-  await refuseNewer(store, scope, run, done);
+): Promise<SiteUpgrade[]> => {
+  const sites = await upgradedIn(store, scope, run, wave);
+  await refuseNewer(store, scope, run, sites);
+  return sites;
 };

@@ -2,6 +2,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { openUpgrade } from '@perennial/domain/upgrade/run/open';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
+import { knownHours } from '@perennial/store/contracts/known-hours';
 import { upgradeWorkflowId } from '@perennial/temporal/ids';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
@@ -44,24 +45,27 @@ export const openRoute: Routes = (app, deps) => {
     const change = json?.change;
     const known = key === undefined ? undefined : await store.tickets.findRequest(scope, `upgrade:${key}`);
     const of = { author: author.id, ...(change === undefined ? {} : { change }) };
-    const { findings, customer } = await inspectPlan(deps, scope, given, of);
+    const { findings, sites, customer } = await inspectPlan(deps, scope, given, of);
     const faults = faultsAmong(findings);
     // What was opened under this key stays opened, whatever the registers say by now.
     if (faults.length > 0 && !known) throw invalid(faults);
     const { tenant, requestId } = scope;
     const no = known?.no ?? (await store.upgrades.nextNumber(tenant));
+    const entry = change ?? (await store.changes.nextNumber(tenant));
     const opening = openUpgrade(
       {
         ...{ tenant, no, plan, planHash: hash, author, requestId },
         workflowId: upgradeWorkflowId(tenant, no),
+        hours: await knownHours(store, scope, customer, receivedAt),
         ...(customer === undefined ? {} : { customer }),
-        ...(change === undefined ? {} : { change }),
+        change: entry,
       },
       receivedAt,
     );
     const opened = await store.upgrades.open(scope, {
       ...opening,
       plan: { hash, plan, text },
+      ...(change === undefined ? { entry: { no: entry, sites: sites.map(({ id }) => id) } } : {}),
       ...(key === undefined ? {} : { request: { key, bodyHash: `${hash} ${change ?? ''}` } }),
     });
     if (opened.kind === 'conflict')

@@ -2,6 +2,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { upgradeProgress, wavesAtWork } from '@perennial/domain/upgrade/progress/progress';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { phaseCalendars } from '@perennial/store/calendars/of-phases';
 import { answerLive } from '../../answer-live.ts';
 import type { Routes } from '../../deps.ts';
 import { document } from '../../document.ts';
@@ -37,7 +38,10 @@ export const progressRoute: Routes = (app, { store, now, upgrades }) => {
         const next = await store.upgrades.get(scope, record.no);
         return next && withSites(scope, next);
       },
-      shown: (seen) => withInstants(upgradeProgress(seen.record, seen.sites, now())),
+      shown: async (seen) =>
+        withInstants(
+          upgradeProgress(seen.record, seen.sites, now(), await phaseCalendars(store, seen.record)),
+        ),
       stopping: upgrades?.stopping,
     });
   });

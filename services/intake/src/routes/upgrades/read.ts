@@ -52,13 +52,20 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     method: 'get',
     path: '/v1/upgrades/{no}',
     permission: 'upgrade.read',
-    summary: 'One upgrade: phases, waves, approvals, what stands in the way',
+    summary:
+      'One upgrade: phases, waves, approvals, what stands in the way, and the warnings its plan is signed with',
     tag,
     params: ['no'],
   });
-  app.get('/v1/upgrades/:no', async (c) =>
-    c.json(upgradeView(await findUpgrade(store, c.var.scope, c.req.param('no')), urls)),
-  );
+  app.get('/v1/upgrades/:no', async (c) => {
+    const record = await findUpgrade(store, c.var.scope, c.req.param('no'));
+    const found = await store.upgrades.warnings(record);
+    const warnings = found.find(({ planHash }) => planHash === record.planHash);
+    return c.json({
+      ...upgradeView(record, urls),
+      ...(warnings ? { warnings: withInstants(warnings) } : {}),
+    });
+  });
   document(app, {
     method: 'get',
     path: '/v1/upgrades/{no}/plan',

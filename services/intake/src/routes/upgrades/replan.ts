@@ -5,6 +5,7 @@ import { upgradeTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
+import { knownHours } from '@perennial/store/contracts/known-hours';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
 import { document } from '../../document.ts';
@@ -36,7 +37,12 @@ export const replanRoute: Routes = (app, deps) => {
     const record = await findUpgrade(store, scope, c.req.param('no'));
     if (isUpgradeOver(record)) throw refusedBy('state.over');
     // Said before anything of the plan: held against a wave under way it would have faults it does not have.
-    if (record.waves.some(({ state, sites }) => state !== 'planned' && sites.open > 0))
+    const { no, planVersion, change } = record;
+    const sites = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
+    const touched = sites.filter(({ wave, state }) => wave > 0 && state !== 'planned');
+    // The upgrade hears a little later that a single site was taken up again.
+    const isUnderWay = touched.some(({ outcome }) => outcome === undefined);
+    if (isUnderWay || record.waves.some(({ state, sites: of }) => state !== 'planned' && of.open > 0))
       throw refusedBy('wave.running');
     const { id: author } = await authorOf(store, scope);
     const key = idempotencyKey(c);
@@ -44,18 +50,17 @@ export const replanRoute: Routes = (app, deps) => {
     const reason = json?.reason ?? requireReason(readReason(c), 'the plan changes');
     const { hash, plan, text } = given;
     if (hash === record.planHash) throw refusedBy('plan.same');
-    const { no, planVersion, change } = record;
-    const sites = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
-    const begun = sites.filter(({ wave, state }) => wave > 0 && state !== 'planned').map(({ site }) => site);
-    const known = { author, begun, ...(change === undefined ? {} : { change }) };
-    const { findings, customer } = await inspectPlan(deps, scope, given, known);
+    const begun = touched.map(({ site }) => site);
+    const about = { author, begun, ...(change === undefined ? {} : { change }) };
+    const { findings, customer } = await inspectPlan(deps, scope, given, about);
     const faults = faultsAmong(findings);
     if (faults.length > 0) throw invalid(faults);
     const name = 'replan';
     const after = await keyed(store, scope, record, { name, key, body: { hash, reason } }, async (id) => {
       // There before the upgrade may follow it.
       await store.upgrades.putPlan(scope, { hash, plan, text }, { no, reason });
-      const terms = upgradeTermsOf(plan, customer);
+      const known = await knownHours(store, scope, customer, receivedAt);
+      const terms = upgradeTermsOf(plan, customer, known);
       const edit = { planHash: hash, planVersion: planVersion + 1, terms, reason };
       const { actor, requestId } = scope;
       return giveUpgrade(deps, scope, record, envelopeOf(name, { id, actor, receivedAt, requestId }, edit));

@@ -10,21 +10,24 @@ export const reportRoute: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/upgrades/{no}/report',
     permission: 'upgrade.read',
-    summary: 'What is filed: signatures, what became of each site, rollbacks and whether they were proven',
+    summary:
+      'What is filed: signatures, the warnings they were given with, what became of each site, rollbacks and whether they were proven',
     tag,
     params: ['no'],
   });
   app.get('/v1/upgrades/:no/report', async (c) => {
     const { scope } = c.var;
     const record = await findUpgrade(store, scope, c.req.param('no'));
-    const [sites, signed] = await Promise.all([
+    const [sites, signed, warnings] = await Promise.all([
       everyItem((page) => store.siteUpgrades.list(scope, record.no, page)),
       Promise.all(record.approvals.map(({ no }) => store.approvals.get(scope, no))),
+      store.upgrades.warnings(record),
     ]);
     const report = upgradeReport(
       record,
       sites,
       signed.flatMap((one) => one ?? []),
+      warnings,
     );
     return c.json(withInstants(report));
   });

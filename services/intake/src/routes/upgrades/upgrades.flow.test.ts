@@ -124,25 +124,35 @@ test('sites are read and commanded one by one; what is at work is in the progres
   expect((await say('ann', 'POST', `/${no}/sites/nowhere/skip`, { reason: 'r' })).status).toBe(404);
 });
 
-test('what was installed over a release since has to go first', async () => {
+test('whoever looks at the progress reads why a step at a site does not go on', async () => {
   const { store, clock } = r.world;
-  const { no } = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
-  const found = await store.siteUpgrades.get(r.lead, no, 'fleet-one');
+  const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
+  await r.upgrades.become(record, begun(clock.now));
+  const found = await store.siteUpgrades.get(r.lead, record.no, 'fleet-one');
   if (!found) throw new Error('the site is not there');
-  const record = {
-    ...found,
-    seq: found.seq + 1,
-    rev: found.rev + 1,
-    state: 'done',
-    outcome: 'done',
-  } as const;
-  await store.siteUpgrades.flush({
-    ...{ workflowId: record.workflow.id, runId: 'r', record, deliveries: [] },
-    events: [{ seq: record.seq, kind: 'paused', at: 5, actor: { id: 'system', kind: 'system' }, data: {} }],
+  const heldUp = { by: 'upgrade', what: 'U-1', since: Date.UTC(2026, 0, 5, 1) } as const;
+  await r.upgrades.becomeSite(found, { state: 'running', heldUp });
+  const told = { site: 'fleet-one', heldUp: { ...heldUp, since: '2026-01-05T09:00:00.000+08:00' } };
+  expect((await say('ann', 'GET', `/${record.no}/progress`)).json).toMatchObject({ atWork: [told] });
+  expect((await say('ann', 'GET', `/${record.no}/sites/fleet-one`)).json).toMatchObject(told);
+});
+
+test('who may read an upgrade reads the warnings of the plan it follows; the report has those of every plan', async () => {
+  const { store, clock } = r.world;
+  const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
+  const at = Date.UTC(2026, 0, 5, 1);
+  const words = { message: 'it is rehearsed from 1.0.0 only', remedy: 'rehearse from those, too' };
+  const item = { path: '/rehearsal/site', code: 'rehearsal', ...words, zh: words };
+  const before = { planHash: 'before', at: at - 1, total: 0, items: [] };
+  await store.upgrades.noteWarnings(record, before);
+  expect((await say('ann', 'GET', `/${record.no}`)).json.warnings).toBeUndefined();
+  const { planHash } = record;
+  await store.upgrades.noteWarnings(record, { planHash, at, total: 1, items: [item] });
+  const told = { planHash, at: '2026-01-05T09:00:00.000+08:00', total: 1, items: [item] };
+  expect((await say('ann', 'GET', `/${record.no}`)).json).toMatchObject({ warnings: told });
+  expect((await say('ann', 'GET', `/${record.no}/report`)).json).toMatchObject({
+    warnings: [{ planHash: 'before' }, told],
   });
-  // The register has the version of before, as if another upgrade had brought it.
-  for (const path of [`/${no}/sites/fleet-one/rollback`, `/${no}/rollback`])
-    expect(await say('lei', 'POST', path, { reason: 'r' })).toMatchObject(refusal('site.newer'));
 });
 
 test('of the vendor only engineers and leads operate; what was found leads and QA let pass', async () => {
@@ -155,4 +165,40 @@ test('of the vendor only engineers and leads operate; what was found leads and Q
   expect((await say('ann', 'POST', `/${no}/accept`, { finding: 'f', reason: 'r' })).status).toBe(403);
   expect((await say('owen', 'GET', `/${no}`)).status).toBe(200);
   expect((await say('bo', 'GET', `/${no}`)).status).toBe(404);
+});
+
+/** The site has got its version; `kind` tells the register, or does not. */
+const upgraded = async (no: string, kind: 'done' | 'paused') => {
+  const { store } = r.world;
+  const found = await store.siteUpgrades.get(r.lead, no, 'fleet-one');
+  if (!found) throw new Error('the site is not there');
+  const next = { seq: found.seq + 1, rev: found.rev + 1, state: 'done', outcome: 'done' } as const;
+  const record = { ...found, ...next, begun: ['install'] };
+  await store.siteUpgrades.flush({
+    ...{ workflowId: record.workflow.id, runId: 'r', record, deliveries: [] },
+    events: [{ seq: record.seq, kind, at: 5, actor: { id: 'system', kind: 'system' }, data: {} }],
+  });
+};
+
+test('what was installed over a release since has to go first', async () => {
+  const { store, clock } = r.world;
+  const { no } = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
+  // The register has the version of before, as if another upgrade had brought it.
+  await upgraded(no, 'paused');
+  for (const path of [`/${no}/sites/fleet-one/rollback`, `/${no}/rollback`])
+    expect(await say('lei', 'POST', path, { reason: 'r' })).toMatchObject(refusal('site.newer'));
+});
+
+test('of an upgrade that has ended all sites, or those of one wave, are taken back at once', async () => {
+  const { store, clock } = r.world;
+  const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
+  const { no } = record;
+  await upgraded(no, 'done');
+  await r.upgrades.become(record, { ...begun(clock.now), state: 'closed', outcome: 'closed' });
+  const back = (body: Body, key?: string) => say('lei', 'POST', `/${no}/rollback`, body, key);
+  expect(await say('lei', 'POST', `/${no}/pause`, { reason: 'r' })).toMatchObject(refusal('state.over'));
+  expect(await back({ wave: 2, reason: 'r' })).toMatchObject(refusal('site.none'));
+  const reason = 'totals are wrong since';
+  for (const _ of ['first', 'again']) expect((await back({ reason }, 'key')).status).toBe(200);
+  expect((await say('lei', 'GET', `/${no}/sites/fleet-one`)).json).toMatchObject({ rollback: { reason } });
 });

@@ -38,6 +38,7 @@ export const fleetReasons: Record<string, Row> = {
       return { path: `/v1/agents/${id}/revoke`, by: 'lead', fields: {}, stream: `site-agent/${id}` };
     },
   },
+  'POST /v1/changes/:no/repeat': { none: 'it only ever makes something, and says why by itself' },
   'POST /v1/changes/:no/announce': words,
   'POST /v1/change-notices/:no/acknowledge': words,
   'POST /v1/changes/:no/approve': work,

@@ -225,7 +225,12 @@ export const createTarget = (table: Table, schema: string, bare = false): string
   const parent = table.columns[table.refers ?? -1];
   const constraints = [
     `PRIMARY KEY (${keyNames('postgres', table)})`,
-    ...(parent === undefined ? [] : [`FOREIGN KEY (${ident(parent.name)}) REFERENCES ${name}`]),
+    // Some check their references only as they commit.
+    ...(parent === undefined
+      ? []
+      : [
+          `FOREIGN KEY (${ident(parent.name)}) REFERENCES ${name}${table.columns.length % 2 === 0 ? ' DEFERRABLE INITIALLY DEFERRED' : ''}`,
+        ]),
   ];
   return `CREATE TABLE ${name} (${[...columns, ...(bare ? [] : constraints)].join(', ')})`;
 };

@@ -1,22 +1,27 @@
 /** A run played without a server: whatever the state asks for is answered by a script, at the clock's own pace. */
 
+import { phaseRequest, plannedBy } from '@perennial/domain/flow/phase-clock/rules';
+import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type {
   MigrationCommand,
   MigrationCommandBodies,
   MigrationCommandName,
 } from '@perennial/domain/migration/run/commands/rules';
+import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import { openRun } from '@perennial/domain/migration/run/open';
 import type { MigrationRefusal } from '@perennial/domain/migration/run/refusals/rules';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
 import type { Actor } from '@perennial/domain/scope/rules';
+import { planClock } from '@perennial/domain/sla/plan';
+import { calendars } from '@perennial/domain/sla/testing/clocks';
 import type { Outcome } from '../../approval/contract.ts';
 import type { Answer } from '../activities.ts';
 import { refusalOf } from '../allow.ts';
 import { apply, begin } from '../apply.ts';
 import { nextDeadline } from '../deadlines.ts';
-import { loadOf, type StepName, type Work } from '../keys.ts';
+import type { StepName, Work } from '../keys.ts';
 import type { Carried, Happening } from '../state.ts';
 import { workOf } from '../work.ts';
 
@@ -31,7 +36,10 @@ export const aPlan = (over: Partial<Plan> = {}): Plan =>
     ...over,
   });
 
-export const anOpening = (plan: Plan, tenant = 'north', no = 'M-1'): MigrationRecord =>
+export const anOpening = (
+  plan: Plan,
+  { tenant = 'north', no = 'M-1', hours }: { tenant?: string; no?: string; hours?: KnownHours } = {},
+): MigrationRecord =>
   openRun(
     {
       tenant,
@@ -42,6 +50,7 @@ export const anOpening = (plan: Plan, tenant = 'north', no = 'M-1'): MigrationRe
       author: { id: 'author', name: 'Author' },
       workflowId: `migration/${tenant}/${no}`,
       requestId: 'test',
+      ...(hours ? { hours } : {}),
     },
     opening,
   ).record;
@@ -51,22 +60,29 @@ export const twoTables = [
   { name: 'lots', wave: 1, rows: 500 },
 ];
 
-const passed: Answer = { verdict: 'passed', findings: [] };
+export const passed: Answer = { verdict: 'passed', findings: [] };
 const wroteBack: Answer = { ...passed, counts: { applied: 2, lagMs: 10, caughtUp: 1, carried: 2 } };
 /** What a run that goes well answers. */
 export const well: Partial<Record<StepName, Answer>> = {
   probe: { ...passed, tables: twoTables },
   applyDelta: { ...passed, counts: { applied: 3, lagMs: 20, caughtUp: 1 } },
-  lastDelta: { ...passed, counts: { applied: 1, lagMs: 0, caughtUp: 1 } },
+  lastDelta: {
+    ...{ ...passed, counts: { applied: 1, lagMs: 0, caughtUp: 1 } },
+    accounts: [{ name: 'items', read: 101, written: 101, quarantined: 0, merged: 0 }],
+  },
   ...{ applyReverse: wroteBack, closeReverse: wroteBack, returnWrites: wroteBack },
 };
 
 /** What a step answers; an error's message is why it failed. */
 export type Script = (work: Work, record: MigrationRecord) => Answer | Error | undefined;
 
-export const play = (plan: Plan = aPlan()) => {
+/** `hours`: of phases that wait for people; `plan` of the game answers for the SLA engine then. */
+export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
   let now = opening;
-  let state: Carried = begin({ record: anOpening(plan) }, { id: 'migration/north/M-1', runId: 'r1' });
+  let state: Carried = begin(
+    { record: anOpening(plan, hours ? { hours } : {}) },
+    { id: 'migration/north/M-1', runId: 'r1' },
+  );
   let ids = 0;
   const asked: string[] = [];
   const feed = (what: Happening): void => {
@@ -167,7 +183,17 @@ export const play = (plan: Plan = aPlan()) => {
     if (next && next.at <= now) feed({ type: 'deadline' });
   };
   const blocked = (): Blocker[] => state.record.blockers;
+  const planPhase = (): number | undefined => {
+    const { phases } = state.record;
+    const clock = phases.at(-1);
+    if (!clock) return undefined;
+    const answer = plannedBy([planClock(phaseRequest(clock, now), calendars)]);
+    const asked = { index: phases.length - 1, pauses: clock.pauses?.length ?? 0 };
+    feed({ type: 'phase-planned', ...asked, ...answer });
+    return answer.due.dueAt;
+  };
   const game = {
+    plan: planPhase,
     feed,
     say,
     outcome,

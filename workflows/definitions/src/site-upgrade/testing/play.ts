@@ -10,6 +10,7 @@ import type {
   SiteCommandName,
 } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules';
+import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { type SiteTerms, siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
@@ -52,6 +53,7 @@ type Options = {
   schedule?: SiteSchedule;
   terms?: Partial<SiteTerms>;
   asks?: boolean;
+  renewal?: Renewal;
   at?: number;
   /** All windows there are, looked up once; without looking whether the reducer leaves the old state as it was. */
   quick?: readonly OpenWindow[];
@@ -63,7 +65,10 @@ export const play = (options: Options = {}) => {
   let now = at;
   let ids = 0;
   let state: Carried = begin(
-    { record: aSite(site), terms, edition: 2, isFree: !asks },
+    {
+      ...{ record: aSite(site), terms, isFree: !asks },
+      ...(options.renewal ? { renewal: options.renewal } : {}),
+    },
     { id: 'w', runId: 'r' },
     now,
   );
@@ -73,8 +78,13 @@ export const play = (options: Options = {}) => {
     const next = apply(state, what, now);
     if (!options.quick && JSON.stringify(state) !== before)
       throw new Error('the reducer changed the old state');
-    // As once they are in the store; nobody asks for them there.
-    state = options.quick ? { ...next, events: [] } : next;
+    if (options.quick) {
+      // As once they are in the store; nobody asks for them there.
+      next.events = [];
+      // The windows are known: none comes up earlier.
+      delete next.askedAt;
+    }
+    state = next;
   };
   const order = (one: SiteOrder): void => feed({ type: 'order', order: one });
   const say = <N extends SiteCommandName>(
@@ -137,7 +147,7 @@ export const play = (options: Options = {}) => {
   };
   /** Until nothing happens by itself any more, or `until` says so. */
   const run = (script: Script = () => undefined, until: () => boolean = () => false): void => {
-    for (let turns = 0; turns < 2_000; turns += 1) {
+    for (let turns = 0; turns < 20_000; turns += 1) {
       if (until()) return;
       if (state.asking) askWindow();
       else if (!asks && toldOf(state).status === 'asking') order({ name: 'go' });

@@ -2,9 +2,13 @@
  * A whole upgrade played without a server: the reducers of the run, its waves and their sites on one clock, each signal
  * delivered at once, each site with windows of its own. What the outside answers comes from a script.
  */
+import { phaseRequest, plannedBy } from '@perennial/domain/flow/phase-clock/rules';
+import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
 import type { SiteSchedule } from '@perennial/domain/freeze/rules';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import type { Actor } from '@perennial/domain/scope/rules';
+import { planClock } from '@perennial/domain/sla/plan';
+import { calendars } from '@perennial/domain/sla/testing/clocks';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type {
   UpgradeCommand,
@@ -13,16 +17,21 @@ import type {
 } from '@perennial/domain/upgrade/run/commands/rules';
 import { openUpgrade } from '@perennial/domain/upgrade/run/open';
 import type { UpgradeRefusal } from '@perennial/domain/upgrade/run/refusals/rules';
+import type { WaveRun } from '@perennial/domain/upgrade/run/rules';
 import { waveTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
 import type {
   SiteCommand,
   SiteCommandBodies,
   SiteCommandName,
 } from '@perennial/domain/upgrade/site/commands/rules';
+import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules';
+import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { aSite } from '@perennial/domain/upgrade/testing/a-site';
 import { divide, type PlannedWave, type RingedSite } from '@perennial/domain/upgrade/waves/rules';
+import { paceOf, rolloutEnd, type WaveToTime, waveEnd } from '@perennial/domain/upgrade/waves/schedule';
 import type { Outcome } from '../../approval/contract.ts';
+import { refusalOf as siteRefusalOf } from '../../site-upgrade/allow.ts';
 import { apply as applySite, begin as beginSite } from '../../site-upgrade/apply.ts';
 import type { SiteOrder } from '../../site-upgrade/contract.ts';
 import { nextDeadline as siteDeadline } from '../../site-upgrade/deadlines.ts';
@@ -54,14 +63,31 @@ type Options = {
   noticeMs?: number;
   /** Everybody signs at once. */
   signs?: boolean;
+  /** Phases that wait for people count by these. */
+  hours?: KnownHours;
 };
 
-export const playFleet = ({ plan, sites, at, script, step, noticeMs = 0, signs = true }: Options) => {
+export const playFleet = ({
+  sites,
+  at,
+  script,
+  step,
+  noticeMs = 0,
+  signs = true,
+  hours,
+  ...options
+}: Options) => {
+  let { plan } = options;
   let now = at;
   let ids = 0;
   const opening = { tenant: 'north', no: 'U-1', plan, planHash: 'a'.repeat(64) };
   const author = { id: 'author', name: 'Author' };
-  const { record } = openUpgrade({ ...opening, author, workflowId: 'u', requestId: 'test' }, now);
+  const plans = new Map([[opening.planHash, plan]]);
+  const planOf = (hash: string): UpgradePlan => plans.get(hash) ?? plan;
+  const { record } = openUpgrade(
+    { ...opening, author, workflowId: 'u', requestId: 'test', ...(hours ? { hours } : {}) },
+    now,
+  );
   let run: Carried = begin({ record }, { id: 'u', runId: 'r' });
   const waves = new Map<number, Wave>();
   const members = new Map<string, { state: Site; wave: number; told: string }>();
@@ -85,9 +111,12 @@ export const playFleet = ({ plan, sites, at, script, step, noticeMs = 0, signs =
   const startSite = (site: string, wave: number, isFree: boolean): void => {
     const before = members.get(site)?.state;
     if (before && before.record.outcome === undefined) return;
-    const of = before?.record ?? aSite({ site, wave, openedAt: now, updatedAt: now });
+    const { planHash } = run.record;
+    const of = before?.record ?? aSite({ site, wave, planHash, openedAt: now, updatedAt: now });
+    const renewal = renewalOf(of, { run: run.record, plan });
+    const terms = siteTermsOf(planOf(of.planHash));
     const begun = beginSite(
-      { record: of, terms: siteTermsOf(plan), edition: 2, isFree },
+      { record: of, terms, isFree, ...(renewal ? { renewal } : {}) },
       { id: site, runId: 'r' },
       now,
     );
@@ -100,6 +129,14 @@ export const playFleet = ({ plan, sites, at, script, step, noticeMs = 0, signs =
 
   const outcome = (no: string, state: Outcome['state']): void =>
     feed({ type: 'approval', outcome: { no, state, at: now, breakGlass: false, mayNotExecute: [] } });
+
+  const toTime = (wave: WaveRun): WaveToTime => {
+    const of = planned.find(({ number }) => number === wave.number)?.sites ?? [];
+    return {
+      ...wave,
+      sites: sites.filter(({ id }) => of.includes(id)).map(({ schedule }) => schedule ?? always),
+    };
+  };
 
   const answerStep = (name: StepName): void => {
     const said = step?.(name);
@@ -121,13 +158,26 @@ export const playFleet = ({ plan, sites, at, script, step, noticeMs = 0, signs =
         .slice(begun.length)
         .map((wave) => ({ ...waveTermsOf(plan, wave), sites: wave.sites.length }));
     }
-    if (name === 'giveNotice') answer.until = now + noticeMs;
+    if (name === 'giveNotice') {
+      const until = now + noticeMs;
+      answer.until = until;
+      const pace = paceOf(siteTermsOf(plan), 7 * minute);
+      const ends = rolloutEnd(run.record.waves.filter((wave) => !hasBegun(wave)).map(toTime), until, pace);
+      answer.rolloutMs = Math.ceil(1.25 * (ends - until));
+    }
     if (name === 'judgeRehearsal') answer.rehearsedMs = 7 * minute;
     feed({ type: 'answered', key, answer });
   };
 
   /** Everything that takes no time. Answers whether there was anything. */
   const settleRun = (): boolean => {
+    const clock = run.record.phases.at(-1);
+    if (clock?.hours && !clock.due && clock.endedAt === undefined && run.record.pausedAt === undefined) {
+      const answer = plannedBy([planClock(phaseRequest(clock, now), calendars)]);
+      const asked = { index: run.record.phases.length - 1, pauses: clock.pauses?.length ?? 0 };
+      feed({ type: 'phase-planned', ...asked, ...answer });
+      return true;
+    }
     const name = nextStep(run);
     if (name && run.record.pausedAt === undefined) {
       answerStep(name);
@@ -156,6 +206,8 @@ export const playFleet = ({ plan, sites, at, script, step, noticeMs = 0, signs =
       const of = planned.find(({ number }) => number === begun.number)?.sites ?? [];
       const input = { tenant: 'north', upgrade: 'U-1', sites: of, parent: { workflowId: 'u' }, wave: begun };
       waves.set(begun.number, beginWave(input, now));
+      const endsAt = waveEnd(toTime(begun), now, paceOf(siteTermsOf(plan), 7 * minute));
+      feed({ type: 'wave-timed', wave: begun.number, endsAt });
       return true;
     }
     const [sending] = run.sending;
@@ -294,15 +346,36 @@ export const playFleet = ({ plan, sites, at, script, step, noticeMs = 0, signs =
     return refusal;
   };
   /** To one site that its wave has come to. */
-  const sayTo = <N extends SiteCommandName>(site: string, name: N, body: SiteCommandBodies[N]): void => {
+  const sayTo = <N extends SiteCommandName>(
+    site: string,
+    name: N,
+    body: SiteCommandBodies[N],
+  ): SiteRefusal | undefined => {
     startSite(site, members.get(site)?.wave ?? 0, false);
     ids += 1;
-    const command = { id: `c${ids}`, name, actor: lead, receivedAt: now, requestId: 'test', body };
-    feedSite(site, { type: 'command', command: command as SiteCommand });
+    const about = { id: `c${ids}`, name, actor: lead, receivedAt: now, requestId: 'test', body };
+    const command = about as SiteCommand;
+    const state = members.get(site)?.state;
+    const refusal = state && siteRefusalOf(state, command);
+    if (!refusal) feedSite(site, { type: 'command', command });
+    return refusal;
+  };
+  /** What is not there yet follows this plan from now on. */
+  const replan = (next: UpgradePlan, planHash: string): UpgradeRefusal | undefined => {
+    const { planVersion, terms } = run.record;
+    const edit = { planHash, planVersion: planVersion + 1, terms, reason: 'the recipe is mended' };
+    const refusal = say('replan', edit);
+    if (refusal) return refusal;
+    plan = next;
+    plans.set(planHash, next);
+    return undefined;
   };
   return {
     say,
     sayTo,
+    replan,
+    /** As the plan enters it, long before its wave comes to it. */
+    enter: (site: string, wave: number): void => startSite(site, wave, false),
     go,
     did,
     outcome,

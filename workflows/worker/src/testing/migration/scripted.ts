@@ -9,10 +9,12 @@ import type {
   MigrationReportActivities,
   MigrationStepActivities,
 } from '@perennial/definitions/migration/activities';
+import { joined, sinceOf } from '@perennial/domain/flow/parts/rules';
 import { addRows, noRows } from '@perennial/domain/migration/accounts/rules';
 import type { MigrationEvent, MigrationRecord, RowCounts } from '@perennial/domain/migration/run/rules';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
+import { planning } from '../office-hours.ts';
 import { signedByName } from '../signed-by-name.ts';
 
 export type Step = keyof MigrationStepActivities;
@@ -146,13 +148,19 @@ export const scriptedMigration = () => {
     },
     checkRisk: async ({ approval }) =>
       approval.startsWith('signed') ? { by: 'qiu' } : { refused: 'nobody has signed it' },
-    projectMigration: async ({ record, events: written }) => {
-      const { no } = record;
+    projectMigration: async (projection, ...parts) => {
+      const { no } = projection.record;
+      const stored = records.get(no);
+      const since = sinceOf(parts);
+      if (since !== undefined && since !== stored?.rev) return 'unknown';
+      const { record, events: written } = joined(projection, parts, stored && { record: stored, events: [] });
       const known = events.get(no) ?? [];
       events.set(no, [...known, ...written.filter((e) => known.every((k) => k.seq !== e.seq))]);
       if ((records.get(no)?.rev ?? -1) <= record.rev) records.set(no, record);
+      return 'written';
     },
     ...signedByName,
+    ...planning,
   };
 
   return {

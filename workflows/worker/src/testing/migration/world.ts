@@ -1,6 +1,9 @@
 /** Workers for migrations with scripted activities, on queues of their own at the shared server. */
 import { randomUUID } from 'node:crypto';
-import { migrationWorkflow } from '@perennial/definitions/migration/contract';
+import { begin } from '@perennial/definitions/migration/apply';
+import { type MigrationInput, migrationWorkflow } from '@perennial/definitions/migration/contract';
+import type { Carried } from '@perennial/definitions/migration/state';
+import { inParts } from '@perennial/domain/flow/parts/rules';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type {
   MigrationCommandBodies,
@@ -12,6 +15,7 @@ import type { Actor } from '@perennial/domain/scope/rules';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { Client } from '@temporalio/client';
+import { officeHours } from '../office-hours.ts';
 import { type Server, scriptedWorkers } from '../scripted-workers.ts';
 import { waitFor } from '../wait-for.ts';
 import { type ScriptedMigration, scriptedMigration } from './scripted.ts';
@@ -33,7 +37,8 @@ export const startMigrationWorld = async (server: Server) => {
   const workers = await scriptedWorkers(server, 'migration', script.activities);
   const { client, taskQueue } = workers;
 
-  const open = async (plan: Plan = aPlan(), by: Client = client) => {
+  /** `carried`: what an earlier run of the chain hands over. */
+  const open = async (plan: Plan = aPlan(), by: Client = client, carried?: (begun: Carried) => Carried) => {
     const tenant = freshName('north');
     const no = freshName('M');
     const workflowId = migrationWorkflowId(tenant, no);
@@ -47,10 +52,13 @@ export const startMigrationWorld = async (server: Server) => {
         planHash: 'a'.repeat(64),
         author: { id: 'author', name: 'Author' },
         requestId: 'test',
+        hours: officeHours,
       },
       Date.now(),
     );
-    await by.workflow.start(migrationWorkflow, { workflowId, taskQueue, args: [{ record }] });
+    const input: MigrationInput = { record };
+    if (carried) input.carried = carried(begin(input, { id: workflowId, runId: '' }));
+    await by.workflow.start(migrationWorkflow, { workflowId, taskQueue, args: inParts(input) });
     const handle = client.workflow.getHandle(workflowId);
     const say = <N extends MigrationCommandName>(command: N, body: MigrationCommandBodies[N], actor = lead) =>
       handle.executeUpdate(command, {

@@ -7,6 +7,7 @@ import type {
   SiteStepActivities,
 } from '@perennial/definitions/site-upgrade/activities';
 import type { UpgradeActivities, UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
+import { joined } from '@perennial/domain/flow/parts/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { waveTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
@@ -16,6 +17,7 @@ import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { divide, type PlannedWave } from '@perennial/domain/upgrade/waves/rules';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
+import { planning } from '../office-hours.ts';
 import { signedByName } from '../signed-by-name.ts';
 
 export type Asked = { no: string; site: string; what: string; attempt: number };
@@ -56,7 +58,9 @@ export const scriptedUpgrade = () => {
     giveNotice: async () => ({ findings: [], until: Date.now() }),
     reviewUpgrade: async () => ({ findings: [] }),
   };
-  const records: Omit<SiteActivities & UpgradeActivities, keyof typeof steps> & ApprovalActivities = {
+  const records: Omit<SiteActivities & UpgradeActivities, keyof typeof steps> &
+    ApprovalActivities &
+    typeof planning = {
     openSite: async ({ tenant, upgrade, site }) => {
       const { plan, waves } = planOf(upgrade);
       const wave = waves.find((w) => w.sites.includes(site))?.number ?? 0;
@@ -66,6 +70,7 @@ export const scriptedUpgrade = () => {
       const record = known ?? { ...plannedSite(place, Date.now()), seq: 1, rev: 1 };
       return { record, terms: siteTermsOf(plan) };
     },
+    openSitePart: () => Promise.reject(new Error('no site of a test is as long as that')),
     nextWindow: async ({ upgrade, site, at }) => {
       const key = `${upgrade}/${site}`;
       const opening = opens.get(key) ?? at + (closedMs.get(upgrade) ?? 0);
@@ -73,13 +78,17 @@ export const scriptedUpgrade = () => {
       const from = Math.max(at, opening);
       return { window: { from, to: from + 864_000_000, endsWith: 'window' } };
     },
-    projectSite: async ({ record }) => {
+    projectSite: async (projection, ...parts) => {
+      const { record } = joined(projection, parts);
       const left = away.get(record.upgrade) ?? 0;
       away.set(record.upgrade, left - 1);
       if (left > 0) throw new Error('the store is away');
       sites.set(`${record.upgrade}/${record.site}`, record);
     },
-    sitesOfWave: async ({ no, wave }) => planOf(no).waves.find((w) => w.number === wave)?.sites ?? [],
+    openWave: async ({ no, wave, at }) => ({
+      sites: planOf(no).waves.find((w) => w.number === wave)?.sites ?? [],
+      endsAt: at + 3_600_000,
+    }),
     draftUpgradeApproval: async ({ tenant, no, approval, gate, attempt, author, openedAt, ...of }) =>
       anApproval({
         ...{ tenant, no: approval, gate, attempt, author, openedAt, seq: 0 },
@@ -88,10 +97,12 @@ export const scriptedUpgrade = () => {
         policy: aPolicy({ seats: [{ role: 'qa', count: 1 }], need: 1 }),
         workflow: { id: approvalWorkflowId(tenant, approval) },
       }),
-    projectUpgrade: async ({ record }) => {
+    projectUpgrade: async (projection, ...parts) => {
+      const { record } = joined(projection, parts);
       runs.set(record.no, record);
     },
     ...signedByName,
+    ...planning,
   };
   return {
     activities: { flow: records, io: steps },

@@ -11,6 +11,7 @@ import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { siteUpgradeWorkflowId, upgradeWorkflowId } from '@perennial/temporal/ids';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { Client } from '@temporalio/client';
+import { officeHours } from '../office-hours.ts';
 import { type Server, scriptedWorkers } from '../scripted-workers.ts';
 import { waitFor } from '../wait-for.ts';
 import { scriptedUpgrade } from './scripted.ts';
@@ -32,7 +33,10 @@ export const startUpgradeWorld = async (server: Server) => {
     const no = freshName('U');
     const workflowId = upgradeWorkflowId(tenant, no);
     const author = { id: 'author', name: 'Author' };
-    const opening = { tenant, no, plan, planHash: 'a'.repeat(64), author, workflowId, requestId: 'test' };
+    const opening = {
+      ...{ tenant, no, plan, planHash: 'a'.repeat(64), author, workflowId, requestId: 'test' },
+      hours: officeHours,
+    };
     const { record } = openUpgrade(opening, Date.now());
     script.plan(no, plan, sites);
     await client.workflow.start(upgradeWorkflow, { workflowId, taskQueue, args: [{ record }] });

@@ -211,7 +211,11 @@ const suite = (engine: string, start: () => Promise<Legacy>): void => {
   });
 
   test('a table that was emptied and filled again in the new system is so in the old one, too', async () => {
-    const { table, way } = await flipped('emptied');
+    const table = await create('emptied');
+    // One that numbers its rows itself takes them with the numbers they have.
+    if (engine === 'PostgreSQL')
+      await legacy.run(`ALTER TABLE ${table} ALTER id ADD GENERATED ALWAYS AS IDENTITY`);
+    const way = await begin(table, planOf(table));
     await world.target.query(`TRUNCATE ${table}`);
     await world.target.query(`INSERT INTO ${table} VALUES (3, 'new', 3), (99, 'more', 9)`);
     await way.carry();

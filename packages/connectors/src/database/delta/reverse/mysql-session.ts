@@ -6,13 +6,15 @@ import { introspect } from '../../mysql/introspect.ts';
 import { type CatalogColumn, kindOf } from '../../mysql/kinds.ts';
 import { endSession, openSession, textRows } from '../../mysql/session.ts';
 import { SourceError } from '../../source-error.ts';
-import { encoderOf, Unwritable } from '../../text-encoder.ts';
+import { encoderOf, newTextEncoder, Unwritable } from '../../text-encoder.ts';
 import { notedColumn } from '../source/mysql-key.ts';
 import type { WriteSession } from './write-session.ts';
 
 /** What the server says against a value or against a row. Source: MariaDB documentation, "MariaDB Error Codes". */
 const refusals = new Set([
   'ER_DUP_ENTRY',
+  // A trigger's own SIGNAL.
+  'ER_SIGNAL_EXCEPTION',
   'ER_BAD_NULL_ERROR',
   'ER_NO_DEFAULT_FOR_FIELD',
   'ER_TRUNCATED_WRONG_VALUE',
@@ -36,15 +38,16 @@ const ownBytes = (
   { charset, collation }: CatalogColumn,
   text: string,
   encoding: Encoding | undefined,
+  encoder = encoderOf,
 ): string | undefined =>
   encoding !== undefined && collation !== undefined && (charset === 'latin1' || charset === 'ascii')
-    ? literalIn(charset, collation, encoderOf(encoding)(text))
+    ? literalIn(charset, collation, encoder(encoding)(text))
     : undefined;
 
 const assigned = (column: CatalogColumn, text: string | null, encoding: Encoding | undefined): string => {
   if (text === null) return 'NULL';
   const kind = kindOf(column);
-  if (kind === 'text') return ownBytes(column, text, encoding) ?? literal(text);
+  if (kind === 'text') return ownBytes(column, text, encoding, newTextEncoder) ?? literal(text);
   // The session's zone is UTC, and a value that names its own is refused.
   if (kind === 'timestamptz') return literal(text.replace(/\+00$/, ''));
   if (kind === 'bytes' && /^\\x([0-9a-f]{2})*$/i.test(text)) return `x'${text.slice(2)}'`;
@@ -80,6 +83,7 @@ export const mysqlWriter = async (options: {
     run,
     ident,
     qualified: (table) => qualified(database, table),
+    ownNumbers: '',
     value: (table, name, text) => assigned(columnOf(table, name), text, options.encoding),
     keyValue: (table, name, text) => {
       const column = columnOf(table, name);

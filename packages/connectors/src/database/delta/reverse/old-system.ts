@@ -82,7 +82,7 @@ export const openOldSystem = async (session: WriteSession, run: string): Promise
   const insert = async (to: string, values: Values): Promise<void> => {
     const columns = [...values];
     await session.run(
-      `INSERT INTO ${qualified(to)} (${columns.map(([column]) => ident(column)).join(', ')})
+      `INSERT INTO ${qualified(to)} (${columns.map(([column]) => ident(column)).join(', ')})${session.ownNumbers}
        VALUES (${columns.map(([column, value]) => session.value(to, column, value)).join(', ')})`,
     );
   };

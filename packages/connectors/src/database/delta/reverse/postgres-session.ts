@@ -1,7 +1,8 @@
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import { isAboutData } from '../../is-refused.ts';
 import { byteLiteral, ident, literal, qualified } from '../../postgres/identifier.ts';
 import { openSession, textRows } from '../../postgres/session.ts';
-import { encoderOf, Unwritable } from '../../text-encoder.ts';
+import { encoderOf, newTextEncoder, Unwritable } from '../../text-encoder.ts';
 import { shapeOf } from '../target-rows.ts';
 import type { WriteSession } from './write-session.ts';
 
@@ -19,18 +20,25 @@ export const postgresWriter = async (options: {
     schema,
     ...(timeZone === undefined ? {} : { timeZone }),
   });
-  const [about] = await textRows(client, 'SHOW server_encoding');
-  const encode = encoderOf(encoding);
-  const written = about?.[0] === 'SQL_ASCII' ? (text: string) => byteLiteral(encode(text)) : literal;
+  // Before version 10 no table numbers its rows itself, and the words are unknown.
+  const [about] = await textRows(
+    client,
+    "SELECT current_setting('server_encoding'), current_setting('server_version_num')::int >= 100000",
+  );
   // A text takes the type of the column it is written to or compared with.
-  const quoted = (_table: string, _column: string, text: string | null): string =>
-    text === null ? 'NULL' : written(text);
+  const quoted = (encoder: typeof encoderOf) => {
+    const encode = encoder(encoding);
+    const written = about?.[0] === 'SQL_ASCII' ? (text: string) => byteLiteral(encode(text)) : literal;
+    return (_table: string, _column: string, text: string | null): string =>
+      text === null ? 'NULL' : written(text);
+  };
   return {
     run: (sql) => textRows(client, sql),
     ident,
     qualified: (table) => qualified(schema, table),
-    value: quoted,
-    keyValue: quoted,
+    ownNumbers: about?.[1] === 't' ? ' OVERRIDING SYSTEM VALUE' : '',
+    value: quoted(newTextEncoder),
+    keyValue: quoted(encoderOf),
     references: async (table) => (await shapeOf(client, schema, table)).references,
     guarded: async (work) => {
       await client.query('SAVEPOINT perennial_row');
@@ -46,7 +54,7 @@ export const postgresWriter = async (options: {
     refusal: (error) => {
       if (error instanceof Unwritable) return { code: 'encoding', message: error.message };
       if (!(error instanceof Error && 'code' in error && typeof error.code === 'string')) return undefined;
-      return /^2[23]/.test(error.code) ? { code: error.code, message: error.message } : undefined;
+      return isAboutData(error.code) ? { code: error.code, message: error.message } : undefined;
     },
     close: () => client.end(),
   };

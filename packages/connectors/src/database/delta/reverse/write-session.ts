@@ -6,6 +6,8 @@ export type WriteSession = {
   run: (sql: string) => Promise<(string | null)[][]>;
   ident: (name: string) => string;
   qualified: (table: string) => string;
+  /** Stands before VALUES, so that a key which the table numbers itself keeps the number it has in the new system. */
+  ownNumbers: string;
   /** A value as it is assigned. Throws what `refusal` knows where the column cannot hold it. */
   value: (table: string, column: string, text: string | null) => string;
   /** A value as it is compared with a column of the key, so that its index is used and numbers stay exact. */

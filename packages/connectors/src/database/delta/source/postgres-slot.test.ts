@@ -105,6 +105,11 @@ test('a table whose log does not name its rows is refused before anything is set
   );
   expect(await fixture().left('unnamed')).toBe(false);
   await source.close();
+  // Its key is no identity: once published, the table would refuse its users' changes.
+  await admin.query('CREATE TABLE unhurried (id int PRIMARY KEY DEFERRABLE)');
+  const late = await open([{ table: 'unhurried', key: ['id'] }], 'unhurried');
+  await expect(late.begin()).rejects.toThrow('unhurried: the log does not tell "id"');
+  await late.close();
   const keyless = await open([{ table: 'unnamed', key: [] }], 'unnamed');
   await expect(keyless.begin()).rejects.toThrow('unnamed has no key');
   await keyless.close();

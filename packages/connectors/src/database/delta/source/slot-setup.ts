@@ -2,28 +2,9 @@ import type pg from 'pg';
 import { ident, qualified } from '../../postgres/identifier.ts';
 import { textRows } from '../../postgres/session.ts';
 import { CannotFollow, type Followed } from '../ports.ts';
+import { replicaIdentities } from './replica-identity.ts';
 
 type Setup = { name: string; schema: string; tables: readonly Followed[] };
-
-const list = (json: string | null | undefined): string[] => {
-  const all: unknown = JSON.parse(json ?? '[]');
-  return Array.isArray(all) ? all.map(String) : [];
-};
-
-/** The columns by which the log names a row: of the identity's index, or all of them. */
-const identityOf = async (client: pg.Client, schema: string, table: string): Promise<string[]> => {
-  const [row] = await textRows(
-    client,
-    `SELECT c.relreplident, (SELECT json_agg(a.attname) FROM pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
-         AND (c.relreplident = 'f' OR a.attnum = ANY (i.indkey)))
-     FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-     LEFT JOIN pg_index i ON i.indrelid = c.oid AND CASE c.relreplident WHEN 'd' THEN i.indisprimary WHEN 'i' THEN i.indisreplident END
-     WHERE n.nspname = $1 AND c.relname = $2`,
-    [schema, table],
-  );
-  if (row === undefined) throw new CannotFollow(`there is no table ${schema}.${table} to follow`);
-  return list(row[1]);
-};
 
 const mustBeLogical = async (client: pg.Client): Promise<void> => {
   const [row] = await textRows(client, "SELECT current_setting('wal_level')");
@@ -34,12 +15,18 @@ const mustBeLogical = async (client: pg.Client): Promise<void> => {
 };
 
 const mustNameRows = async (client: pg.Client, { schema, tables }: Setup): Promise<void> => {
+  const identities = await replicaIdentities(
+    client,
+    schema,
+    tables.map(({ table }) => table),
+  );
   for (const { table, key } of tables) {
     if (key.length === 0)
       throw new CannotFollow(
         `${table} has no key, so a changed row cannot be found again; copy it after the freeze`,
       );
-    const identity = await identityOf(client, schema, table);
+    const identity = identities[table];
+    if (identity === undefined) throw new CannotFollow(`there is no table ${schema}.${table} to follow`);
     const missing = key.filter((column) => !identity.includes(column));
     if (missing.length > 0)
       throw new CannotFollow(

@@ -5,6 +5,8 @@ import { expect } from 'vitest';
 import type { SourcePort } from '../../ports.ts';
 import { openSession, textRows } from '../../postgres/session.ts';
 import { type Copy, CopyWorld, sameRow } from '../../testing/copy-world.ts';
+import { verifyTouched } from '../../verify/verify-touched.ts';
+import { verifyWhole } from '../../verify/verify-whole.ts';
 import { type CatchUp, catchUp } from '../catch-up.ts';
 import { type DeltaTable, type OpenDelta, openDelta } from '../open-delta.ts';
 import type { ChangeSource } from '../ports.ts';
@@ -68,6 +70,7 @@ export class Following {
       await this.world.plan(this.run, copy);
       await Promise.all(Array.from({ length: lanes }, () => this.world.lane(this.run, copy)));
     }
+    for (const copy of this.copies) await verifyWhole(this.world.gate(this.run, copy));
   }
 
   /** As a worker that has just been started. */
@@ -82,7 +85,10 @@ export class Following {
     return catchUp(delta, { source: this.world.source, signal: never, changes, limit: 100, ...over });
   }
 
-  /** Sums agree with the target read back, and every row of the source is accounted for. */
+  /**
+   * Sums agree with the target read back, and every row of the source is accounted for. So the gate behind the freeze finds,
+   * by what was written since the copy alone.
+   */
   async settled(): Promise<void> {
     for (const copy of this.copies) {
       expect(await this.world.differences(this.run, copy), copy.spec.table).toEqual(
@@ -104,6 +110,11 @@ export class Following {
         { read: row?.[0], written: row?.[1], quarantined: row?.[2], merged: row?.[3] },
         copy.spec.table,
       ).toEqual({ read: `${source}`, written: there?.[0], quarantined: held?.[0], merged: '0' });
+      const checks = await verifyTouched(this.world.gate(this.run, copy));
+      expect(
+        checks.map(({ id, verdict }) => `${id} ${verdict}`),
+        copy.spec.table,
+      ).toEqual(['counts passed', 'checksum passed', 'rows passed', 'touched passed']);
     }
   }
 

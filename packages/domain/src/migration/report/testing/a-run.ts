@@ -96,11 +96,30 @@ export const someMeasured = (): Measured[] => [
     ],
     rows: { read: 100, written: 98, quarantined: 1, merged: 1 },
     held: [{ rule: 'name.none', state: 'waived', rows: 1, why: 'stays in the archive', by: 'lei' }],
+    rules: [
+      { rule: 'name.none', column: 'name', fixed: 0, warned: 0, rejected: 1 },
+      { rule: 'trim', column: 'name', fixed: 12, warned: 0, rejected: 0 },
+      { rule: 'old', column: '', fixed: 0, warned: 3, rejected: 0 },
+    ],
   },
   {
     ...{ load: 'rehearsal-1', part: 'table', table: 'items', at: after(8) },
     checks: [passed('L0', 'counts', 'fine')],
     rows: { read: 90, written: 90, quarantined: 0, merged: 0 },
+    rules: [{ rule: 'trim', column: 'name', fixed: 11, warned: 0, rejected: 0 }],
+  },
+  {
+    ...{ load: 'source', part: 'profile', table: 'items', at: after(3), checks: [] },
+    profile: {
+      ...{ rows: 100, rejected: 1, repeatedKeys: 1, orphans: 4 },
+      columns: [
+        {
+          ...{ column: 'fid', type: 'bigint', nulls: 0, empty: 0, longest: 4 },
+          ...{ range: [1, 2_000], undecodable: 0, control: 0 },
+        },
+        { column: 'fname', type: 'varchar(40)', nulls: 7, empty: 2, longest: 38, undecodable: 3, control: 0 },
+      ],
+    },
   },
 ];
 

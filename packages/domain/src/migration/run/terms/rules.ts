@@ -1,8 +1,11 @@
 /** What a plan says about the run itself; all the workflow knows of it besides its hash. */
+import type { PhaseHours } from '../../../flow/phase-plan/rules.ts';
 import type { Phase, Plan } from '../../plan/rules.ts';
 
 export type RunTerms = {
   plannedMs: Record<Phase, number>;
+  /** Of phases that do not count around the clock. */
+  hours?: Partial<Record<Phase, PhaseHours>>;
   /** Lanes of one table. */
   lanes: number;
   rehearsals: number;
@@ -40,7 +43,11 @@ const usualMs: Record<Phase, number> = {
 export const termsOf = (plan: Plan): RunTerms => {
   const { approvals, cutover } = plan;
   const said = Object.fromEntries(
-    Object.entries(plan.phases ?? {}).map(([phase, { plannedMs: ms }]) => [phase, ms]),
+    Object.entries(plan.phases ?? {}).flatMap(([phase, { plannedMs: ms, workingDays }]) => {
+      // Of working days the calendar says what they take.
+      const planned = ms ?? (workingDays === undefined ? undefined : workingDays * day);
+      return planned === undefined ? [] : [[phase, planned]];
+    }),
   );
   const plannedMs = { ...usualMs, hypercare: plan.hypercareMs ?? usualMs.hypercare, ...said };
   return {

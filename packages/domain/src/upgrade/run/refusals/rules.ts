@@ -2,7 +2,7 @@
 export const upgradeRefusals = {
   'state.ready': 'the upgrade has not begun: start it first',
   'state.started': 'the upgrade has begun already',
-  'state.over': 'the upgrade has ended and takes nothing more',
+  'state.over': 'the upgrade has ended; all it takes is a rollback, which brings its sites back',
   'state.paused': 'it is paused already; resume it',
   'state.notPaused': 'it is not paused',
   'state.aborting': 'it is being called off; a retry takes up again what failed in that',

@@ -1,42 +1,69 @@
 /** What the workflows of an upgrade are given of its plan. */
 import type { PolicyId } from '../../../approval/rules.ts';
-import { policyOfRisk } from '../../../change/rules.ts';
+import { policyOfRisk, type RiskClass } from '../../../change/rules.ts';
+import { type KnownHours, phaseHours, saidMs } from '../../../flow/phase-plan/of-plan.ts';
 import type { UpgradePlan } from '../../plan/rules.ts';
+import { siteTermsOf } from '../../site/terms/rules.ts';
 import type { PlannedWave } from '../../waves/rules.ts';
-import type { UpgradePhase } from '../rules.ts';
+import { type UpgradePhase, upgradePhases } from '../rules.ts';
 import type { UpgradeTerms, WaveTerms } from './rules.ts';
 
 const hour = 3_600_000;
 const day = 24 * hour;
 
-const plannedMs: Record<UpgradePhase, number> = {
+/** The one of the rollout follows from its windows once there is a date for it. */
+const usualMs: Omit<Record<UpgradePhase, number>, 'rehearsal'> = {
   impact: hour,
-  rehearsal: day,
   approval: 3 * day,
-  notice: 21 * day,
+  notice: day,
   rollout: 90 * day,
   review: 7 * day,
 };
+
+/** There and back at one site, after a day in which its window opens. */
+const rehearsalMs = (plan: UpgradePlan): number =>
+  Object.values(siteTermsOf(plan).plannedMs).reduce((sum, ms) => sum + ms, day);
+
+/** Phases that wait for people. In the one of the notice the waiting itself is no time of theirs. */
+export const waitingPhases: Partial<Record<UpgradePhase, { workingDays?: number }>> = {
+  impact: {},
+  approval: { workingDays: 3 },
+  notice: { workingDays: 1 },
+  review: { workingDays: 5 },
+};
+
+const policyOfFleet = {
+  standard: 'fleet',
+  normal: 'fleet',
+  major: 'major-fleet',
+  emergency: 'emergency-change',
+} as const satisfies Record<RiskClass, PolicyId>;
 
 /**
  * Who signs for the plan. Owners of several customers cannot sign for each other: then the vendor's own people do, and each
  * customer is heard by its notice.
  */
+export const leastPolicyOf = (risk: RiskClass, customer?: string): PolicyId =>
+  (customer === undefined ? policyOfFleet : policyOfRisk)[risk];
+
 export const planPolicyOf = (
   { approvals, risk }: Pick<UpgradePlan, 'approvals' | 'risk'>,
   customer?: string,
-): PolicyId => approvals?.plan ?? (customer === undefined ? 'fleet' : policyOfRisk[risk]);
+): PolicyId => approvals?.plan ?? leastPolicyOf(risk, customer);
 
-/** `customer`: the only one concerned. */
-export const upgradeTermsOf = (plan: UpgradePlan, customer?: string): UpgradeTerms => {
+/** `customer`: the only one concerned. `known`: by which hours phases count; absent: each counts around the clock. */
+export const upgradeTermsOf = (plan: UpgradePlan, customer?: string, known?: KnownHours): UpgradeTerms => {
   const passFreeze = plan.approvals?.passFreeze;
+  const { phases = {} } = plan;
   return {
-    plannedMs,
+    plannedMs: { ...usualMs, rehearsal: rehearsalMs(plan), ...saidMs(upgradePhases, phases) },
+    ...(known ? { hours: phaseHours(upgradePhases, phases, waitingPhases, known) } : {}),
     policies: {
       plan: planPolicyOf(plan, customer),
       ...(passFreeze === undefined ? {} : { 'pass-freeze': passFreeze }),
     },
     rehearsal: plan.rehearsal.site,
+    ...(plan.startAt === undefined ? {} : { startAt: Date.parse(plan.startAt) }),
   };
 };
 

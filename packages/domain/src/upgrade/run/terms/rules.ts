@@ -1,5 +1,6 @@
 /** What a plan says about the run itself; all the workflow knows of it besides its hash. */
 import type { PolicyId } from '../../../approval/rules.ts';
+import type { PhaseHours } from '../../../flow/phase-plan/rules.ts';
 import type { UpgradeGate, UpgradePhase } from '../rules.ts';
 
 /** A wave as its workflow has to know it. */
@@ -14,7 +15,11 @@ export type WaveTerms = {
 
 export type UpgradeTerms = {
   plannedMs: Record<UpgradePhase, number>;
+  /** Of phases that do not count around the clock. */
+  hours?: Partial<Record<UpgradePhase, PhaseHours>>;
   policies: Partial<Record<UpgradeGate, PolicyId>>;
   /** Where it is rehearsed. */
   rehearsal: string;
+  /** No site begins before. */
+  startAt?: number;
 };

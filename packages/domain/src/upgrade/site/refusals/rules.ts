@@ -9,6 +9,11 @@ export const siteRefusals = {
   'site.down': 'users are off the system: roll it back instead',
   'site.soaking': 'users are on the new version already: roll it back instead',
   'site.over': 'the site has ended: retry takes it up again',
+  'plan.unsigned':
+    'the plan of the upgrade is not signed as it is now, and nothing begins before: have it signed (`perennial upgrade show` names the approval), then retry',
+  'plan.leftOut':
+    'the plan of the upgrade leaves this site out by now: `perennial upgrade replan` with it, or open another upgrade for it',
+  'notice.running': 'customers have been promised notice of the new plan: retry once it has ended',
   'blocker.none': 'nothing stands in the way of this site',
   'finding.none': 'there is no such finding that may be accepted; read the blockers of the site',
   'window.past': 'the window has to end in the future, and within seven days',

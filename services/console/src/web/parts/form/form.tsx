@@ -4,7 +4,7 @@ import type { FieldFault } from '@perennial/domain/errors';
 import { useMutation } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
 import { Problem } from '../../data/http.ts';
-import { useWords } from '../../words/lang.tsx';
+import { useLang, useWords } from '../../words/lang.tsx';
 import { words } from '../../words/words.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../approval-needed.tsx';
 import { type Field, type Form, isOptional, type Values } from './fields.ts';
@@ -75,7 +75,11 @@ export const FieldsForm = <B extends object, T>({
   const [key, setKey] = useState(() => crypto.randomUUID());
   const { mutate, isPending, error } = useMutation({ mutationFn: () => send(bodyOf(values), key) });
   const shown = fields.filter(({ when }) => when?.(values) ?? true);
-  const faults = error instanceof Problem ? (error.body.errors ?? []) : [];
+  const { lang } = useLang();
+  const given = error instanceof Problem ? (error.body.errors ?? []) : [];
+  const faults = given.map(({ zh, ...fault }) =>
+    zh !== undefined && lang === 'zh-CN' ? { ...fault, message: zh } : fault,
+  );
   const elsewhere = faults.filter((fault) => !shown.some((field) => faultOf([fault], field) !== undefined));
   const change = (name: string, value: string): void => {
     setValues((before) => ({ ...before, [name]: value }));

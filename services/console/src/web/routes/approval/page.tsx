@@ -4,9 +4,11 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { type Approval, approvalQuery } from '../../data/approvals.ts';
 import { useNameOf } from '../../data/directory.ts';
+import { upgradeQuery } from '../../data/upgrades.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
+import { PlanWarnings } from '../../parts/plan-warnings.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Statement } from '../../parts/statement.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
@@ -27,6 +29,8 @@ const said = words({
   opened: ['发起时间', 'Asked for'],
   deadline: ['截止时间', 'Deadline'],
   window: ['执行窗口', 'Approved for'],
+  reviewBy: ['事后复核截止', 'To be reviewed by'],
+  reviewed: ['事后复核', 'Reviewed by'],
   signatures: ['签名', 'Signatures'],
   history: ['此前的决定', 'Decisions before'],
 });
@@ -37,6 +41,7 @@ const About = ({ approval }: { approval: Approval }) => {
   const w = useWords(said);
   const nameOf = useNameOf();
   const { subject, record, policy, window } = approval;
+  const due = approval.breakGlass ?? approval.retrospective;
   return (
     <Facts
       rows={[
@@ -56,9 +61,17 @@ const About = ({ approval }: { approval: Approval }) => {
             </span>
           ),
         ],
+        [w.reviewBy, due && !due.review && <Instant key="due" at={due.reviewDueAt} />],
+        [w.reviewed, due?.review?.by.name],
       ]}
     />
   );
+};
+
+const UpgradeWarnings = ({ no }: { no: string }) => {
+  const { data: run, error, refetch } = useQuery(upgradeQuery(no));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  return <PlanWarnings warnings={run?.warnings} />;
 };
 
 export const ApprovalPage = () => {
@@ -79,6 +92,7 @@ export const ApprovalPage = () => {
         <Grid.Col span={{ base: 12, md: 7 }}>
           <Stack>
             <Statement statement={approval.statement} />
+            {approval.subject.type === 'upgrade' ? <UpgradeWarnings no={approval.subject.id} /> : null}
             <Signing key={approval.no} approval={approval} />
             <About approval={approval} />
           </Stack>

@@ -26,6 +26,7 @@ const approval = (over: Partial<Approval> = {}): Approval => ({
   rev: 1,
   window: undefined,
   breakGlass: undefined,
+  retrospective: undefined,
   openedAt: '2026-01-05T08:00:00+08:00',
   updatedAt: '2026-01-05T08:00:00+08:00',
   approvedAt: undefined,
@@ -81,6 +82,13 @@ test('an emergency approval is reviewed by somebody else', () => {
   const qa = ['qa' as const];
   expect(waysFor(alone, { id: 'su', roles: qa }, now)).toEqual([{ purpose: 'review' }]);
   expect(waysFor(alone, { id: 'bo', roles: qa }, now)).toEqual([]);
+  const retrospective = { reviewDueAt: breakGlass.reviewDueAt, overdueAt: undefined, review: undefined };
+  const quick = approval({
+    ...{ state: 'executing', retrospective, signatures: [signature('bo')] },
+    missing: [{ role: 'qa', count: 1 }],
+  });
+  expect(waysFor(quick, { id: 'su', roles: qa }, now)).toEqual([{ purpose: 'review' }]);
+  expect(waysFor(quick, { id: 'bo', roles: qa }, now)).toEqual([]);
 });
 
 test('who has nothing to sign is told why', () => {

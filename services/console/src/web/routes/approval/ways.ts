@@ -12,9 +12,12 @@ const holdsOne = ({ roles }: Reader, wanted: readonly Role[] = []): boolean =>
 
 /** `now`: epoch ms. The service judges again; this only keeps what would be refused off the page. */
 export const waysFor = (approval: Approval, me: Reader, now: number): Way[] => {
-  const { waitsForMe, missing, delegations, breakGlass, policy, state, author } = approval;
+  const { waitsForMe, missing, delegations, breakGlass, retrospective, signatures, policy, state, author } =
+    approval;
   const isMissing = (role: Role): boolean => missing.some((seat) => seat.role === role);
-  const own: Way[] = waitsForMe && me.roles.some(isMissing) ? [{ purpose: 'approve' }] : [];
+  // One that has begun waits for its review alone, whatever seats were left empty.
+  const own: Way[] =
+    state === 'pending' && waitsForMe && me.roles.some(isMissing) ? [{ purpose: 'approve' }] : [];
   const forOthers = delegations
     .filter(({ to, role, since, until }) => {
       const inForce = Date.parse(since) <= now && now < Date.parse(until);
@@ -25,10 +28,16 @@ export const waysFor = (approval: Approval, me: Reader, now: number): Way[] => {
     state === 'pending' && author.id !== me.id && holdsOne(me, policy.breakGlass?.roles)
       ? [{ purpose: 'break-glass' }]
       : [];
+  const due = breakGlass ?? retrospective;
+  const hadPart = breakGlass
+    ? breakGlass.by.id === me.id
+    : signatures.some(({ by, onBehalfOf, void: gone }) => !gone && [by.id, onBehalfOf?.id].includes(me.id));
   const review: Way[] =
-    breakGlass &&
-    !breakGlass.review &&
-    breakGlass.by.id !== me.id &&
+    due &&
+    !due.review &&
+    !hadPart &&
+    author.id !== me.id &&
+    approval.executor?.id !== me.id &&
     holdsOne(me, policy.breakGlass?.reviewers)
       ? [{ purpose: 'review' }]
       : [];

@@ -10,6 +10,7 @@ import { useNumber } from '../../parts/number.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { PhaseLine } from '../../parts/phase-line.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { useFinding } from '../../words/findings.ts';
 import { useLang, useWords } from '../../words/lang.tsx';
 import { phaseWords } from '../../words/migration.ts';
 import { flowColors, runStateWords } from '../../words/run.ts';
@@ -19,6 +20,7 @@ import { Blockers } from './blockers.tsx';
 import { Checks } from './checks.tsx';
 import { CutoverCard } from './cutover.tsx';
 import { HeldRows } from './held.tsx';
+import { RuleCounts } from './rule-counts.tsx';
 import { tabs } from './search.ts';
 import { Share, Tables } from './tables.tsx';
 
@@ -29,6 +31,7 @@ const said = words({
   all: ['全部数据', 'All data'],
   rate: [(rows: string) => `${rows} 行/秒`, (rows: string) => `${rows} rows/s`],
   left: [(time: string) => `剩余 ${time}`, (time: string) => `${time} left`],
+  heldUp: ['进度受限', 'Held up'],
   report: ['报告：', 'Report:'],
   temporal: ['在 Temporal 中查看流程', 'The workflow in Temporal UI'],
 });
@@ -70,6 +73,7 @@ export const MigrationPage = () => {
   const phaseNames = useWords(phaseWords);
   const time = useWords(durationWords);
   const digits = useNumber();
+  const told = useFinding();
   const { can } = useMe();
   const { data: run, error, refetch } = useQuery(runQuery(no));
   const { data: progress } = useProgress(no);
@@ -111,6 +115,11 @@ export const MigrationPage = () => {
                 <Share of={total} name={w.all} />
               </Paper>
             ) : null}
+            {progress.heldUp.map(({ table, reason }) => (
+              <Text key={`${table} ${reason}`} size="sm" c="orange" role="status">
+                {[w.heldUp, table, told(reason)].filter(Boolean).join(' · ')}
+              </Text>
+            ))}
             <Tabs
               value={tab}
               keepMounted={false}
@@ -130,6 +139,7 @@ export const MigrationPage = () => {
               </Tabs.List>
               <Tabs.Panel value="tables">
                 <Tables progress={progress} />
+                {run.ruleCounts ? <RuleCounts counts={run.ruleCounts} /> : null}
               </Tabs.Panel>
               {can('migration.rows') ? (
                 <Tabs.Panel value="held">

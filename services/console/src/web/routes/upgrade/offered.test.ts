@@ -1,3 +1,4 @@
+import { noSites } from '@perennial/domain/upgrade/run/rules';
 import { expect, test } from 'vitest';
 import { offeredAt, offeredFor } from './offered.ts';
 
@@ -6,9 +7,21 @@ const run = { phases: [], blockers: [], waves: [] };
 const phase = { phase: 'rollout' as const, plannedMs: 1, startedAt: at, pausedMs: 0 };
 const blocker = { step: 'verify', reason: 'a check failed', since: at, waivable: false };
 
-test('an upgrade that was opened waits for its start; one that is over takes nothing', () => {
+test('an upgrade that was opened waits for its start; one that is over takes its sites back', () => {
   expect(offeredFor(run)).toEqual(['start', 'abort']);
-  expect(offeredFor({ ...run, phases: [phase], outcome: 'closed' })).toEqual([]);
+  const over = { ...run, phases: [phase], outcome: 'closed' as const };
+  expect(offeredFor(over)).toEqual([]);
+  const sites = { ...noSites, total: 2, done: 1, skipped: 1 };
+  const wave = {
+    number: 1,
+    name: 'all',
+    parallel: 5,
+    soakMs: 0,
+    maxFailed: 0,
+    state: 'done' as const,
+    sites,
+  };
+  expect(offeredFor({ ...over, waves: [wave] })).toEqual(['rollback']);
 });
 
 test('under way it can be paused; what stands in the way can be tried again', () => {

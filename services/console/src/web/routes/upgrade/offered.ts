@@ -17,7 +17,7 @@ export const offeredFor = ({
   blockers,
   waves,
 }: Run): RunCommand[] => {
-  if (outcome !== undefined) return [];
+  if (outcome !== undefined) return waves.some(({ sites }) => sites.done > 0) ? ['rollback'] : [];
   if (phases.length === 0) return ['start', 'abort'];
   const retry: RunCommand[] = blockers.length > 0 ? ['retry'] : [];
   if (abort || rollback) return retry;

@@ -10,6 +10,7 @@ import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { PhaseLine } from '../../parts/phase-line.tsx';
+import { PlanWarnings } from '../../parts/plan-warnings.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { useWords } from '../../words/lang.tsx';
 import { flowColors, runStateWords } from '../../words/run.ts';
@@ -84,6 +85,7 @@ export const UpgradePage = () => {
       {can('upgrade.operate') ? <Commands run={run} /> : null}
       {progress ? <PhaseLine phases={upgradePhases} names={phases} progress={progress} /> : null}
       <Blockers blockers={run.blockers} accept={(body, key) => give('accept', body, key)} />
+      <PlanWarnings warnings={run.warnings} />
       {waiting.map((approval) => (
         <Text key={approval.no} size="sm">
           {w.waits}{' '}

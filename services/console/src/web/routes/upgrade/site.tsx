@@ -1,6 +1,7 @@
 /** One site on its way: a card in its wave, and all that was done and measured there when it is opened. */
 import { Badge, Card, Group, Progress, Stack, Table, Text, UnstyledButton } from '@mantine/core';
 import { siteStages } from '@perennial/domain/upgrade/site/rules';
+import { heldUpIn } from '@perennial/i18n/upgrade-names';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useNameOf } from '../../data/directory.ts';
@@ -13,7 +14,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { useFinding } from '../../words/findings.ts';
-import { useWords } from '../../words/lang.tsx';
+import { useLang, useWords } from '../../words/lang.tsx';
 import { useNames } from '../../words/names.ts';
 import { flowColors } from '../../words/run.ts';
 import { siteCommandWords, siteStageWords, siteStateWords } from '../../words/upgrade.ts';
@@ -29,7 +30,10 @@ const said = words({
   ],
   version: ['版本', 'Version'],
   stage: ['阶段', 'Stage'],
+  heldUp: ['暂时无法继续', 'Held up'],
+  since: ['自', 'since'],
   window: ['维护窗口', 'Window'],
+  opens: ['窗口开始', 'Window opens'],
   down: ['用户停用时长', 'Users were off for'],
   back: ['回退原因', 'Rolled back because'],
   check: ['步骤或检查', 'Step or check'],
@@ -41,6 +45,31 @@ const said = words({
 
 const stageOf = ({ outcome, state, stage }: Site): Site['stage'] | 'rollback' | undefined =>
   outcome !== undefined || state === 'planned' ? undefined : state === 'rolling-back' ? 'rollback' : stage;
+
+const HeldUp = ({ site: { heldUp } }: { site: Site }) => {
+  const { lang } = useLang();
+  if (!heldUp) return null;
+  return (
+    <Text size="xs" span display="block" mt={4} style={{ overflowWrap: 'anywhere' }}>
+      {heldUpIn(lang === 'zh-CN' ? 'zh-CN' : 'en', heldUp)}
+    </Text>
+  );
+};
+
+/** What a site waits for, where that is no work of its own. */
+const Waiting = ({ site: { state, blockers, window } }: { site: Site }) => {
+  const w = useWords(said);
+  const told = useFinding();
+  const [blocker] = blockers;
+  const isParked = state === 'waiting' || state === 'parked';
+  const opensAt = isParked && window && Date.parse(window.from) > Date.now() ? window.from : undefined;
+  if (!blocker && opensAt === undefined) return null;
+  return (
+    <Text size="xs" span mt={4} lineClamp={3} style={{ overflowWrap: 'anywhere' }}>
+      {blocker ? told(blocker.reason) : w.opens} {opensAt === undefined ? null : <Instant at={opensAt} />}
+    </Text>
+  );
+};
 
 const Steps = ({ site }: { site: Site }) => {
   const w = useWords(said);
@@ -93,6 +122,15 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
         rows={[
           [w.version, `${site.from} → ${site.to}`],
           [w.stage, stage && stages[stage]],
+          [
+            w.heldUp,
+            site.heldUp && (
+              <>
+                <HeldUp site={site} />
+                {w.since} <Instant at={site.heldUp.since} />
+              </>
+            ),
+          ],
           [
             w.window,
             site.window && (
@@ -159,6 +197,8 @@ export const SiteCard = ({ site }: { site: Site }) => {
               {stages[stage]}
             </Text>
           ) : null}
+          <HeldUp site={site} />
+          <Waiting site={site} />
           {stage && stage !== 'rollback' ? (
             <Progress
               component="span"

@@ -2,6 +2,7 @@
 import { Badge, Group, ScrollArea, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { type Upgrade, waveQuery } from '../../data/upgrades.ts';
+import { Instant } from '../../parts/instant.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { useWords } from '../../words/lang.tsx';
 import { flowColors } from '../../words/run.ts';
@@ -16,15 +17,23 @@ const said = words({
     (done: number, all: number) => `${done} / ${all} 已升级`,
     (done: number, all: number) => `${done} of ${all} upgraded`,
   ],
+  due: ['截止', 'due'],
   later: ['审批通过后分批', 'Waves are made once it is approved'],
 });
 
 type Wave = Upgrade['waves'][number];
 
+/** When it should have ended, while it is under way. */
+const dueOfWave = (clock: Wave['clock']): number | undefined =>
+  clock && clock.endedAt === undefined
+    ? Date.parse(clock.startedAt) + clock.pausedMs + clock.plannedMs
+    : undefined;
+
 const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave }) => {
   const w = useWords(said);
   const states = useWords(waveStateWords);
   const { data, error, refetch } = useQuery(waveQuery(no, number));
+  const dueAt = dueOfWave(wave?.clock);
   const title = number === 0 ? w.rehearsal : w.wave(number);
   return (
     <Stack component="section" w={232} miw={232} gap="xs" aria-label={title}>
@@ -43,6 +52,11 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
           {wave.name} · {w.done(wave.sites.done, wave.sites.total)}
         </Text>
       ) : null}
+      {dueAt === undefined ? null : (
+        <Text size="xs" c="dimmed">
+          {w.due} <Instant at={new Date(dueAt).toISOString()} />
+        </Text>
+      )}
       {wave?.stopReason ? <Text size="xs">{wave.stopReason}</Text> : null}
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
       {data?.items.map((site) => (

@@ -134,6 +134,33 @@ export const approvalPaths: ApprovalPath[] = [
       await a.handle.result();
     },
   },
+  {
+    name: 'reviewed-after-its-quorum',
+    shows: [
+      'requested',
+      'signed',
+      'signed',
+      'approved',
+      'execution-begun',
+      'review-due',
+      'signed',
+      'reviewed',
+    ],
+    asked: {
+      policy: {
+        retrospective: true,
+        breakGlass: { roles: ['lead'], reviewers: ['lead'], reviewWithinMs: 86_400_000 },
+      },
+    },
+    play: async (a) => {
+      await a.sign(qa);
+      await a.sign(owner);
+      await begin(a);
+      const manifest = { purpose: 'review', meaning: 'reviewed' } as const;
+      await a.sign({ by: 'lei', role: 'lead', manifest }, 'review');
+      await a.handle.result();
+    },
+  },
 ];
 
 export const playPath = async (

@@ -28,10 +28,10 @@ export const startUsers = (url: string): Users => {
       while (!(await book(id))) {
         refused += 1;
         if (over.signal.aborted) return;
-        await rest(20);
+        await rest(100);
       }
       confirmed.push(id);
-      await rest(10);
+      await rest(200);
     }
   };
   const working = work();

@@ -1,6 +1,6 @@
-import { aPlan, itemPlan, legacy } from '@perennial/domain/migration/testing/a-migration';
 import { expect, test } from 'vitest';
-import { isReadAgain } from './delta-steps.ts';
+import { aPlan, itemPlan, legacy } from '../testing/a-migration.ts';
+import { isReadAgain } from './delta-method.ts';
 
 test('behind the freeze a table is read again when nobody followed it, or when it looks values up', () => {
   const followed = { ...itemPlan(), delta: { by: 'log' } as const };

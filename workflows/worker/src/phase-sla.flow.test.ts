@@ -1,24 +1,40 @@
 /**
- * What an upgrade was planned to take, on the real server with the real store: whoever is late is told of at the instant it was
- * due, and it stands in the audit trail. The server skips the time.
+ * What migrations and upgrades were planned to take, on the real server with the real store: whoever is late is told of at the
+ * instant it was due by the calendar, and it stands in the audit trail. The server skips the time.
  */
+import { recordActivities } from '@perennial/activities/migration/record';
 import { siteRecords } from '@perennial/activities/site-upgrade/record';
+import { planClocks } from '@perennial/activities/tickets/plan';
 import { upgradeRecords } from '@perennial/activities/upgrade/record';
+import type {
+  MigrationReportActivities,
+  MigrationStepActivities,
+} from '@perennial/definitions/migration/activities';
 import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
 import { type SiteUpgradeInput, siteUpgradeWorkflow } from '@perennial/definitions/site-upgrade/contract';
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
+import { phaseRequest, plannedBy } from '@perennial/domain/flow/phase-clock/rules';
+import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
+import type { PhaseClock } from '@perennial/domain/flow/rules';
 import { registers } from '@perennial/domain/register/schema';
 import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { planClock } from '@perennial/domain/sla/plan';
+import { calendars, cnOffice, office } from '@perennial/domain/sla/testing/clocks';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
+import { commandMigration } from '@perennial/temporal/command-migration';
 import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade';
 import { siteUpgradeWorkflowId } from '@perennial/temporal/ids';
+import { startMigration } from '@perennial/temporal/start-migration';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
+import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { fleetPlan, seedFleet } from '@perennial/testkit/flow/fleet';
 import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { Context } from '@temporalio/activity';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { historyLengths } from './testing/migration/histories.ts';
 import { scriptedWorkers } from './testing/scripted-workers.ts';
 import { waitFor } from './testing/wait-for.ts';
 
@@ -29,8 +45,18 @@ const tenant = freshName('north');
 const scope: Scope = { tenant, actor: systemActor, requestId: 'test' };
 const lead: Actor = { id: 'lei', kind: 'person', role: 'lead', name: 'Lei' };
 
+type Stuck = Pick<SiteStepActivities, 'preflight'> &
+  Pick<UpgradeStepActivities, 'planSites'> &
+  Pick<MigrationStepActivities, 'probe'> &
+  MigrationReportActivities;
+
 /** Nobody can go on by themselves. */
-const stuck: Pick<SiteStepActivities, 'preflight'> & Pick<UpgradeStepActivities, 'planSites'> = {
+const stuck: Stuck = {
+  sealReport: async () => ({ hash: 'a' }),
+  probe: async () => ({
+    verdict: 'failed',
+    findings: [{ id: 'rights', verdict: 'failed', evidence: 'the target cannot be written' }],
+  }),
   preflight: async () => ({
     results: [{ id: 'site.tickets', verdict: 'failed', evidence: 'open: T-1001 (P1)', tookMs: 1 }],
     measured: {},
@@ -48,25 +74,37 @@ beforeAll(async () => {
   await store.ensureIndexes();
   const acme = registers.customers.parse({ id: 'acme', name: 'Acme' });
   await store.registers.put(scope, 'customers', [acme], undefined);
-  await seedFleet(store, scope, Date.now(), ['fleet-one', 'fleet-two']);
-  const one = await store.registers.get(scope, 'sites', 'fleet-one');
+  await seedFleet(store, scope, Date.now(), ['fleet-one', 'fleet-two', 'fleet-three']);
+  const one = { ...(await store.registers.get(scope, 'sites', 'fleet-one')), accountManager: 'mia' };
   const week = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
-  const maintenance = { weekly: [{ days: week, from: '00:00', to: '24:00' }] };
-  await store.registers.put(scope, 'sites', [registers.sites.parse({ ...one, maintenance })], 'always open');
+  const openFrom = (id: string, from: string) =>
+    registers.sites.parse({ ...one, id, maintenance: { weekly: [{ days: week, from, to: '24:00' }] } });
+  const sites = [
+    openFrom('fleet-one', '00:00'),
+    openFrom('fleet-two', '20:00'),
+    openFrom('fleet-three', '00:00'),
+  ];
+  await store.registers.put(scope, 'sites', sites, 'every day');
   const people = [
     { id: 'ann', name: 'Ann', manager: 'mia' },
     { id: 'mia', name: 'Mia' },
     { id: 'pia', name: 'Pia', roles: ['project-manager'] },
     { id: 'ben', name: 'Ben', roles: ['engineer'] },
+    { id: 'qi', name: 'Qi', roles: ['qa'] },
   ].map((one) => registers.people.parse({ ...one, contacts: { email: `${one.id}@vendor.example` } }));
   await store.registers.put(scope, 'people', people, undefined);
+  const calendar = { id: 'cn-office', name: 'Office', spec: cnOffice, sources: [] };
+  await store.calendars.put(scope, calendar, { reason: undefined });
   const origin = () => {
     const { workflowExecution } = Context.current().info;
     return { workflowId: workflowExecution?.workflowId ?? '', runId: workflowExecution?.runId ?? '' };
   };
   const deps = { store, now: Date.now, origin };
   workers = await scriptedWorkers(temporalAddress(), 'upgrade-sla', {
-    flow: { ...siteRecords(deps), ...upgradeRecords(deps) },
+    flow: {
+      ...{ ...siteRecords(deps), ...upgradeRecords(deps), planClocks: planClocks(store) },
+      ...recordActivities({ ...store, ...deps, planOf: async () => undefined }),
+    },
     io: stuck,
   });
 });
@@ -75,9 +113,11 @@ afterAll(async () => {
   await store?.close();
 });
 
-const opened = async () => {
+const hours: KnownHours = { people: office, versionOf: () => 1 };
+
+const opened = async (over: Partial<UpgradePlan> = {}) => {
   const no = await store.upgrades.nextNumber(tenant);
-  const opening = anUpgrade({ tenant, no, customer: 'acme', plan: fleetPlan() });
+  const opening = anUpgrade({ tenant, no, customer: 'acme', plan: fleetPlan(over), hours });
   await store.upgrades.open(scope, opening);
   return opening;
 };
@@ -102,23 +142,60 @@ const command = <N, B>(name: N, body: B) => ({
   ...{ id: freshName('c'), name, actor: lead, receivedAt: Date.now(), requestId: 'test', body },
 });
 
-test('a phase that takes longer than planned: a warning, then late, then escalated to the manager', async () => {
-  const { record } = await opened();
+/** Late by the calendar, whatever day it is: told at each instant, to whom it concerns. */
+const expectLate = async (
+  clock: PhaseClock | undefined,
+  [flow, no, workflowId]: ['migration' | 'upgrade', string, string],
+): Promise<void> => {
+  if (!clock) throw new Error(`${no} has no phase`);
+  const { due, plannedMs } = plannedBy([planClock(phaseRequest(clock, clock.startedAt), calendars)]);
+  expect(clock).toMatchObject({ due, plannedMs, lateAt: due.dueAt, escalatedAt: due.escalatesAt });
+  const told = await toldOf(no, workflowId, `${flow}/${no}`);
+  expect(told.filter(({ action }) => /phase-(warning|late|escalated)/.test(action))).toEqual([
+    { action: `${flow}.phase-warning`, at: due.warningAt, told: ['ann', 'pia'] },
+    { action: `${flow}.phase-late`, at: due.dueAt, told: ['ann', 'pia'] },
+    { action: `${flow}.phase-escalated`, at: due.escalatesAt, told: ['ann', 'mia', 'pia'] },
+  ]);
+};
+
+test('a phase of an upgrade that takes longer than planned: a warning, then late, then escalated to the manager', async () => {
+  // Within its first phase, and nobody has signed for it.
+  const startAt = Date.now() + minute;
+  const { record } = await opened({ startAt: new Date(startAt).toISOString() });
   const { no, workflow } = record;
   await startUpgrade(workers.skipping, { record, taskQueue: workers.taskQueue });
   await commandUpgrade(workers.client, workflow.id, command('start', {}), 20_000);
   const read = () => store.upgrades.get(scope, no);
   await waitFor('the escalation', async () => (await read())?.phases[0]?.escalatedAt !== undefined);
-  const phase = (await read())?.phases[0];
-  const from = phase?.startedAt ?? 0;
-  expect(phase).toMatchObject({ phase: 'impact', plannedMs: 60 * minute, lateAt: from + 60 * minute });
+  await expectLate((await read())?.phases[0], ['upgrade', no, workflow.id]);
   const told = await toldOf(no, workflow.id, `upgrade/${no}`);
-  expect(told.filter(({ action }) => action.includes('phase-') && !action.includes('entered'))).toEqual([
-    { action: 'upgrade.phase-warning', at: from + 48 * minute, told: ['ann', 'pia'] },
-    { action: 'upgrade.phase-late', at: from + 60 * minute, told: ['ann', 'pia'] },
-    { action: 'upgrade.phase-escalated', at: from + 90 * minute, told: ['ann', 'mia', 'pia'] },
+  expect(told.filter(({ action }) => action.endsWith('start-missed'))).toEqual([
+    { action: 'upgrade.start-missed', at: startAt, told: ['ann', 'mia', 'pia', 'qi'] },
   ]);
   await commandUpgrade(workers.client, workflow.id, command('abort', { reason: 'seen' }), 20_000);
+});
+
+test('the same of a migration, and the letters say which phase it is, and where to look', async () => {
+  const no = await store.migrations.nextNumber(tenant);
+  const phases = { requirements: { workingDays: 2 } };
+  const opening = aMigration({ tenant, no, plan: aPlan({ phases }), hours });
+  await store.migrations.open(scope, opening);
+  const { record } = opening;
+  const { id } = record.workflow;
+  await startMigration(workers.skipping, { record, taskQueue: workers.taskQueue });
+  await commandMigration(workers.client, id, command('start', {}), 20_000);
+  const read = () => store.migrations.get(scope, no);
+  await waitFor('the escalation', async () => (await read())?.phases[0]?.escalatedAt !== undefined);
+  await expectLate((await read())?.phases[0], ['migration', no, id]);
+  const { items } = await store.deliveries.list(scope, { ticket: no, limit: 100 });
+  const texts = items.filter(({ recipient }) => recipient === 'mia').map(({ payload }) => payload);
+  expect(texts).toEqual([
+    {
+      subject: `${no} ${record.title}`,
+      text: expect.stringMatching(/需求确认.*一半以上.*migrate watch M-/s),
+    },
+  ]);
+  await commandMigration(workers.client, id, command('abort', { reason: 'seen' }), 20_000);
 });
 
 /** A site that its wave has come to, or one that waits for its turn. */
@@ -141,6 +218,7 @@ const site = async (id: string, isFree: boolean) => {
     return found;
   };
   return {
+    workflowId,
     read,
     told: () => toldOf(no, workflowId, `site-upgrade/${no}/${id}`),
     skip: async () => {
@@ -171,4 +249,19 @@ test('a site that cannot begin within its window is late, too: somebody is told,
   await skip();
   expect(await missed()).toMatchObject({ told: ['ann', 'pia'] });
   expect(await read()).toMatchObject({ outcome: 'skipped', begun: [] });
+});
+
+test('a site waits until a freeze is over, and begins then', async () => {
+  const over = Date.now() + 36 * 60 * minute;
+  const when = { kind: 'span', from: '2026-01-01T00:00:00Z', to: new Date(over).toISOString() };
+  const freeze = { id: 'festival', name: { zh: '春节', en: 'Spring Festival' }, when, site: 'fleet-three' };
+  await store.registers.put(scope, 'freezes', [registers.freezes.parse(freeze)], undefined);
+  const { workflowId, read, skip } = await site('fleet-three', true);
+  await waitFor('its window', async () => (await read()).window !== undefined);
+  expect((await read()).window?.from).toBe(over);
+  await waitFor('its first look', async () => (await read()).stages.length > 0);
+  expect((await read()).stages[0]?.startedAt).toBeGreaterThanOrEqual(over);
+  const lengths = await historyLengths(workers.client, [workflowId]);
+  expect(Math.max(...lengths)).toBeLessThan(500);
+  await skip();
 });

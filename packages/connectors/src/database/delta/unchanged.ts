@@ -1,0 +1,38 @@
+import type { TargetRow } from '@perennial/domain/migration/row/rules';
+import { encodeLine } from '../postgres/copy-text/encode.ts';
+import type { WantedRow } from './map-changes.ts';
+import type { OpenSplit } from './open-delta.ts';
+import type { Line } from './target-rows.ts';
+
+const textOf = (row: TargetRow): string => encodeLine(row).slice(0, -1);
+const json = (value: unknown): string => JSON.stringify(value);
+
+export type Lying = {
+  /** By the key's JSON. */
+  there: ReadonlyMap<string, Line>;
+  splits: readonly OpenSplit[];
+  /** Parts of the rows with these keys. */
+  partsOf: (split: OpenSplit, keys: readonly (readonly string[])[]) => Promise<readonly Line[]>;
+};
+
+/**
+ * Rows that lie there as they are wanted, parts and all: told once more, as after a crash, they are neither written nor
+ * counted again.
+ */
+export const unchangedRows = async (
+  rows: readonly WantedRow[],
+  { there, splits, partsOf }: Lying,
+): Promise<Set<WantedRow>> => {
+  const same = rows.filter(({ key, row }) => there.get(json(key))?.text === textOf(row));
+  const differ = new Set<WantedRow>();
+  for (const split of splits) {
+    const keys = same.map(({ key }) => key);
+    const parts = Map.groupBy(await partsOf(split, keys), ({ key }) => json(key));
+    for (const wanted of same) {
+      const lines = wanted.splits.filter(({ into }) => into === split.write.table).map((s) => textOf(s.row));
+      const lying = (parts.get(json(wanted.key)) ?? []).map(({ text }) => text);
+      if (json(lines.sort()) !== json(lying.sort())) differ.add(wanted);
+    }
+  }
+  return new Set(same.filter((wanted) => !differ.has(wanted)));
+};

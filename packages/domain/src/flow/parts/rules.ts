@@ -1,0 +1,147 @@
+/**
+ * A history holds no payload above 64 KB, however many tables a run has and whatever stands in its way: a record that is
+ * larger travels in several, its long lists apart from it. Nothing is left out, and what the other side is known to have
+ * already is only pointed at.
+ */
+
+/** Of a payload, in bytes of JSON. Encryption and the server's own fields come on top. */
+export const mostBytes = 56_000;
+
+/** Items that stand in the list as it was before, from the first to before the last place. */
+type Same = { same: [from: number, to: number] };
+
+/**
+ * Items of the list that stands at `at`, names from the outside in; in the order of the parts. Of a table of names and plain
+ * values each item is a name with its value. `since`: the revision in which some of them are looked up.
+ */
+export type Part = { at: string[]; items: unknown[]; since?: number };
+
+/** What the other side has: its revision, and the whole as it was then. */
+export type Known<T> = { rev: number; whole: T };
+
+/** Of its JSON in UTF-8. */
+export const bytesOf = (value: unknown): number => {
+  let bytes = 0;
+  for (const sign of JSON.stringify(value) ?? '') {
+    const code = sign.codePointAt(0) ?? 0;
+    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+  }
+  return bytes;
+};
+
+type Found = { at: string[]; items: unknown[]; bytes: number };
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** Lists, and tables of plain values, within objects; those within lists go with their items. */
+const listsIn = (value: object, at: string[] = []): Found[] => {
+  if (Array.isArray(value)) return [{ at, items: value, bytes: bytesOf(value) }];
+  const members = Object.entries(value);
+  return at.length > 0 && !members.some(([, one]) => isObject(one))
+    ? [{ at, items: members, bytes: bytesOf(value) }]
+    : members.flatMap(([name, one]) => (isObject(one) ? listsIn(one, [...at, name]) : []));
+};
+
+const placeAt = (whole: object, at: readonly string[]): object | undefined => {
+  let value: unknown = whole;
+  for (const name of at)
+    value = isObject(value) ? Object.entries(value).find(([one]) => one === name)?.[1] : undefined;
+  return isObject(value) ? value : undefined;
+};
+
+const itemsAt = (whole: object, at: readonly string[]): unknown[] => {
+  const place = placeAt(whole, at);
+  if (Array.isArray(place)) return place;
+  return place === undefined ? [] : Object.entries(place);
+};
+
+const empty = (place: object | undefined): void => {
+  if (Array.isArray(place)) place.length = 0;
+  else if (place) for (const name of Object.keys(place)) Reflect.deleteProperty(place, name);
+};
+
+const fill = (place: object, items: readonly unknown[]): void => {
+  if (Array.isArray(place)) place.push(...items);
+  else for (const item of items) if (Array.isArray(item)) Reflect.set(place, String(item[0]), item[1]);
+};
+
+/** Points at those that were there before, as one where they stand side by side. */
+const pointed = (items: readonly unknown[], before: readonly unknown[]): unknown[] => {
+  const places = new Map(before.map((item, i) => [JSON.stringify(item), i]));
+  const found: unknown[] = [];
+  let last: Same | undefined;
+  for (const item of items) {
+    const place = places.get(JSON.stringify(item));
+    if (place !== undefined && last?.same[1] === place) last.same[1] += 1;
+    else {
+      last = place === undefined ? undefined : { same: [place, place + 1] };
+      found.push(last ?? item);
+    }
+  }
+  return found;
+};
+
+const partsOf = ({ at, items }: Omit<Found, 'bytes'>, since: number | undefined): Part[] => {
+  const head = { at, ...(since === undefined ? {} : { since }) };
+  const parts: Part[] = [];
+  let room = 0;
+  for (const item of items) {
+    const bytes = bytesOf(item) + 1;
+    const last = parts.at(-1);
+    if (last === undefined || bytes > room) {
+      parts.push({ ...head, items: [item] });
+      room = mostBytes - bytesOf(head) - 20 - bytes;
+    } else {
+      last.items.push(item);
+      room -= bytes;
+    }
+  }
+  return parts;
+};
+
+/** Bytes of a list. */
+const worthPointing = 2_000;
+
+/** As it is where it is small enough; otherwise without its longest lists and tables, and these after it. */
+export const inParts = <T extends object>(whole: T, known?: Known<T>): [T, ...Part[]] => {
+  // A UTF-16 unit takes three bytes at most: most records need no closer look.
+  if (JSON.stringify(whole).length * 3 <= mostBytes) return [whole];
+  let left = bytesOf(whole);
+  if (left <= mostBytes) return [whole];
+  const rest: T = JSON.parse(JSON.stringify(whole));
+  const parts: Part[] = [];
+  for (const { at, items, bytes } of listsIn(rest).sort((a, b) => b.bytes - a.bytes)) {
+    // What can be pointed at costs next to nothing.
+    if (left <= mostBytes && (!known || bytes < worthPointing)) break;
+    const sent = known ? pointed(items, itemsAt(known.whole, at)) : [...items];
+    parts.push(...partsOf({ at, items: sent }, known?.rev));
+    empty(placeAt(rest, at));
+    left -= bytes - 2;
+  }
+  return [rest, ...parts];
+};
+
+/** The revision that has to be known to join them; undefined where they stand for themselves. */
+export const sinceOf = (parts: readonly Part[]): number | undefined =>
+  parts.find(({ since }) => since !== undefined)?.since;
+
+const isSame = (item: unknown): item is Same => isObject(item) && 'same' in item && Array.isArray(item.same);
+
+/** What `inParts` has taken apart; `known` is what was given there. */
+export const joined = <T extends object>(whole: T, parts: readonly Part[], known?: T): T => {
+  if (parts.length === 0) return whole;
+  const all: T = JSON.parse(JSON.stringify(whole));
+  for (const { at, items, since } of parts) {
+    const place = placeAt(all, at);
+    if (!place) throw new Error(`there is nothing at ${at.join('.')} to put a part into`);
+    if (since !== undefined && !known) throw new Error(`revision ${since} is needed to join the parts`);
+    const before = since === undefined || !known ? [] : itemsAt(known, at);
+    fill(
+      place,
+      since === undefined
+        ? items
+        : items.flatMap((item) => (isSame(item) ? before.slice(...item.same) : [item])),
+    );
+  }
+  return all;
+};

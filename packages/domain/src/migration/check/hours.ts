@@ -1,0 +1,18 @@
+import { unknownCalendars } from '../../flow/phase-plan/of-plan.ts';
+import { type Plan, phases } from '../plan/rules.ts';
+import { error } from './find.ts';
+import type { Finding } from './rules.ts';
+
+/** Calendars by which phases are to count, and which nobody has imported. */
+export const hourFindings = (
+  { phases: said = {} }: Plan,
+  knows: (calendar: string, version?: number) => boolean,
+): Finding[] =>
+  unknownCalendars(phases, said, knows).map(({ phase, calendar }) =>
+    error(
+      `/phases/${phase}/hours`,
+      'unknown',
+      `calendar ${calendar} is not known here, or not in this version`,
+      'import it first: `perennial calendar import`, or leave `hours` out',
+    ),
+  );

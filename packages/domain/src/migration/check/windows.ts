@@ -1,0 +1,19 @@
+/** Whether a plan that keeps its cut-over to the maintenance windows of its site has one that is long enough. */
+import type { SiteSchedule } from '../../freeze/rules.ts';
+import { nextWindow } from '../../freeze/windows.ts';
+import type { Plan } from '../plan/rules.ts';
+import { termsOf } from '../run/terms/rules.ts';
+import { error } from './find.ts';
+import type { Finding } from './rules.ts';
+
+export const windowFindings = (plan: Plan, schedule: SiteSchedule, now: number): Finding[] => {
+  if (nextWindow(schedule, now, termsOf(plan).freezeMs)) return [];
+  return [
+    error(
+      '/cutover/withinWindows',
+      'window',
+      `${plan.site} has no maintenance window within 400 days that is as long as cutover.freezeMs`,
+      'agree on one and enter it as `maintenance` of the site, or leave `withinWindows` out',
+    ),
+  ];
+};

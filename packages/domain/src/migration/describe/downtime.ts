@@ -1,0 +1,87 @@
+/** How long the old system stands still in a cut-over, roughly, and whether the plan gives it that long. */
+import { tableOf, warning } from '../check/find.ts';
+import type { Finding } from '../check/rules.ts';
+import { isReadAgain, methodOf } from '../plan/delta-method.ts';
+import type { Plan, TablePlan } from '../plan/rules.ts';
+import { termsOf } from '../run/terms/rules.ts';
+import type { SchemaInfo } from '../schema-info/rules.ts';
+import { type Copied, type Pace, paceOf } from './estimate.ts';
+
+export type Downtime = {
+  ms: number;
+  /** Tables whose source is read whole meanwhile, the longest first. */
+  readAgain: string[];
+  /** Tables without an estimate of their rows: their time comes on top. */
+  unknown: string[];
+};
+
+/** Freeze, barrier, last changes, sequences, triggers, flip: what it takes with next to no data. */
+const stepsMs = 5_000;
+/** Connections, schemas and accounts of a table. */
+const tableMs = 50;
+/** A query of the new system over few rows. */
+const queryMs = 100;
+
+const rowsMs = (rows: number, perSecond: number): number => (rows / perSecond) * 1_000;
+
+const tableTime = (plan: Plan, table: TablePlan, source: SchemaInfo, rows: number, pace: Pace): number => {
+  // Both sides are counted, and the marks of the rows looked at.
+  const counted = tableMs + rowsMs(rows, pace.count) * 3;
+  if (!isReadAgain(plan, table, source)) return counted;
+  // Deleted rows are found by the keys of all rows, which are read for it once more.
+  const times = methodOf(plan, table, source) === 'updatedAt' ? 2 : 1;
+  return counted + times * rowsMs(rows, pace.copy);
+};
+
+/** Undefined where the plan has no cut-over. */
+export const downtimeOf = (plan: Plan, source: SchemaInfo, copied?: Copied): Downtime | undefined => {
+  if (!plan.cutover) return undefined;
+  // The source stands still, so nothing presses on it that a throttle would spare.
+  const pace = paceOf({ verify: plan.verify }, copied);
+  const tables = plan.tables.map((table) => {
+    const rows = tableOf(source, table.from)?.rows ?? -1;
+    const ms = rows < 0 ? 0 : tableTime(plan, table, source, rows, pace);
+    return { name: table.name, rows, ms, again: isReadAgain(plan, table, source) };
+  });
+  const all = tables.reduce((sum, { rows }) => sum + Math.max(0, rows), 0);
+  const { invariants = [] } = plan.verify;
+  const queries = invariants.length + (plan.cutover.smoke?.length ?? 0);
+  const ms =
+    stepsMs +
+    queries * queryMs +
+    // Some join a few tables row by row, most look at one.
+    invariants.length * rowsMs(all, pace.count / 4) +
+    tables.reduce((sum, one) => sum + one.ms, 0);
+  return {
+    ms: Math.ceil(ms),
+    readAgain: tables
+      .filter(({ again, rows }) => again && rows > 0)
+      .sort((a, b) => b.ms - a.ms)
+      .map(({ name }) => name),
+    unknown: tables.filter(({ rows }) => rows < 0).map(({ name }) => name),
+  };
+};
+
+const inWords = (ms: number): string =>
+  ms < 120_000 ? `${Math.ceil(ms / 1_000)} s` : `${Math.ceil(ms / 60_000)} min`;
+
+/** Named in a remedy. */
+const named = 3;
+
+export const downtimeFindings = (plan: Plan, source: SchemaInfo, copied?: Copied): Finding[] => {
+  const downtime = downtimeOf(plan, source, copied);
+  const { freezeMs } = termsOf(plan);
+  if (downtime === undefined || downtime.ms <= freezeMs) return [];
+  const [longest] = downtime.readAgain;
+  const tables = downtime.readAgain.slice(0, named).join(', ');
+  return [
+    warning(
+      '/cutover/freezeMs',
+      'downtime',
+      `the cut-over takes about ${inWords(downtime.ms)}, and the old system goes back into service after ${inWords(freezeMs)}`,
+      longest === undefined
+        ? 'lengthen `freezeMs`'
+        : `lengthen \`freezeMs\`, or have fewer rows read again meanwhile: delta: { by: log } and no lookup for ${tables}`,
+    ),
+  ];
+};

@@ -1,0 +1,12 @@
+/** What the loads of a run are called, and the workflows that copy their tables. */
+import type { MigrationRecord } from '../rules.ts';
+
+/** The one under way: `load`, or `rehearsal-1` on the copy made for it. */
+export const loadOf = ({ phase, rehearsals }: Pick<MigrationRecord, 'phase' | 'rehearsals'>): string =>
+  phase === 'rehearsal' ? `rehearsal-${rehearsals.length}` : 'load';
+
+export const copyTableId = (
+  { tenant, no }: Pick<MigrationRecord, 'tenant' | 'no'>,
+  load: string,
+  table: string,
+): string => `copy-table/${tenant}/${no}/${load}/${table}`;

@@ -1,0 +1,16 @@
+import { type KnownHours, phaseHours } from '../../../flow/phase-plan/of-plan.ts';
+import { type Phase, type Plan, phases } from '../../plan/rules.ts';
+import { type RunTerms, termsOf } from './rules.ts';
+
+/** Phases that end because somebody says so; everything else is done by machines, at night as well. */
+export const waitingPhases: Partial<Record<Phase, { workingDays?: number }>> = {
+  'requirements': {},
+  'approval': { workingDays: 3 },
+  'go-no-go': { workingDays: 3 },
+};
+
+/** The terms of a run, with the hours by which its phases count. */
+export const runTermsOf = (plan: Plan, known: KnownHours): RunTerms => ({
+  ...termsOf(plan),
+  hours: phaseHours(phases, plan.phases ?? {}, waitingPhases, known),
+});

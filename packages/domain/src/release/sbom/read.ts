@@ -1,0 +1,109 @@
+/** What a release is made of, from its SBOM: CycloneDX, or SPDX 2, both as JSON. Only what is compared is read. */
+import { z } from 'zod';
+import type { FieldFault } from '../../errors.ts';
+import { faultsOf } from '../../input/faults.ts';
+import { memberOf } from '../../input/salvage.ts';
+import type { Component } from './changes.ts';
+
+export type Sbom = { format: 'cyclonedx' | 'spdx'; specVersion: string; components: Component[] };
+
+const name = z.string().trim().min(1, 'name the component');
+const version = z.string().optional();
+
+/** `pkg:npm/%40scope/name@1.2.3?x#y` without version, qualifiers and subpath. */
+const withoutVersion = (purl: string): string => {
+  const [whole = ''] = purl.split(/[?#]/);
+  const at = whole.lastIndexOf('@');
+  return at > whole.lastIndexOf('/') ? whole.slice(0, at) : whole;
+};
+
+const known = (purl: string | undefined, label: string, of = ''): Component => ({
+  id: purl === undefined ? label : withoutVersion(purl),
+  name: label,
+  version: of,
+});
+
+const part = z.object({
+  group: z.string().optional(),
+  name,
+  version,
+  purl: z.string().optional(),
+  get components() {
+    return z.array(part).optional();
+  },
+});
+type Part = z.output<typeof part>;
+
+const flat = (parts: readonly Part[] = []): Component[] =>
+  parts.flatMap(({ group, name: own, version: of, purl, components }) => [
+    known(purl, group ? `${group}/${own}` : own, of),
+    ...flat(components),
+  ]);
+
+const cyclonedx = z
+  .object({
+    bomFormat: z.literal('CycloneDX'),
+    specVersion: z.string().regex(/^1\.\d+$/, 'give the version of CycloneDX, as 1.6'),
+    components: z.array(part, 'list the components; an empty list says that there are none'),
+  })
+  .transform(
+    ({ specVersion, components }): Sbom => ({
+      format: 'cyclonedx',
+      specVersion,
+      components: flat(components),
+    }),
+  );
+
+const spdx = z
+  .object({
+    spdxVersion: z.string().regex(/^SPDX-2\.\d+$/, 'export it as SPDX 2.3 or CycloneDX: others are not read'),
+    documentDescribes: z.array(z.string()).default([]),
+    relationships: z
+      .array(z.object({ relationshipType: z.string(), relatedSpdxElement: z.string() }))
+      .default([]),
+    packages: z.array(
+      z.object({
+        SPDXID: z.string(),
+        name,
+        versionInfo: version,
+        externalRefs: z
+          .array(z.object({ referenceType: z.string(), referenceLocator: z.string() }))
+          .default([]),
+      }),
+    ),
+  })
+  .transform(({ spdxVersion, documentDescribes, relationships, packages }): Sbom => {
+    // The release itself stands among its parts.
+    const described = new Set([
+      ...documentDescribes,
+      ...relationships.flatMap((one) => (one.relationshipType === 'DESCRIBES' ? one.relatedSpdxElement : [])),
+    ]);
+    return {
+      format: 'spdx',
+      specVersion: spdxVersion.replace('SPDX-', ''),
+      components: packages
+        .filter(({ SPDXID }) => !described.has(SPDXID))
+        .map(({ name: own, versionInfo, externalRefs }) => {
+          const purl = externalRefs.find(({ referenceType }) => referenceType === 'purl');
+          return known(purl?.referenceLocator, own, versionInfo);
+        }),
+    };
+  });
+
+const parsed = (bytes: Uint8Array): unknown => {
+  try {
+    return JSON.parse(new TextDecoder().decode(bytes));
+  } catch {
+    return undefined;
+  }
+};
+
+/** Itself, or all of its faults at once. */
+export const readSbom = (bytes: Uint8Array): { sbom: Sbom } | { errors: FieldFault[] } => {
+  const value = parsed(bytes);
+  const schema = [cyclonedx, spdx].find((_, i) => memberOf(value, i === 0 ? 'bomFormat' : 'spdxVersion'));
+  const message = 'is no SBOM: give a CycloneDX or an SPDX 2 document in JSON';
+  if (!schema) return { errors: [{ path: '', code: 'sbom', message }] };
+  const read = schema.safeParse(value, { reportInput: true });
+  return read.success ? { sbom: read.data } : { errors: faultsOf(read.error) };
+};

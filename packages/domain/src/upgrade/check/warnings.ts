@@ -1,0 +1,27 @@
+/** What the check of a plan leaves to whoever signs it. Instants are epoch ms. */
+import type { PlanFinding } from './facts.ts';
+
+export type PlanWarning = Omit<PlanFinding, 'level' | 'line'>;
+
+export type PlanWarnings = {
+  planHash: string;
+  /** When the plan was held against the registers. */
+  at: number;
+  /** Of all there are: `items` has the first 200. */
+  total: number;
+  items: PlanWarning[];
+};
+
+/** Nobody reads more, and a fleet of thousands may have one for each site. */
+const most = 200;
+
+export const warningsOf = (
+  findings: readonly PlanFinding[],
+  { planHash, at }: Pick<PlanWarnings, 'planHash' | 'at'>,
+): PlanWarnings => {
+  const found = findings.filter(({ level }) => level === 'warning');
+  const items = found
+    .slice(0, most)
+    .map(({ path, code, message, remedy, zh }) => ({ path, code, message, remedy, zh }));
+  return { planHash, at, total: found.length, items };
+};

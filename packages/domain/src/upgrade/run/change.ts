@@ -1,0 +1,105 @@
+/**
+ * The upgrade as a change. As a whole it stands in the vendor's own part of the register, from its opening to its end, and
+ * each site in that of its customer.
+ */
+import type { ChangeContent, ChangeRecord, ChangeStep } from '../../change/rules.ts';
+import { checkKinds } from '../../ticket/rules.ts';
+import type { UpgradePlan } from '../plan/rules.ts';
+import type { UpgradeRecord } from './rules.ts';
+
+type Affected = Pick<ChangeContent, 'sites' | 'modules' | 'items'>;
+
+/** `isRehearsed`: its approval is asked for after that, and not before. */
+export const contentOfUpgrade = (
+  { no, title, risk }: Pick<UpgradeRecord, 'no' | 'title' | 'risk'>,
+  { reason, impact, rehearsal }: Pick<UpgradePlan, 'reason' | 'impact' | 'rehearsal'>,
+  affected: Affected,
+  isRehearsed: boolean,
+): ChangeContent => ({
+  ...{ kind: 'upgrade', risk, title, reason, impact },
+  ...affected,
+  evidence: isRehearsed
+    ? [
+        {
+          what: `Rehearsal at ${rehearsal.site}, there and back`,
+          result: 'Everything measured before was the same afterwards',
+          attachments: [],
+        },
+      ]
+    : [],
+  rollbackPlan: 'Step by step or from the snapshot, as rehearsed; then all is measured as before',
+  source: { type: 'upgrade', id: no },
+});
+
+type Run = Pick<
+  UpgradeRecord,
+  'outcome' | 'approvals' | 'planHash' | 'waves' | 'sites' | 'rollback' | 'abort' | 'author'
+>;
+type Asked = UpgradeRecord['approvals'][number];
+
+const isAlive = ({ state }: Asked): boolean =>
+  state === 'pending' || state === 'approved' || state === 'executing';
+
+const whileApproving = (asked: Asked): ChangeStep | undefined => {
+  switch (asked.state) {
+    case 'pending':
+      return undefined;
+    case 'approved':
+    case 'executing':
+      return { name: 'grant' };
+    case 'rejected':
+      return { name: 'refuse' };
+    case 'expired':
+    case 'withdrawn':
+      return { name: 'lapse' };
+  }
+};
+
+const lastStep = ({ outcome, sites, rollback, abort }: Run): ChangeStep | undefined => {
+  if (outcome === undefined) return undefined;
+  if (outcome !== 'rolled-back' && sites.done > 0)
+    return { name: 'verify', checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) };
+  return {
+    name: 'rollback',
+    result: sites.failed === 0 ? 'equal' : 'unknown',
+    reason: rollback?.reason ?? abort?.reason ?? 'no site has kept the new version',
+  };
+};
+
+/**
+ * The next step that brings the entry to where its upgrade is; undefined where it is there. An entry that somebody opened
+ * for the upgrade, and that has an approval of its own, waits for that.
+ */
+export const stepAfterUpgrade = (
+  { state, approval }: Pick<ChangeRecord, 'state' | 'approval'>,
+  run: Run,
+): ChangeStep | undefined => {
+  const { outcome, approvals, planHash, waves, author } = run;
+  const hasBegun = waves.some(({ startedAt }) => startedAt !== undefined);
+  const plans = approvals.filter(({ gate }) => gate === 'plan');
+  const asked = plans.findLast((one) => one.planHash === planHash);
+  const isOurs = plans.some(({ no }) => no === approval);
+  const isOver = outcome !== undefined && !hasBegun;
+  switch (state) {
+    case 'open':
+    case 'rejected':
+      if (isOver) return { name: 'withdraw' };
+      return asked && isAlive(asked) ? { name: 'ask', approval: asked.no } : undefined;
+    case 'approving':
+      if (isOver) return { name: 'withdraw' };
+      if (!isOurs) return undefined;
+      return asked?.no === approval && asked ? whileApproving(asked) : { name: 'lapse' };
+    case 'approved':
+      if (hasBegun) return { name: 'execute', executor: author };
+      if (isOver) return { name: 'withdraw' };
+      return isOurs && (asked?.no !== approval || asked?.state === 'pending') ? { name: 'lapse' } : undefined;
+    case 'executing':
+      return lastStep(run);
+    case 'verifying':
+      return outcome === undefined ? undefined : { name: 'close' };
+    case 'closed':
+    case 'rolled-back':
+    case 'withdrawn':
+      return undefined;
+  }
+};

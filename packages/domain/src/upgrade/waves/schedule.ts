@@ -1,0 +1,42 @@
+/** When waves are to have ended: every site in its own windows, so many at a time, each for as long as is planned. */
+import type { SiteSchedule } from '../../freeze/rules.ts';
+import { nextWindow } from '../../freeze/windows.ts';
+import type { SiteTerms } from '../site/terms/rules.ts';
+
+/** `soakMs`: after its last site. */
+export type WaveToTime = { sites: readonly SiteSchedule[]; parallel: number; soakMs: number };
+
+/** `siteMs`: of one site, to the end of its own soak; `windowMs`: what a window has to hold. */
+export type Pace = { siteMs: number; windowMs: number; emergency: boolean };
+
+export const paceOf = ({ plannedMs, passFreeze }: SiteTerms, rehearsedMs = 1): Pace => {
+  const { rollback: _, ...there } = plannedMs;
+  const siteMs = Object.values(there).reduce((sum, ms) => sum + ms, 0);
+  return { siteMs, windowMs: rehearsedMs, emergency: passFreeze };
+};
+
+/** A site that has no window is left out: it says so itself. */
+export const waveEnd = (
+  { sites, parallel }: WaveToTime,
+  from: number,
+  { siteMs, windowMs, emergency }: Pace,
+): number => {
+  const opening = (schedule: SiteSchedule, at: number): number[] => {
+    const window = nextWindow(schedule, at, windowMs, { emergency });
+    return window ? [window.from] : [];
+  };
+  const lanes = Array.from({ length: parallel }, () => from);
+  const asking = sites
+    .flatMap((schedule) => opening(schedule, from).map((at) => ({ schedule, at })))
+    .sort((a, b) => a.at - b.at);
+  for (const { schedule, at } of asking) {
+    const free = Math.min(...lanes);
+    const [begins] = free <= at ? [at] : opening(schedule, free);
+    if (begins !== undefined) lanes[lanes.indexOf(free)] = begins + siteMs;
+  }
+  return Math.max(...lanes);
+};
+
+/** One after the other, each once the one before has soaked. */
+export const rolloutEnd = (waves: readonly WaveToTime[], from: number, pace: Pace): number =>
+  waves.reduce((at, wave) => waveEnd(wave, at, pace) + wave.soakMs, from);

@@ -1,0 +1,13 @@
+import type { CalendarLookup } from '@perennial/domain/calendar/hours';
+import type { PhaseClock } from '@perennial/domain/flow/rules';
+import type { Store } from '../ports.ts';
+
+/** The calendars by which the phases of a run count. */
+export const phaseCalendars = (
+  { calendars }: Pick<Store, 'calendars'>,
+  { tenant, phases }: { tenant: string; phases: readonly PhaseClock[] },
+): Promise<CalendarLookup> =>
+  calendars.lookup(
+    tenant,
+    phases.flatMap(({ hours }) => hours ?? []),
+  );

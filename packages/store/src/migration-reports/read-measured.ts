@@ -1,0 +1,12 @@
+import type { Measured } from '@perennial/domain/migration/report/rules';
+import type { StoreContext } from '../core/context.ts';
+
+/** As it was written down, of every load. */
+export const readMeasured = async (
+  { rows }: StoreContext,
+  tenant: string,
+  no: string,
+): Promise<Measured[]> => {
+  const found = await rows.migrationMeasured.find({ tenant, no }).sort({ _id: 1 }).toArray();
+  return found.map(({ measured }) => measured);
+};

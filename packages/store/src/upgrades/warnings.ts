@@ -1,0 +1,44 @@
+import { systemActor } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import type { StoreContext } from '../core/context.ts';
+import { hashOf } from '../core/hash.ts';
+import type { UpgradeRepository } from './port.ts';
+import { upgradeKey } from './row.ts';
+
+const actor = { id: systemActor.id, kind: systemActor.kind } as const;
+
+/** The trail has the hash: what whoever signed could read is not changed unseen. */
+export const noteWarnings =
+  ({ rows, transact }: StoreContext): UpgradeRepository['noteWarnings'] =>
+  ({ tenant, no }, warnings) =>
+    transact(async (session) => {
+      const run = await rows.upgrades.findOne({ _id: upgradeKey(tenant, no) }, { session });
+      const _id = `${upgradeKey(tenant, no)}/${warnings.planHash}`;
+      const row = { tenant, no, warnings };
+      if (await rows.upgradeWarnings.findOne({ _id }, { session }))
+        await rows.upgradeWarnings.replaceOne({ _id }, row, { session });
+      else await rows.upgradeWarnings.insertOne({ _id, ...row }, { session });
+      const hash = hashOf(warnings);
+      await appendAudit(rows, session, [
+        {
+          tenant,
+          ...(run?.customer === undefined ? {} : { customer: run.customer }),
+          stream: `upgrade-check/${no}`,
+          at: new Date(warnings.at).toISOString(),
+          actor,
+          action: 'upgrade.checked',
+          record: { type: 'upgrade-check', id: no, rev: 1, hash },
+          changes: [{ path: `/${warnings.planHash}`, old: null, new: hash }],
+          cause: {},
+        },
+      ]);
+    });
+
+export const readWarnings =
+  ({ rows }: StoreContext): UpgradeRepository['warnings'] =>
+  async ({ tenant, no }) => {
+    const found = await rows.upgradeWarnings.find({ tenant, no }).toArray();
+    return found
+      .map((row) => row.warnings)
+      .sort((a, b) => a.at - b.at || a.planHash.localeCompare(b.planHash));
+  };

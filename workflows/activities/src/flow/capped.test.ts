@@ -1,0 +1,26 @@
+import { bytesOf, mostBytes } from '@perennial/domain/flow/parts/rules';
+import { expect, test } from 'vitest';
+import { capped, shortened } from './capped.ts';
+
+const many = (count: number) =>
+  Array.from({ length: count }, (_, i) => ({
+    id: `check-${i}-${'x'.repeat(40)}`,
+    evidence: '"有 1 行与之前不同"'.repeat(30),
+  }));
+
+test('findings fit into a payload beside the rest of the answer; those left out are counted', () => {
+  const beside = { tables: many(40) };
+  const kept = capped(many(200), beside);
+  expect(bytesOf({ findings: kept, ...beside })).toBeLessThanOrEqual(mostBytes);
+  expect(kept.at(-1)?.evidence).toMatch(new RegExp(`^${200 - kept.length} findings more; `));
+  expect(capped(many(3))).toHaveLength(3);
+});
+
+test('of as many checks as a plan of an upgrade may have each has its result, with as much evidence as fits', () => {
+  const measured = Object.fromEntries(many(200).map(({ id }) => [id, '17']));
+  const results = shortened(many(500), { measured });
+  expect(results.map(({ id }) => id)).toEqual(many(500).map(({ id }) => id));
+  expect(bytesOf({ results, measured })).toBeLessThanOrEqual(mostBytes + 100);
+  const [first] = shortened([{ evidence: '17 rows' }]);
+  expect(first?.evidence).toBe('17 rows');
+});

@@ -1,0 +1,47 @@
+import { bytesOf, mostBytes } from '@perennial/domain/flow/parts/rules';
+
+/** The workflow carries so many. */
+const most = 50;
+const longest = 300;
+
+export const clip = (text: string): string =>
+  text.length <= longest ? text : `${text.slice(0, longest - 1).toWellFormed()}…`;
+
+/**
+ * Results that are all needed, with as much of the evidence as fits into a payload beside `beside`: a plan of hundreds of checks
+ * gets shorter ones. The whole of it is kept elsewhere.
+ */
+export const shortened = <R extends { evidence: string }>(
+  results: readonly R[],
+  beside: unknown = {},
+): R[] => {
+  const bare = results.map((one) => ({ ...one, evidence: '' }));
+  const room = mostBytes - bytesOf(bare) - bytesOf(beside);
+  const each = Math.max(0, Math.floor(room / Math.max(1, results.length)));
+  return results.map((one) => {
+    let evidence = clip(one.evidence);
+    while (evidence !== '' && bytesOf(evidence) > each + 2)
+      evidence = evidence.slice(0, Math.floor(evidence.length * 0.9)).toWellFormed();
+    return { ...one, evidence };
+  });
+};
+
+/**
+ * Findings as a step tells its workflow: so many, and no more than fit into a payload with what is `beside` them. The others
+ * are counted in the last one, and come up when the step is tried again.
+ */
+export const capped = <F extends { evidence: string }>(findings: readonly F[], beside: unknown = {}): F[] => {
+  let room = mostBytes - longest * 3 - bytesOf(beside);
+  const kept: F[] = [];
+  for (const finding of findings.slice(0, most)) {
+    room -= bytesOf(finding) + 1;
+    // One at least: a step that did not pass has to say why.
+    if (room < 0 && kept.length > 0) break;
+    kept.push(finding);
+  }
+  const last = kept.at(-1);
+  const more = findings.length - kept.length;
+  if (more > 0 && last !== undefined)
+    kept[kept.length - 1] = { ...last, evidence: clip(`${more} findings more; ${last.evidence}`) };
+  return kept;
+};

@@ -1,0 +1,85 @@
+/** Tells the workflow of a site why its step does not go on, so that people see it long before the step's time is over. */
+
+import type { AgentBox } from '@perennial/connectors/upgrade/agent/port';
+import { agentSilent } from '@perennial/connectors/upgrade/agent/target';
+import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
+import type { heldUpSignal, SiteHeldUp } from '@perennial/definitions/site-upgrade/contract';
+import type { HeldUp } from '@perennial/domain/upgrade/site/rules';
+import { ApplicationFailure, Context } from '@temporalio/activity';
+import { clip } from '../flow/capped.ts';
+
+type Why = Omit<HeldUp, 'since'>;
+
+const heldUp: typeof heldUpSignal = 'held-up';
+
+/** Another upgrade has to end at the site first. */
+export class SiteTaken extends Error {
+  readonly upgrade: string;
+  constructor(upgrade: string, site: string) {
+    super(`${upgrade} is at work at ${site}: it has to end there first`);
+    this.name = 'SiteTaken';
+    this.upgrade = upgrade;
+  }
+}
+
+const whyOf = (error: unknown): Why => {
+  if (error instanceof SiteTaken) return { by: 'upgrade', what: error.upgrade };
+  const what = clip((error instanceof Error ? error.message : String(error)).replace(/\s+/g, ' '));
+  return { by: error instanceof SiteUnavailable ? 'site' : 'worker', what };
+};
+
+/** `shown`: what the store has of it. */
+export const tellingFlow = (key: string, shown: HeldUp | undefined) => {
+  const { info, log } = Context.current();
+  const isRepeated = info.attempt > 1;
+  /** A first attempt follows a step that went on. Of a later one the store may not have heard yet: then it is told again. */
+  let told: Why | 'nothing' | 'unknown' = isRepeated ? (shown ?? 'unknown') : 'nothing';
+
+  const tell = async (next: Why | 'nothing'): Promise<void> => {
+    const isTold =
+      typeof told === 'object' && typeof next === 'object'
+        ? told.by === next.by && told.what === next.what
+        : told === next;
+    if (isTold) return;
+    const signal: SiteHeldUp = {
+      key,
+      ...(next === 'nothing' ? {} : { heldUp: { by: next.by, what: next.what } }),
+    };
+    try {
+      const { workflowId = '' } = info.workflowExecution ?? {};
+      await Context.current().client.workflow.getHandle(workflowId).signal(heldUp, signal);
+      told = next;
+    } catch (error) {
+      // The work itself matters more, and its next attempt tells it again.
+      log.warn('the workflow was not told what holds up its step', { error });
+    }
+  };
+  return {
+    isRepeated,
+    goesOn: () => tell('nothing'),
+    /** Of what will be tried again. */
+    fails: async (error: unknown): Promise<void> => {
+      if (!(error instanceof ApplicationFailure && error.nonRetryable)) await tell(whyOf(error));
+    },
+  };
+};
+export type TellingFlow = ReturnType<typeof tellingFlow>;
+
+/** An agent asks for its tasks every 8 s, also while it works on one. */
+const quietMs = 12_000;
+
+/** Who waits for an agent hears of its silence before it is given up. */
+export const heeding = (box: AgentBox, { fails, goesOn }: TellingFlow): AgentBox => {
+  let isQuiet = false;
+  return {
+    ...box,
+    look: async (task) => {
+      const seen = await box.look(task);
+      const was = isQuiet;
+      isQuiet = seen.answer === undefined && seen.silentMs > quietMs;
+      if (isQuiet) await fails(new SiteUnavailable(agentSilent));
+      else if (was) await goesOn();
+      return seen;
+    },
+  };
+};

@@ -1,0 +1,59 @@
+/** How long the waves of an upgrade should take, by the windows of their sites and by what the rehearsal has shown. */
+import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
+import { paceOf, rolloutEnd, type WaveToTime, waveEnd } from '@perennial/domain/upgrade/waves/schedule';
+import { everyItem } from '@perennial/store/every-item';
+import { siteSchedules } from '@perennial/store/sites/schedule';
+import type { UpgradeDeps } from './deps.ts';
+import { type OpenUpgrade, scopeOf } from './open-upgrade.ts';
+
+/** Sites that have ended take no more time. */
+const schedules = async ({ store }: UpgradeDeps, scope: Scope) => {
+  const scheduleOf = await siteSchedules(store, scope);
+  return async (sites: readonly SiteUpgrade[]): Promise<WaveToTime['sites']> => {
+    const left = sites.filter(({ outcome }) => outcome === undefined);
+    const known = await Promise.all(left.map(({ site }) => store.registers.get(scope, 'sites', site)));
+    return known.flatMap((site) => (site ? [scheduleOf(site)] : []));
+  };
+};
+
+/** As long as it should take, and a quarter more: then the warning at 80 % says that it should have ended. */
+export const rolloutMs = async (
+  deps: UpgradeDeps,
+  { scope, plan, record, sites }: OpenUpgrade,
+  from: number,
+): Promise<number> => {
+  const of = await schedules(deps, scope);
+  const waves = await Promise.all(
+    record.waves
+      .filter(({ startedAt }) => startedAt === undefined)
+      .map(async ({ number, parallel, soakMs }) => ({
+        ...{ parallel, soakMs },
+        sites: await of(sites.filter(({ wave }) => wave === number)),
+      })),
+  );
+  const rehearsed = sites.find(({ wave }) => wave === 0);
+  const pace = paceOf(siteTermsOf(plan, rehearsed), record.rehearsedMs);
+  return Math.ceil(1.25 * (rolloutEnd(waves, from, pace) - from));
+};
+
+export const openWave =
+  (deps: UpgradeDeps): UpgradeRecordActivities['openWave'] =>
+  async ({ tenant, no, planHash, wave, parallel, rehearsedMs, at }) => {
+    const { store } = deps;
+    const scope = scopeOf({ tenant, no });
+    const inWave = (number: number): Promise<SiteUpgrade[]> =>
+      everyItem((page) => store.siteUpgrades.list(scope, no, { ...page, wave: number }));
+    const [stored, [rehearsed], sites] = await Promise.all([
+      store.upgrades.plan(tenant, planHash),
+      inWave(0),
+      inWave(wave),
+    ]);
+    const ids = sites.map(({ site }) => site);
+    if (!stored) return { sites: ids };
+    const of = await schedules(deps, scope);
+    const pace = paceOf(siteTermsOf(stored.plan, rehearsed), rehearsedMs);
+    return { sites: ids, endsAt: waveEnd({ sites: await of(sites), parallel, soakMs: 0 }, at, pace) };
+  };

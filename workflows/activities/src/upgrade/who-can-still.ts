@@ -1,0 +1,57 @@
+/** Who can still do something for an upgrade that should have begun: whose signature is missing, and who looks after its customers. */
+import { policies } from '@perennial/domain/approval/policies';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { chosenSites } from '@perennial/domain/upgrade/check/check';
+import { type UpgradeRecord, upgradeGates } from '@perennial/domain/upgrade/run/rules';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '@perennial/store/ports';
+import { upgradeFacts } from '@perennial/store/sites/upgrade-facts';
+import type { UpgradeDeps } from './deps.ts';
+
+export type StillDeps = Pick<UpgradeDeps, 'now'> & {
+  store: UpgradeDeps['store'] & Pick<Store, 'approvals'>;
+};
+
+/** Of a gate that nobody was asked at yet, all its seats are empty. */
+const emptyRoles = async (
+  { store }: StillDeps,
+  scope: Scope,
+  { terms, approvals }: UpgradeRecord,
+): Promise<Set<string>> => {
+  const roles = new Set<string>();
+  for (const gate of upgradeGates) {
+    const policy = terms.policies[gate];
+    const last = approvals.findLast((one) => one.gate === gate);
+    if (policy === undefined || last?.state === 'approved' || last?.state === 'executing') continue;
+    const open = last?.state === 'pending' ? await store.approvals.get(scope, last.no) : undefined;
+    for (const { role } of open?.missing ?? policies[policy].seats) roles.add(role);
+  }
+  return roles;
+};
+
+const signers = async (deps: StillDeps, scope: Scope, record: UpgradeRecord): Promise<string[]> => {
+  const empty = await emptyRoles(deps, scope, record);
+  const people = await everyItem((page) => deps.store.registers.list(scope, 'people', page));
+  return people
+    .filter(({ customer }) => customer === undefined || customer === record.customer)
+    .filter(({ roles }) => roles.some((role) => empty.has(role)))
+    .map(({ id }) => id);
+};
+
+const accountManagers = async (
+  { store, now }: StillDeps,
+  scope: Scope,
+  { tenant, planHash }: UpgradeRecord,
+): Promise<string[]> => {
+  const stored = await store.upgrades.plan(tenant, planHash);
+  if (!stored) return [];
+  const sites = chosenSites(stored.plan, await upgradeFacts(store, scope, stored.plan, { now: now() }));
+  const rows = await Promise.all(sites.map(({ id }) => store.registers.get(scope, 'sites', id)));
+  return rows.flatMap((row) => row?.accountManager ?? []);
+};
+
+/** Ids of people. */
+export const whoCanStill = async (deps: StillDeps, record: UpgradeRecord): Promise<string[]> => {
+  const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: record.no };
+  return [...(await signers(deps, scope, record)), ...(await accountManagers(deps, scope, record))];
+};

@@ -1,0 +1,54 @@
+/** Phases that count by business hours: the SLA engine says when they are due, in an activity, as for the clocks of a ticket. */
+import type { JsonValue } from '@perennial/domain/audit/rules';
+import { phaseRequest, plannedBy } from '@perennial/domain/flow/phase-clock/rules';
+import type { PhaseClock, PhaseDue } from '@perennial/domain/flow/rules';
+import { proxyLocalActivities } from '@temporalio/workflow';
+import type { TicketActivities } from '../ticket/activities.ts';
+
+const { planClocks } = proxyLocalActivities<Pick<TicketActivities, 'planClocks'>>({
+  startToCloseTimeout: '10s',
+  summary: 'plan the phase',
+});
+
+type Phase = PhaseClock & { phase: string };
+type Phased = { tenant: string; phases: Phase[]; pausedAt?: number; outcome?: string };
+
+/** `index`: of the phase that was asked for; `pauses`: how many it had then. */
+export type PhasePlanned = {
+  type: 'phase-planned';
+  index: number;
+  pauses: number;
+  due: PhaseDue;
+  plannedMs: number;
+};
+
+const countOf = ({ pauses = [] }: PhaseClock): number => pauses.length;
+
+/** Undefined while every instant is known. */
+export const planPhase = ({
+  tenant,
+  phases,
+  pausedAt,
+  outcome,
+}: Phased): Promise<PhasePlanned> | undefined => {
+  const clock = phases.at(-1);
+  const isStill = pausedAt !== undefined || outcome !== undefined;
+  if (!clock?.hours || clock.due || clock.endedAt !== undefined || isStill) return undefined;
+  const asked = { type: 'phase-planned', index: phases.length - 1, pauses: countOf(clock) } as const;
+  return planClocks(tenant, [phaseRequest(clock, Date.now())]).then((plans) => ({
+    ...asked,
+    ...plannedBy(plans),
+  }));
+};
+
+export const takePhasePlan = (
+  phases: Phase[],
+  { index, pauses, due, plannedMs }: PhasePlanned,
+  emit: (event: { kind: 'phase-planned'; data: { [key: string]: JsonValue } }) => void,
+): void => {
+  const clock = phases[index];
+  // Over meanwhile, or there was another pause, which asks for it again.
+  if (!clock || clock.endedAt !== undefined || countOf(clock) !== pauses) return;
+  Object.assign(clock, { due, plannedMs });
+  emit({ kind: 'phase-planned', data: { phase: clock.phase, plannedMs, dueAt: due.dueAt } });
+};

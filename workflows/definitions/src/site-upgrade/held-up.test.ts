@@ -1,0 +1,50 @@
+import type { HeldUp } from '@perennial/domain/upgrade/site/rules';
+import { expect, test } from 'vitest';
+import { play } from './testing/play.ts';
+
+const other = { by: 'upgrade', what: 'U-7' } as const;
+const refused = { by: 'site', what: 'connection refused' } as const;
+
+/** At work on its first step. */
+const begun = () => {
+  const game = play();
+  game.start(undefined, () => game.state().current !== undefined);
+  const key = game.state().current?.key ?? '';
+  const told = (heldUp?: Omit<HeldUp, 'since'>, of = key) => {
+    // As once the store has the record.
+    game.feed({ type: 'flushing' });
+    game.feed({ type: 'flushed', seq: game.record().seq });
+    game.feed({ type: 'held-up', key: of, ...(heldUp ? { heldUp } : {}) });
+    return { heldUp: game.record().heldUp, isWritten: game.state().reflush };
+  };
+  return { ...game, told, key };
+};
+
+test('the reason is written, and once; another one is news, and so is its end', () => {
+  const { told, wait, now } = begun();
+  const since = now();
+  expect(told(other)).toEqual({ heldUp: { ...other, since }, isWritten: true });
+  wait(1_000);
+  expect(told(other)).toEqual({ heldUp: { ...other, since }, isWritten: false });
+  expect(told(refused)).toEqual({ heldUp: { ...refused, since }, isWritten: true });
+  expect(told()).toEqual({ heldUp: undefined, isWritten: true });
+  expect(told()).toEqual({ heldUp: undefined, isWritten: false });
+});
+
+test('it ends with its step, and one that is over cannot bring it back', () => {
+  const { told, run, did, record, key, state } = begun();
+  told(other);
+  run(undefined, () => did.length === 1);
+  expect([record().heldUp, state().reflush]).toEqual([undefined, true]);
+  expect(told(other, key)).toEqual({ heldUp: undefined, isWritten: false });
+});
+
+test.each([
+  [refused, 'connection refused'],
+  [other, /^U-7 is at work at .+: it has to end there first$/],
+])('once its time is over, what held it up is what people read', (heldUp, reason) => {
+  const { told, key, feed, record } = begun();
+  told(heldUp);
+  feed({ type: 'failed', key, reason: 'Not enough time to schedule next retry' });
+  expect(record().blockers).toMatchObject([{ reason: expect.stringMatching(reason) }]);
+});

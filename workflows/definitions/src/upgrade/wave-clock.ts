@@ -1,0 +1,70 @@
+/** The clocks of the waves: one that should have begun, or ended. */
+import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
+import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
+import { leaveOut, markPhase, phaseDeadlines } from '../flow/phase-clock.ts';
+import type { Draft } from './draft.ts';
+
+type WaveKind = 'wave-late-start' | 'wave-late' | 'wave-escalated';
+export type WaveDeadline = { at: number; kind: WaveKind; wave: number; label: string };
+
+/** The wave before has soaked for as long as it should: so much later somebody is told that the next one has not begun. */
+const toleranceMs = 60 * 60_000;
+
+const isUnderWay = ({ state }: WaveRun): boolean => state === 'running' || state === 'stopped';
+
+export const timeWave = ({ state: { record } }: Draft, of: { wave: number; endsAt: number }): void => {
+  const wave = record.waves.find(({ number }) => number === of.wave);
+  if (!wave || wave.clock || !isUnderWay(wave) || record.rollback) return;
+  const startedAt = wave.startedAt ?? of.endsAt;
+  wave.clock = { startedAt, plannedMs: Math.max(toleranceMs, of.endsAt - startedAt), pausedMs: 0 };
+};
+
+export const passOverPause = (waves: readonly WaveRun[], from: number, to: number): void => {
+  for (const { clock } of waves) if (clock && clock.endedAt === undefined) leaveOut(clock, from, to);
+};
+
+/** When the first wave that is still to come should begin; undefined while nobody can say. */
+const nextStart = ({ waves, phases }: UpgradeRecord): { wave: WaveRun; at: number } | undefined => {
+  const index = waves.findIndex(({ state }) => state === 'planned');
+  const wave = waves[index];
+  if (!wave || wave.lateStartAt !== undefined) return undefined;
+  const before = waves[index - 1];
+  if (!before) return { wave, at: phases.at(-1)?.startedAt ?? 0 };
+  if (before.soakUntil !== undefined) return { wave, at: before.soakUntil };
+  if (before.endedAt !== undefined) return { wave, at: before.endedAt };
+  const due = before.clock && dueOf(before.clock);
+  return due && { wave, at: due.dueAt + before.soakMs };
+};
+
+export const waveDeadlines = (record: UpgradeRecord): WaveDeadline[] => {
+  const { phase, waves, rollback, abort } = record;
+  if (phase !== 'rollout' || rollback || abort) return [];
+  const next = nextStart(record);
+  return [
+    ...waves.flatMap((wave): WaveDeadline[] => {
+      const { clock, number, name } = wave;
+      if (!clock || !isUnderWay(wave)) return [];
+      // By its windows it ends when it ends: most of the time has passed long before.
+      return phaseDeadlines(clock, name).flatMap(({ at, kind, label }) =>
+        kind === 'warning' ? [] : [{ at, kind: `wave-${kind}`, wave: number, label }],
+      );
+    }),
+    ...(next
+      ? [
+          {
+            ...({ at: next.at + toleranceMs, kind: 'wave-late-start', wave: next.wave.number } as const),
+            label: `${next.wave.name} should have begun`,
+          },
+        ]
+      : []),
+  ];
+};
+
+export const fireWave = ({ state: { record }, emit }: Draft, due: WaveDeadline): void => {
+  const wave = record.waves.find(({ number }) => number === due.wave);
+  if (!wave) return;
+  const { kind, at } = due;
+  if (kind === 'wave-late-start') wave.lateStartAt = at;
+  else if (wave.clock) markPhase(wave.clock, { at, kind: kind === 'wave-late' ? 'late' : 'escalated' });
+  emit({ kind, at, data: { wave: wave.number, name: wave.name } });
+};
