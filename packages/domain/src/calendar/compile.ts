@@ -74,7 +74,7 @@ export const compileCalendar = (spec: CalendarSpec): BusinessHours => {
       return start !== undefined && start <= at;
     },
     nextOpen: (at) => nextOpen(years, at),
-    addDays: (from, days, opts) => addWorkingDays(years, from, days, opts?.endOfDay ?? false),
+    addDays: (from, days, opts) => addWorkingDays(years, from, days, opts),
     spans: (from, to) => openSpans(years, from, to),
     closed: (from, to) => closedDays(years, from, to),
   };

@@ -59,6 +59,17 @@ export type OpenSpan = Named & { from: number; to: number; date: string; kind: O
 export type ClosedKind = 'holiday' | 'annual-holiday' | 'break' | 'weekly';
 export type ClosedDay = Named & { date: string; kind: ClosedKind };
 
+/** Where a count of working days ends within its last date; at the wall time it began at unless said. */
+export type DayCount = {
+  /** At that date's closing. */
+  endOfDay?: boolean;
+  /**
+   * For a period that somebody is owed. Begun on a date without open time, it ends at the midnight after its last date:
+   * the rest of a closed day does not make up for the rest of a working one.
+   */
+  inFull?: boolean;
+};
+
 /**
  * Open time behind a small interface. Intervals are half-open. A wall time the clock skips is never open, one it
  * repeats is open both times. Every method throws DomainError `request.invalid` for instants outside the years a calendar
@@ -79,7 +90,7 @@ export interface BusinessHours {
    * The wall time of `from` on the `days`th working date after (negative: before) its date, or that date's closing.
    * 0 is `from` itself, or the closing still ahead on its date, else that of the next working date.
    */
-  addDays(from: number, days: number, opts?: { endOfDay?: boolean }): number;
+  addDays(from: number, days: number, opts?: DayCount): number;
   /** The open stretches in [from, to), clipped to it. */
   spans(from: number, to: number): OpenSpan[];
   /** The dates [from, to) touches that have no open time, each with its reason. */

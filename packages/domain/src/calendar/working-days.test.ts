@@ -22,6 +22,13 @@ test('from a closed day the next working day is the first', () => {
   expect(office.addDays(shanghai('2026-04-05T10:00:00'), -1)).toBe(shanghai('2026-04-03T10:00:00'));
 });
 
+test('days that are owed in full end at midnight where they were begun on a closed day', () => {
+  const inFull = { inFull: true };
+  for (const closed of ['2026-04-04T00:00:00', '2026-04-06T10:00:00', '2026-04-07T23:59:59'])
+    expect(office.addDays(shanghai(closed), 1, inFull)).toBe(shanghai('2026-04-09T00:00:00'));
+  expect(office.addDays(fridayNight, 1, inFull)).toBe(shanghai('2026-04-08T21:15:30'));
+});
+
 test('the end of a working day is its last closing', () => {
   expect(office.addDays(fridayNight, 1, { endOfDay: true })).toBe(shanghai('2026-04-08T18:00:00'));
   expect(office.addDays(fridayNight, -1, { endOfDay: true })).toBe(shanghai('2026-04-02T18:00:00'));

@@ -1,6 +1,7 @@
 /** Reckoning in working days: the date moves, the wall time stays. A working date has some open time left in it. */
 import { dateOf, dayMs } from './dates.ts';
 import { dayOfLocal } from './day-plan.ts';
+import type { DayCount } from './rules.ts';
 import { firstAbove, firstFrom } from './year.ts';
 import { firstYear, lastYear, noOpenTime, type Years } from './years.ts';
 import { instantOf, instantsWithin, localAt, stretchesOf } from './zone.ts';
@@ -46,7 +47,12 @@ const closingOf = (years: Years, day: number): number | undefined => {
   return ends.length === 0 ? undefined : Math.max(...ends);
 };
 
-export const addWorkingDays = (years: Years, from: number, days: number, endOfDay: boolean): number => {
+export const addWorkingDays = (
+  years: Years,
+  from: number,
+  days: number,
+  { endOfDay = false, inFull = false }: DayCount = {},
+): number => {
   years.indexOf(from);
   if (days === 0 && !endOfDay) return from;
   const local = localAt(years.tz, from);
@@ -57,5 +63,6 @@ export const addWorkingDays = (years: Years, from: number, days: number, endOfDa
   }
   const day = days < 0 ? before(years, from, today, -days) : after(years, from, today, Math.max(1, days));
   const closing = endOfDay ? closingOf(years, day) : undefined;
-  return closing ?? instantOf(years.tz, local + (day - today) * dayMs);
+  const toMidnight = inFull && days > 0 && closingOf(years, today) === undefined;
+  return closing ?? instantOf(years.tz, toMidnight ? (day + 1) * dayMs : local + (day - today) * dayMs);
 };

@@ -16,6 +16,11 @@ test('ten working days before a feature, and 24 hours before an emergency, also 
   expect(shown(earliestStart(usualNotice, { kind: 'emergency', sentAt }))).toBe('2026-01-10T10:00');
 });
 
+test('a notice given at the weekend leaves the customer all ten working days', () => {
+  for (const sent of ['2026-02-21T00:00:00', '2026-02-22T08:00:00'])
+    expect(shown(earliestStart(usualNotice, { kind: 'feature', sentAt: at(sent) }))).toBe('2026-03-07T00:00');
+});
+
 test('holidays of the contract’s calendar do not count', () => {
   const office = aSpec({
     week: officeWeek(['09:00', '18:00']),
@@ -74,12 +79,15 @@ test('a later notice of the same change begins the period anew', () => {
 
 test('a later notice never allows an earlier start', () => {
   const instant = fc.integer({ min: at('2026-01-01T00:00:00'), max: at('2026-12-01T00:00:00') });
+  // Only notices that lie close together can overtake each other.
+  const minutesLater = fc.nat(4 * 24 * 60);
   fc.assert(
-    fc.property(instant, instant, fc.constantFrom(...noticeKinds), (a, b, kind) => {
-      const [first, second] = [Math.min(a, b), Math.max(a, b)];
+    fc.property(instant, minutesLater, fc.constantFrom(...noticeKinds), (first, minutes, kind) => {
+      const second = first + minutes * 60_000;
       const start = (sentAt: number) => earliestStart(usualNotice, { kind, sentAt });
       expect(start(first)).toBeGreaterThan(first);
       expect(start(second)).toBeGreaterThanOrEqual(start(first));
     }),
+    { numRuns: 2_000 },
   );
 });

@@ -40,7 +40,10 @@ export const noticeKindOf = (
 const reached = (terms: NoticeTerms, target: Target, from: number, calendars?: CalendarLookup): number =>
   'ms' in target
     ? from + target.ms
-    : businessHours(terms.hours, calendars).addDays(from, target.workingDays, { endOfDay: target.endOfDay });
+    : businessHours(terms.hours, calendars).addDays(from, target.workingDays, {
+        endOfDay: target.endOfDay,
+        inFull: true,
+      });
 
 /** The first instant a change may begin whose notice was given at `sentAt`. `leastMs`: a longer notice a plan has promised. */
 export const earliestStart = (
