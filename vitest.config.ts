@@ -2,6 +2,7 @@ import { configDefaults, defineConfig } from 'vitest/config';
 
 const sources = '{packages,services,workflows,deploy}/*/src/**';
 const daemonTests = [`${sources}/*.{flow,store}.test.ts`];
+const properties = './packages/testkit/src/house/property-setup.ts';
 const usual = configDefaults.exclude;
 
 export default defineConfig({
@@ -13,6 +14,7 @@ export default defineConfig({
           name: 'unit',
           include: [`${sources}/*.test.{ts,tsx}`],
           exclude: [...usual, ...daemonTests],
+          setupFiles: [properties],
           // Bundles and replayed histories take their time on a busy machine.
           testTimeout: 60_000,
           hookTimeout: 90_000,
@@ -25,7 +27,7 @@ export default defineConfig({
           name: 'flow',
           include: daemonTests,
           globalSetup: ['./packages/testkit/src/stack/global-setup.ts'],
-          setupFiles: ['./packages/testkit/src/stack/monitor-setup.ts'],
+          setupFiles: [properties, './packages/testkit/src/stack/monitor-setup.ts'],
           testTimeout: 60_000,
           hookTimeout: 90_000,
           maxWorkers: 2,

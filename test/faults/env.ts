@@ -1,14 +1,8 @@
-/** `FAULTS=4` kills four times; `FAULT_SEED` repeats a run that failed; `CLEAN_UPGRADES=50`: sites without any fault or kill. */
-const number = (name: string, fallback: number): number => {
-  const text = process.env[name];
-  const value = Number(text ?? fallback);
-  if (!Number.isInteger(value) || value < 1)
-    throw new Error(`${name} has to be a whole number above 0, not ${text}`);
-  return value;
-};
+import { wholeNumber } from '@perennial/testkit/env';
 
+/** `FAULTS=4` kills four times; `FAULT_SEED` repeats a run that failed; `CLEAN_UPGRADES=50`: sites without any fault or kill. */
 export const readFaults = () => ({
-  faults: number('FAULTS', 4),
-  seed: number('FAULT_SEED', 20_261_124),
-  clean: number('CLEAN_UPGRADES', 4),
+  faults: wholeNumber('FAULTS', 4),
+  seed: wholeNumber('FAULT_SEED', 20_261_124),
+  clean: wholeNumber('CLEAN_UPGRADES', 4),
 });

@@ -107,6 +107,8 @@ describe('JSON', () => {
   test('its text means what the document means', () => {
     fc.assert(
       fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
+        // NUL is refused, as jsonb cannot store it.
+        fc.pre(!JSON.stringify(value).includes('\\u0000'));
         const { text } = jsonb(JSON.stringify(value));
         expect(JSON.parse(text ?? '')).toEqual(JSON.parse(JSON.stringify(value)));
       }),

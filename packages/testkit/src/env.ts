@@ -1,0 +1,8 @@
+/** @throws Error naming the variable where it is set to anything but a whole number above 0 */
+export const wholeNumber = (name: string, fallback: number): number => {
+  const text = process.env[name];
+  const value = Number(text ?? fallback);
+  if (!Number.isInteger(value) || value < 1)
+    throw new Error(`${name} has to be a whole number above 0, not ${text}`);
+  return value;
+};
