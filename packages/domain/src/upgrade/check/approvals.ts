@@ -1,53 +1,81 @@
 /** Whether there is anybody to sign what the plan needs signed. */
 import { policies } from '../../approval/policies.ts';
-import type { ApprovalPolicy, PolicyId, Seat } from '../../approval/rules.ts';
-import { isCustomerRole } from '../../scope/rules.ts';
+import { leftEmpty } from '../../approval/quorum/seating.ts';
+import type { ApprovalPolicy, PolicyId } from '../../approval/rules.ts';
+import { isCustomerRole, type Role } from '../../scope/rules.ts';
 import type { SoundFields } from '../plan/sound-fields.ts';
 import { leastPolicyOf, planPolicyOf } from '../run/terms/of-plan.ts';
 import type { KnownSite, PlanFinding, UpgradeFacts } from './facts.ts';
-import { error } from './find.ts';
+import { error, warning } from './find.ts';
 
 type Asked = { path: string; id: PolicyId; least: PolicyId; customer: string | undefined };
 
-const seatsOf = (id: PolicyId): ApprovalPolicy => policies[id];
+/** One signature, and who may give it. */
+type Place = { people: string[]; required: boolean };
+type RolePlace = Place & { role: Role };
 
-/** Seats whose role too few hold; the author's own signature does not count. */
-const emptySeats = ({ seats }: ApprovalPolicy, customer: string | undefined, facts: UpgradeFacts): Seat[] =>
-  seats.filter(({ role, count }) => {
-    const people = facts.holders.filter(
-      (one) =>
-        one.role === role &&
-        one.person !== facts.author &&
-        (!isCustomerRole(role) || (customer !== undefined && one.customer === customer)),
-    );
-    return new Set(people.map(({ person }) => person)).size < count;
-  });
+/** The author's own signature does not count. */
+const holdersOf = (roles: readonly Role[], { customer }: Asked, facts: UpgradeFacts): string[] =>
+  facts.holders
+    .filter(({ role, person }) => roles.includes(role) && person !== facts.author)
+    .filter((one) => !isCustomerRole(one.role) || (customer !== undefined && one.customer === customer))
+    .map(({ person }) => person);
 
-const seatFindings = ({ path, id, customer }: Asked, facts: UpgradeFacts): PlanFinding[] => {
-  const policy = seatsOf(id);
-  const empty = emptySeats(policy, customer, facts);
-  const total = policy.seats.reduce((sum, { count }) => sum + count, 0);
-  const filled = total - empty.reduce((sum, { count }) => sum + count, 0);
-  const isEnough = filled >= (policy.need ?? total) && !empty.some(({ required }) => required);
-  if (isEnough) return [];
+/** The places that stay empty, where that keeps the quorum from being reached. `spare`: how many it can do without. */
+const lacking = <P extends Place>(places: readonly P[], spare: number): P[] => {
+  const empty = leftEmpty(places.toSorted((a, b) => Number(b.required) - Number(a.required)));
+  return empty.length > spare || empty.some(({ required }) => required) ? empty : [];
+};
+
+const nobodySigns = ({ path, id, customer }: Asked, { role, people }: RolePlace): PlanFinding => {
+  const [of, ofZh] = isCustomerRole(role) && customer ? [` of ${customer}`, `客户 ${customer} 中`] : ['', ''];
+  const [why, whyZh] =
+    people.length === 0
+      ? [`nobody${of} who may give it holds the role`, `${ofZh}没有可签名的人持有该角色`]
+      : [
+          'whoever holds the role is needed for another of its signatures',
+          '持有该角色的人须以另一角色签名，而每人只能签一次',
+        ];
+  const grant = `\`perennial user grant PERSON --role ${role}\``;
+  return error(
+    path,
+    'role',
+    [`the approval \`${id}\` needs a signature as ${role}, and ${why}`, `grant it: ${grant}`],
+    [`审批 \`${id}\` 需要 ${role} 签名，但${whyZh}`, `请授予该角色：${grant}`],
+  );
+};
+
+/** No error: an emergency does not wait for somebody who is needed a day later. */
+const nobodyReviews = ({ path }: Asked, reviewers: readonly Role[]): PlanFinding => {
+  const roles = reviewers.filter((role) => !isCustomerRole(role));
+  const grant = '`perennial user grant PERSON --role ROLE`';
+  return warning(
+    path,
+    'review',
+    [
+      'nobody would be left to review this emergency: its author and its signers may not',
+      `grant somebody else one of ${roles.join(', ')}: ${grant}`,
+    ],
+    [
+      '没有人可以事后复核此紧急变更：作者和签名人均不得复核',
+      `请授予其他人 ${roles.join('、')} 之一：${grant}`,
+    ],
+  );
+};
+
+const seatFindings = (asked: Asked, facts: UpgradeFacts): PlanFinding[] => {
+  const { seats, need, retrospective, breakGlass }: ApprovalPolicy = policies[asked.id];
+  const places = seats.flatMap(({ role, count, required = false }) =>
+    Array.from({ length: count }, () => ({ role, required, people: holdersOf([role], asked, facts) })),
+  );
+  const spare = places.length - (need ?? places.length);
+  const empty = lacking(places, spare);
   // Of several customers nobody signs as the owner, and nobody is to be granted that.
-  const toGrant = empty.filter(({ role }) => customer !== undefined || !isCustomerRole(role));
-  return toGrant.map(({ role }) => {
-    const [of, ofZh] =
-      isCustomerRole(role) && customer ? [` of ${customer}`, `客户 ${customer} 中`] : ['', ''];
-    return error(
-      path,
-      'role',
-      [
-        `the approval \`${id}\` needs a signature as ${role}, and nobody${of} who may give it holds the role`,
-        `grant it: \`perennial user grant PERSON --role ${role}\``,
-      ],
-      [
-        `审批 \`${id}\` 需要 ${role} 签名，但${ofZh}没有可签名的人持有该角色`,
-        `请授予该角色：\`perennial user grant PERSON --role ${role}\``,
-      ],
-    );
-  });
+  const toGrant = empty.filter(({ role }) => asked.customer !== undefined || !isCustomerRole(role));
+  if (empty.length > 0) return toGrant.map((place) => nobodySigns(asked, place));
+  if (!retrospective || !breakGlass) return [];
+  const review = { required: true, people: holdersOf(breakGlass.reviewers, asked, facts) };
+  return lacking([...places, review], spare).length > 0 ? [nobodyReviews(asked, breakGlass.reviewers)] : [];
 };
 
 /** What may stand in the place of a policy: never fewer signatures, nor an emergency without its review. */

@@ -164,6 +164,28 @@ test.each<[string, Partial<UpgradePlan>, Partial<UpgradeFacts>, string[]]>([
   expect(found(plan, facts)).toEqual(expected);
 });
 
+test('one person with two roles is one signature', () => {
+  const both = (['qa', 'lead'] as const).map((role) => ({ person: 'li', role }));
+  expect(checkUpgrade(aPlan({}), theFacts({ holders: both }))).toMatchObject([
+    {
+      level: 'error',
+      code: 'role',
+      message: expect.stringContaining('needed for another of its signatures'),
+    },
+  ]);
+  expect(found({}, { holders: [...both, { person: 'qian', role: 'qa' }] })).toEqual([]);
+});
+
+test('an emergency whose signers are all there is would have nobody to review it', () => {
+  const holders = theFacts().holders.filter(({ role }) => role !== 'security-administrator');
+  const warned = ['warning /approvals/plan review'];
+  expect(found({ risk: 'emergency' }, { holders })).toEqual(warned);
+  expect(found({ risk: 'emergency' }, { author: 'sun' })).toEqual(warned);
+  // Of one customer, its owner is the third.
+  expect(found({ ...acme, risk: 'emergency' }, { holders })).toEqual([]);
+  expect(found({}, { holders })).toEqual([]);
+});
+
 test('releases that wait for each other, or for what is not released, are found', () => {
   const needs = (product: string) => ({ dependsOn: [{ product, range: '*' }] });
   const round = [

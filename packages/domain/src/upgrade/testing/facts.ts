@@ -40,6 +40,7 @@ export const theFacts = (over: Partial<UpgradeFacts> = {}): UpgradeFacts => ({
   holders: [
     { person: 'qian', role: 'qa' },
     { person: 'li', role: 'lead' },
+    { person: 'sun', role: 'security-administrator' },
     { person: 'wang', role: 'customer-owner', customer: 'acme' },
   ],
   noticeUntil: { acme: monday, bohai: monday },
