@@ -67,8 +67,8 @@ export const enterSites = async (store: Store, scope: Scope, { folder }: Scripte
     { id: 'label-staging', name: 'Label line, staging', staging: true, ...site },
   ];
   // At the end of a month nothing would begin.
-  await store.registers.remove(scope, 'freezes', 'month-end', 'for the journey');
-  await store.registers.remove(scope, 'freezes', 'long-holidays', 'for the journey');
+  await store.registers.remove(scope, 'freezes', 'acme-month-end', 'for the journey');
+  await store.registers.remove(scope, 'freezes', 'acme-long-holidays', 'for the journey');
   const parsed = rows.map((row) => siteRow.parse(row));
   await store.registers.put(scope, 'sites', parsed, 'for the journey');
   await store.releases.put(scope, aRelease({ product: 'labels', version: after, from: '^1.0.0' }), undefined);

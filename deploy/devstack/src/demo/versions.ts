@@ -1,23 +1,28 @@
 /** What comes when, and when nothing may: the demo's version plan and freezes. */
 import type { RegisterRow } from '@perennial/domain/register/schema';
 
-export const demoFreezes: RegisterRow<'freezes'>[] = [
+const customers = ['acme', 'bohai'];
+
+/** Of each customer, not of everybody: the sites of `demo:upgrade` are upgraded on any day of the year. */
+export const demoFreezes: RegisterRow<'freezes'>[] = customers.flatMap((customer) => [
   {
-    id: 'month-end',
+    id: `${customer}-month-end`,
+    customer,
     name: { zh: '月末结账', en: 'Month-end closing' },
     when: { kind: 'month-end', calendar: 'cn-office', before: 2, after: 1 },
     emergency: true,
   },
   {
-    id: 'long-holidays',
+    id: `${customer}-long-holidays`,
+    customer,
     name: { zh: '长假前后', en: 'Around long holidays' },
     when: { kind: 'holidays', calendar: 'cn-office', minDays: 7, before: 1, after: 1 },
   },
-];
+]);
 
 /** Of the year after `year`, so that nobody is behind it. */
 export const demoVersionPlans = (year: number): RegisterRow<'version-plans'>[] =>
-  ['acme', 'bohai'].map((customer, i) => ({
+  customers.map((customer, i) => ({
     id: `${customer}-erp-8-5`,
     customer,
     product: 'erp',
