@@ -51,12 +51,15 @@ test('validate tells every finding in the reader’s language and fails on error
   expect([offline.code, offline.out]).toEqual([1, expect.stringMatching(/^bad\.yaml:\d+ \/risk /m)]);
 });
 
-test('plan shows which sites come in which wave', async () => {
+test('plan shows which sites come in which wave, and how soon', async () => {
   const components = { since: '1.0.0', added: [{ name: 'zlib', version: '1.3' }], removed: [], updated: [] };
-  const waves = [{ number: 1, name: 'canary', sites: ['a', 'b'] }];
+  const earliest = { firstAt: '2026-01-05T22:00:00+08:00', lastAt: '2026-01-10T22:00:00+08:00' };
+  const waves = [{ number: 1, name: 'canary', sites: ['a', 'b'], earliest }];
   api.reply({ body: { findings: [], waves, components } });
   const { out } = await perennial('plan', 'plan.yaml');
-  expect(out).toMatch(/1 +canary +a, b\n+Components since 1\.0\.0: \+zlib 1\.3/);
+  expect(out).toMatch(
+    /1 +canary +2026-01-05 \S+ +2026-01-10 \S+ +a, b\nAt the earliest.*\nComponents since 1\.0\.0: \+zlib 1\.3/,
+  );
 });
 
 test('start opens by a plan and begins it, under one key', async () => {

@@ -15,12 +15,12 @@ export const paceOf = ({ plannedMs, passFreeze }: SiteTerms, rehearsedMs = 1): P
   return { siteMs, windowMs: rehearsedMs, emergency: passFreeze };
 };
 
-/** A site that has no window is left out: it says so itself. */
-export const waveEnd = (
-  { sites, parallel }: WaveToTime,
+/** When each site begins. One that has no window is left out: it says so itself. */
+export const siteStarts = (
+  { sites, parallel }: Omit<WaveToTime, 'soakMs'>,
   from: number,
   { siteMs, windowMs, emergency }: Pace,
-): number => {
+): number[] => {
   const opening = (schedule: SiteSchedule, at: number): number[] => {
     const window = nextWindow(schedule, at, windowMs, { emergency });
     return window ? [window.from] : [];
@@ -29,13 +29,16 @@ export const waveEnd = (
   const asking = sites
     .flatMap((schedule) => opening(schedule, from).map((at) => ({ schedule, at })))
     .sort((a, b) => a.at - b.at);
-  for (const { schedule, at } of asking) {
+  return asking.flatMap(({ schedule, at }) => {
     const free = Math.min(...lanes);
     const [begins] = free <= at ? [at] : opening(schedule, free);
     if (begins !== undefined) lanes[lanes.indexOf(free)] = begins + siteMs;
-  }
-  return Math.max(...lanes);
+    return begins ?? [];
+  });
 };
+
+export const waveEnd = (wave: WaveToTime, from: number, pace: Pace): number =>
+  Math.max(from, ...siteStarts(wave, from, pace).map((at) => at + pace.siteMs));
 
 /** One after the other, each once the one before has soaked. */
 export const rolloutEnd = (waves: readonly WaveToTime[], from: number, pace: Pace): number =>

@@ -19,7 +19,12 @@ export const readPlanBody = planBodyReader<UpgradePlan>({
 export type Known = Pick<UpgradeFacts, 'author' | 'rehearsedMs' | 'begun'> & { change?: string };
 
 /** `customer`: the only one concerned, if it is one. */
-export type Inspected = { findings: PlanFinding[]; sites: KnownSite[]; customer: string | undefined };
+export type Inspected = {
+  findings: PlanFinding[];
+  facts: UpgradeFacts;
+  sites: KnownSite[];
+  customer: string | undefined;
+};
 
 /** The plan held against the registers as they are now. */
 export const inspectPlan = async (
@@ -33,6 +38,7 @@ export const inspectPlan = async (
   const [customer, ...others] = new Set(sites.map((site) => site.customer));
   return {
     findings: checkUpgrade(plan, facts, lineOf),
+    facts,
     sites,
     customer: others.length === 0 ? customer : undefined,
   };

@@ -36,7 +36,14 @@ const refusal = (code: string) => ({ status: 409, json: { code: 'upgrade.refused
 test('a plan is held against the registers: every finding at once, at its line', async () => {
   expect((await say('ann', 'POST', '/check', { plan: plan() })).json).toMatchObject({
     findings: [],
-    waves: [{ number: 1, name: 'all', sites: ['fleet-one'] }],
+    waves: [
+      {
+        number: 1,
+        name: 'all',
+        sites: ['fleet-one'],
+        earliest: { firstAt: expect.stringMatching(/\+08:00$/) },
+      },
+    ],
   });
   const wrong = stringify({ ...plan(), select: { sites: ['fleet-on'] }, reason: '' });
   const { status, json } = await say('ann', 'POST', '/check', wrong);
