@@ -57,7 +57,7 @@ checks:
       count: 3,
       intervalMs: 10s,
     }
-# 回归测试，升级后 · After the upgrade alone
+# 回归测试，升级后及回退后 · After the upgrade, and after a rollback: the old version has to pass it, too
 regression:
   - { id: functions, probe: { kind: command, run: ./erp regression }, expect: { equals: passed } }
 # 升级前后必须一致 · What has to be the same before and after, to the letter

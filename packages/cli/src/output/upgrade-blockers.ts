@@ -35,21 +35,36 @@ const sheetOf = (said: string | string[], remedies: Remedy[], lang: Lang): strin
   ...remedies.map(([command, does]) => `    ${command}${does ? `   # ${say(lang, does)}` : ''}`),
 ];
 
+type Reading = Pick<Reader, 'lang' | 'timeZone'>;
+
+const isGoingBack = (site: Json): boolean =>
+  at(site, 'rollback') !== undefined && at(site, 'rollback', 'endedAt') === undefined;
+
+/** A site with what whoever decides has to know first: which version a pass leaves there, and that people are locked out. */
+export const blockedSiteSaid = (site: Json, { lang, timeZone }: Reading): string => {
+  const since = textAt(site, 'downSince');
+  const about = [
+    ...(isGoingBack(site) ? [say(lang, 'goingBack')] : []),
+    ...(since === '' ? [] : [`${say(lang, 'usersOffSince')} ${shownInstant(since, timeZone)}`]),
+  ];
+  return `${textAt(site, 'site')}${about.length === 0 ? '' : ` (${about.join('; ')})`}`;
+};
+
 /** `site`: with its `blockers`, as its own sheet and the progress of its upgrade have it. */
-export const siteBlockerSheet = (no: string, site: Json, lang: Lang): string[] => {
+export const siteBlockerSheet = (no: string, site: Json, reader: Reading): string[] => {
+  const { lang } = reader;
   const of = `${no} --site ${textAt(site, 'site')}`;
   const isUntouched = ['pre-flight', 'backup'].includes(textAt(site, 'stage'));
   // Once it is on its way back, trying again is what brings the old version back.
-  const isGoingBack = at(site, 'rollback') !== undefined && at(site, 'rollback', 'endedAt') === undefined;
   const last: Remedy[] = isUntouched
     ? [[`perennial upgrade skip ${of}`, 'leaveOut']]
-    : isGoingBack
+    : isGoingBack(site)
       ? []
       : [[`perennial upgrade rollback ${of}`, 'bringBack']];
   const blockers = listAt(site, 'blockers');
   if (blockers.length === 0) return [];
   return sheetOf(
-    blockers.map((one) => `${textAt(site, 'site')}: ${blockerSaid(one, lang)}`),
+    blockers.map((one) => `${blockedSiteSaid(site, reader)}: ${blockerSaid(one, lang)}`),
     [[`perennial upgrade retry ${of}`, 'tryAgain'], ...blockers.flatMap((one) => acceptOf(of, one)), ...last],
     lang,
   );
@@ -68,11 +83,7 @@ export const heldUpSheet = (sites: readonly Json[], lang: Lang): string[] =>
   });
 
 /** Sites whose window has yet to open, a line for each instant. `now`: epoch ms. */
-export const windowSheet = (
-  sites: readonly Json[],
-  { lang, timeZone }: Pick<Reader, 'lang' | 'timeZone'>,
-  now: number,
-): string[] => {
+export const windowSheet = (sites: readonly Json[], { lang, timeZone }: Reading, now: number): string[] => {
   const ahead = sites.filter(
     (site) =>
       ['waiting', 'parked'].includes(textAt(site, 'state')) &&

@@ -76,7 +76,7 @@ export const upgradeSheet = (run: Json, reader: Reader, atWork: readonly Json[] 
   const no = textAt(run, 'no');
   const needed = [
     ...upgradeBlockerSheet(run, reader.lang),
-    ...atWork.flatMap((site) => siteBlockerSheet(no, site, reader.lang)),
+    ...atWork.flatMap((site) => siteBlockerSheet(no, site, reader)),
   ];
   const heldUp = heldUpSheet(atWork, reader.lang);
   return [
@@ -133,7 +133,7 @@ export const siteSheet = (site: Json, reader: Reader): string =>
         textAt(one, 'evidence'),
       ]),
     ),
-    siteBlockerSheet(textAt(site, 'upgrade'), site, reader.lang).join('\n'),
+    siteBlockerSheet(textAt(site, 'upgrade'), site, reader).join('\n'),
   ]
     .filter((part) => part !== '')
     .join('\n\n');
@@ -177,7 +177,7 @@ export const upgradeReportSheet = (report: Json, reader: Reader): string => {
     [...(rehearsal === undefined ? [] : [rehearsal]), ...listAt(report, 'reported')].map((site) => [
       ...['wave', 'site', 'customer', 'state'].map((name) => textAt(site, name)),
       textAt(site, 'version') || say(lang, 'unknownVersion'),
-      shownSpan(site, 'downtimeMs'),
+      offFor(site, reader),
       [textAt(site, 'rollback', 'verdict'), textAt(site, 'rollback', 'reason')].filter(Boolean).join(': '),
     ]),
   );

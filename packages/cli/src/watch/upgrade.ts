@@ -4,7 +4,7 @@ import { placesOf } from '../output/fit.ts';
 import { named, upgradeNamed } from '../output/named.ts';
 import { plain } from '../output/table.ts';
 import { shownInstant } from '../output/time.ts';
-import { heldUpSheet } from '../output/upgrade-blockers.ts';
+import { blockedSiteSaid, heldUpSheet } from '../output/upgrade-blockers.ts';
 import { type Lang, say } from '../output/words.ts';
 import { bar, cut, padded, percent, phaseTimes, type RunView } from './run.ts';
 
@@ -19,7 +19,9 @@ const notesOf = (run: Json, { lang, timeZone }: RunView): string[] => {
   const blockers = [
     ...listAt(run, 'blockers').map((one) => `${textAt(one, 'step')}: ${textAt(one, 'reason')}`),
     ...listAt(run, 'atWork').flatMap((site) =>
-      listAt(site, 'blockers').map((one) => `${textAt(site, 'site')}: ${textAt(one, 'reason')}`),
+      listAt(site, 'blockers').map(
+        (one) => `${blockedSiteSaid(site, { lang, timeZone })}: ${textAt(one, 'reason')}`,
+      ),
     ),
   ];
   return [

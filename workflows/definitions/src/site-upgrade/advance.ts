@@ -1,7 +1,12 @@
 /** What follows by itself from what has just happened: the next thing is begun, waited for, or the way has ended. */
-import type { SiteEvent, SiteOutcome, SiteState } from '@perennial/domain/upgrade/site/rules';
+import {
+  isGoingBack,
+  type SiteEvent,
+  type SiteOutcome,
+  type SiteState,
+} from '@perennial/domain/upgrade/site/rules';
 import { leaveOut } from '../flow/phase-clock.ts';
-import { type Deed, isDown, isGoingBack, nextDeed } from './deeds.ts';
+import { type Deed, isDown, nextDeed } from './deeds.ts';
 import { block, type Draft } from './draft.ts';
 import { callRollback, endRollback, startOver } from './rollback.ts';
 import type { Carried } from './state.ts';

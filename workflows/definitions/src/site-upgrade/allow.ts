@@ -2,8 +2,7 @@
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules';
-import type { SiteOutcome } from '@perennial/domain/upgrade/site/rules';
-import { isGoingBack } from './deeds.ts';
+import { isGoingBack, type SiteOutcome } from '@perennial/domain/upgrade/site/rules';
 import type { Carried } from './state.ts';
 
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';

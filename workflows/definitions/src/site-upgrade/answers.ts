@@ -1,9 +1,9 @@
 /** What an answer does. Whatever is not a full pass stops the site where it is, or turns it back. */
 import { verdictOf } from '@perennial/domain/migration/verdict/rules';
-import type { StepRun } from '@perennial/domain/upgrade/site/rules';
+import { isGoingBack, type StepRun } from '@perennial/domain/upgrade/site/rules';
 import type { Measurement, SiteAnswer, SiteResult, WindowAnswer } from './activities.ts';
 import { leaveWindow, nextLook } from './advance.ts';
-import { type Deed, isDown, isGoingBack, nextDeed } from './deeds.ts';
+import { type Deed, isDown, nextDeed } from './deeds.ts';
 import { block, type Draft } from './draft.ts';
 import { whyGivenUp } from './held-up.ts';
 import { callRollback, mayRestore, restore } from './rollback.ts';

@@ -1,12 +1,12 @@
 /** What a command that is allowed does, and what the wave orders. */
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
-import type { SiteEvent } from '@perennial/domain/upgrade/site/rules';
+import { isGoingBack, type SiteEvent } from '@perennial/domain/upgrade/site/rules';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { end } from './advance.ts';
 import { passDeed } from './answers.ts';
 import type { SiteOrder } from './contract.ts';
-import { isGoingBack, nextDeed } from './deeds.ts';
+import { nextDeed } from './deeds.ts';
 import type { Draft } from './draft.ts';
 import { callRollback, fileRollback } from './rollback.ts';
 

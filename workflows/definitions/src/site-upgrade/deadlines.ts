@@ -1,4 +1,5 @@
 /** What a site does by itself when its time has come; one timer serves all of it. */
+import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
 import {
   earliest,
   isPhaseDeadline,
@@ -6,7 +7,7 @@ import {
   type PhaseDeadline,
   phaseDeadlines,
 } from '../flow/phase-clock.ts';
-import { isGoingBack, nextDeed } from './deeds.ts';
+import { nextDeed } from './deeds.ts';
 import type { Draft } from './draft.ts';
 import { callRollback } from './rollback.ts';
 import type { Carried } from './state.ts';

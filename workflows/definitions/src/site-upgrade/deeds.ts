@@ -1,5 +1,5 @@
 /** The way to a release and the way back, as lists of what is done; the first that is not done yet comes next. */
-import type { SiteRollback, SiteUpgrade, StageRun } from '@perennial/domain/upgrade/site/rules';
+import { isGoingBack, type SiteRollback, type StageRun } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms, StepTerms } from '@perennial/domain/upgrade/site/terms/rules';
 import type { Carried } from './state.ts';
 
@@ -69,9 +69,6 @@ export const wayBack = (
     ...back,
   ];
 };
-
-export const isGoingBack = ({ rollback }: SiteUpgrade): boolean =>
-  rollback !== undefined && rollback.endedAt === undefined;
 
 export const wayOf = ({ record, terms }: Carried): Deed[] =>
   record.rollback && isGoingBack(record) ? wayBack(terms, record.rollback) : wayThere(terms);

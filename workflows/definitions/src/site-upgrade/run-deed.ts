@@ -1,8 +1,8 @@
 /** How each thing that is done at a site is asked for: for how long, how often, and with what. */
-import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { isGoingBack, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { ActivityCancellationType, type ActivityOptions, proxyActivities } from '@temporalio/workflow';
 import type { Bounded, Measurement, SiteAnswer, SiteStepActivities } from './activities.ts';
-import { type Deed, isGoingBack } from './deeds.ts';
+import type { Deed } from './deeds.ts';
 import type { Current } from './state.ts';
 
 /** After a step's own time the worker says how it ended. */

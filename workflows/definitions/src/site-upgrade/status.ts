@@ -1,6 +1,7 @@
 /** What the parent of a site has to know of it. */
+import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
 import type { SiteStatus, SiteTold } from './contract.ts';
-import { isGoingBack, nextDeed } from './deeds.ts';
+import { nextDeed } from './deeds.ts';
 import type { Carried } from './state.ts';
 import { asksAgain, needOf } from './time.ts';
 

@@ -1,6 +1,7 @@
 /** What fits into a window. Once users are off the system, the way back always has to fit, too. */
+import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
 import { checkTimeoutMs, type SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
-import { type Deed, isDown, isGoingBack, needsSnapshot, wayBack, wayThere } from './deeds.ts';
+import { type Deed, isDown, needsSnapshot, wayBack, wayThere } from './deeds.ts';
 import type { Carried, Current } from './state.ts';
 
 type Timed = Pick<Carried, 'record' | 'terms' | 'done' | 'partly' | 'resumes'>;

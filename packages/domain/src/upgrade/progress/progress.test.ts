@@ -42,3 +42,24 @@ test('what holds up a step is told, and nothing where it goes on', () => {
   const { atWork } = upgradeProgress(running, [aSite({ state: 'running', heldUp }), aSite()], 0);
   expect(atWork.map((site) => site.heldUp)).toEqual([heldUp, undefined]);
 });
+
+test('a way back is told while it lasts, with the users that are off, and no more once the site goes forward again', () => {
+  const called = {
+    cause: 'window' as const,
+    reason: 'no time',
+    calledAt: 1,
+    begun: [],
+    fromService: false,
+    now: false,
+  };
+  const rollback = { ...called, endedAt: 2 };
+  const sites = [
+    aSite({ state: 'blocked', rollback: called, downSince: 1 }),
+    aSite({ state: 'parked', rollback }),
+    aSite({ state: 'blocked', rollback, downSince: 3 }),
+    aSite({ state: 'done', outcome: 'done', rollback }),
+  ];
+  const { atWork } = upgradeProgress(running, sites, 0);
+  expect(atWork.map((site) => site.rollback)).toEqual(['no time', 'no time', undefined, undefined]);
+  expect(atWork.map((site) => site.downSince)).toEqual([1, undefined, 3, undefined]);
+});

@@ -3,15 +3,25 @@ import type { CalendarLookup } from '../../calendar/hours.ts';
 import { dueOf } from '../../flow/phase-clock/rules.ts';
 import { type PhaseProgressOf, phaseProgress } from '../../flow/phase-progress.ts';
 import type { UpgradePhase, UpgradeRecord, WaveRun, WaveState } from '../run/rules.ts';
-import { type SiteUpgrade, siteStages } from '../site/rules.ts';
+import { isGoingBack, type SiteUpgrade, siteStages } from '../site/rules.ts';
 
 export type SiteProgress = Pick<
   SiteUpgrade,
-  'site' | 'customer' | 'wave' | 'from' | 'to' | 'state' | 'stage' | 'attempt' | 'blockers' | 'heldUp'
+  | 'site'
+  | 'customer'
+  | 'wave'
+  | 'from'
+  | 'to'
+  | 'state'
+  | 'stage'
+  | 'attempt'
+  | 'blockers'
+  | 'heldUp'
+  | 'downSince'
 > & {
   /** Part of its stages that is behind it, 0 to 1, cut off to three digits; 1 only on the new version. */
   done: number;
-  /** Absent while nothing is taken back. */
+  /** Why it is taken back, or was; absent once it is on its way to the new version again. */
   rollback?: string;
   /** When it may be worked on next. */
   window?: { from: number; to: number };
@@ -39,14 +49,22 @@ export type UpgradeProgress = Pick<
 const share = (part: number, whole: number): number =>
   whole === 0 ? 0 : Math.floor((part * 1_000) / whole) / 1_000;
 
+/** A site that ran out of its window keeps that rollback in its record when it begins again. */
+const whyBack = (site: SiteUpgrade): string | undefined =>
+  isGoingBack(site) || ['parked', 'rolled-back', 'failed'].includes(site.state)
+    ? site.rollback?.reason
+    : undefined;
+
 const siteProgress = (record: SiteUpgrade): SiteProgress => {
-  const { site, customer, wave, from, to, state, stage, attempt, blockers, heldUp, rollback, window } =
+  const { site, customer, wave, from, to, state, stage, attempt, blockers, heldUp, downSince, window } =
     record;
+  const rollback = whyBack(record);
   return {
     ...{ site, customer, wave, from, to, state, stage, attempt, blockers },
     done: record.outcome === 'done' ? 1 : share(siteStages.indexOf(stage), siteStages.length),
     ...(heldUp ? { heldUp } : {}),
-    ...(rollback ? { rollback: rollback.reason } : {}),
+    ...(downSince === undefined ? {} : { downSince }),
+    ...(rollback === undefined ? {} : { rollback }),
     ...(window ? { window: { from: window.from, to: window.to } } : {}),
   };
 };

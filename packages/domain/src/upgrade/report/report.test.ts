@@ -46,7 +46,7 @@ test('each site says which version it has, and only where that was proven', () =
     aSite({ site: 'staging', wave: 0, outcome: 'rolled-back', ...back({ cause: 'rehearsed' }) }),
     aSite({ site: 'a', outcome: 'done', begun: ['install'] }),
     aSite({ site: 'b', outcome: 'rolled-back', ...back({}) }),
-    aSite({ site: 'c', outcome: 'failed', ...back({ verdict: 'failed' }) }),
+    aSite({ site: 'c', outcome: 'failed', downSince: 1, ...back({ verdict: 'failed' }) }),
     aSite({ site: 'd', outcome: 'skipped' }),
   ];
   const report = upgradeReport(record, sites, [], []);
@@ -56,6 +56,7 @@ test('each site says which version it has, and only where that was proven', () =
     ['c', undefined],
     ['d', '1.0.0'],
   ]);
+  expect(report.reported.map(({ downSince }) => downSince)).toEqual([undefined, undefined, 1, undefined]);
   expect(report).toMatchObject({ state: 'interim', rehearsal: { site: 'staging' } });
   expect(report.rollbacks).toMatchObject({ attempted: 2, verified: 1, successPct: 50 });
 });

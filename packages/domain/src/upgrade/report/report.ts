@@ -14,6 +14,8 @@ export type ReportedSite = Pick<SiteUpgrade, 'site' | 'customer' | 'wave' | 'fro
   version?: string;
   /** All the time users were off the system. */
   downtimeMs: number;
+  /** They are still off: the time since is not in `downtimeMs`. */
+  downSince?: number;
   /** Of everything that was done and measured, by its last result. */
   verdicts: Record<Verdict, number>;
   /** Findings somebody let pass. */
@@ -59,11 +61,12 @@ const versionOf = ({ outcome, from, to, begun }: SiteUpgrade): string | undefine
 };
 
 const reportSite = (record: SiteUpgrade): ReportedSite => {
-  const { site, customer, wave, from, to, attempt, state, downtimeMs, steps, rollback } = record;
+  const { site, customer, wave, from, to, attempt, state, downtimeMs, downSince, steps, rollback } = record;
   const count = (verdict: Verdict): number => steps.filter((step) => step.verdict === verdict).length;
   const version = versionOf(record);
   return {
     ...{ site, customer, wave, from, to, attempt, state, downtimeMs },
+    ...(downSince === undefined ? {} : { downSince }),
     ...(version === undefined ? {} : { version }),
     verdicts: {
       passed: count('passed'),

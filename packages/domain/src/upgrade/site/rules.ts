@@ -195,3 +195,7 @@ export const holdsSite = ({
   outcome === undefined && (begun.length > 0 || state === 'running' || state === 'rolling-back');
 
 export const isSiteOver = ({ outcome }: Pick<SiteUpgrade, 'outcome'>): boolean => outcome !== undefined;
+
+/** Also while it waits on that way, for a window or for a person. Takes a site as it is stored, or as HTTP shows it. */
+export const isGoingBack = ({ rollback }: { rollback?: { endedAt?: number | string } }): boolean =>
+  rollback !== undefined && rollback.endedAt === undefined;

@@ -39,3 +39,16 @@ test('a site goes back once something was done there, and is left out as long as
   expect(offeredAt({ ...site, begun: ['install'], downSince: at })).toEqual(['rollback']);
   expect(offeredAt({ ...site, state: 'done', outcome: 'done' })).toEqual(['rollback']);
 });
+
+test('a site that waits on its way back is not offered another one', () => {
+  const begun = ['install'];
+  const rollback = {
+    cause: 'gate' as const,
+    reason: 'totals',
+    calledAt: at,
+    begun,
+    fromService: true,
+    now: false,
+  };
+  expect(offeredAt({ state: 'waiting', blockers: [], begun, rollback })).toEqual(['extend-window']);
+});

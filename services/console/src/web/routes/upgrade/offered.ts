@@ -1,6 +1,8 @@
 /** Commands worth offering for an upgrade as it stands; whether one is taken is its workflow's to say. Pure. */
+
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
+import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
 import type { Site, Upgrade } from '../../data/upgrades.ts';
 
 type Run = Pick<Upgrade, 'outcome' | 'phases' | 'pausedAt' | 'abort' | 'rollback' | 'blockers' | 'waves'>;
@@ -32,20 +34,16 @@ export const offeredFor = ({
 
 export type SiteAction = Exclude<SiteCommandName, 'accept'>;
 
-export const offeredAt = ({
-  outcome,
-  state,
-  blockers,
-  begun,
-  downSince,
-}: Pick<Site, 'outcome' | 'state' | 'blockers' | 'begun' | 'downSince'>): SiteAction[] => {
+export const offeredAt = (
+  site: Pick<Site, 'outcome' | 'state' | 'blockers' | 'begun' | 'downSince' | 'rollback'>,
+): SiteAction[] => {
+  const { outcome, state, blockers, begun, downSince } = site;
   if (outcome === 'done') return ['rollback'];
   if (outcome !== undefined) return ['retry'];
-  const isGoingBack = state === 'rolling-back';
   return [
     ...(blockers.length > 0 ? (['retry'] as const) : []),
     ...(state === 'waiting' || state === 'parked' ? (['extend-window'] as const) : []),
-    ...(begun.length > 0 && !isGoingBack ? (['rollback'] as const) : []),
-    ...(blockers.length > 0 || (downSince === undefined && !isGoingBack) ? (['skip'] as const) : []),
+    ...(begun.length > 0 && !isGoingBack(site) ? (['rollback'] as const) : []),
+    ...(blockers.length > 0 || (downSince === undefined && !isGoingBack(site)) ? (['skip'] as const) : []),
   ];
 };

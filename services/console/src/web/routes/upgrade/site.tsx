@@ -1,6 +1,6 @@
 /** One site on its way: a card in its wave, and all that was done and measured there when it is opened. */
 import { Badge, Card, Group, Progress, Stack, Table, Text, UnstyledButton } from '@mantine/core';
-import { siteStages } from '@perennial/domain/upgrade/site/rules';
+import { isGoingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
 import { heldUpIn } from '@perennial/i18n/upgrade-names';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -35,6 +35,7 @@ const said = words({
   window: ['维护窗口', 'Window'],
   opens: ['窗口开始', 'Window opens'],
   down: ['用户停用时长', 'Users were off for'],
+  downSince: ['用户停用始于', 'Users are off since'],
   back: ['回退原因', 'Rolled back because'],
   check: ['步骤或检查', 'Step or check'],
   verdict: ['结论', 'Verdict'],
@@ -43,8 +44,10 @@ const said = words({
   none: ['尚未开始', 'Nothing was done here yet'],
 });
 
-const stageOf = ({ outcome, state, stage }: Site): Site['stage'] | 'rollback' | undefined =>
-  outcome !== undefined || state === 'planned' ? undefined : state === 'rolling-back' ? 'rollback' : stage;
+const stageOf = (site: Site): Site['stage'] | 'rollback' | undefined => {
+  if (site.outcome !== undefined || site.state === 'planned') return undefined;
+  return isGoingBack(site) ? 'rollback' : site.stage;
+};
 
 const HeldUp = ({ site: { heldUp } }: { site: Site }) => {
   const { lang } = useLang();
@@ -140,6 +143,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
             ),
           ],
           [w.down, site.downtimeMs > 0 ? sayDuration(site.downtimeMs, time) : undefined],
+          [w.downSince, site.downSince && <Instant at={site.downSince} />],
           [w.back, site.rollback?.reason],
         ]}
       />
