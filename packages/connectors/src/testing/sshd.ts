@@ -23,16 +23,22 @@ export type TestSshd = {
 /** Without its comment. */
 const publicOf = ({ public: line }: { public: string }): string => line.split(' ').slice(0, 2).join(' ');
 
+/** ssh2 drops the leading zero of a public key: one in 256 of its pairs can be read by nobody. */
+export const ed25519Pair = (): { private: string; public: string } => {
+  const pair = ssh2.utils.generateKeyPairSync('ed25519');
+  return ssh2.utils.parseKey(pair.private) instanceof Error ? ed25519Pair() : pair;
+};
+
 const startOn = async (port: number): Promise<TestSshd> => {
   const server = findProgram('sshd');
   if (server === undefined) throw new Error('there is no sshd here; install the package openssh-server');
   const home = await mkdtemp(join(tmpdir(), 'perennial-sshd-'));
   await chmod(home, 0o755);
   const host = {
-    ed25519: ssh2.utils.generateKeyPairSync('ed25519'),
+    ed25519: ed25519Pair(),
     rsa: ssh2.utils.generateKeyPairSync('rsa', { bits: 2048 }),
   };
-  const own = ssh2.utils.generateKeyPairSync('ed25519');
+  const own = ed25519Pair();
   for (const [kind, pair] of Object.entries(host))
     await writeFile(join(home, kind), pair.private, { mode: 0o600 });
   await writeFile(join(home, 'authorized'), own.public);

@@ -3,10 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { SshLogin } from '@perennial/domain/upgrade/target/rules';
 import { targetContract } from '@perennial/testkit/upgrade/target-contract';
-import ssh2 from 'ssh2';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../testing/free-port.ts';
-import { sshdMissing, sshdTitle, startSshd, type TestSshd } from '../testing/sshd.ts';
+import { ed25519Pair, sshdMissing, sshdTitle, startSshd, type TestSshd } from '../testing/sshd.ts';
 import { SiteUnavailable } from './errors.ts';
 import { openTarget } from './open-target.ts';
 
@@ -76,9 +75,7 @@ describe.skipIf(sshdMissing)(sshdTitle('who is let in, and who is believed'), ()
   });
 
   test('a wrong key, or what is none, is told plainly and is not repeated', async () => {
-    await expect(ask({}, { key: ssh2.utils.generateKeyPairSync('ed25519').private })).rejects.toThrow(
-      /authentication/i,
-    );
+    await expect(ask({}, { key: ed25519Pair().private })).rejects.toThrow(/authentication/i);
     const failure = await ask({}, { key: 'hunter2' }).catch((error: unknown) => error);
     expect(failure).toBeInstanceOf(SiteUnavailable);
     expect(String(failure)).not.toContain('hunter2');
