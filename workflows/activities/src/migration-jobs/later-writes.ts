@@ -4,6 +4,7 @@ import {
   listLaterWrites,
   type LaterWrite as Noted,
 } from '@perennial/connectors/database/delta/reverse/later-writes';
+import { wholeRowOf } from '@perennial/connectors/database/delta/source/whole-row';
 import { rowsWith, shapeOf } from '@perennial/connectors/database/delta/target-rows';
 import { hasLedgerTable } from '@perennial/connectors/database/ledger/has-table';
 import type { Jobs, LaterWrite } from '@perennial/domain/migration/job/rules';
@@ -37,6 +38,23 @@ const rowsNow = async (
   );
 };
 
+type Tell = (write: Noted) => Pick<LaterWrite, 'key' | 'row'>;
+
+const asTheyAre = async (run: OpenRun, of: FollowedTable, writes: readonly Noted[]): Promise<Tell> => {
+  const rows = await rowsNow(run, of, writes);
+  return ({ key }) => ({
+    key: Object.fromEntries(key.map((value, i) => [of.main.key[i] ?? '', value])),
+    row: rows.get(JSON.stringify(key)) ?? null,
+  });
+};
+
+/** A row without a key is named by all its values. */
+const asNoted: Tell = ({ places: [note] }) => {
+  if (note === undefined) return { key: {}, row: null };
+  const { op, values } = wholeRowOf(note);
+  return { key: values, row: op === 'insert' ? values : null };
+};
+
 export const laterWritesOf = async (run: OpenRun, query: List['asks']['query']): Promise<List['answers']> => {
   if (!(await hasLedgerTable(run.target, 'later_write'))) return { writes: [] };
   const { table, state = 'open', after, limit } = query;
@@ -52,12 +70,14 @@ export const laterWritesOf = async (run: OpenRun, query: List['asks']['query']):
   for (const [name, some] of Map.groupBy(noted, (one) => one.name)) {
     const of = followed.find((one) => one.name === name);
     if (of === undefined) throw new Error(`${name} was followed, and the plan does not know it`);
-    const rows = await rowsNow(run, of, some);
-    for (const { key, state: is, reasons, notedAt } of some)
+    const tell = of.main.key.length === 0 ? asNoted : await asTheyAre(run, of, some);
+    for (const one of some)
       writes.push({
-        ...{ table: name, state: is, reasons: [...reasons], notedAt },
-        key: Object.fromEntries(key.map((value, i) => [of.main.key[i] ?? '', value])),
-        row: rows.get(JSON.stringify(key)) ?? null,
+        table: name,
+        state: one.state,
+        reasons: [...one.reasons],
+        notedAt: one.notedAt,
+        ...tell(one),
       });
   }
   const last = noted.at(-1);

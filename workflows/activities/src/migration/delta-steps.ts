@@ -13,7 +13,7 @@ import { heldBackCheck } from './held-back-check.ts';
 import { applyChanges, openChanges } from './open-changes.ts';
 import { type OpenRun, stepOfRun } from './open-run.ts';
 import { type OpenTable, openTable } from './open-table.ts';
-import { rereadTables } from './reread-tables.ts';
+import { reconcileTables, rereadTables } from './reread-tables.ts';
 
 type DeltaSteps = Pick<MigrationStepActivities, 'startDelta' | 'applyDelta' | 'stopDelta' | 'lastDelta'>;
 
@@ -70,19 +70,31 @@ const resultOf = ({ name, open: { table }, check }: Unfollowed): CheckResult & {
 const settleUnfollowed = async (run: OpenRun, beats: Beating) => {
   const info = await run.sourceInfo();
   const names = run.plan.tables.filter((one) => isReadAgain(run.plan, one, info)).map(({ name }) => name);
-  const first = await readAgain(run, names, beats);
-  const changed = first.flatMap(({ check: { differing }, ...of }) =>
-    differing ? [{ ...of, differing }] : [],
-  );
-  const written = await rereadTables(run, changed, beats.signal);
-  if (written.names.length === 0) return { checks: first.map(resultOf), rows: 0 };
-  // Rows of other tables may have waited for the ones that came.
-  await apply(run, beats, true);
-  const again = await readAgain(run, written.names, beats);
-  const checks = first.map((one) => resultOf(again.find(({ name }) => name === one.name) ?? one));
+  let found = await readAgain(run, names, beats);
+  const written = new Set<string>();
+  let rows = 0;
+  /** Answers whether any table was written. */
+  const writeBy = async (write: typeof rereadTables): Promise<boolean> => {
+    const changed = found.flatMap(({ check: { differing }, ...of }) =>
+      differing ? [{ ...of, differing }] : [],
+    );
+    const done = await write(run, changed, beats.signal);
+    if (done.names.length === 0) return false;
+    // Rows of other tables may have waited for the ones that came, or went.
+    await apply(run, beats, true);
+    const again = await readAgain(run, done.names, beats);
+    found = found.map((one) => again.find(({ name }) => name === one.name) ?? one);
+    for (const name of done.names) written.add(name);
+    rows += done.rows;
+    return true;
+  };
+  await writeBy(rereadTables);
+  // Rows without a key come after what they refer to, and go before it.
+  if (await writeBy(reconcileTables)) await writeBy(rereadTables);
+  const checks = found.map(resultOf);
   // Those that came up before the go are settled; of these nobody has heard yet.
-  for (const table of written.names) checks.push({ ...(await heldBackCheck(run, table)), table });
-  return { checks, rows: written.rows };
+  for (const table of written) checks.push({ ...(await heldBackCheck(run, table)), table });
+  return { checks, rows };
 };
 
 export const deltaSteps = (deps: StepDeps): DeltaSteps => ({

@@ -1,6 +1,7 @@
 import type { ReadSpec, WriteSpec } from '@perennial/connectors/database/ports';
 import { UnusablePlan } from '@perennial/domain/migration/expression/cell';
 import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
+import { modeOf } from '@perennial/domain/migration/plan/keyless';
 import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf, type TableMapper } from '@perennial/domain/migration/row/mapper';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
@@ -75,7 +76,7 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
     ...(run.plan.source.timeZone === undefined ? {} : { timeZone: run.plan.source.timeZone }),
   };
   const mapper = fitting({ ...shared, table });
-  const mode = table.mode ?? 'upsert';
+  const mode = modeOf(table);
   const key = table.key ?? sourceTable.primaryKey;
   const [main, ...parts] = mapper.writes;
   const keyMapper = fitting({ ...shared, table: keyPlan(table, main.upsertKey) });

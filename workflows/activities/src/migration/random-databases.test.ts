@@ -1,17 +1,14 @@
 /** Databases made at random, from draft to the last change: whatever is in the source has to be in the target. */
 
 import { ident } from '@perennial/connectors/database/mysql/identifier';
-import { openSource } from '@perennial/connectors/database/open-source';
 import { qualified } from '@perennial/connectors/database/postgres/identifier';
-import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
+import { textRows } from '@perennial/connectors/database/postgres/session';
 import { MysqlWorld } from '@perennial/connectors/database/testing/mysql-world';
 import { mariadbMissing, mariadbTitle } from '@perennial/connectors/testing/mariadb';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
-import { checkPlan } from '@perennial/domain/migration/check/check';
-import { draftPlan } from '@perennial/domain/migration/draft/draft';
-import type { Plan, Source } from '@perennial/domain/migration/plan/rules';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { connections, createDatabase, draft } from './testing/drafted.ts';
 import {
   createSource,
   createTarget,
@@ -33,39 +30,9 @@ afterAll(() => server?.stop());
 
 type Legacy = { url: string; run: (sql: string) => Promise<unknown>; close: () => Promise<void> };
 
-const createDatabase = async (name: string) => {
-  const admin = await openSession({ connectionString: server.url, name: 'test' });
-  await admin.query(`CREATE DATABASE ${name}`);
-  await admin.end();
-  const url = server.url.replace(/[^/]*$/, name);
-  return { url, client: await openSession({ connectionString: url, name: 'erp', schema: 'public' }) };
-};
-
 const postgresLegacy = async (): Promise<Legacy> => {
-  const { url, client } = await createDatabase(`old_${made}`);
+  const { url, client } = await createDatabase(server, `old_${made}`);
   return { url, run: (sql) => client.query(sql), close: () => client.end() };
-};
-
-const connections = { source: 'env:OLD', target: 'env:NEW' } as const;
-
-const draft = async (kind: Engine, urls: Record<string, string>): Promise<Plan> => {
-  const resolve = async (name: string): Promise<string> => urls[name] ?? '';
-  const of: Source = { kind, connection: connections.source };
-  const [source, target] = await Promise.all([
-    openSource(of, resolve),
-    openSource({ kind: 'postgres', connection: connections.target }, resolve),
-  ]);
-  try {
-    const [old, fresh] = [await source.introspect(), await target.introspect()];
-    const { plan } = draftPlan(old, fresh, {
-      source: { connection: connections.source },
-      target: { connection: connections.target },
-    });
-    expect(checkPlan(plan, old, fresh, {}).filter(({ level }) => level === 'error')).toEqual([]);
-    return { ...plan, chunk: { rows: 7, lanes: 2 } };
-  } finally {
-    await Promise.all([source.close(), target.close()]);
-  }
 };
 
 const migrate = async (
@@ -76,12 +43,21 @@ const migrate = async (
 ) => {
   made += 1;
   const legacy = await open();
-  const fresh = await createDatabase(`new_${made}`);
+  const fresh = await createDatabase(server, `new_${made}`);
   const nameOf = ({ name }: Table) => (engine === 'mysql' ? ident(name) : qualified('public', name));
   const users = async (round: number): Promise<void> => {
     for (const table of tables.filter(({ declared }) => declared))
       for (const one of work[round] ?? [])
         for (const sql of act(engine, nameOf(table), table, one)) await legacy.run(sql);
+  };
+  // Each table once more, without a key on either side and with every row twice.
+  const twins = tables.map((table): Table => ({ ...table, name: `${table.name}_log`, declared: false }));
+  const fillTwins = async (): Promise<void> => {
+    for (const [i, twin] of twins.entries()) {
+      twin.rows = tables[i]?.rows.flatMap((row) => [row, row]) ?? [];
+      await legacy.run(`DELETE FROM ${nameOf(twin)}`);
+      for (const sql of insertInto(engine, nameOf(twin), twin, twin.rows)) await legacy.run(sql);
+    }
   };
   try {
     for (const table of tables) {
@@ -89,17 +65,23 @@ const migrate = async (
       for (const sql of insertInto(engine, nameOf(table), table, table.rows)) await legacy.run(sql);
       await fresh.client.query(createTarget(table, 'public'));
     }
+    for (const twin of twins) {
+      await legacy.run(createSource(engine, twin));
+      await fresh.client.query(createTarget(twin, 'public', true));
+    }
+    await fillTwins();
     const urls = { [connections.source]: legacy.url, [connections.target]: fresh.url };
     const run = stepsOf(await draft(engine, urls), urls);
     expect(await run.load()).toEqual([]);
     await users(0);
     expect(await run.follow()).toEqual([]);
     await users(1);
+    await fillTwins();
     expect(await run.last()).toEqual([]);
     await run.end();
     // Looked at apart from the engine: what users left must be there, and nothing else.
     await fresh.client.query('CREATE SCHEMA expected');
-    for (const table of tables) {
+    for (const table of [...tables, ...twins]) {
       await fresh.client.query(createTarget(table, 'expected', true));
       const expected = qualified('expected', table.name);
       for (const sql of insertInto('postgres', expected, table, table.rows)) await fresh.client.query(sql);

@@ -1,8 +1,10 @@
 /** Tables whose changes nobody has followed, and that are found to have some once the source stands still. */
 import { compareKeys } from '@perennial/connectors/database/delta/compare-keys';
 import { openDelta } from '@perennial/connectors/database/delta/open-delta';
+import { reconcileTable } from '@perennial/connectors/database/delta/reconcile';
 import type { Differing } from '@perennial/connectors/database/verify/verify-source';
 import { tablesWritten } from '@perennial/domain/migration/check/reads';
+import { isKeyless } from '@perennial/domain/migration/plan/keyless';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { deltaTable, dialectOf, saysKey } from './open-changes.ts';
 import type { OpenRun } from './open-run.ts';
@@ -48,4 +50,12 @@ export const rereadTables = async (
   const job = { source: run.source, signal, ...(await dialectOf(run, followed)) };
   const differing = new Map(found.map((one) => [one.name, one.differing]));
   return { names, rows: await compareKeys(delta, job, names, differing) };
+};
+
+/** The same for tables without a key. Files have to be as they were copied. */
+export const reconcileTables: typeof rereadTables = async (run, changed, signal) => {
+  const found = changed.filter(({ open }) => isKeyless(open.table) && run.plan.source.kind !== 'files');
+  let rows = 0;
+  for (const { name, open } of found) rows += await reconcileTable({ ...run, ...open, name, signal });
+  return { names: found.map(({ name }) => name), rows };
 };

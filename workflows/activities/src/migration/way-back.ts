@@ -92,6 +92,7 @@ export const newChanges = async (run: OpenRun, { carried, listed }: WayBack): Pr
     tables: followedOf([...carried, ...listed]),
     name: slotName(run.run),
     tellsTruncate: true,
+    wholeRows: true,
   });
 };
 

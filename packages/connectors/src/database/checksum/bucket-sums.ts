@@ -17,8 +17,8 @@ export const loadHash = async (): Promise<XXHashAPI> => {
 const tab = 9;
 
 /**
- * Follows from the first `keyColumns` fields of the line from `start` to before `end`. FNV-1a with its bits mixed: keys
- * are short, and a call of the hash for lines costs more than they do.
+ * Follows from the first `keyColumns` fields of the line from `start` to before `end`; 0: from all of them. FNV-1a with
+ * its bits mixed: keys are short, and a call of the hash for lines costs more than they do.
  */
 export const bucketOf = (
   bytes: Uint8Array,

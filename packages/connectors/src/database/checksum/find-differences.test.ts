@@ -48,7 +48,7 @@ const differencesOf = async (run: string, { spec, mapper }: Copy, limit = 100) =
     target: world.target,
     differing: sums.differing(actual.sums),
   };
-  return findDifferences({ ...job, tables: [spec.table], heldBack: new Set(), merges: false, limit });
+  return findDifferences({ ...job, tables: [spec.table], merges: false, limit });
 };
 
 test('a changed digit, a NULL, a lost row and an added one are named by key and column; nothing else is', async () => {

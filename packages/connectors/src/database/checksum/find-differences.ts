@@ -1,5 +1,5 @@
 /** From buckets whose sums differ to the rows and columns that do: the source is read and mapped again, the target read back. */
-import type { RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
+import type { RowMapper } from '@perennial/domain/migration/row/rules';
 import type pg from 'pg';
 import { batchMapper } from '../load/batch-mapper.ts';
 import { LineSink } from '../load/line-sink.ts';
@@ -7,11 +7,12 @@ import type { ReadSpec, SourcePort } from '../ports.ts';
 import { copyOut } from '../postgres/copy-text/copy-out.ts';
 import type { Lines } from '../postgres/copy-text/row-reader.ts';
 import { identList, qualified } from '../postgres/identifier.ts';
+import type { SettledRows } from '../quarantine/settled-rows.ts';
 import { bucketOf } from './bucket-sums.ts';
 
 export type Difference = {
   table: string;
-  /** As text, in the order of the key's columns. */
+  /** As text, in the order of the key's columns; where there are none, the whole row as COPY writes it. */
   key: string[];
 } & (
   | { kind: 'missing' }
@@ -36,8 +37,8 @@ export type FindDifferences = {
   upTo?: readonly string[];
   /** All that the rows are written to, the main one first. */
   tables: readonly string[];
-  /** Source keys (tab between columns) of rows that are held back: they are not missing. */
-  heldBack: ReadonlySet<string>;
+  /** Rows that are held back are not missing, and corrected ones do not differ. */
+  asWritten?: SettledRows['asWritten'];
   /** Of rows with one key the first was written by the plan; the others are not missing. */
   merges: boolean;
   /** No more than so many are named; the rest is counted. */
@@ -68,7 +69,7 @@ const collector = ({ differing, keyColumns, buckets }: FindDifferences) => {
     for (const end of ends) {
       if (wanted.has(bucketOf(bytes, start, end - 1, keyColumns, buckets))) {
         const line = bytes.toString('utf8', start, end - 1);
-        const key = line.split('\t', keyColumns).join('\t');
+        const key = keyColumns === 0 ? line : line.split('\t', keyColumns).join('\t');
         const there = found.get(key);
         if (there === undefined) found.set(key, [line]);
         else there.push(line);
@@ -80,17 +81,14 @@ const collector = ({ differing, keyColumns, buckets }: FindDifferences) => {
 };
 
 const expectedLines = async (job: FindDifferences): Promise<ByKey> => {
-  const { source, spec, mapper, table, tables, heldBack, signal, upTo, beat } = job;
+  const { source, spec, mapper, table, tables, asWritten, signal, upTo, beat } = job;
   const { found, take } = collector(job);
   const sinks = new Map(tables.map((one) => [one, new LineSink(one === table ? take : () => undefined)]));
-  const keyAt = spec.key.map((column) => spec.columns.indexOf(column));
-  const isHeld = (row: SourceRow): boolean =>
-    heldBack.has(keyAt.map((at) => String(row[at] ?? '')).join('\t'));
   const map = batchMapper({
     mapper,
     fields: spec.columns.length,
     sinks,
-    ...(heldBack.size > 0 ? { leaveOut: isHeld } : {}),
+    ...(asWritten && { asWritten }),
   });
   let read = 0;
   for await (const batch of source.read(spec, upTo === undefined ? {} : { upTo }, signal)) {
@@ -117,13 +115,8 @@ const actualLines = async (job: FindDifferences): Promise<ByKey> => {
 
 /** Lines of one side without those of the other, each as often as it is there. */
 const without = (lines: readonly string[], others: readonly string[]): string[] => {
-  const rest = [...others];
-  return lines.filter((line) => {
-    const at = rest.indexOf(line);
-    if (at === -1) return true;
-    rest.splice(at, 1);
-    return false;
-  });
+  const rest = Map.groupBy(others, (line) => line);
+  return lines.filter((line) => rest.get(line)?.pop() === undefined);
 };
 
 const compare = (
@@ -132,8 +125,9 @@ const compare = (
   expected: readonly string[],
   actual: readonly string[],
 ): Difference[] => {
-  const { table, columns } = job;
-  const head = { table, key: key.split('\t').map((field) => readable(field) ?? '') };
+  const { table, columns, keyColumns } = job;
+  const fields = key.split('\t');
+  const head = { table, key: keyColumns === 0 ? fields : fields.map((field) => readable(field) ?? '') };
   const missing = without(expected, actual);
   const extra = without(actual, expected);
   const [wanted] = missing;

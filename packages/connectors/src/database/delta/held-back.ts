@@ -52,7 +52,7 @@ export const entriesOf = async (
 export const settleEntries = async (
   client: pg.Client,
   { run, name }: Pick<Hold, 'run' | 'name'>,
-  entries: readonly Entry[],
+  entries: readonly Pick<Entry, 'chunk' | 'ordinal'>[],
   why: string,
 ): Promise<void> => {
   if (entries.length === 0) return;
@@ -90,6 +90,32 @@ const again = async (
   return true;
 };
 
+/** Rows that have no entry yet get one in chunk 0. */
+export const holdAnew = async (
+  client: pg.Client,
+  hold: Hold,
+  columns: readonly string[],
+  fresh: readonly Omit<HeldRow, 'key'>[],
+): Promise<void> => {
+  const [last] = await textRows(
+    client,
+    'SELECT coalesce(max(ordinal) + 1, 0) FROM perennial.quarantine WHERE run = $1 AND name = $2 AND chunk = 0',
+    [hold.run, hold.name],
+  );
+  const first = Number(last?.[0] ?? 0);
+  await quarantineRows(
+    client,
+    { ...hold, no: 0, range: {} },
+    columns,
+    fresh.map((held, i) => ({
+      ordinal: first + i,
+      raw: held.raw,
+      row: held.row,
+      reasons: [...held.reasons],
+    })),
+  );
+};
+
 /** `fresh`: how many were not held back before; `cases`: those, and the ones that are held back for something else now. */
 export type HeldBack = { fresh: number; cases: readonly HeldRow[] };
 
@@ -108,22 +134,6 @@ export const holdBack = async (
     if (entry === undefined) fresh.push(held);
     else if (await again(client, hold, entry, held, columns)) others.push(held);
   }
-  const [last] = await textRows(
-    client,
-    'SELECT coalesce(max(ordinal) + 1, 0) FROM perennial.quarantine WHERE run = $1 AND name = $2 AND chunk = 0',
-    [hold.run, hold.name],
-  );
-  const first = Number(last?.[0] ?? 0);
-  await quarantineRows(
-    client,
-    { ...hold, no: 0, range: {} },
-    columns,
-    fresh.map((held, i) => ({
-      ordinal: first + i,
-      raw: held.raw,
-      row: held.row,
-      reasons: [...held.reasons],
-    })),
-  );
+  await holdAnew(client, hold, columns, fresh);
   return { fresh: fresh.length, cases: [...fresh, ...others] };
 };

@@ -9,14 +9,14 @@ export type BatchMapper = {
   fields: number;
   /** By table written to; the main one first. */
   sinks: ReadonlyMap<string, LineSink>;
-  /** Rows that are not looked at. */
-  leaveOut?: (row: SourceRow) => boolean;
+  /** What is mapped in the place of a row; undefined: nothing. */
+  asWritten?: (row: SourceRow) => SourceRow | undefined;
   /** Of each row that was not just written: what became of it, or why it could not be mapped. */
   say?: (batch: RowBatch, index: number, outcome: RowOutcome | RowFault) => void;
 };
 
 /** Maps the rows of batches, by their bytes where that is possible; `first` is the number of the batch's first row. */
-export const batchMapper = ({ mapper, fields, sinks, leaveOut, say }: BatchMapper) => {
+export const batchMapper = ({ mapper, fields, sinks, asWritten, say }: BatchMapper) => {
   const to = (table: string | undefined): LineSink => {
     const sink = sinks.get(table ?? '');
     if (sink === undefined) throw new Error(`the mapping writes to ${table}, which the plan does not name`);
@@ -24,7 +24,7 @@ export const batchMapper = ({ mapper, fields, sinks, leaveOut, say }: BatchMappe
   };
   const main = to(sinks.keys().next().value);
   const { parts } = mapper;
-  const byLine = parts && leaveOut === undefined ? new LineMapper(mapper, parts, fields, main) : undefined;
+  const byLine = parts && asWritten === undefined ? new LineMapper(mapper, parts, fields, main) : undefined;
   const note = (batch: RowBatch, index: number, row: number, outcome: RowOutcome): void => {
     if (outcome.kind === 'written') for (const split of outcome.splits) to(split.into).add(row, split.row);
     say?.(batch, index, outcome);
@@ -41,8 +41,9 @@ export const batchMapper = ({ mapper, fields, sinks, leaveOut, say }: BatchMappe
     batch.each((row, index) => {
       const fault = batch.fault?.(index);
       if (fault !== undefined) return say?.(batch, index, fault);
-      if (leaveOut?.(row)) return;
-      const outcome = mapper.map(row);
+      const written = asWritten ? asWritten(row) : row;
+      if (written === undefined) return;
+      const outcome = mapper.map(written);
       if (outcome.kind === 'written') main.add(first + index, outcome.row);
       note(batch, index, first + index, outcome);
     });

@@ -9,14 +9,14 @@ import { refusedRow } from './refused-row.ts';
 
 export type Correction = { read: SourceRow; written: SourceRow };
 
-type Of = { target: pg.Client; run: string; name: string; spec: ReadSpec };
+export type OfTable = { target: pg.Client; run: string; name: string; spec: ReadSpec };
 
-export const correctionsOf = async ({ target, run, name, spec }: Of): Promise<Correction[]> => {
+export const correctionsOf = async ({ target, run, name, spec }: OfTable): Promise<Correction[]> => {
   if (!(await hasLedgerTable(target, 'correction'))) return [];
   const rows = await textRows(
     target,
     `SELECT q.decoded, c.decoded FROM perennial.correction c JOIN perennial.quarantine q USING (run, name, chunk, ordinal)
-     WHERE run = $1 AND name = $2`,
+     WHERE run = $1 AND name = $2 ORDER BY chunk, ordinal`,
     [run, name],
   );
   return rows.map(([read, written]) => ({

@@ -6,9 +6,11 @@ import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import type { Difference } from '../checksum/find-differences.ts';
 import type { Change } from '../delta/ports.ts';
 import type { FollowedTable } from '../delta/reverse/back-table.ts';
+import { followedUntil } from '../delta/reverse/later-writes.ts';
 import { touchedBy } from '../delta/reverse/touched.ts';
 import { shapeOf, writtenSince } from '../delta/target-rows.ts';
 import { textRows } from '../postgres/session.ts';
+import { unexplainedRows } from './unexplained-rows.ts';
 import { compareSums, describe, rowsBehind, summaryOf, type VerifyTable } from './verify-table.ts';
 
 export type VerifySince = VerifyTable & {
@@ -62,9 +64,7 @@ const noted = async ({ target, run }: VerifySince, asked: readonly Noted[]): Pro
   return found;
 };
 
-/** Asked before what is noted: a write that is noted meanwhile stands there by then. */
-const waitingIn = async ({ followed, waiting }: VerifySince): Promise<(one: Noted) => boolean> => {
-  const changes = (await waiting?.()) ?? [];
+const waitingIn = ({ followed }: VerifySince, changes: readonly Change[]): ((one: Noted) => boolean) => {
   const emptied = changes.filter(({ op }) => op === 'truncate').map(({ table }) => table);
   const all = new Set(followed.filter(({ main }) => emptied.includes(main.table)).map(({ name }) => name));
   const keys = new Set(
@@ -76,9 +76,8 @@ const waitingIn = async ({ followed, waiting }: VerifySince): Promise<(one: Note
 /** Those written once nobody followed them any more; of a row that is gone nobody can tell when it went. */
 const afterTheEnd = async (job: VerifySince, found: readonly Difference[]): Promise<Set<Difference>> => {
   const { target, run, schema } = job;
-  const [end] = await textRows(target, 'SELECT until FROM perennial.followed WHERE run = $1', [run]);
-  const since = end?.[0];
-  if (since === undefined || since === null) return new Set();
+  const since = await followedUntil(target, run);
+  if (since === undefined) return new Set();
   const later = new Set(found.filter(({ kind }) => kind === 'missing'));
   for (const [table, some] of Map.groupBy(found, (one) => one.table)) {
     const of = { schema, table, by: keyOf(job, table), shape: await shapeOf(target, schema, table) };
@@ -98,6 +97,27 @@ const afterTheEnd = async (job: VerifySince, found: readonly Difference[]): Prom
     }
   }
   return later;
+};
+
+/** Differences in rows that no user is known to have written. */
+const unexplainedKeys = async (
+  job: VerifySince,
+  found: readonly Difference[],
+  waiting: readonly Change[],
+): Promise<Difference[]> => {
+  const places = new Map(found.map((one) => [one, notedAs(job, one)]));
+  const isWaiting = waitingIn(job, waiting);
+  const known = await noted(
+    job,
+    [...places.values()].flatMap((one) => one ?? []),
+  );
+  const isNoted = (one: Difference): boolean => {
+    const place = places.get(one);
+    return place !== undefined && (isWaiting(place) || known.has(`${place.name} ${place.key}`));
+  };
+  const open = found.filter((one) => !isNoted(one));
+  const later = await afterTheEnd(job, open);
+  return open.filter((one) => !later.has(one));
 };
 
 const rowsIn = (found: readonly Difference[]): number =>
@@ -122,20 +142,11 @@ export const verifySince = async (job: VerifySince): Promise<Sealed> => {
   };
   const wrong = sums.compared.filter(({ differing }) => differing.length > 0);
   const { found } = await rowsBehind(job, wrong, Number.POSITIVE_INFINITY);
-  const places = new Map(found.map((one) => [one, notedAs(job, one)]));
-  const isWaiting = await waitingIn(job);
-  const known = await noted(
-    job,
-    [...places.values()].flatMap((one) => one ?? []),
-  );
-  const isNoted = (one: Difference): boolean => {
-    const place = places.get(one);
-    return place !== undefined && (isWaiting(place) || known.has(`${place.name} ${place.key}`));
-  };
-  const open = found.filter((one) => !isNoted(one));
-  const later = await afterTheEnd(job, open);
-  const strange = open.filter((one) => !later.has(one));
-  const written = rowsIn(found) - rowsIn(strange);
+  // Asked before what is noted: a write that is noted meanwhile stands there by then.
+  const waiting = (await job.waiting?.()) ?? [];
+  const hasKey = job.writes[0].upsertKey.length > 0;
+  const strange = await (hasKey ? unexplainedKeys : unexplainedRows)(job, found, waiting);
+  const written = hasKey ? rowsIn(found) - rowsIn(strange) : found.length - strange.length;
   const head = { level: 'L2', id: 'since' } as const;
   if (strange.length === 0) {
     const evidence = `${written} rows differ by what users have written since the cut-over; no other row does`;

@@ -11,9 +11,9 @@ import { sumsOf, totalsOf } from '../ledger/totals.ts';
 import { batchMapper } from '../load/batch-mapper.ts';
 import { LineSink } from '../load/line-sink.ts';
 import type { ReadSpec, SourcePort, WriteSpec } from '../ports.ts';
-import { textRows } from '../postgres/session.ts';
 import { correctionsOf } from '../quarantine/corrections.ts';
-import { refusedRow } from '../quarantine/refused-row.ts';
+import { refusedRows } from '../quarantine/refused-rows.ts';
+import { settledRows } from '../quarantine/settled-rows.ts';
 
 export type VerifySource = {
   run: string;
@@ -52,29 +52,6 @@ const summing = (
 
 type Summing = ReturnType<typeof summing>;
 
-/** Rows that are held back, as they were read: refused by a rule or the target, or met by another with their key. */
-export async function* refusedRows({
-  target,
-  run,
-  name,
-  spec,
-}: Pick<VerifySource, 'target' | 'run' | 'name' | 'spec'>): AsyncGenerator<SourceRow> {
-  let after = [-1, -1];
-  for (;;) {
-    const rows = await textRows(
-      target,
-      `SELECT chunk, ordinal, decoded FROM perennial.quarantine
-       WHERE run = $1 AND name = $2 AND state <> 'fixed' AND (chunk, ordinal) > ($3::int, $4::bigint) ORDER BY chunk, ordinal LIMIT 1000`,
-      [run, name, ...after],
-    );
-    for (const [chunk, ordinal, json] of rows) {
-      after = [Number(chunk), Number(ordinal)];
-      yield refusedRow(spec.columns, json ?? '{}');
-    }
-    if (rows.length < 1000) return;
-  }
-}
-
 /** By table written to: buckets in which a row differs. */
 export type Differing = ReadonlyMap<string, ReadonlySet<number>>;
 
@@ -105,21 +82,22 @@ export const verifySource = async (job: VerifySource): Promise<CheckResult & { d
     for (const split of outcome.splits) sinks.get(split.into)?.add(0, split.row);
   };
   /** A correction speaks of a row only for as long as the source has it as it was then. */
-  const corrections = Map.groupBy(await correctionsOf(job), (one) => JSON.stringify(one.read));
+  const corrections = await correctionsOf(job);
+  const { asWritten } = settledRows(corrections, []);
   const correct = (row: SourceRow): void => {
-    const one = corrections.get(JSON.stringify(row))?.shift();
-    if (one === undefined) return;
-    add(held, one.read);
-    add(there, one.written);
+    const written = asWritten(row) ?? row;
+    if (written === row) return;
+    add(held, row);
+    add(there, written);
   };
   let read = 0;
   for await (const batch of source.read(spec, {}, signal)) {
     map(batch, read);
-    if (corrections.size > 0) batch.each(correct);
+    if (corrections.length > 0) batch.each(correct);
     read += batch.length;
     beat?.(read);
   }
-  for await (const row of refusedRows(job)) add(held, row);
+  for await (const { row } of refusedRows(job)) add(held, row);
   const [found, heldBack] = [there.ended(), held.ended()];
   const buckets = new Map<string, ReadonlySet<number>>();
   const wrong = tables.flatMap((table) => {

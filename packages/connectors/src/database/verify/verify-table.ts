@@ -4,11 +4,14 @@ import type { RowMapper } from '@perennial/domain/migration/row/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import type pg from 'pg';
 import type { BucketSums } from '../checksum/bucket-sums.ts';
-import { type Difference, findDifferences } from '../checksum/find-differences.ts';
+import { type Difference, type FindDifferences, findDifferences } from '../checksum/find-differences.ts';
 import { readSums } from '../checksum/read-sums.ts';
 import { sumsOf, totalsOf } from '../ledger/totals.ts';
 import type { ReadSpec, SourcePort, WriteSpec } from '../ports.ts';
 import { textRows } from '../postgres/session.ts';
+import { correctionsOf } from '../quarantine/corrections.ts';
+import { refusedRows } from '../quarantine/refused-rows.ts';
+import { settledRows } from '../quarantine/settled-rows.ts';
 
 export type VerifyTable = {
   run: string;
@@ -47,6 +50,20 @@ const heldBack = async ({ target, run, name, spec }: VerifyTable): Promise<Set<s
     [run, name, ...spec.key],
   );
   return new Set(rows.map((row) => row.join('\t')));
+};
+
+/** For one reading of the source; nothing where the quarantine knows no row, which lets lines be mapped as bytes. */
+const quarantined = async (job: VerifyTable): Promise<Pick<FindDifferences, 'asWritten'>> => {
+  const { columns, key } = job.spec;
+  const [corrections, keys] = [await correctionsOf(job), await heldBack(job)];
+  const keyless = key.length === 0 ? await Array.fromAsync(refusedRows(job)) : [];
+  if (corrections.length + keys.size + keyless.length === 0) return {};
+  const { asWritten } = settledRows(corrections, keyless);
+  const keyAt = key.map((column) => columns.indexOf(column));
+  return {
+    asWritten: (row) =>
+      keys.has(keyAt.map((at) => String(row[at] ?? '')).join('\t')) ? undefined : asWritten(row),
+  };
 };
 
 /** How many rows differ and in what, without a value. */
@@ -115,7 +132,6 @@ export const rowsBehind = async (
 ): Promise<{ found: Difference[]; more: number }> => {
   const { source, spec, mapper, target, schema, writes, merges, signal, beat } = job;
   const upTo = await boundOf(job);
-  const held = await heldBack(job);
   const all: { found: Difference[]; more: number } = { found: [], more: 0 };
   for (const { table, expected, differing } of wrong) {
     const write = writes.find((w) => w.table === table);
@@ -126,7 +142,7 @@ export const rowsBehind = async (
       columns: write.columns,
       keyColumns: write.upsertKey.length,
       buckets: expected.sums.length,
-      heldBack: held,
+      ...(await quarantined(job)),
       ...(upTo === undefined ? {} : { upTo }),
       ...(beat === undefined ? {} : { beat }),
     });

@@ -1,4 +1,5 @@
 import { tablesWritten } from '../check/reads.ts';
+import { isKeyless } from '../plan/keyless.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 
 /**
@@ -8,6 +9,7 @@ import type { Plan, TablePlan } from '../plan/rules.ts';
 export const listedBecause = (plan: Plan, table: TablePlan): 'chosen' | { why: string } | undefined => {
   if (plan.rollback?.strategy !== 'reverse-delta' || table.back === 'listed') return 'chosen';
   if (plan.source.kind === 'files') return { why: 'nothing can be written back to files' };
+  if (isKeyless(table)) return { why: 'its rows have no key' };
   if (table.merge !== undefined) return { why: 'its rows were joined from several tables' };
   if (table.mergeOn !== undefined)
     return { why: 'of several rows that became one it is not known which it was' };

@@ -1,5 +1,7 @@
 /** How later changes of the source are found, and whether they can be. */
+
 import { lookupsOf } from '../expression/lookup.ts';
+import { isKeyless } from '../plan/keyless.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { columnOf, error, finding, sameSet, tableOf, unknownColumn, unmeasured, warning } from './find.ts';
@@ -244,6 +246,7 @@ export const deltaFindings = (
 ): Finding[] => [
   ...replicaFindings(plan, facts),
   ...plan.tables.flatMap((table, i) => {
+    if (isKeyless(table)) return [];
     const path = `/tables/${i}/delta`;
     const { delta } = table;
     const from = tableOf(source, table.from);

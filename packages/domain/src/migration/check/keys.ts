@@ -137,8 +137,8 @@ export const upsertKeyFindings = (
       error(
         at,
         'upsert-key',
-        `"${target.name}" has no primary key: rows in it cannot be recognised, compared or written again`,
-        'add a primary key, or name a unique NOT NULL key in `upsertKey`',
+        `"${target.name}" has no primary key: nothing says how its rows are recognised`,
+        'add a primary key, or name a unique NOT NULL key in `upsertKey`; `upsertKey: []` moves the rows without one',
       ),
     ];
   const missing = plan.upsertKey ? unknownIn('target', target, key, at) : [];
@@ -152,7 +152,7 @@ export const upsertKeyFindings = (
         'upsert-key',
         `nothing is written to ${absent.join(', ')}, by which rows are recognised`,
         uniqueKeys(source).length === 0
-          ? `map these columns; where nothing tells the old rows apart, number them in a new column of "${source.name}", and map that`
+          ? 'map these columns; where nothing tells the old rows apart, say `upsertKey: []`'
           : 'map these columns, or name another `upsertKey`',
       ),
     ];

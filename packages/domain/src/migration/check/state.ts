@@ -1,5 +1,7 @@
 /** What both databases are like now: rows that are there, rights, room, encodings. */
+
 import { listedBecause } from '../back/listed.ts';
+import { isKeyless, modeOf } from '../plan/keyless.ts';
 import { type Encoding, encodings, type Plan, type TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { error, tableOf, unmeasured, warning } from './find.ts';
@@ -35,7 +37,8 @@ const rowFindings = (plan: Plan, { targetRows }: PlanFacts): Finding[] => {
 const needed = (plan: Plan, table: TablePlan): Right[] => [
   'select',
   'insert',
-  ...(table.mode === 'copy' ? [] : (['update'] as const)),
+  ...(isKeyless(table) && plan.source.kind !== 'files' ? (['delete'] as const) : []),
+  ...(modeOf(table) === 'copy' ? [] : (['update'] as const)),
   ...(table.delta && table.delta.by !== 'none' ? (['update', 'delete'] as const) : []),
   ...(plan.rollback?.strategy === 'restore' ? [] : (['truncate'] as const)),
 ];

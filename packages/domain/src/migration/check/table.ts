@@ -1,4 +1,6 @@
 /** One table of the plan against both schemas. */
+
+import { isKeyless } from '../plan/keyless.ts';
 import type { ColumnPlan, Plan, Split, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { columnFindings, unmappedFindings } from './column.ts';
@@ -15,6 +17,7 @@ import {
   warning,
 } from './find.ts';
 import { infer, inferTest } from './infer.ts';
+import { keylessFindings } from './keyless.ts';
 import { keyFindings, mergeOnFindings, upsertKeyFindings } from './keys.ts';
 import { ownWaysFindings } from './own-ways.ts';
 import { columnsRead } from './reads.ts';
@@ -152,7 +155,9 @@ export const tableFindings = (table: TablePlan, sides: Sides, path: string): Fin
     ...mergeFindings(table, from, sides.source, path),
     ...keyFindings(table, from, sides.source.engine, path),
     ...ownWaysFindings(to, `${path}/to`),
-    ...upsertKeyFindings(table, from, to, path),
+    ...(isKeyless(table)
+      ? keylessFindings(table, sides.plan, path)
+      : upsertKeyFindings(table, from, to, path)),
     ...mergeOnFindings(table, to, path),
     ...writtenFindings(columns, table, sides.plan),
     ...(table.splits ?? []).flatMap((split, i) =>

@@ -4,6 +4,7 @@ import { tableOf } from '../check/find.ts';
 import { keyOf, upsertKeyOf } from '../check/keys.ts';
 import { orderOf } from '../check/order.ts';
 import type { Finding, FindingLevel } from '../check/rules.ts';
+import { modeOf } from '../plan/keyless.ts';
 import type { ColumnPlan, Plan, Rule, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { type Downtime, downtimeOf } from './downtime.ts';
@@ -82,7 +83,7 @@ const summaryOf = (
   const from = tableOf(source, plan.from);
   const to = tableOf(target, plan.to);
   const rows = from && from.rows >= 0 ? from.rows : undefined;
-  const mode = plan.mode ?? 'upsert';
+  const mode = modeOf(plan);
   return {
     name: plan.name,
     from: plan.from,

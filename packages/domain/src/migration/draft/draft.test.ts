@@ -295,6 +295,20 @@ test('a table without key is copied without a delta, or by a unique key it has',
   expect(unique.plan.tables[0]).toMatchObject({ key: ['code'], delta: { by: 'log' } });
 });
 
+test('rows go without a key where the target has none, or numbers rows that had none', () => {
+  const columns = [col('said', 'text')];
+  const bare = table('log', columns, { primaryKey: [] });
+  const numbered = (hasDefault: boolean) =>
+    table('log', [{ ...col('id', 'integer'), hasDefault }, ...columns]);
+  const drafted = (from: typeof bare, to: typeof bare) => draftPlan(schema([from]), schema([to]));
+  for (const { text } of [drafted(bare, bare), drafted(bare, numbered(true)), drafted(numbered(false), bare)])
+    expect(parsePlan(text)).toMatchObject({
+      plan: { tables: [{ upsertKey: [], delta: { by: 'none' }, back: 'listed' }] },
+    });
+  // Somebody has to say what its key is made of.
+  expect(drafted(bare, numbered(false)).plan.tables[0]).not.toHaveProperty('upsertKey');
+});
+
 test('names no plan could hold are replaced, and stay different', () => {
   const tables = ['库存 表', '库存/表'].map((name) => table(name, [col('id', 'integer')]));
   const { plan } = draftPlan(schema(tables), schema(tables));

@@ -1,6 +1,6 @@
 /** A plan proposed from two schemas, for its author to finish. */
 import { backFindings } from '../check/back.ts';
-import { isComputed, sameSet, tableOf, uniqueKeys } from '../check/find.ts';
+import { columnOf, isComputed, sameSet, tableOf, uniqueKeys } from '../check/find.ts';
 import { orderOf } from '../check/order.ts';
 import type { ColumnPlan, ConnectionName, Encoding, Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
@@ -40,7 +40,10 @@ const notNullKeys = (table: TableInfo): string[][] =>
     key.every((name) => table.columns.some((column) => column.name === name && !column.nullable)),
   );
 
-/** The target's rows are recognised by what is written of them: its own numbers are nobody's key but its own. */
+/**
+ * The target's rows are recognised by what is written of them: its own numbers are nobody's key but its own. They go without
+ * a key where it has none, or only such numbers for rows that had none before.
+ */
 const keysOf = (
   from: TableInfo,
   to: TableInfo,
@@ -49,7 +52,10 @@ const keysOf = (
   const key = from.primaryKey.length === 0 ? notNullKeys(from)[0] : undefined;
   const late = (one: string[]) => to.deferrable?.some((key) => sameSet(key, one)) === true;
   const written = notNullKeys(to).find((one) => one.every((name) => mapped.has(name)) && !late(one));
-  const upsertKey = written === to.primaryKey ? undefined : written;
+  const isUnnamed = notNullKeys(from).length === 0;
+  const isOwn = (name: string) => isUnnamed && !mapped.has(name) && columnOf(to, name)?.hasDefault === true;
+  const none = notNullKeys(to).every((one) => one.some(isOwn)) ? [] : undefined;
+  const upsertKey = written === to.primaryKey ? undefined : (written ?? none);
   return { ...(key ? { key } : {}), ...(upsertKey ? { upsertKey } : {}) };
 };
 
@@ -119,7 +125,7 @@ const draftTable = (
   if (left.length > 0) open.push(`not read of ${from.name}: ${listed(left)}`);
   const ordered = keysOf(from, to, new Set(columns.map((column) => column.to)));
   const keyless = from.primaryKey.length === 0 && ordered.key === undefined;
-  const log = source.engine !== 'files' && !keyless;
+  const log = source.engine !== 'files' && !keyless && ordered.upsertKey?.length !== 0;
   const table: TablePlan = {
     name,
     from: from.name,

@@ -44,8 +44,11 @@ export type HeldRowWaived = HeldRowName & { kind: 'waived' | 'settled' | 'unknow
 export type LaterWrite = {
   /** As the plan names it. */
   table: string;
-  /** By the new system's columns; of none, the whole table was emptied at once. */
-  key: Record<string, string>;
+  /**
+   * By the new system's columns; of none, the whole table was emptied at once. Where the table has no key, all
+   * values of the row: then each write is one entry, in their order, and an update is two.
+   */
+  key: Record<string, string | null>;
   state: LaterWriteState;
   /** Why the old system did not take it. */
   reasons: Rejection[];

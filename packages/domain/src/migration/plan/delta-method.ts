@@ -1,6 +1,7 @@
 import { sameSet } from '../check/find.ts';
 import { lookupsOf } from '../expression/lookup.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
+import { isKeyless } from './keyless.ts';
 import type { Plan, TablePlan } from './rules.ts';
 
 export type DeltaMethod = 'log' | 'updatedAt' | 'none';
@@ -11,7 +12,7 @@ export type DeltaMethod = 'log' | 'updatedAt' | 'none';
  * it was when it was copied.
  */
 export const methodOf = (plan: Plan, table: TablePlan, source: SchemaInfo): DeltaMethod => {
-  if (plan.source.kind === 'files') return 'none';
+  if (plan.source.kind === 'files' || isKeyless(table)) return 'none';
   const key = table.key ?? source.tables.find((one) => one.name === table.from)?.primaryKey ?? [];
   const named = key.length > 0 && (table.merge ?? []).every(({ on }) => sameSet(on, key));
   return table.delta?.by ?? (named ? 'log' : 'none');

@@ -148,7 +148,7 @@ export type TablePlan = {
   to: string;
   /** Columns that order the copy; the source's primary key unless given, its row addresses where it has none. */
   key?: string[];
-  /** The target's columns that recognise a row which is written again; its primary key unless given. */
+  /** The target's columns that recognise a row which is written again; its primary key unless given. `[]`: nothing does. */
   upsertKey?: string[];
   /** `copy` writes without looking and needs an empty target; `upsert` may be repeated at any time. `upsert` unless given. */
   mode?: 'copy' | 'upsert';

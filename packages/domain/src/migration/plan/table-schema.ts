@@ -89,7 +89,7 @@ export const tablePlan = closed({
     .optional(),
   to: identifier,
   key: names.optional(),
-  upsertKey: names.optional(),
+  upsertKey: z.array(identifier).max(64).optional(),
   mode: z.enum(['copy', 'upsert']).optional(),
   where: sql.optional(),
   columns,

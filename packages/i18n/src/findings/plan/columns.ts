@@ -6,8 +6,8 @@ export const columns: readonly (readonly [english: string, chinese: string])[] =
   ],
   ['nothing is written to {}', '没有写入 {}'],
   [
-    'map these columns; where nothing tells the old rows apart, number them in a new column of "{}", and map that',
-    '请映射这些列；如旧表的行无从区分，请在“{}”中新增编号列并映射它',
+    'map these columns; where nothing tells the old rows apart, say `upsertKey: []`',
+    '请映射这些列；如旧表的行无从区分，请写 `upsertKey: []`',
   ],
   ['map it: { to: {}, value: … }', '请补充映射：{ to: {}, value: … }'],
   ['not migrated from "{}": {}', '“{}”中未迁移的列：{}'],

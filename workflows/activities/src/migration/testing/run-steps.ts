@@ -1,6 +1,8 @@
 /** The steps of a run on real databases, in the order in which the workflow asks for them. */
 import type { Answer } from '@perennial/definitions/migration/activities';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
+import type { JobHandlers } from '../../migration-jobs/answer.ts';
+import { jobHandlers } from '../../migration-jobs/handlers.ts';
 import { copyActivities, migrationSteps } from '../create.ts';
 import type { StepDeps } from '../deps.ts';
 import { asActivity } from './as-activity.ts';
@@ -13,6 +15,11 @@ export type Steps = {
   /** The source stands still: the last changes, and every table whole. */
   last: () => Promise<string[]>;
   end: () => Promise<void>;
+  /** Of following the new system. */
+  reverse: (step: 'startReverse' | 'applyReverse' | 'closeReverse' | 'stopReverse') => Promise<string[]>;
+  /** What people ask of a run, and the words that name this one. */
+  jobs: JobHandlers;
+  of: { tenant: string; no: string; planHash: string; load: string };
 };
 
 let runs = 0;
@@ -51,6 +58,9 @@ export const stepsOf = (plan: Plan, urls: Readonly<Record<string, string>>): Ste
     }
   };
   return {
+    of,
+    jobs: jobHandlers(deps),
+    reverse: (step) => found(step, () => steps[step]({ ...of, late: false })),
     load: async () => {
       const before = [
         ...(await found('probe', () => steps.probe(of))),

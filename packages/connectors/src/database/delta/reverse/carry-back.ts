@@ -53,12 +53,12 @@ const listWrites = async (
   table: FollowedTable,
   changes: readonly Change[],
 ): Promise<void> => {
-  const keys = touchedBy(table, changes).map(({ key }) => key);
-  const all = changes.some(isEmptied(table)) ? [[], ...keys] : keys;
+  const rows = touchedBy(table, changes);
+  const all = changes.some(isEmptied(table)) ? [{ key: [], noted: [] }, ...rows] : rows;
   await noteWrites(
     ledger,
     { run, name: table.name },
-    all.map((key) => ({ key, state: 'listed', reasons: [], places: [] })),
+    all.map(({ key, noted }) => ({ key, state: 'listed', reasons: [], places: noted })),
   );
 };
 

@@ -15,7 +15,7 @@ CREATE TABLE IF NOT EXISTS perennial.later_write (
   key jsonb NOT NULL,
   state text NOT NULL CHECK (state IN ('carried', 'held', 'listed')),
   reasons jsonb NOT NULL DEFAULT '[]',
-  -- What else is known of where the row lay, to find it in the old system.
+  -- What else is known of where the row lay, to find it in the old system; of a table without a key, the row itself.
   places jsonb NOT NULL DEFAULT '[]',
   noted_at timestamptz NOT NULL DEFAULT clock_timestamp(),
   PRIMARY KEY (run, name, key)
@@ -131,6 +131,12 @@ export const noteFollowed = async (client: pg.Client, run: string, until: string
     'INSERT INTO perennial.followed VALUES ($1, $2) ON CONFLICT (run) DO UPDATE SET until = excluded.until',
     [run, until],
   );
+};
+
+/** What `noteFollowed` has noted; undefined while every write is still followed. */
+export const followedUntil = async (client: pg.Client, run: string): Promise<string | undefined> => {
+  const [row] = await textRows(client, 'SELECT until FROM perennial.followed WHERE run = $1', [run]);
+  return row?.[0] ?? undefined;
 };
 
 export type LaterWriteCount = { name: string; state: LaterWriteState; rows: number };

@@ -17,7 +17,8 @@ export const touchedBy = ({ main, splits }: FollowedTable, changes: readonly Cha
     if (op === 'truncate') continue;
     const isMain = table === main.table;
     if (!isMain && !splits.some((split) => split.table === table)) continue;
-    const own = key.slice(0, main.key.length);
+    // Without a key each write stands for itself, under the name its trigger has given it.
+    const own = key.slice(0, main.key.length || 1);
     const there = found.get(json(own)) ?? { key: own, noted: [] };
     if (isMain && !there.noted.some((one) => json(one) === json(key))) there.noted.push(key);
     found.set(json(own), there);

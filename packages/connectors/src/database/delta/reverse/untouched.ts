@@ -8,7 +8,7 @@ import { BucketSums, hashRow, loadHash } from '../../checksum/bucket-sums.ts';
 import type { SourcePort } from '../../ports.ts';
 import { encodeLine } from '../../postgres/copy-text/encode.ts';
 import { correcting, correctionsOf } from '../../quarantine/corrections.ts';
-import { refusedRows } from '../../verify/verify-source.ts';
+import { refusedRows } from '../../quarantine/refused-rows.ts';
 import { type BackTable, json } from './back-table.ts';
 import type { OldSide } from './old-rows.ts';
 
@@ -63,7 +63,7 @@ const readOld = async (
     read += batch.length;
     job.beat?.(read);
   }
-  for await (const row of refusedRows({ target: job.ledger, run: job.run, name, spec }))
+  for await (const { row } of refusedRows({ target: job.ledger, run: job.run, name, spec }))
     each(mapper.forward.map(row), subtract);
 };
 

@@ -15,6 +15,7 @@ import {
   triggerLog,
   triggerName,
 } from './trigger-log.ts';
+import { wholeRowSql } from './whole-row.ts';
 
 const opOf = (text: string | null | undefined): Note['op'] => {
   if (text === 'I' || text === 'U' || text === 'D' || text === 'T') return text;
@@ -32,12 +33,12 @@ const functionSql = (
   { timeZone, decoder }: Pick<NotesOptions, 'timeZone' | 'decoder'>,
 ): string => {
   const notes = qualified(schema, noteTable(name));
-  const text = (row: 'NEW' | 'OLD', column: string) => `format('%s', ${row}.${ident(column)})`;
-  const valueIn = (row: 'NEW' | 'OLD') => (column: string) =>
-    decoder === undefined
-      ? text(row, column)
-      : `encode(convert_to(${text(row, column)}, 'SQL_ASCII'), 'hex')`;
-  const keyIn = (row: 'NEW' | 'OLD') => `json_build_array(${key.map(valueIn(row)).join(', ')})::text`;
+  const texts = (row: 'NEW' | 'OLD') =>
+    key.length === 0 ? wholeRowSql(row, notes) : key.map((column) => `format('%s', ${row}.${ident(column)})`);
+  const asNoted = (text: string) =>
+    decoder === undefined ? text : `encode(convert_to(${text}, 'SQL_ASCII'), 'hex')`;
+  const keyIn = (row: 'NEW' | 'OLD') => `json_build_array(${texts(row).map(asNoted).join(', ')})::text`;
+  const keepsKey = key.length === 0 ? 'false' : `${keyIn('NEW')} = ${keyIn('OLD')}`;
   const note = (row: 'NEW' | 'OLD', op: Note['op']) =>
     `INSERT INTO ${notes} (name, key, op) VALUES (${literal(table)}, ${keyIn(row)}, '${op}');`;
   return `CREATE OR REPLACE FUNCTION ${qualified(schema, triggerName(name, table, 'fn'))}() RETURNS trigger
@@ -47,14 +48,19 @@ const functionSql = (
       IF TG_OP = 'TRUNCATE' THEN INSERT INTO ${notes} (name, key, op) VALUES (${literal(table)}, '[]', 'T');
       ELSIF TG_OP = 'INSERT' THEN ${note('NEW', 'I')}
       ELSIF TG_OP = 'DELETE' THEN ${note('OLD', 'D')}
-      ELSIF ${keyIn('NEW')} = ${keyIn('OLD')} THEN ${note('NEW', 'U')}
+      ELSIF ${keepsKey} THEN ${note('NEW', 'U')}
       ELSE ${note('OLD', 'D')} ${note('NEW', 'I')}
       END IF;
       RETURN NULL;
     END $perennial$`;
 };
 
-type NotesOptions = TriggerLogOptions & {
+type Options = TriggerLogOptions & {
+  /** Tables without a key are followed, too: their changes have what `wholeRowOf` reads in the place of one. */
+  wholeRows?: boolean;
+};
+
+type NotesOptions = Options & {
   schema: string;
   timeZone: string;
   /** Of a SQL_ASCII database, whose keys are noted as bytes: to JSON a second byte may look like a backslash. */
@@ -156,7 +162,7 @@ class PostgresNotes implements NoteBook {
 
   async #check(): Promise<void> {
     for (const { table, key } of this.#tables) {
-      if (key.length === 0)
+      if (key.length === 0 && !this.#options.wholeRows)
         throw new CannotFollow(
           `${table} has no key, so a changed row cannot be found again; copy it after the freeze`,
         );
@@ -190,7 +196,7 @@ class PostgresNotes implements NoteBook {
 
 /** Needs the right to create tables and functions in the schema, and triggers on the tables. */
 export const postgresTriggers = async (
-  options: TriggerLogOptions & { timeZone?: string; encoding?: Encoding },
+  options: Options & { timeZone?: string; encoding?: Encoding },
 ): Promise<ChangeSource> => {
   const { connectionString, name, schema = 'public', timeZone = 'UTC', encoding = 'utf-8' } = options;
   checkName(name);

@@ -1,0 +1,44 @@
+/**
+ * A write to a table without a key, noted with the whole row: nothing else could say later which one it was. An update is
+ * the old row going and the new one coming.
+ */
+import { literal } from '../../postgres/identifier.ts';
+
+/** `values`: by column, as COPY prints them. */
+export type WholeRow = { op: 'insert' | 'delete'; values: Record<string, string | null> };
+
+/**
+ * SQL of what a trigger notes in the place of a key. The first part names the write, and sorts by time. No column is named,
+ * so the application may change its table meanwhile.
+ */
+export const wholeRowSql = (row: 'NEW' | 'OLD', notes: string): string[] => [
+  `to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS') || lpad(nextval(pg_get_serial_sequence(${literal(notes)}, 'id'))::text, 19, '0')`,
+  literal(row === 'NEW' ? 'insert' : 'delete'),
+  '(SELECT json_agg(attname ORDER BY attnum)::text FROM pg_attribute WHERE attrelid = TG_RELID AND attnum > 0 AND NOT attisdropped)',
+  `${row}::text`,
+];
+
+/** Source: PostgreSQL documentation, "Composite Type Input and Output Syntax". */
+const fieldsOf = (record: string): (string | null)[] => {
+  const fields: (string | null)[] = [];
+  let [start, quoted] = [1, false];
+  for (let at = 1; at < record.length; at++) {
+    // Quotes within a value are doubled, so they cancel out.
+    if (record[at] === '"') quoted = !quoted;
+    if (quoted || (record[at] !== ',' && record[at] !== ')')) continue;
+    const field = record.slice(start, at);
+    fields.push(field.startsWith('"') ? field.slice(1, -1).replace(/(["\\])\1/g, '$1') : field || null);
+    start = at + 1;
+  }
+  return fields;
+};
+
+/** Of what `wholeRowSql` has noted. */
+export const wholeRowOf = ([, op, names = '[]', record = '']: readonly string[]): WholeRow => {
+  const columns: string[] = JSON.parse(names);
+  const fields = fieldsOf(record);
+  return {
+    op: op === 'delete' ? 'delete' : 'insert',
+    values: Object.fromEntries(columns.map((column, i) => [column, fields[i] ?? null])),
+  };
+};
