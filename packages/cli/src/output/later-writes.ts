@@ -38,4 +38,6 @@ export const laterWritesTable = (writes: Json[], reader: Reader): string =>
       const name = Object.keys(Object(key)).map((column) => `${column}=${textAt(key, column)}`);
       return [name.join(' '), ...laterWriteCells(write, reader)];
     }),
+    // The instant stays whole; a row without a key is named by all its values, which may be many.
+    [1 + laterWriteHeadings.indexOf('at')],
   );
