@@ -32,6 +32,8 @@ export type StackOptions = {
   /** Wipe the data of the folder first. */
   fresh: boolean;
   mail: boolean;
+  /** Path of a configuration file for the embedded store. */
+  storeConfig?: string;
   services: NodeProcess[];
   /** Given to services on top of the addresses, e.g. shorter intervals in tests. */
   serviceEnv?: Record<string, string>;
@@ -150,7 +152,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     const addresses = addressesOf(ports, where);
     const started = [
       ...(temporal ? [] : [family.add(temporalSpec(place, ports))]),
-      ...(store ? [] : [family.add(storeSpec(place, ports))]),
+      ...(store ? [] : [family.add(storeSpec(place, ports, options.storeConfig))]),
       ...(options.mail ? [family.add(mailSpec(place, ports))] : []),
       // Nobody looks at Temporal where none of our services runs.
       ...(temporal || options.services.length === 0 ? [] : [family.add(temporalUiSpec(place, ports))]),

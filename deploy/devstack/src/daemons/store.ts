@@ -8,12 +8,13 @@ import { accepts } from './probe.ts';
 /** The flags that keep a `j: true` write through a SIGKILL and let it reopen in about a second. */
 const durable = ['--log-file-max', '64MB', '--cache-size', '512M', '--sync-on-commit'];
 
-export const storeSpec = (place: Place, ports: Ports): ChildSpec => ({
+export const storeSpec = (place: Place, ports: Ports, config?: string): ChildSpec => ({
   name: 'store',
   command: daemonBinary(place.root, 'store'),
   args: [
     ...['--host', '127.0.0.1', '--port', `${ports.store}`, '--storage-path', join(place.dir, 'store')],
     ...durable,
+    ...(config === undefined ? [] : ['--config', config]),
   ],
   env: place.env,
   cwd: place.dir,

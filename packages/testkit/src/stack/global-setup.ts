@@ -1,4 +1,5 @@
 /** One Temporal and one store for all files of a vitest project; each file brings its own database and queue. */
+import { fileURLToPath } from 'node:url';
 import type { TestProject } from 'vitest/node';
 import { startStack } from './start.ts';
 
@@ -13,7 +14,7 @@ declare module 'vitest' {
 }
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const stack = await startStack();
+  const stack = await startStack({ storeConfig: fileURLToPath(new URL('store.toml', import.meta.url)) });
   project.provide('temporal', stack.ready.temporal.replace(/^localhost:/, '127.0.0.1:'));
   project.provide('namespace', stack.ready.namespace);
   project.provide('mongodb', stack.ready.mongodb);

@@ -17,6 +17,8 @@ export type TestStackOptions = {
   services?: boolean | NodeProcess['name'][];
   /** The local SMTP sink. Default: on when there are services. */
   mail?: boolean;
+  /** Path of a configuration file for the embedded store. */
+  storeConfig?: string;
   /** Settings for the services on top of the addresses. */
   serviceEnv?: Record<string, string>;
   /** Runs after everything serves; what it answers stands in `ready`. `dir` as below. */
@@ -64,6 +66,7 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
     mail: options.mail ?? services.length > 0,
     services,
     ...(options.serviceEnv ? { serviceEnv: options.serviceEnv } : {}),
+    ...(options.storeConfig ? { storeConfig: options.storeConfig } : {}),
     detached: false,
     log: () => {},
     signal: new AbortController().signal,
