@@ -4,26 +4,6 @@
  */
 
 const nullMark = 0xfb;
-const shortBytes = 40;
-
-const lengthBytes = (length: number): number =>
-  length < 251 ? 1 : length < 65_536 ? 3 : length < 16_777_216 ? 4 : 9;
-
-const writeLength = (into: Buffer, at: number, length: number): number => {
-  const size = lengthBytes(length);
-  if (size === 1) into[at] = length;
-  else if (size === 3) {
-    into[at] = 0xfc;
-    into.writeUInt16LE(length, at + 1);
-  } else if (size === 4) {
-    into[at] = 0xfd;
-    into.writeUIntLE(length, at + 1, 3);
-  } else {
-    into[at] = 0xfe;
-    into.writeBigUInt64LE(BigInt(length), at + 1);
-  }
-  return at + size;
-};
 
 /** `ends[i]` is where row i ends. */
 export type RowBlock = { bytes: Buffer; ends: readonly number[] };
@@ -44,26 +24,17 @@ export class RowBlockWriter {
     return this.#at >= this.#size;
   }
 
-  add(row: readonly (Buffer | null)[]): void {
-    let needed = 0;
-    for (const field of row) needed += field === null ? 1 : lengthBytes(field.length) + field.length;
+  /** One row as the server has sent it. */
+  add(row: Buffer): void {
+    const needed = row.length;
     if (this.#at + needed > this.#bytes.length) {
       const wider = Buffer.allocUnsafe(Math.max(this.#at + needed, this.#bytes.length + this.#size));
       this.#bytes.copy(wider, 0, 0, this.#at);
       this.#bytes = wider;
     }
-    let at = this.#at;
-    for (const field of row) {
-      if (field === null) this.#bytes[at++] = nullMark;
-      else {
-        at = writeLength(this.#bytes, at, field.length);
-        // A call of `copy` costs more than most fields have bytes.
-        if (field.length > shortBytes) at += field.copy(this.#bytes, at);
-        else for (let i = 0; i < field.length; i++) this.#bytes[at++] = field[i] ?? 0;
-      }
-    }
-    this.#at = at;
-    this.#ends.push(at);
+    this.#bytes.set(row, this.#at);
+    this.#at += needed;
+    this.#ends.push(this.#at);
   }
 
   /** What was added since the last time; undefined: nothing. */
@@ -89,10 +60,11 @@ export const readRow = <T>(
 ): (T | null)[] => {
   const row = new Array<T | null>(readers.length);
   let at = start;
-  for (const [i, read] of readers.entries()) {
+  let i = 0;
+  for (const read of readers) {
     const first = bytes[at] ?? 0;
     if (first === nullMark) {
-      row[i] = null;
+      row[i++] = null;
       at += 1;
       continue;
     }
@@ -108,7 +80,7 @@ export const readRow = <T>(
       length = Number(bytes.readBigUInt64LE(at));
       at += 8;
     }
-    row[i] = read(bytes, at, at + length, text);
+    row[i++] = read(bytes, at, at + length, text);
     at += length;
   }
   return row;

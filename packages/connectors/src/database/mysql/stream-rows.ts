@@ -3,8 +3,14 @@ import { sourceError } from '../source-error.ts';
 import { type RowBlock, RowBlockWriter } from './row-block.ts';
 import { type MysqlSession, ourQuery } from './session.ts';
 
-const isRow = (row: unknown): row is (Buffer | null)[] =>
-  Array.isArray(row) && row.every((field) => field === null || Buffer.isBuffer(field));
+const unparsed = { next: (packet: { readBuffer: () => Buffer }): Buffer => packet.readBuffer() };
+
+/**
+ * The driver would make a buffer of every field, a quarter of the work of a whole copy, and has no option against it. So its
+ * parser is replaced. Its version is pinned; with one that goes another way, no table can be read and every test says so.
+ */
+const keepRowsWhole = (query: object): void =>
+  void Object.defineProperty(query, '_rowParser', { get: () => unparsed, set: () => undefined });
 
 /**
  * The rows of a query as the connection delivers them. Whoever stops early, or aborts, has used up the session: the
@@ -25,8 +31,10 @@ export async function* streamRows(
   const lost = (): void => queue.fail(new Error('the connection to the database was lost'));
   const abort = (): void => queue.fail(new Error('stopped', { cause: signal.reason }));
   const query = client.query({ sql: `${ourQuery} ${sql}`, rowsAsArray: true, typeCast: false });
+  keepRowsWhole(query);
   query.on('result', (row: unknown) => {
-    if (!isRow(row)) return queue.fail(new TypeError('the server answered with something that is no row'));
+    if (!Buffer.isBuffer(row))
+      return queue.fail(new TypeError('the driver has handed on something that is no whole row'));
     writer.add(row);
     if (writer.full) put();
   });
