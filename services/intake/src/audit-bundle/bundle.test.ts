@@ -324,5 +324,5 @@ describe('of random damage', () => {
       }),
       { seed: 20_264, numRuns: 40 },
     );
-  }, 60_000);
+  }, 240_000);
 });

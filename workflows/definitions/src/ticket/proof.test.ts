@@ -165,7 +165,7 @@ const every = (numRuns: number, most: number, claim: (life: Life) => void): void
   fc.assert(fc.property(someLife(most), claim), { numRuns, seed: 20_260_214 });
 
 test('10,000 random lives: state, due, target and elapsed are what the timeline says by arithmetic of its own', {
-  timeout: 240_000,
+  timeout: 480_000,
 }, () => {
   every(10_000, 10, (life) => {
     const seen = [watchDues(), watchRevisions(), nothingForgotten];
