@@ -146,7 +146,7 @@ export const rowsBehind = async (
       ...(upTo === undefined ? {} : { upTo }),
       ...(beat === undefined ? {} : { beat }),
     });
-    all.found.push(...part.found);
+    all.found = all.found.concat(part.found);
     all.more += part.more;
   }
   return all;

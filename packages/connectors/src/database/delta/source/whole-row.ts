@@ -15,7 +15,8 @@ export const wholeRowSql = (row: 'NEW' | 'OLD', notes: string): string[] => [
   `to_char(clock_timestamp() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS') || lpad(nextval(pg_get_serial_sequence(${literal(notes)}, 'id'))::text, 19, '0')`,
   literal(row === 'NEW' ? 'insert' : 'delete'),
   '(SELECT json_agg(attname ORDER BY attnum)::text FROM pg_attribute WHERE attrelid = TG_RELID AND attnum > 0 AND NOT attisdropped)',
-  `${row}::text`,
+  // No cast: the table's owner could define one, and it would run with the rights of the trigger.
+  `format('%s', ${row})`,
 ];
 
 /** Source: PostgreSQL documentation, "Composite Type Input and Output Syntax". */
