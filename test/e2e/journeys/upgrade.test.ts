@@ -94,7 +94,9 @@ test('validated, planned, started, signed', { timeout: 300_000 }, async () => {
   expect(await run(validate)).toContain('this emergency waits for the end of it');
   await writeFile(file, stringify({ ...emergency, approvals: { passFreeze: 'fleet' } }));
   expect(await run(validate)).toContain('nothing found');
-  expect(await run(plan)).toMatch(/1 +canary +demo-1\n2 +the rest +demo-2, demo-3/);
+  expect(await run(plan)).toMatch(
+    /1 +canary +([\d-]{10} [\d:]{8} +){2}demo-1\n2 +the rest +([\d-]{10} [\d:]{8} +){2}demo-2, demo-3/,
+  );
   await run(start);
   // Nobody can sign before it was rehearsed, and what is asked for may take a moment to be there.
   await insist(`${upgrade} show U-1001`, (answer) => answer.includes('waits for approval: U-1001.plan.1'));

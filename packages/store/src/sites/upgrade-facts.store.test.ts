@@ -61,6 +61,9 @@ test('a plan is held against what the registers say now', async () => {
   expect(await found({ startAt: '2026-01-19T08:59:59+08:00' })).toEqual(['/startAt notice']);
   // Nobody is a lead.
   expect(await found({ risk: 'major' })).toEqual(['/approvals/plan role']);
+  // The two there are can sign an emergency; its review takes a third.
+  expect(await found({ risk: 'emergency' })).toEqual(['/approvals/plan review']);
+  await grant('he', 'project-manager');
   expect(await found({ risk: 'emergency' })).toEqual([]);
   expect(await found({ select: { sites: ['acme-suzhou'] } })).toEqual(['/invariants/0/probe address']);
   expect(await found({}, { change: 'C-404' })).toEqual([' change']);
