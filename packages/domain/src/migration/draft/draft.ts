@@ -2,6 +2,7 @@
 import { backFindings } from '../check/back.ts';
 import { columnOf, isComputed, sameSet, tableOf, uniqueKeys } from '../check/find.ts';
 import { orderOf } from '../check/order.ts';
+import { isKeyless } from '../plan/keyless.ts';
 import type { ColumnPlan, ConnectionName, Encoding, Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { guessColumn } from './guess.ts';
@@ -125,7 +126,7 @@ const draftTable = (
   if (left.length > 0) open.push(`not read of ${from.name}: ${listed(left)}`);
   const ordered = keysOf(from, to, new Set(columns.map((column) => column.to)));
   const keyless = from.primaryKey.length === 0 && ordered.key === undefined;
-  const log = source.engine !== 'files' && !keyless && ordered.upsertKey?.length !== 0;
+  const log = source.engine !== 'files' && !keyless && !isKeyless(ordered);
   const table: TablePlan = {
     name,
     from: from.name,
