@@ -2,7 +2,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openDialog, press, tabTo, typeInto } from '../browser/keyboard.ts';
+import { hasFocus, openDialog, press, tabTo, typeInto } from '../browser/keyboard.ts';
+import { withLateTimers } from '../browser/late-timers.ts';
 import type { Its } from './world.ts';
 
 export const adminJourneys = (its: Its): void => {
@@ -32,6 +33,20 @@ export const adminJourneys = (its: Its): void => {
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Revoke: monitoring' }).waitFor({ state: 'detached' });
     expect(await read()).toBe(401);
+  });
+
+  test('who tabs on from a date faster than the browser follows stays at the button they went to', async () => {
+    const { visits } = its();
+    await visits.become('administrator');
+    const page = await visits.open('/admin?tab=keys');
+    const form = await openDialog(page, page.getByRole('button', { name: 'New key' }));
+    const submit = form.getByRole('button', { name: 'New key' });
+    await tabTo(page, form.getByLabel('Until'));
+    await withLateTimers(page, () => tabTo(page, submit));
+    expect(await form.locator(':focus').textContent()).toBe('New key');
+    // The dialog still keeps the focus to itself.
+    await page.keyboard.press('Tab');
+    expect(await hasFocus(form.getByRole('button', { name: 'Close' }))).toBe(true);
   });
 
   test('a lead imports a corrected calendar, having seen which tickets it moves', async () => {

@@ -12,7 +12,7 @@ import {
   TextInput,
 } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { useId } from 'react';
+import { type KeyboardEvent, useId } from 'react';
 import { storeFile } from '../../data/attachments.ts';
 import { type Kind, useEntries } from '../../data/directory.ts';
 import type { Choice, Field } from './fields.ts';
@@ -68,6 +68,15 @@ const FilesInput = ({ field, required, fault, onChange }: Props) => {
       }}
     />
   );
+};
+
+/**
+ * Mantine's focus trap follows a Tab in a date with a timer that puts the focus on the next control. On a busy machine it
+ * fires after a second Tab, and takes the focus from the form's button to "Back", where Enter discards what was typed.
+ * The trap is not needed here: a dialog has its cross before every field, and a form its buttons behind.
+ */
+const leaveTabToBrowser = (event: KeyboardEvent): void => {
+  if (event.key === 'Tab') event.stopPropagation();
 };
 
 export const FieldInput = ({ field, required, value, fault, onChange }: Props) => {
@@ -141,6 +150,7 @@ export const FieldInput = ({ field, required, value, fault, onChange }: Props) =
         {...common}
       />
     );
-  const types: Record<typeof field.kind, string> = { line: 'text', instant: 'datetime-local', date: 'date' };
-  return <TextInput type={types[field.kind]} {...common} />;
+  if (field.kind === 'line') return <TextInput type="text" {...common} />;
+  const types: Record<typeof field.kind, string> = { instant: 'datetime-local', date: 'date' };
+  return <TextInput type={types[field.kind]} onKeyDown={leaveTabToBrowser} {...common} />;
 };
