@@ -67,12 +67,13 @@ afterAll(async () => {
 const textOf = async (page: Page): Promise<string> =>
   (await Promise.all(page.frames().map((frame) => frame.locator('body').textContent()))).join('\n');
 
-type Decode = { status: number; requestId: string | null };
+type Decode = { status: number; requestId: string | undefined };
 type Look = { text: string; decodes: Decode[]; stored: string };
 
-const decodeOf = async (response: Response): Promise<Decode> => ({
+/** Asks the browser nothing: an answer may come while its page is being closed. */
+const decodeOf = (response: Response): Decode => ({
   status: response.status(),
-  requestId: await response.headerValue('x-request-id'),
+  requestId: response.headers()['x-request-id'],
 });
 
 /** What Temporal itself answered: payloads as the server holds them. */
@@ -91,7 +92,7 @@ const lookAt = async (
   try {
     if (role !== undefined) await signIn(context, stack.ready.intake, people[role]);
     const page = await context.newPage();
-    const decodes: Promise<Decode>[] = [];
+    const decodes: Decode[] = [];
     const said: Promise<string>[] = [];
     page.on('response', (response) => {
       if (response.request().method() === 'POST' && response.url().includes('/codec/decode'))
@@ -120,7 +121,7 @@ const lookAt = async (
       },
       { timeout: 30_000, interval: 200 },
     );
-    return { text, decodes: await Promise.all(decodes), stored: payloadsIn(await Promise.all(said)) };
+    return { text, decodes: [...decodes], stored: payloadsIn(await Promise.all(said)) };
   } finally {
     await context.close();
   }
