@@ -27,10 +27,29 @@ export const press = async (page: Page, target: Locator, key = 'Enter'): Promise
   await page.keyboard.press(key);
 };
 
+/** Types into a list and takes the first entry that fits, once it is there: entries may still be on their way. */
+export const choose = async (page: Page, list: Locator, words: string): Promise<void> => {
+  await typeInto(page, list, words);
+  await page.getByRole('option', { name: words }).first().waitFor();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+};
+
+/** In the page: the next frame is drawn, and the timers that were due by then have run. */
+const caughtUp = 'new Promise((done) => requestAnimationFrame(() => setTimeout(done)))';
+
 /** Presses a button and gives the dialog that it opens, once that has taken the focus: what is typed before goes astray. */
 export const openDialog = async (page: Page, button: Locator): Promise<Locator> => {
   await press(page, button);
   const dialog = page.getByRole('dialog');
   await dialog.locator(':focus').waitFor();
+  // It takes the focus twice, each time by a timer.
+  await page.evaluate(caughtUp);
   return dialog;
+};
+
+/** Until a dialog has faded it is found beside the next one, and has yet to give the focus back. */
+export const closeDialog = async (page: Page): Promise<void> => {
+  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
 };

@@ -26,6 +26,8 @@ export const visitsTo = ({ console: url, people }: Ready, page: Page): Visits =>
   return {
     personOf,
     become: async (role) => {
+      // A page left open would find itself signed out, and go to sign in while the next one is being opened.
+      await page.goto('about:blank');
       await context.clearCookies();
       const known = sessions.get(role);
       if (known) return context.addCookies(known);

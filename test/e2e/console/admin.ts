@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { hasFocus, openDialog, press, tabTo, typeInto } from '../browser/keyboard.ts';
+import { choose, closeDialog, hasFocus, openDialog, press, tabTo, typeInto } from '../browser/keyboard.ts';
 import { withLateTimers } from '../browser/late-timers.ts';
 import type { Its } from './world.ts';
 
@@ -13,21 +13,16 @@ export const adminJourneys = (its: Its): void => {
     const page = await visits.open('/admin?tab=keys');
     const form = await openDialog(page, page.getByRole('button', { name: 'New key' }));
     await typeInto(page, form.getByRole('textbox', { name: 'Name' }), 'monitoring');
-    await tabTo(
-      page,
-      form.getByRole('combobox', { name: 'Role' }).or(form.getByRole('textbox', { name: 'Role' })),
-    );
-    await page.keyboard.type('service agent');
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
-    await form.getByLabel('Until').fill('2027-06-30T12:00');
+    await choose(page, form.getByRole('combobox', { name: 'Role' }), 'service agent');
+    const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 16);
+    await form.getByLabel('Until').fill(nextWeek);
     await press(page, form.getByRole('button', { name: 'New key' }));
     const secret = (await form.locator('pre').textContent()) ?? '';
     const headers = { Authorization: `Bearer ${secret}` };
     const read = async (): Promise<number> =>
       (await fetch(`${stack.ready.intake}/v1/tickets?limit=1`, { headers })).status;
     expect(await read()).toBe(200);
-    await page.keyboard.press('Escape');
+    await closeDialog(page);
     const why = await openDialog(page, page.getByRole('button', { name: 'Revoke: monitoring' }));
     await typeInto(page, why.getByRole('textbox', { name: 'Reason' }), 'made for a test');
     await page.keyboard.press('Enter');

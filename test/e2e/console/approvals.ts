@@ -96,7 +96,7 @@ export const approvalJourneys = (its: Its): void => {
     await page.evaluate(`(${addPasskey})(${JSON.stringify(proof)})`);
     await page.reload();
     await page.getByText('Passkey: desk').waitFor();
-    await press(page, page.getByRole('button', { name: 'Show what I would sign' }));
+    await openDialog(page, page.getByRole('button', { name: 'Show what I would sign' }));
     await desk.holderIsThere(false);
     await press(page, page.getByRole('button', { name: 'Sign with the passkey' }));
     await page.getByText('The passkey has not answered; nothing was signed.').waitFor();

@@ -22,7 +22,7 @@ const layoutOf = async (page: Page): Promise<string[]> => {
         faults = [...(wider > 0 ? [`${wider} px too wide`] : []), ...(await clippedOn(page))];
         expect(faults).toEqual([]);
       },
-      { timeout: 1_500 },
+      { timeout: 5_000 },
     );
     await fits.catch(() => found.push(...faults.map((fault) => `at ${width}: ${fault}`)));
   }

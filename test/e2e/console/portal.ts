@@ -1,6 +1,6 @@
 /** The customer's side: report, accept, say how content one is; and nothing of others. */
 import { expect, test } from 'vitest';
-import { openDialog, press, tabTo, typeInto } from '../browser/keyboard.ts';
+import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import type { Its } from './world.ts';
 
 export const portalJourneys = (its: Its): void => {
@@ -13,12 +13,8 @@ export const portalJourneys = (its: Its): void => {
     const title = 'Labels print without a date';
     await typeInto(page, page.getByRole('textbox', { name: 'In one sentence' }), title);
     await typeInto(page, page.getByRole('textbox', { name: 'What happened' }), 'Since this morning');
-    for (const name of ['Site', 'Module']) {
-      await tabTo(page, page.getByRole('combobox', { name }).or(page.getByRole('textbox', { name })));
-      await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('Enter');
-    }
+    await choose(page, page.getByRole('combobox', { name: 'Site' }), 'Acme 上海工厂');
+    await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Inventory');
     await press(page, page.getByRole('button', { name: 'Submit' }));
     await page.getByRole('heading', { name: title }).waitFor();
     const { items } = await aside.store.tickets.list(scope, { customer: 'acme', limit: 50 });

@@ -1,7 +1,7 @@
 /** The quarter leaves the house as a file whose hash is on record. */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { choose, closeDialog, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import type { Its } from './world.ts';
 
 export const reportJourneys = (its: Its): void => {
@@ -11,7 +11,7 @@ export const reportJourneys = (its: Its): void => {
     const page = await visits.open('/reports?contract=acme-service');
     const figure = await openDialog(page, page.getByRole('button', { name: /^SLA attainment/ }));
     await figure.getByText('Formula').waitFor();
-    await page.keyboard.press('Escape');
+    await closeDialog(page);
     const address = await page.getByRole('link', { name: 'JSON' }).getAttribute('href');
     const at = new URL(address ?? '', stack.ready.console);
     const file = await page.request.get(at.href);
@@ -31,11 +31,10 @@ export const reportJourneys = (its: Its): void => {
     const action = await openDialog(page, page.getByRole('button', { name: 'Add an action' }));
     const what = 'Replay a day of orders first';
     await typeInto(page, action.getByRole('textbox', { name: 'Action' }), what);
-    await typeInto(page, action.getByRole('combobox', { name: 'Owner' }), '李伟');
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
+    await choose(page, action.getByRole('combobox', { name: 'Owner' }), '李伟');
     await action.getByLabel('Due').fill('2099-12-31');
     await press(page, action.getByRole('button', { name: 'Add an action' }));
+    await action.waitFor({ state: 'detached' });
     await page.getByRole('cell', { name: what }).waitFor();
     const open = await aside.store.improvements.list(scope, { contract: 'acme-service', state: 'open' });
     expect(open.at(-1)).toMatchObject({ what, owner: 'li-wei', dueOn: '2099-12-31' });

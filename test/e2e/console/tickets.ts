@@ -1,6 +1,6 @@
 /** The service desk: a P1 is taken in, breaches or is answered in time, and says why it is due when it is due. */
 import { expect, test } from 'vitest';
-import { hasFocus, openDialog, press, tabTo, typeInto } from '../browser/keyboard.ts';
+import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { eventually, type Its } from './world.ts';
 
 /** Text stays text, whatever it looks like. */
@@ -25,16 +25,8 @@ const openP1 = async (its: Its, site: string): Promise<string> => {
   await page.keyboard.press('c');
   await typeInto(page, page.getByRole('textbox', { name: 'In one sentence' }), title);
   await typeInto(page, page.getByRole('textbox', { name: 'What happened' }), 'No orders on any list');
-  for (const [name, choice] of [
-    ['Site', site],
-    ['Module', 'Inventory'],
-  ] as const) {
-    await tabTo(page, page.getByRole('combobox', { name }));
-    await page.keyboard.type(choice);
-    await page.getByRole('option', { name: choice }).first().waitFor();
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
-  }
+  await choose(page, page.getByRole('combobox', { name: 'Site' }), site);
+  await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Inventory');
   for (const name of ['The whole site', 'Work stands still'])
     await page.getByRole('radio', { name }).press('Space');
   await typeInto(page, page.getByRole('textbox', { name: 'Reported by' }), 'Sun Lei');
@@ -80,6 +72,7 @@ export const ticketJourneys = (its: Its): void => {
     const take = { name: 'Acknowledge' };
     const taking = await openDialog(page, page.getByRole('button', take));
     await press(page, taking.getByRole('button', take));
+    await taking.waitFor({ state: 'detached' });
     await page.getByText('has taken note of the ticket').waitFor();
     const respond = { name: 'Respond with a plan' };
     const form = await openDialog(page, page.getByRole('button', respond));
@@ -132,7 +125,7 @@ export const ticketJourneys = (its: Its): void => {
     expect(await hasFocus(first)).toBe(true);
     await page.keyboard.press('?');
     await page.getByRole('dialog').getByText('Next and previous row').waitFor();
-    await page.keyboard.press('Escape');
+    await closeDialog(page);
     await page.keyboard.press('Control+k');
     await page.getByPlaceholder('A number, words of a title').fill('T-1003');
     await page

@@ -45,7 +45,9 @@ export const upgradeJourneys = (its: Its): void => {
     await press(page, ending.getByRole('button', off));
     await page.getByText('Aborted', { exact: true }).waitFor();
     expect(await aside.store.upgrades.get(scope, no)).toMatchObject({ outcome: 'aborted' });
-    expect(await attributes(`upgrade/demo-vendor/${no}`)).toMatchObject({ Phase: 'aborted' });
+    await eventually(async () =>
+      expect(await attributes(`upgrade/demo-vendor/${no}`)).toMatchObject({ Phase: 'aborted' }),
+    );
     expect(await site.version()).toBe('1.0.0');
   });
 };
