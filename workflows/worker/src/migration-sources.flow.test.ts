@@ -175,6 +175,50 @@ fromMariadb(
   },
 );
 
+fromMariadb(
+  mariadbTitle('a later write to a table without a key stops the way back, until it is signed for'),
+  concurrent,
+  async () => {
+    if (maria === undefined) throw new Error('there is no MariaDB');
+    const old = await createOld(maria, 'keyless', erp);
+    const fresh = await createNew(server, 'keyless');
+    await old.run('ALTER TABLE t_stock DROP PRIMARY KEY');
+    await fresh.run('ALTER TABLE stock DROP CONSTRAINT stock_pkey');
+    secrets.set('env:OLD_keyless', old.url).set('env:NEW_keyless', fresh.url);
+    const plan = planFor({ kind: 'mysql', connection: 'env:OLD_keyless' }, 'env:NEW_keyless');
+    const run = await openWholeRun(world, {
+      ...plan,
+      tables: plan.tables.map((table) =>
+        table.name === 'stock' ? { ...table, upsertKey: [], back: 'listed', delta: { by: 'none' } } : table,
+      ),
+      rehearsals: { count: 0 },
+      rollback: { strategy: 'reverse-delta' },
+    });
+    await run.say('start', {});
+    await run.sign('load');
+    await run.sign('go-no-go');
+    await cutOver(run);
+    await sellBags(fresh);
+    await run.say('rollback', { reason: 'labels are not printed' });
+    await run.until(
+      'the way back to be called off',
+      ({ blockers, rollback }) => blockers.length > 0 && rollback === undefined,
+    );
+    await expect(work(old, 0)).rejects.toThrow('this system has moved');
+    await run.accept('stock', 'L0.back.listed');
+    await run.say('rollback', { reason: 'the bags are entered by hand' });
+    await run.until('the old system in service', ({ outcome }) => outcome === 'rolled-back');
+    expect(await old.all()).toEqual({ ...(await fresh.all()), stock: erp.stock });
+    const listed = await run.ask({
+      kind: 'list-later-writes',
+      asks: { ...run.of, query: { table: 'stock', limit: 10 } },
+    });
+    expect(listed.writes).toMatchObject([{ row: { lot: '批-0', quantity: '3.00' } }]);
+    await work(old, 0);
+    await Promise.all([old.close(), fresh.close()]);
+  },
+);
+
 test.concurrent('from files in GBK, of bcp and of Excel: closed and proven, with a list of what was written since', async () => {
   const folder = await FileWorld.start();
   const gbk = (text: string): Uint8Array => toGbk(text);

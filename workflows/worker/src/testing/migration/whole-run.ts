@@ -8,6 +8,7 @@ import type {
   MigrationCommandBodies,
   MigrationCommandName,
 } from '@perennial/domain/migration/run/commands/rules';
+import { riskRecord } from '@perennial/domain/migration/run/risk';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Verdict, verdictOf } from '@perennial/domain/migration/verdict/rules';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
@@ -17,11 +18,16 @@ import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { startMigration } from '@perennial/temporal/start-migration';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { approvalNamed } from '../approval.ts';
+import { approvalNamed, type OpenApproval, openApproval } from '../approval.ts';
 import type { FlowWorld } from '../flow-world.ts';
 import { waitFor } from '../wait-for.ts';
 
 const lead: Actor = { id: 'lei', kind: 'person', role: 'lead', name: 'Lei' };
+
+const signByBoth = async ({ sign }: OpenApproval): Promise<void> => {
+  await sign({ by: 'qiu', role: 'qa' });
+  await sign({ by: 'owen', role: 'customer-owner' });
+};
 
 export const openWholeRun = async (
   { store, temporal: { client }, queues }: Pick<FlowWorld, 'store' | 'temporal' | 'queues'>,
@@ -78,11 +84,24 @@ export const openWholeRun = async (
       );
       const asked = (await record()).approvals.findLast((one) => one.gate === gate);
       const approval = await approvalNamed({ plain: client, store }, scope, asked?.no ?? '');
-      await approval.sign({ by: 'qiu', role: 'qa' });
-      await approval.sign({ by: 'owen', role: 'customer-owner' });
+      await signByBoth(approval);
       await until(`${asked?.no} to be heard of`, ({ approvals }) =>
         approvals.some((one) => one.no === asked?.no && one.state !== 'pending'),
       );
+    },
+    /** The same two sign for a finding that holds the run up, and the lead hands that in. */
+    accept: async (table: string, finding: string): Promise<void> => {
+      const blocker = async () =>
+        (await record()).blockers.find((one) => one.table === table && one.finding === finding);
+      const evidence = (await blocker())?.reason;
+      if (evidence === undefined) throw new Error(`${no} is not held up by ${finding} of ${table}`);
+      const approval = await openApproval(
+        { client, plain: client, store, flow: queues.flow },
+        { tenant, policy: { id: 'change' }, record: riskRecord({ ...of, table, finding, evidence }) },
+      );
+      await signByBoth(approval);
+      await say('accept-risk', { table, finding, approval: approval.no });
+      await waitFor(`${no}: ${finding} to be accepted`, async () => (await blocker()) === undefined);
     },
     /** Every number of the report again: what the databases say now, and where it differs from what was reported. */
     prove: async (): Promise<{ verdict: Verdict; differences: unknown[]; faults: string[] }> => {
