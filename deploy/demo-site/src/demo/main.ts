@@ -3,12 +3,12 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { runDemo, say } from '@perennial/demo-erp/demo/program';
 import { startStack } from '@perennial/demo-erp/demo/stack';
 import { toldToStop } from '@perennial/demo-erp/demo/told-to-stop';
 import { environment } from '../env.ts';
 import { commandsFor } from './by-hand.ts';
+import { readOptions } from './options.ts';
 import { planFor } from './plan-for.ts';
 import { fileReport, summaryOf } from './report.ts';
 import { upgrade } from './run.ts';
@@ -31,46 +31,26 @@ const byItself = async ({ places, people }: DemoWorld, plan: string, until: numb
 };
 
 const main = async (): Promise<void> => {
-  const { values } = parseArgs({
-    options: {
-      'sites': { type: 'string', default: '5' },
-      /** Of the ERP's release 1.3.0; `none` for none. */
-      'fault': { type: 'string', default: 'wrong-totals' },
-      /** The site that has it. */
-      'faulty': { type: 'string', default: '3' },
-      /** The site that is reached by its agent only; 0 for none. */
-      'agent': { type: 'string', default: '2' },
-      'minutes': { type: 'string', default: '10' },
-      'keep': { type: 'boolean', default: false },
-      /** Prepares everything, and says by which commands the sites are upgraded. */
-      'by-hand': { type: 'boolean', default: false },
-    },
-  });
+  const { sites, minutes, keep, byHand } = readOptions(process.argv.slice(2));
   const stopped = toldToStop();
   const closing: (() => Promise<unknown>)[] = [];
   const work = async (): Promise<void> => {
-    const faulty = Number(values.faulty) - 1;
-    const faults = Array.from({ length: Number(values.sites) }, (_, i) =>
-      i === faulty ? values.fault : 'none',
-    );
-    const sites = { faults, agent: Number(values.agent) };
     const dir = join(root, '.devstack', 'demo-upgrade');
     const start = (settings: Record<string, string>) => startStack(dir, settings, environment);
     const world = await openWorld({ start, sites, say }, closing);
     const plan = await planFor(world.places.map(({ id }) => id).filter((id) => id !== stagingId));
-    if (values['by-hand']) {
+    if (byHand) {
       const file = join(dir, 'erp-1.3.yaml');
       await writeFile(file, plan);
       const { settings, commands } = commandsFor(world, file, root);
       say('the rest is yours, in another terminal; signatures are asked for once it was rehearsed:');
       process.stdout.write(`${[...settings, ...commands].map((line) => `  ${line}\n`).join('')}`);
-    } else if (!(await byItself(world, plan, Date.now() + Number(values.minutes) * 60_000)))
-      process.exitCode = 1;
+    } else if (!(await byItself(world, plan, Date.now() + minutes * 60_000))) process.exitCode = 1;
   };
   try {
     // The sites' servers outlive whoever started them: they are stopped, whenever this ends.
     await Promise.race([work(), stopped.then(() => Promise.reject(new Error('stopped before its end')))]);
-    if (values.keep || values['by-hand']) {
+    if (keep || byHand) {
       say('everything stays up until Ctrl-C');
       await stopped;
     }
