@@ -1,4 +1,6 @@
 /** The service desk: a P1 is taken in, breaches or is answered in time, and says why it is due when it is due. */
+import { setTimeout as wait } from 'node:timers/promises';
+import { settleMs } from '@perennial/store/tickets/position';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { eventually, type Its } from './world.ts';
@@ -111,6 +113,26 @@ export const ticketJourneys = (its: Its): void => {
     const last = clock.getByRole('row').last();
     expect(await last.locator('time').last().getAttribute('datetime')).toBe(due);
     expect(await last.getByRole('cell').last().textContent()).toBe('8 h');
+  });
+
+  test('what a colleague does before my page is live comes to be seen on it', async () => {
+    const { desk, visits, post } = its();
+    const { no } = await post('/v1/tickets', {
+      ...{ title: 'The scanner beeps twice', description: 'At every lot', requester: { name: 'Sun Lei' } },
+      ...{ site: 'acme-shanghai', module: 'inventory', impact: 'site', urgency: 'normal' },
+    });
+    const stream = /tickets\.changes/;
+    const changed = Promise.withResolvers<void>();
+    await desk.page.route(stream, (route) => changed.promise.then(() => route.continue()), { times: 1 });
+    const page = await visits.open(`/tickets/${no}`);
+    await page.getByRole('button', { name: 'Acknowledge' }).waitFor();
+    const noted = page.getByText('has taken note of the ticket');
+    await post(`/v1/tickets/${no}/acknowledge`, {});
+    // Older than whatever a new listener is told of.
+    await wait(2 * settleMs);
+    expect(await noted.count()).toBe(0);
+    changed.resolve();
+    await noted.waitFor();
   });
 
   test('the palette leads to a number, and single keys to rows and help', async () => {

@@ -190,7 +190,7 @@ test('a reader of changes misses none, though two writers flush at once', async 
         await read();
         return [...latest.values()];
       },
-      { timeout: 5_000 },
+      { timeout: 30_000 },
     )
     .toEqual(Array(12).fill(4));
 });

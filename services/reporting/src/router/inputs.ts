@@ -79,7 +79,7 @@ export const evidenceInput = z
   .refine(ascending, notAscending);
 
 /**
- * `lastEventId` is set by the client itself when it reconnects. `fresh`: nothing of before now, for whoever has read the
+ * `lastEventId` is set by the client itself when it reconnects. `fresh`: nothing that has settled, for whoever has read the
  * tickets already; otherwise every ticket that the read model still holds comes first.
  */
 export const changesInput = z

@@ -186,9 +186,8 @@ export const memoryStore = () => {
     },
     /** What a contract's services have come to. */
     putUse: (contract: string, use: EntitlementUse[]) => void uses.set(contract, use),
-    /** Inserts or replaces a record; it becomes the last change. */
-    put: (record: TicketRecord) => {
-      const position = Math.max(0, ...rows.map((row) => row.position)) + 1;
+    /** Inserts or replaces a record; without a position it becomes the last change. */
+    put: (record: TicketRecord, position = Math.max(0, ...rows.map((row) => row.position)) + 1) => {
       const at = rows.findIndex((row) => row.record.no === record.no && row.record.tenant === record.tenant);
       if (at >= 0) rows.splice(at, 1);
       rows.push({ record, position });

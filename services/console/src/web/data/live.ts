@@ -1,5 +1,5 @@
 /** What changes at the service is shown while somebody looks: changed tickets arrive as server-sent events. */
-import { useQueryClient } from '@tanstack/react-query';
+import { type QueryKey, useQueryClient } from '@tanstack/react-query';
 import { useSubscription } from '@trpc/tanstack-react-query';
 import { useRef } from 'react';
 import { readAgain } from './read-again.ts';
@@ -7,10 +7,17 @@ import { type Answers, queries } from './reporting.ts';
 
 type Card = Answers['tickets']['list']['items'][number];
 
-/** `live` is false while the connection is being found again; what was missed then is told afterwards. */
-export const useTicketChanges = (onChange: (ticket: Card) => void): { live: boolean } => {
+/**
+ * `shown` is what the page has read. It is read again once the service listens: nothing tells of what changed before.
+ * `live` is false while the connection is being found again.
+ */
+export const useTicketChanges = (shown: QueryKey, onChange: (ticket: Card) => void): { live: boolean } => {
+  const client = useQueryClient();
   const { status } = useSubscription(
-    queries.tickets.changes.subscriptionOptions({ fresh: true }, { onData: ({ data }) => onChange(data) }),
+    queries.tickets.changes.subscriptionOptions(
+      { fresh: true },
+      { onStarted: () => void readAgain(client, shown), onData: ({ data }) => onChange(data) },
+    ),
   );
   return { live: status === 'pending' };
 };
@@ -25,10 +32,11 @@ const gatherMs = 250;
 export const useLiveTickets = (): { live: boolean } => {
   const client = useQueryClient();
   const waiting = useRef<ReturnType<typeof setTimeout>>(undefined);
-  return useTicketChanges(() => {
+  const shown = queries.tickets.pathKey();
+  return useTicketChanges(shown, () => {
     waiting.current ??= setTimeout(() => {
       waiting.current = undefined;
-      void readAgain(client, queries.tickets.pathKey());
+      void readAgain(client, shown);
     }, gatherMs);
   });
 };

@@ -1,4 +1,4 @@
-import { positionAt } from '@perennial/store/tickets/position';
+import { settled } from '@perennial/store/tickets/position';
 import { tracked } from '@trpc/server';
 import { ticketChanges } from '../../live/changes.ts';
 import { positionOf } from '../../live/position.ts';
@@ -13,10 +13,11 @@ export const changes = procedureFor('ticket.read')
     const batches = ticketChanges({
       store: ctx.store,
       scope,
+      // A change that is being written has its position already, and was not among what the listener has read.
       since:
         input.lastEventId || !input.fresh
           ? positionOf(input.lastEventId ?? undefined, '/lastEventId')
-          : positionAt(now()),
+          : settled(now()),
       signal: signal === undefined ? stopping : AbortSignal.any([signal, stopping]),
       now,
       onOutage,

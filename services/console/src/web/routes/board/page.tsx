@@ -2,8 +2,8 @@
 import { Badge, Chip, Group, ScrollArea, Stack } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { useEffect } from 'react';
 import { pageNames } from '../../app/pages.ts';
+import { applyChange } from '../../data/apply-change.ts';
 import { clockMs, useTicketChanges } from '../../data/live.ts';
 import { useMe } from '../../data/me.ts';
 import { queries } from '../../data/reporting.ts';
@@ -40,16 +40,12 @@ export const BoardPage = () => {
   const board = queries.tickets.board.queryOptions({ ...filter, perColumn: 100 });
   const { data, error, refetch } = useQuery({ ...board, refetchInterval: clockMs });
   const client = useQueryClient();
-  const { live } = useTicketChanges((ticket) =>
-    client.setQueryData(
-      board.queryKey,
-      (before) => before && { ...before, columns: withCard(before.columns, ticket, filter) },
-    ),
-  );
-  // Whatever changed before anybody listened.
-  useEffect(() => {
-    if (live) void refetch();
-  }, [live, refetch]);
+  const { live } = useTicketChanges(board.queryKey, (ticket) => {
+    void applyChange(client, board.queryKey, (before) => ({
+      ...before,
+      columns: withCard(before.columns, ticket, filter),
+    }));
+  });
   const kept = { ...(lanes ? { lanes } : {}), ...(wall ? { wall } : {}) };
   return (
     <Stack>

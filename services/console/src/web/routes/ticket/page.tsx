@@ -25,7 +25,7 @@ export const TicketPage = () => {
   const states = useWords(stateNames);
   const client = useQueryClient();
   const { data: ticket, error, refetch } = useQuery(ticketQuery(no));
-  useTicketChanges((changed) => {
+  useTicketChanges(['ticket', no], (changed) => {
     if (changed.no === no) void readAgain(client, ['ticket', no]);
   });
   if (error) return <Failed error={error} retry={() => void refetch()} />;
