@@ -13,7 +13,7 @@ import { changesUse, followAll } from '../entitlements/settle.ts';
 import type { TicketFlush } from '../ports.ts';
 import { entriesOf } from './audit-entry.ts';
 import { type Left, type Memory, memoryOf } from './memory.ts';
-import { msOf, positionAt, settleMs } from './position.ts';
+import { keepAhead, positionAt } from './position.ts';
 import { rowOf, ticketKey } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
 import { eventRowOf, noticeRowOf } from './write-events.ts';
@@ -207,9 +207,10 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
   }, isOutage);
   return async (flush: TicketFlush) => {
     const { row, left: _, ...outcome } = await write(flush);
-    // A reader may have passed this position while the commit took its time: stamp it where it will be seen.
-    if (!outcome.stale && !flush.archive && now() - msOf(row.position) > settleMs / 2)
-      await rows.tickets.updateOne({ _id: row._id }, { $set: { position: positionAt(now()) } });
+    if (!outcome.stale && !flush.archive)
+      await keepAhead(row.position, now, (position) =>
+        rows.tickets.updateOne({ _id: row._id }, { $set: { position } }),
+      );
     return outcome;
   };
 };
