@@ -9,6 +9,7 @@ import type { Store } from '@perennial/store/ports';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { openTicket } from './driver.ts';
+import { recoveryMs } from './recovery.ts';
 
 const targetMs = 8_000;
 const tickets = 5;
@@ -79,7 +80,7 @@ const keepDead = async (until: number): Promise<number> => {
 };
 
 test('a worker that is dead over the due instant books each breach once, at that instant', {
-  timeout: 180_000,
+  timeout: 2 * recoveryMs,
 }, async () => {
   const { intake, keys } = stack.ready;
   if (!keys) throw new Error('the stack has no keys');
@@ -103,7 +104,7 @@ test('a worker that is dead over the due instant books each breach once, at that
           expect.arrayContaining(['clock-breached', 'escalated']),
         );
     },
-    { timeout: 60_000, interval: 200 },
+    { timeout: recoveryMs, interval: 200 },
   );
   // Whatever might come a second time has had time to.
   await wait(2_000);

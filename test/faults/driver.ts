@@ -1,6 +1,7 @@
 /** Takes tickets through their life over HTTP, as a caller would who repeats whatever got no answer. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
+import { recoveryMs } from './recovery.ts';
 
 export type Answer = { no: string; state: string };
 
@@ -30,7 +31,7 @@ export const steps = (): [command: string, body: object][] => [
 /** Repeats one request with one key until it is answered; only an outage is worth repeating. */
 const insist = async (url: string, key: string, body: object): Promise<Answer> => {
   const idempotencyKey = randomUUID();
-  const until = Date.now() + 120_000;
+  const until = Date.now() + recoveryMs;
   for (;;) {
     const response = await fetch(url, {
       method: 'POST',
@@ -48,7 +49,7 @@ const insist = async (url: string, key: string, body: object): Promise<Answer> =
       if (!response.ok && response.status !== 503)
         throw new Error(`${url} answered ${response.status}: ${text}`);
     }
-    if (Date.now() > until) throw new Error(`${url} was not answered within two minutes`);
+    if (Date.now() > until) throw new Error(`${url} was not answered within ${recoveryMs} ms`);
     await wait(250);
   }
 };

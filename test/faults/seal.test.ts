@@ -8,6 +8,7 @@ import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { readFaults } from './env.ts';
 import { seeded } from './random.ts';
+import { recoveryMs } from './recovery.ts';
 
 const { faults, seed } = readFaults();
 const tenant = 'sealed';
@@ -38,7 +39,8 @@ const writing = (over: AbortSignal): Promise<number> => {
       }));
       await store.registers.put(scope, 'customers', rows, 'steady writes');
       // Enough to be killed in the midst of, and no more to verify than that takes.
-      await wait(100);
+      do await wait(100);
+      while (!over.aborted && (await store.seals.lagMs(Date.now())) > 2_000);
     }
     return written;
   };
@@ -65,15 +67,19 @@ const checkpointAfter = (before: string | undefined): Promise<string> =>
       if (note === undefined || note === before) throw new Error('no new checkpoint');
       return note;
     },
-    { timeout: 30_000, interval: 20 },
+    { timeout: recoveryMs, interval: 20 },
   );
 
 test('a sealer killed at any moment forks nothing: every checkpoint kept from before begins the log', {
-  timeout: 180_000,
-}, async () => {
+  timeout: (faults + 1) * recoveryMs,
+}, async ({ onTestFinished }) => {
   const random = seeded(seed);
   const over = new AbortController();
   const written = writing(over.signal);
+  onTestFinished(async () => {
+    over.abort();
+    await written;
+  });
   const kept: string[] = [];
   for (let i = 0; i < faults; i += 1) {
     kept.push(await checkpointAfter(kept.at(-1)));
@@ -85,7 +91,7 @@ test('a sealer killed at any moment forks nothing: every checkpoint kept from be
   // The log's own first event is that its key was made.
   const all = (await written) + 1;
   await vi.waitFor(async () => expect(await verify()).toMatchObject({ size: all, unsealed: 0 }), {
-    timeout: 60_000,
+    timeout: recoveryMs,
     interval: 500,
   });
   for (const note of kept) expect(await verify(note)).not.toHaveProperty('bad');

@@ -13,6 +13,7 @@ import { type Answer, liveTicket, openTicket, steps } from './driver.ts';
 import { readFaults } from './env.ts';
 import { pick, seeded } from './random.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
+import { recoveryMs } from './recovery.ts';
 
 const { faults, seed } = readFaults();
 const victims = ['worker', 'intake', 'notification', 'temporal', 'store'] as const;
@@ -100,7 +101,7 @@ const everythingSettled = async (answers: Answer[]): Promise<void> => {
         );
       }
     },
-    { timeout: 60_000, interval: 500 },
+    { timeout: recoveryMs, interval: 500 },
   );
 };
 
@@ -124,7 +125,7 @@ const once = [
 ];
 
 test(`${faults} kills (seed ${seed}): nothing is lost, nothing happens twice`, {
-  timeout: 300_000,
+  timeout: (faults + 1) * recoveryMs,
 }, async () => {
   const { intake, keys } = stack.ready;
   if (!keys) throw new Error('the stack has no keys');
@@ -173,7 +174,7 @@ test(`${faults} kills (seed ${seed}): nothing is lost, nothing happens twice`, {
     for (const [i] of (await kindsOf(no)).entries())
       expected.add(`ticket/${scope.tenant}/${no}/${i + 1}/faults/webhook`);
   await vi.waitFor(() => expect([...receiver.ids].sort()).toEqual([...expected].sort()), {
-    timeout: 90_000,
+    timeout: recoveryMs,
     interval: 500,
   });
   expect(receiver.forged()).toBe(0);

@@ -17,7 +17,10 @@ export type SealerDeps = {
   securityEvents?: WatchDeps['securityEvents'];
 };
 
-/** Short enough that a log whose sealer died is taken over within the 2 s. */
+/**
+ * Short enough that a log whose sealer died is taken over within the 2 s. One that died inside its transaction holds the
+ * log's row until the store ends that, a minute later.
+ */
 const leaseMs = 1_000;
 
 /** One turn over all tenants; answers how many events got their place. A tenant that fails holds up no other. */
