@@ -165,8 +165,9 @@ test('in business hours nobody is late before the office has opened: the breach 
   await until(async () => expect((await t.timeline()).map((e) => e.kind)).toContain('clock-breached'));
   const breaches = (await t.timeline()).filter((e) => e.kind === 'clock-breached');
   expect(breaches.map((e) => e.at)).toEqual([due]);
-  const local = new Date((due ?? 0) + 8 * hour).toISOString().slice(11, 16);
-  expect(local > '09:00' && local <= '18:00').toBe(true);
+  const sinceMidnightMs = ((due ?? 0) + 8 * hour) % (24 * hour);
+  expect(sinceMidnightMs).toBeGreaterThan(9 * hour);
+  expect(sinceMidnightMs).toBeLessThanOrEqual(18 * hour);
 });
 
 const toResolved = (openedAt: number, resolvedAt: number): AnyEnvelope[] => [
