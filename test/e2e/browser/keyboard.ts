@@ -50,6 +50,8 @@ export const openDialog = async (page: Page, button: Locator): Promise<Locator> 
 
 /** Until a dialog has faded it is found beside the next one, and has yet to give the focus back. */
 export const closeDialog = async (page: Page): Promise<void> => {
+  // One that has only just appeared does not listen for keys yet.
+  await page.evaluate(caughtUp);
   await page.keyboard.press('Escape');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 };

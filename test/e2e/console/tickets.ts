@@ -125,7 +125,7 @@ export const ticketJourneys = (its: Its): void => {
     const changed = Promise.withResolvers<void>();
     await desk.page.route(stream, (route) => changed.promise.then(() => route.continue()), { times: 1 });
     const page = await visits.open(`/tickets/${no}`);
-    await page.getByRole('button', { name: 'Acknowledge' }).waitFor();
+    await page.getByRole('region', { name: 'What happened' }).waitFor();
     const noted = page.getByText('has taken note of the ticket');
     await post(`/v1/tickets/${no}/acknowledge`, {});
     // Older than whatever a new listener is told of.
