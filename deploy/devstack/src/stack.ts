@@ -34,6 +34,8 @@ export type StackOptions = {
   mail: boolean;
   /** Path of a configuration file for the embedded store. */
   storeConfig?: string;
+  /** Workflow history need not outlast a power cut, which makes Temporal faster. Default: it must. */
+  disposable?: boolean;
   services: NodeProcess[];
   /** Given to services on top of the addresses, e.g. shorter intervals in tests. */
   serviceEnv?: Record<string, string>;
@@ -151,7 +153,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     };
     const addresses = addressesOf(ports, where);
     const started = [
-      ...(temporal ? [] : [family.add(temporalSpec(place, ports))]),
+      ...(temporal ? [] : [family.add(temporalSpec(place, ports, options.disposable))]),
       ...(store ? [] : [family.add(storeSpec(place, ports, options.storeConfig))]),
       ...(options.mail ? [family.add(mailSpec(place, ports))] : []),
       // Nobody looks at Temporal where none of our services runs.

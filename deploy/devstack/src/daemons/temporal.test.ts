@@ -9,3 +9,9 @@ test.each([
   const { args } = temporalSpec({ root: '/r', dir: '/r/d', env: {} }, wantedPorts(base));
   expect(args[args.indexOf('--ui-codec-endpoint') + 1]).toBe(endpoint);
 });
+
+test('history is synced at each commit, unless the stack is said to be disposable', () => {
+  const place = { root: '/r', dir: '/r/d', env: {} };
+  expect(temporalSpec(place, wantedPorts(9000)).args).toContain('synchronous=full');
+  expect(temporalSpec(place, wantedPorts(9000), true).args).toContain('synchronous=normal');
+});

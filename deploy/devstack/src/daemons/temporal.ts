@@ -25,18 +25,21 @@ export const pingTemporal = async (
 const dynamicConfig = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
 
 /**
- * A write waits for no disk: a killed server loses nothing, and a power cut the last moment at most. Without these each
- * transaction is synced twice, which makes a run half as slow again. Source: SQLite, "Write-Ahead Logging".
+ * A commit is synced once before it is answered, so a power cut takes no acknowledged history. A disposable server waits
+ * for no disk, and still loses nothing when it is killed. Source: SQLite, "Write-Ahead Logging".
  */
-const sqlite = ['journal_mode=wal', 'synchronous=normal'];
+const pragmas = (disposable: boolean) => [
+  'journal_mode=wal',
+  `synchronous=${disposable ? 'normal' : 'full'}`,
+];
 
-export const temporalSpec = (place: Place, ports: Ports): ChildSpec => ({
+export const temporalSpec = (place: Place, ports: Ports, disposable = false): ChildSpec => ({
   name: 'temporal',
   command: daemonBinary(place.root, 'temporal'),
   args: [
     ...['server', 'start-dev', '--ip', '127.0.0.1', '--log-level', 'warn', '--ui-disable-news-fetch'],
     ...['--db-filename', join(place.dir, 'temporal.db')],
-    ...sqlite.flatMap((pragma) => ['--sqlite-pragma', pragma]),
+    ...pragmas(disposable).flatMap((pragma) => ['--sqlite-pragma', pragma]),
     ...['--port', `${ports.temporal}`, '--ui-port', `${ports.temporalUiBehind}`],
     // The browser asks it, not the server.
     ...['--ui-codec-endpoint', `http://localhost:${ports.intake}/codec`],

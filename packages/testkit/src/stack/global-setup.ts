@@ -14,7 +14,10 @@ declare module 'vitest' {
 }
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const stack = await startStack({ storeConfig: fileURLToPath(new URL('store.toml', import.meta.url)) });
+  const stack = await startStack({
+    storeConfig: fileURLToPath(new URL('store.toml', import.meta.url)),
+    disposable: true,
+  });
   project.provide('temporal', stack.ready.temporal.replace(/^localhost:/, '127.0.0.1:'));
   project.provide('namespace', stack.ready.namespace);
   project.provide('mongodb', stack.ready.mongodb);

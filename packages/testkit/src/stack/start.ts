@@ -19,6 +19,8 @@ export type TestStackOptions = {
   mail?: boolean;
   /** Path of a configuration file for the embedded store. */
   storeConfig?: string;
+  /** Workflow history need not outlast a power cut, which makes Temporal faster. Default: it must. */
+  disposable?: boolean;
   /** Settings for the services on top of the addresses. */
   serviceEnv?: Record<string, string>;
   /** Runs after everything serves; what it answers stands in `ready`. `dir` as below. */
@@ -67,6 +69,7 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
     services,
     ...(options.serviceEnv ? { serviceEnv: options.serviceEnv } : {}),
     ...(options.storeConfig ? { storeConfig: options.storeConfig } : {}),
+    disposable: options.disposable ?? false,
     detached: false,
     log: () => {},
     signal: new AbortController().signal,
