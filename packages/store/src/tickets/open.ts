@@ -1,6 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit, type Entry } from '../audit/append.ts';
 import { batchedWrites } from '../core/batch.ts';
+import type { TicketRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
 import { isOutage } from '../core/outage.ts';
@@ -10,6 +11,7 @@ import type { OpenOutcome, OpenWrite } from '../ports.ts';
 import { entriesOf } from './audit-entry.ts';
 import type { KnownContracts } from './known-contracts.ts';
 import { positionAt } from './position.ts';
+import { restampOpened } from './restamp.ts';
 import { rowOf, ticketKey } from './row.ts';
 import { eventRowOf, noticeRowOf } from './write-events.ts';
 
@@ -45,7 +47,7 @@ const insertAll = async (
   session: Session,
   openings: Opening[],
   reserved: Entry[],
-) => {
+): Promise<TicketRow[]> => {
   const writes = openings.map((o) => o.write);
   const requests = openings.flatMap((opening) => {
     const _id = requestIdOf(opening);
@@ -85,6 +87,7 @@ const insertAll = async (
     entriesOf(record, [event], { workflowId }),
   );
   await appendAudit(rows, session, [...entries, ...reserved]);
+  return tickets;
 };
 
 type ContractOf = Awaited<ReturnType<KnownContracts>>;
@@ -115,7 +118,7 @@ const openFresh = async (
   session: Session,
   fresh: Opening[],
   contractOf: ContractOf,
-): Promise<Reserved> => {
+): Promise<{ reserved: Reserved; opened: TicketRow[] }> => {
   const reserved = await reserveAll(
     store,
     session,
@@ -125,8 +128,8 @@ const openFresh = async (
   const accepted = fresh.filter(
     ({ write: { record } }) => !reserved.refused.has(ticketKey(record.tenant, record.no)),
   );
-  if (accepted.length > 0) await insertAll(store, session, accepted, reserved.entries);
-  return reserved;
+  const opened = accepted.length === 0 ? [] : await insertAll(store, session, accepted, reserved.entries);
+  return { reserved, opened };
 };
 
 /** Several openings share a transaction; of two with one request key the second is answered with the first's ticket. */
@@ -135,7 +138,7 @@ const openAll = async (
   known: KnownContracts,
   openings: Opening[],
   budgetMs?: number,
-): Promise<OpenOutcome[]> => {
+): Promise<{ answers: OpenOutcome[]; opened: TicketRow[] }> => {
   const contractOf = await known(openings.map((o) => o.write.record));
   return store.transact(async (session) => {
     const ids = openings.flatMap((o) => requestIdOf(o) ?? []);
@@ -155,17 +158,19 @@ const openAll = async (
       fresh.push(opening);
       return async (reserved) => outcomeOf(reserved, write);
     });
-    const reserved = await openFresh(store, session, fresh, contractOf);
+    const { reserved, opened } = await openFresh(store, session, fresh, contractOf);
     const answers: OpenOutcome[] = [];
     for (const answer of outcomes) answers.push(await answer(reserved));
-    return answers;
+    return { answers, opened };
   }, budgetMs);
 };
 
 export const openTicket = (store: StoreContext, { contractOf }: { contractOf: KnownContracts }) => {
-  const open = batchedWrites<Opening, OpenOutcome>(
-    (openings, budgetMs) => openAll(store, contractOf, openings, budgetMs),
-    isOutage,
-  );
-  return (scope: Scope, write: OpenWrite): Promise<OpenOutcome> => open({ scope, write });
+  const open = batchedWrites<Opening, Promise<OpenOutcome>>(async (openings, budgetMs) => {
+    const { answers, opened } = await openAll(store, contractOf, openings, budgetMs);
+    // The callers wait for it, the next round does not.
+    const restamped = restampOpened(store, opened);
+    return answers.map((answer) => restamped.then(() => answer));
+  }, isOutage);
+  return async (scope: Scope, write: OpenWrite): Promise<OpenOutcome> => open({ scope, write });
 };

@@ -1,0 +1,62 @@
+/** An opening whose commit takes so long that live boards have read past its position. */
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { aTicket } from '@perennial/testkit/flow/a-ticket';
+import { freshDatabase } from '@perennial/testkit/stack/fresh';
+import mongoose from 'mongoose';
+import { expect, onTestFinished, test } from 'vitest';
+import { collectionsOf } from '../core/collections.ts';
+import type { StoreContext } from '../core/context.ts';
+import { transactor } from '../core/transaction.ts';
+import { openStore } from '../open.ts';
+import { knownContracts } from './known-contracts.ts';
+import { openTicket } from './open.ts';
+import { settled } from './position.ts';
+
+const scope: Scope = { tenant: 'north', actor: systemActor, requestId: 'test' };
+
+/** Opens two tickets at once on a store where each commit takes a second, and which is away after `commits` of them. */
+const openSlowly = async (commits = Number.POSITIVE_INFINITY) => {
+  const uri = freshDatabase();
+  const clock = { now: Date.parse('2026-01-05T09:00:00+08:00') };
+  const now = () => clock.now;
+  const store = openStore({ uri, now });
+  const client = new mongoose.mongo.MongoClient(uri);
+  onTestFinished(async () => {
+    await Promise.all([store.close(), client.close()]);
+  });
+  await store.ensureIndexes();
+  let committed = 0;
+  const slow: StoreContext = {
+    rows: collectionsOf(client.db()),
+    now,
+    transact: async (work) => {
+      if (committed >= commits) throw new mongoose.mongo.MongoNetworkError('connection reset');
+      const result = await transactor(client)(work);
+      committed += 1;
+      clock.now += 1_000;
+      return result;
+    },
+  };
+  const open = openTicket(slow, { contractOf: knownContracts(slow) });
+  const outcomes = await Promise.all(
+    [1_001, 1_002].map((number) => {
+      const { record, event } = aTicket({ tenant: scope.tenant, number });
+      return open(scope, { record, event, start: { workflowId: `ticket/${record.no}`, input: {} } });
+    }),
+  );
+  return { store, clock, outcomes };
+};
+
+test('a reader that has kept up with the clock still gets the tickets', async () => {
+  const { store, clock } = await openSlowly();
+  const readUpTo = settled(clock.now);
+  clock.now += 5_000;
+  const changed = await store.tickets.changedSince(scope, readUpTo, 10);
+  expect(changed.map(({ record }) => record.no)).toEqual(['T-1001', 'T-1002']);
+});
+
+test('tickets that are stored are answered as opened, though the store goes away right after', async () => {
+  const { store, outcomes } = await openSlowly(1);
+  expect(outcomes.map(({ kind }) => kind)).toEqual(['created', 'created']);
+  expect(await store.tickets.get(scope, 'T-1002')).toMatchObject({ record: { no: 'T-1002' } });
+});
