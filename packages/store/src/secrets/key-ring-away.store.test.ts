@@ -32,7 +32,11 @@ const aWay = async (uri: string) => {
     for (const socket of open) socket.destroy();
   };
   onTestFinished(cut);
-  return { uri: uri.replace(`:${port}/`, `:${address.port}/`), cut };
+  const way = new URL(uri);
+  way.port = `${address.port}`;
+  // A replica set names its members, and the driver would go to them instead.
+  way.searchParams.set('directConnection', 'true');
+  return { uri: way.href, cut };
 };
 
 test('keys that were there at the start are at hand without the store, also for writing and after their minute', async () => {
