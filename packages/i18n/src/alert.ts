@@ -1,7 +1,7 @@
 /** Texts about alerts. A ticket has readers of both languages, so its sentences are in both. */
 import type { Alert } from '@perennial/domain/alert/schema';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 
 const listedAlerts = 50;

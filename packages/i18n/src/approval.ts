@@ -1,8 +1,8 @@
 /** The letter about one event of an approval, to one reader. */
 import { reviewOf } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalEvent, ApprovalEventKind, ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
-import type { Locale } from './locales.ts';
 import type { NoticeText } from './notice.ts';
 
 /** Instants are shown in the zone of the product's home; whoever reads them elsewhere sees the offset. */

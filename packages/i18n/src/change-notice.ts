@@ -1,8 +1,8 @@
 /** Letters about changes: the notice itself, word of a customer's silence, and the question what came of a change. */
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
+import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
 import { type BothWords, inBoth } from './in-both.ts';
-import type { Locale } from './locales.ts';
 import type { NoticeText } from './notice.ts';
 
 type Facts = { notice: ChangeNotice; timeZone: string };

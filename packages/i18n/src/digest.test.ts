@@ -1,7 +1,7 @@
+import { locales } from '@perennial/messages/translate';
 import { awkwardTexts } from '@perennial/testkit/awkward-text';
 import { expect, test } from 'vitest';
 import { type DigestFacts, digestText } from './digest.ts';
-import { locales } from './locales.ts';
 
 const now = Date.parse('2026-01-05T08:00:00+08:00');
 const hour = 3_600_000;

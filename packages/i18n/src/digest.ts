@@ -1,7 +1,7 @@
 /** The daily digest of who leads the desk, as text and as HTML. */
 import type { PrintedCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
+import type { Locale } from '@perennial/messages/translate';
 import { formatDuration, formatInstant } from './format.ts';
-import type { Locale } from './locales.ts';
 
 export type DigestFacts = {
   /** The reader's day, and instants in the reader's zone. */

@@ -1,5 +1,6 @@
+import type { Locale } from '@perennial/messages/translate';
 import { Temporal } from 'temporal-polyfill';
-import { type Locale, messages } from './locales.ts';
+import { messages } from './locales.ts';
 
 /** `2026-01-05 09:00 (UTC+08:00)`: unmistakable in both languages. */
 export const formatInstant = (at: number, timeZone: string): string => {

@@ -1,6 +1,6 @@
 import type { HeldUp } from '@perennial/domain/upgrade/site/rules';
+import type { Locale } from '@perennial/messages/translate';
 import { findingIn } from './findings/told.ts';
-import type { Locale } from './locales.ts';
 import type { Pair } from './upgrade-names.ts';
 
 /** `{what}`: the upgrade, or the error that the last attempt got. */

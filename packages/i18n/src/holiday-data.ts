@@ -1,6 +1,6 @@
 /** Warns administrators that a calendar's holiday data ends. */
 import type { HolidayCoverage } from '@perennial/domain/calendar/coverage';
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 
 export const holidayDataText = (

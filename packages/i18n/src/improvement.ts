@@ -1,6 +1,6 @@
 /** Asks after an improvement action whose day has passed. */
 import type { Improvement } from '@perennial/domain/improvement/rules';
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 
 export const overdueText = (

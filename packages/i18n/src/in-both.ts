@@ -1,5 +1,5 @@
 /** Letters that go to several people of a customer say everything in both languages, the reader's own first. */
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 
 export type BothWords = Record<Locale, NoticeText>;

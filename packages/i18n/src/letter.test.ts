@@ -1,6 +1,6 @@
+import { locales } from '@perennial/messages/translate';
 import { expect, test } from 'vitest';
 import { letterText } from './letter.ts';
-import { locales } from './locales.ts';
 
 const facts = {
   name: 'Li Wei',

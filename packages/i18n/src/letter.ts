@@ -1,6 +1,8 @@
 /** The words of a letter to one person: with a one-time link, or about what was done to the own account. */
+
+import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
-import { type Locale, messages } from './locales.ts';
+import { messages } from './locales.ts';
 import type { NoticeText } from './notice.ts';
 
 /** `expiresAt`: epoch ms; shown in the reader's `timeZone`. */

@@ -1,7 +1,7 @@
 /** The facts that follow the sentence of a migration's approval: row counts, and what is not migrated. */
 import type { ReportScope } from '@perennial/domain/migration/report/rules';
 import type { RowCounts } from '@perennial/domain/migration/run/rules';
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import { reportName } from './migration-report/names.ts';
 
 /** `rehearsed`: the counts are a rehearsal's, not the load's. */

@@ -6,7 +6,7 @@ import type {
   MigrationEventKind,
   MigrationRecord,
 } from '@perennial/domain/migration/run/rules';
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import { withoutDanglingColon } from './messages/lines.ts';
 import type { NoticeText } from './notice.ts';
 

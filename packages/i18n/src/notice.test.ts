@@ -1,9 +1,9 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
+import { locales } from '@perennial/messages/translate';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { describe, expect, test } from 'vitest';
 import { formatDuration, formatInstant } from './format.ts';
-import { locales } from './locales.ts';
 import { eventText, noticeText } from './notice.ts';
 
 const names: Record<string, string> = { 'li-wei': '李伟', 'inventory': '库存', 'core': '平台组' };

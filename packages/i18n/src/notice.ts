@@ -2,9 +2,10 @@
 import type { JsonValue, TicketEvent } from '@perennial/domain/audit/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Locale } from '@perennial/messages/translate';
 import type { Facts } from './facts.ts';
 import { formatDuration, formatInstant } from './format.ts';
-import { type Locale, messages } from './locales.ts';
+import { messages } from './locales.ts';
 
 export type NoticeText = { subject: string; text: string };
 

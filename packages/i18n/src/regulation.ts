@@ -1,6 +1,6 @@
 /** Word of what a change of regulations still waits for. */
 import type { Regulation, RegulationTrace } from '@perennial/domain/regulation/rules';
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 
 type Facts = { regulation: Regulation; trace: RegulationTrace };

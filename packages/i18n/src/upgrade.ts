@@ -2,8 +2,8 @@
 import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { UpgradeEvent, UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteEvent, SiteEventKind, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
-import type { Locale } from './locales.ts';
 import { withoutDanglingColon } from './messages/lines.ts';
 import type { NoticeText } from './notice.ts';
 import { type Pair, siteStageNames, upgradePhaseNames } from './upgrade-names.ts';

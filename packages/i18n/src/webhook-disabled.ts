@@ -1,4 +1,4 @@
-import type { Locale } from './locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 
 export const webhookDisabledText = (id: string, locale: Locale): NoticeText => {

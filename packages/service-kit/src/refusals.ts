@@ -3,7 +3,11 @@
  * and writes only the 1st, 2nd, 4th, 8th ... of an hour.
  */
 import type { Scope } from '@perennial/domain/scope/rules';
-import { isWorthWriting, type SecurityDetail, type SecurityKind } from '@perennial/domain/security/rules';
+import {
+  isWorthWriting,
+  type SecurityDetail,
+  type SecurityKind,
+} from '@perennial/domain/security-event/rules';
 import type { Logger } from './logger.ts';
 
 /** `procedure` is the route's pattern, never the requested path. */

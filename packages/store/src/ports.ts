@@ -5,108 +5,108 @@
 
 import type { AuditEvent, PersonalValue, ReadEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { AgentRepository, AgentTaskRepository } from './agents/port.ts';
-import type { AlertRepository } from './alerts/port.ts';
-import type { ApprovalRepository } from './approvals/port.ts';
-import type { AttachmentRepository } from './attachments/port.ts';
+import type { AgentRepository, AgentTaskRepository } from './agent/port.ts';
+import type { AlertRepository } from './alert/port.ts';
+import type { ApprovalRepository } from './approval/port.ts';
+import type { AttachmentRepository } from './attachment/port.ts';
 import type { SealRepository } from './audit/seal-port.ts';
-import type { AuditGrantRepository } from './audit-grants/port.ts';
-import type { CalendarRepository } from './calendars/port.ts';
-import type { ChangeNoticeRepository } from './change-notices/port.ts';
-import type { ChangeRepository } from './changes/port.ts';
-import type { ContractRepository } from './contracts/port.ts';
+import type { AuditGrantRepository } from './audit-grant/port.ts';
+import type { CalendarRepository } from './calendar/port.ts';
+import type { ChangeRepository } from './change/port.ts';
+import type { ChangeNoticeRepository } from './change-notice/port.ts';
+import type { ContractRepository } from './contract/port.ts';
 import type { Page } from './core/page.ts';
-import type { CreditRepository } from './credits/port.ts';
-import type { DeliveryRepository } from './deliveries/port.ts';
-import type { DigestRepository } from './digests/port.ts';
-import type { DriftRepository } from './drifts/port.ts';
-import type { EntitlementRepository } from './entitlements/port.ts';
+import type { CreditRepository } from './credit/port.ts';
+import type { DeliveryRepository } from './delivery/port.ts';
+import type { DigestRepository } from './digest/port.ts';
+import type { DriftRepository } from './drift/port.ts';
+import type { EntitlementRepository } from './entitlement/port.ts';
 import type { ErasureRepository } from './erasure/port.ts';
-import type { ExportLog } from './exports/port.ts';
-import type { HolidayRepository } from './holidays/port.ts';
+import type { ExportLog } from './export/port.ts';
+import type { HolidayRepository } from './holiday/port.ts';
 import type { IdentityStore } from './identity/port.ts';
-import type { ImprovementRepository } from './improvements/port.ts';
-import type { ApiKeyRepository } from './keys/port.ts';
-import type { MigrationIssueRepository } from './migration-issues/port.ts';
-import type { MigrationJobRepository } from './migration-jobs/port.ts';
-import type { MigrationReportRepository } from './migration-reports/port.ts';
-import type { MigrationRepository } from './migrations/port.ts';
-import type { NoticeRepository } from './notices/port.ts';
-import type { NumberGuardOptions } from './numbers/guard.ts';
+import type { ImprovementRepository } from './improvement/port.ts';
+import type { ApiKeyRepository } from './key/port.ts';
+import type { MigrationRepository } from './migration/port.ts';
+import type { MigrationIssueRepository } from './migration-issue/port.ts';
+import type { MigrationJobRepository } from './migration-job/port.ts';
+import type { MigrationReportRepository } from './migration-report/port.ts';
+import type { NoticeRepository } from './notice/port.ts';
+import type { NumberGuardOptions } from './number/guard.ts';
 import type { OversightRepository } from './oversight/port.ts';
-import type { QuarterlyReportRepository } from './quarterly-reports/port.ts';
-import type { RegisterRepository } from './registers/port.ts';
-import type { RegulationRepository } from './regulations/port.ts';
-import type { ReleaseRepository } from './releases/port.ts';
-import type { ReportRepository } from './reports/port.ts';
-import type { RunRepository } from './runs/port.ts';
-import type { DataKeyRing, DecodeLog, SecretRepository } from './secrets/port.ts';
-import type { SecurityEventRepository } from './security-events/port.ts';
-import type { SignatureRepository } from './signatures/port.ts';
-import type { SiteUpgradeRepository } from './site-upgrades/port.ts';
-import type { StartOutbox } from './starts/port.ts';
-import type { TicketRepository } from './tickets/port.ts';
-import type { UpgradeRepository } from './upgrades/port.ts';
-import type { WebhookRepository } from './webhooks/port.ts';
+import type { QuarterlyReportRepository } from './quarterly-report/port.ts';
+import type { RegisterRepository } from './register/port.ts';
+import type { RegulationRepository } from './regulation/port.ts';
+import type { ReleaseRepository } from './release/port.ts';
+import type { ReportRepository } from './report/port.ts';
+import type { RunRepository } from './run/port.ts';
+import type { DataKeyRing, DecodeLog, SecretRepository } from './secret/port.ts';
+import type { SecurityEventRepository } from './security-event/port.ts';
+import type { SignatureRepository } from './signature/port.ts';
+import type { SiteUpgradeRepository } from './site-upgrade/port.ts';
+import type { StartOutbox } from './start/port.ts';
+import type { TicketRepository } from './ticket/port.ts';
+import type { UpgradeRepository } from './upgrade/port.ts';
+import type { WebhookRepository } from './webhook/port.ts';
 
-export type { AgentRepository, AgentTaskRepository, SiteAgent, TaskNews } from './agents/port.ts';
-export type { AlertEpisode, AlertRepository } from './alerts/port.ts';
-export type { ApprovalDraft, ApprovalFlush, ApprovalOutcome, ApprovalRepository } from './approvals/port.ts';
-export type { Attachment, AttachmentRepository } from './attachments/port.ts';
+export type { AgentRepository, AgentTaskRepository, SiteAgent, TaskNews } from './agent/port.ts';
+export type { AlertEpisode, AlertRepository } from './alert/port.ts';
+export type { ApprovalDraft, ApprovalFlush, ApprovalOutcome, ApprovalRepository } from './approval/port.ts';
+export type { Attachment, AttachmentRepository } from './attachment/port.ts';
 export type { LogFinding, SealKey, SealRepository, StoredEvent } from './audit/seal-port.ts';
-export type { AuditGrantDraft, AuditGrantRepository } from './audit-grants/port.ts';
-export type { CalendarRepository } from './calendars/port.ts';
-export type { ChangeNoticeRepository } from './change-notices/port.ts';
-export type { ChangeOpening, ChangeRepository } from './changes/port.ts';
-export type { ContractHow, ContractRepository, ContractVersion } from './contracts/port.ts';
+export type { AuditGrantDraft, AuditGrantRepository } from './audit-grant/port.ts';
+export type { CalendarRepository } from './calendar/port.ts';
+export type { ChangeOpening, ChangeRepository } from './change/port.ts';
+export type { ChangeNoticeRepository } from './change-notice/port.ts';
+export type { ContractHow, ContractRepository, ContractVersion } from './contract/port.ts';
 export type { Page } from './core/page.ts';
-export type { CreditRecord, CreditRepository } from './credits/port.ts';
-export type { Delivery, DeliveryRepository, DeliveryState, Letter, LetterKind } from './deliveries/port.ts';
-export type { DriftRepository, DriftTicket } from './drifts/port.ts';
+export type { CreditRecord, CreditRepository } from './credit/port.ts';
+export type { Delivery, DeliveryRepository, DeliveryState, Letter, LetterKind } from './delivery/port.ts';
+export type { DriftRepository, DriftTicket } from './drift/port.ts';
 export type {
   EntitlementRefusal,
   EntitlementRepository,
   EntitlementUse,
   TicketEntitlement,
-} from './entitlements/port.ts';
-export type { Export, ExportLog } from './exports/port.ts';
-export type { PlanText } from './flows/port.ts';
-export type { HolidayRepository } from './holidays/port.ts';
-export type { ImprovementRepository } from './improvements/port.ts';
-export type { ApiKey, ApiKeyRepository } from './keys/port.ts';
-export type { IssueTask, MigrationIssueRepository } from './migration-issues/port.ts';
-export type { JobDraft, JobPut, MigrationJobRepository, StoredJob } from './migration-jobs/port.ts';
-export type {
-  IssuedFile,
-  MigrationReportRepository,
-  ReportTrail,
-  StoredReport,
-} from './migration-reports/port.ts';
+} from './entitlement/port.ts';
+export type { Export, ExportLog } from './export/port.ts';
+export type { PlanText } from './flow/port.ts';
+export type { HolidayRepository } from './holiday/port.ts';
+export type { ImprovementRepository } from './improvement/port.ts';
+export type { ApiKey, ApiKeyRepository } from './key/port.ts';
 export type {
   MigrationFlush,
   MigrationOpening,
   MigrationRepository,
   PlanDraft,
   StoredPlan,
-} from './migrations/port.ts';
-export type { NoticeRepository, NoticeRow } from './notices/port.ts';
+} from './migration/port.ts';
+export type { IssueTask, MigrationIssueRepository } from './migration-issue/port.ts';
+export type { JobDraft, JobPut, MigrationJobRepository, StoredJob } from './migration-job/port.ts';
+export type {
+  IssuedFile,
+  MigrationReportRepository,
+  ReportTrail,
+  StoredReport,
+} from './migration-report/port.ts';
+export type { NoticeRepository, NoticeRow } from './notice/port.ts';
 export type { OversightRepository } from './oversight/port.ts';
 export type {
   QuarterlyReportRepository,
   ReportKey,
   StoredQuarterlyReport,
-} from './quarterly-reports/port.ts';
-export type { RegisterRepository, RemovableRegister } from './registers/port.ts';
-export type { ReleaseRepository } from './releases/port.ts';
-export type { ReportRepository, TicketStory } from './reports/port.ts';
-export type { NamedSecret, SecretRepository } from './secrets/port.ts';
-export type { SecurityDraft, SecurityEventRepository } from './security-events/port.ts';
-export type { Evidence, SignatureRepository } from './signatures/port.ts';
-export type { SitePlan, SiteUpgradeRepository } from './site-upgrades/port.ts';
-export type { StartOutbox, StartRow } from './starts/port.ts';
-export type { OpenOutcome, OpenWrite, TicketFilter, TicketFlush, TicketRepository } from './tickets/port.ts';
-export type { StoredUpgradePlan, UpgradePlanDraft, UpgradeRepository } from './upgrades/port.ts';
-export type { SignedTarget, WebhookRepository } from './webhooks/port.ts';
+} from './quarterly-report/port.ts';
+export type { RegisterRepository, RemovableRegister } from './register/port.ts';
+export type { ReleaseRepository } from './release/port.ts';
+export type { ReportRepository, TicketStory } from './report/port.ts';
+export type { NamedSecret, SecretRepository } from './secret/port.ts';
+export type { SecurityDraft, SecurityEventRepository } from './security-event/port.ts';
+export type { Evidence, SignatureRepository } from './signature/port.ts';
+export type { SitePlan, SiteUpgradeRepository } from './site-upgrade/port.ts';
+export type { StartOutbox, StartRow } from './start/port.ts';
+export type { OpenOutcome, OpenWrite, TicketFilter, TicketFlush, TicketRepository } from './ticket/port.ts';
+export type { StoredUpgradePlan, UpgradePlanDraft, UpgradeRepository } from './upgrade/port.ts';
+export type { SignedTarget, WebhookRepository } from './webhook/port.ts';
 
 /** `from` and `to` bound the event's own instant, epoch ms, half-open. */
 export type AuditFilter = {

@@ -1,6 +1,6 @@
 /** The service desk: a P1 is taken in, breaches or is answered in time, and says why it is due when it is due. */
 import { setTimeout as wait } from 'node:timers/promises';
-import { settleMs } from '@perennial/store/tickets/position';
+import { settleMs } from '@perennial/store/ticket/position';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { eventually, type Its } from './world.ts';

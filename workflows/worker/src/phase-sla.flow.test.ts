@@ -4,7 +4,7 @@
  */
 import { recordActivities } from '@perennial/activities/migration/record';
 import { siteRecords } from '@perennial/activities/site-upgrade/record';
-import { planClocks } from '@perennial/activities/tickets/plan';
+import { planClocks } from '@perennial/activities/ticket/plan';
 import { upgradeRecords } from '@perennial/activities/upgrade/record';
 import type {
   MigrationReportActivities,

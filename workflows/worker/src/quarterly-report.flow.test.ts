@@ -1,7 +1,7 @@
 /** A quarterly report from the end of its quarter to the customer's mail, on the real server with the real store. */
 import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
 import { aContract } from '@perennial/domain/contract/testing/files';
-import { reviewNumber } from '@perennial/domain/quarterly/review';
+import { reviewNumber } from '@perennial/domain/quarterly-report/review';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Signing } from '@perennial/testkit/flow/sign';
 import { freshName } from '@perennial/testkit/stack/fresh';

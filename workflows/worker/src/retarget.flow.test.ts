@@ -14,7 +14,7 @@ import { startJob } from '@perennial/temporal/start-job';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { amendCalendar } from '@perennial/use-cases/calendars/amend-calendar';
+import { amendCalendar } from '@perennial/use-cases/calendar/amend-calendar';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type FlowWorld, startFlowWorld } from './testing/flow-world.ts';
 

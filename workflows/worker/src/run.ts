@@ -1,20 +1,20 @@
 /** The workers: flows with their read model, what takes long, and bulk copies with few slots, which get a process of their own. */
 
-import { approvalActivities } from '@perennial/activities/approvals/create';
+import { approvalActivities } from '@perennial/activities/approval/create';
 import { backgroundActivities } from '@perennial/activities/background/create';
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
 import type { StepDeps } from '@perennial/activities/migration/deps';
 import { recordActivities } from '@perennial/activities/migration/record';
 import { sealReport } from '@perennial/activities/migration/seal-report';
-import { answerMigrationJob } from '@perennial/activities/migration-jobs/answer';
-import { jobHandlers } from '@perennial/activities/migration-jobs/handlers';
+import { answerMigrationJob } from '@perennial/activities/migration-job/answer';
+import { jobHandlers } from '@perennial/activities/migration-job/handlers';
 import { origin } from '@perennial/activities/origin';
 import { reportActivities } from '@perennial/activities/quarterly-report/create';
 import { restoreHoldActivities, unlessHeld } from '@perennial/activities/recovery/restore-hold';
 import { selfHealing } from '@perennial/activities/recovery/self-healing';
 import { siteSteps } from '@perennial/activities/site-upgrade/create';
 import { siteRecords } from '@perennial/activities/site-upgrade/record';
-import { ticketActivities } from '@perennial/activities/tickets/create';
+import { ticketActivities } from '@perennial/activities/ticket/create';
 import { upgradeSteps } from '@perennial/activities/upgrade/create';
 import { upgradeRecords } from '@perennial/activities/upgrade/record';
 import type { ConnectorHost } from '@perennial/connectors/ports';

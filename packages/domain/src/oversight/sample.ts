@@ -3,7 +3,7 @@
  * others those whose hash says so. It covers the instant of the event to the millisecond, so nobody can choose to be left out.
  */
 import { textHash } from '../migration/report/hash.ts';
-import { isTold } from '../quarterly/is-told.ts';
+import { isTold } from '../quarterly-report/is-told.ts';
 import { type Drawn, type Mark, markKinds, type Oversight, type Review } from './rules.ts';
 
 export const oneIn = 5;

@@ -2,7 +2,7 @@
  * What checks find is written down in English, where it was found: figures and names stand in the middle of sentences. Here
  * the same is said to readers of Chinese.
  */
-import type { Locale } from '../locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 import { catalogued } from './catalogued.ts';
 import { connections } from './connections.ts';
 import { entered } from './entered.ts';

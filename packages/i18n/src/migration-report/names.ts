@@ -1,5 +1,5 @@
 /** What states, roles, meanings and deeds of a migration are called; an unknown one keeps its own name. */
-import type { Locale } from '../locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 
 const tables = {
   verdict: {

@@ -1,5 +1,5 @@
 /** The words of a migration's report. Whatever a state, role or meaning is called is in `names.ts`. */
-import type { Locale } from '../locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 
 const table = {
   kind: ['数据迁移报告', 'Data migration report'],

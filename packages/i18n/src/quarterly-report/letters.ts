@@ -1,7 +1,7 @@
 /** Letters about a quarterly report: to the customer once it is signed, and to the vendor's own people when it is not sent. */
-import type { QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Locale } from '@perennial/messages/translate';
 import { inBoth } from '../in-both.ts';
-import type { Locale } from '../locales.ts';
 import type { NoticeText } from '../notice.ts';
 
 type Facts = { hash: string; report: Pick<QuarterlyReport, 'contract' | 'period'> };

@@ -1,7 +1,7 @@
 /** What the ids in a quarterly report are called. */
 import type { CreditState } from '@perennial/domain/credit/rules';
 import type { FaultClass } from '@perennial/domain/ticket/rules';
-import type { Locale } from '../locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 
 type Pair = readonly [zh: string, en: string];
 

@@ -1,5 +1,5 @@
 /** The words of a quarterly report. What is measured is named by the metric dictionary, services by their own table. */
-import type { Locale } from '../locales.ts';
+import type { Locale } from '@perennial/messages/translate';
 
 const table = {
   kind: ['季度评估报告', 'Quarterly report'],

@@ -5,7 +5,7 @@ import type { Actor } from '@perennial/domain/scope/rules';
 import { sendUnlessHeld } from '@perennial/intake/flows/restore-hold';
 import { startRow } from '@perennial/intake/relay/start-row';
 import { contextOf, withClient } from '@perennial/store/core/bulk-client';
-import { holdRun } from '@perennial/store/flows/restore-hold';
+import { holdRun } from '@perennial/store/flow/restore-hold';
 import { commandMigration } from '@perennial/temporal/command-migration';
 import { startMigration } from '@perennial/temporal/start-migration';
 import { aMigration } from '@perennial/testkit/flow/a-migration';

@@ -1,5 +1,5 @@
 /** The checks that need the store. */
-import { holidayDataEnds } from '@perennial/store/holidays/data-end';
+import { holidayDataEnds } from '@perennial/store/holiday/data-end';
 import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
 import { StoreNotUsable } from '@perennial/store/set-up/not-usable';

@@ -1,6 +1,6 @@
 /** Compares the store with Temporal, repairs what either side can tell the other, and lists the rest. Safe to repeat. */
 import { askedReports, openRecords, raiseCounters } from '@perennial/store/backup/survey';
-import type { NumberKind } from '@perennial/store/tickets/number';
+import type { NumberKind } from '@perennial/store/ticket/number';
 import { parseWorkflowId } from '@perennial/temporal/ids';
 import { compare, type Subject } from './compare.ts';
 import { compareReport, reportWorkflowId } from './compare-report.ts';

@@ -4,7 +4,7 @@ import {
   ticketProjector,
 } from '@perennial/activities/recovery/replay-projections';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { ticketNo } from '@perennial/store/tickets/number';
+import { ticketNo } from '@perennial/store/ticket/number';
 import type { History } from '@perennial/temporal/history';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import type { Reconciling } from './context.ts';

@@ -15,7 +15,7 @@ import { startMigration } from '@perennial/temporal/start-migration';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
 import { termsOf } from '@perennial/use-cases/sla/targets';
-import { withoutPromises } from '@perennial/use-cases/tickets/open-ticket';
+import { withoutPromises } from '@perennial/use-cases/ticket/open-ticket';
 import { type Reconciling, scopeOf } from './context.ts';
 
 export type Restart<R> = (context: Reconciling, record: R) => Promise<string | undefined>;

@@ -1,5 +1,5 @@
 import type { StoreContext } from '../core/context.ts';
-import { firstNumber, newestNumbers } from '../tickets/number.ts';
+import { firstNumber, newestNumbers } from '../ticket/number.ts';
 import { promisesOf } from './promises.ts';
 import { pageOf, pageSize } from './row.ts';
 import { indexArchived } from './write.ts';

@@ -3,7 +3,7 @@
  * a few rows and filtered in the process. None of them changes once a ticket is archived.
  */
 import type { mongo } from 'mongoose';
-import type { TicketRow } from '../tickets/row.ts';
+import type { TicketRow } from '../ticket/row.ts';
 import { duesOf, promisesOf } from './promises.ts';
 import { storyEnd } from './story-end.ts';
 

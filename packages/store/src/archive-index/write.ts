@@ -1,7 +1,7 @@
 import type { mongo } from 'mongoose';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import type { TicketRow } from '../tickets/row.ts';
+import type { TicketRow } from '../ticket/row.ts';
 import { type ArchiveIndexRow, pageOf, pageWith } from './row.ts';
 
 /**

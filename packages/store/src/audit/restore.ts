@@ -16,7 +16,7 @@ import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
-import { recordSecurityEvent } from '../security-events/record.ts';
+import { recordSecurityEvent } from '../security-event/record.ts';
 import { appendAudit } from './append.ts';
 import { headId, readHeads } from './heads.ts';
 import { ofTenant } from './marker.ts';

@@ -4,7 +4,7 @@ import { tagOf } from '@perennial/domain/audit/leaf';
 import { signNote } from '@perennial/domain/audit/note';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
-import { type Binding, wrapper } from '../secrets/wrap.ts';
+import { type Binding, wrapper } from '../secret/wrap.ts';
 import { appendAudit } from './append.ts';
 import type { SealKey } from './seal-port.ts';
 import type { SealKeyRow } from './seal-row.ts';

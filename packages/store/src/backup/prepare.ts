@@ -5,8 +5,8 @@ import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import { ofTenant } from '../audit/marker.ts';
 import { sealRepository } from '../audit/seal-repository.ts';
-import { holdRun, type RunKind } from '../flows/restore-hold.ts';
-import { counterIds } from '../tickets/number.ts';
+import { holdRun, type RunKind } from '../flow/restore-hold.ts';
+import { counterIds } from '../ticket/number.ts';
 import { type Reapplied, reapplyAccess, type Side, type Sides } from './reapply-access.ts';
 import { reapplyErasures } from './reapply-erasures.ts';
 

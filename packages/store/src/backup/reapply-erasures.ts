@@ -3,7 +3,7 @@ import { gather } from '../erasure/gather.ts';
 import { note } from '../erasure/note.ts';
 import type { ErasureRow } from '../erasure/row.ts';
 import { firstStep } from '../erasure/steps.ts';
-import { registerKey } from '../registers/references.ts';
+import { registerKey } from '../register/references.ts';
 import type { Reapplied, Sides } from './reapply-access.ts';
 
 const confirmed = { phase: { $nin: ['asked', 'cancelled'] as ErasureRow['phase'][] } };

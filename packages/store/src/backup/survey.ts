@@ -1,7 +1,7 @@
 /** What reconciliation needs of the store across all tenants. */
 
 import { contextOf, withClient } from '../core/bulk-client.ts';
-import { type NumberKind, raiseCounter } from '../tickets/number.ts';
+import { type NumberKind, raiseCounter } from '../ticket/number.ts';
 
 export type OpenRecord = {
   kind: 'ticket' | 'approval' | 'migration' | 'upgrade';

@@ -7,19 +7,19 @@ import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
 import type { Counter, Entitlement, Holding, ServiceKey } from '@perennial/domain/entitlement/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { mongo } from 'mongoose';
-import type { AgentRow, AgentTaskRow } from '../agents/row.ts';
-import type { AlertRow } from '../alerts/row.ts';
-import type { ApprovalRow } from '../approvals/row.ts';
+import type { AgentRow, AgentTaskRow } from '../agent/row.ts';
+import type { AlertRow } from '../alert/row.ts';
+import type { ApprovalRow } from '../approval/row.ts';
 import type { ArchiveIndexRow } from '../archive-index/row.ts';
-import type { Attachment } from '../attachments/port.ts';
+import type { Attachment } from '../attachment/port.ts';
 import type { LogRow, SealKeyRow, TileRow } from '../audit/seal-row.ts';
-import type { AuditGrantRow } from '../audit-grants/row.ts';
-import type { ChangeNoticeRow } from '../change-notices/row.ts';
-import type { ChangeRow } from '../changes/row.ts';
-import type { Delivery, DeliveryState } from '../deliveries/port.ts';
-import type { DriftRow } from '../drifts/row.ts';
+import type { AuditGrantRow } from '../audit-grant/row.ts';
+import type { ChangeRow } from '../change/row.ts';
+import type { ChangeNoticeRow } from '../change-notice/row.ts';
+import type { Delivery, DeliveryState } from '../delivery/port.ts';
+import type { DriftRow } from '../drift/row.ts';
 import type { ErasureRow } from '../erasure/row.ts';
-import type { PlanRow } from '../flows/plan-row.ts';
+import type { PlanRow } from '../flow/plan-row.ts';
 import type {
   CeremonyRow,
   ExternalIdentityRow,
@@ -32,23 +32,23 @@ import type {
   TrainingRow,
   UsedAnswerRow,
 } from '../identity/rows.ts';
-import type { ImprovementRow } from '../improvements/row.ts';
-import type { ApiKey } from '../keys/port.ts';
-import type { IssueRow } from '../migration-issues/row.ts';
-import type { JobRow } from '../migration-jobs/row.ts';
-import type { MeasuredRow, ReportRow } from '../migration-reports/row.ts';
-import type { MigrationRow } from '../migrations/row.ts';
+import type { ImprovementRow } from '../improvement/row.ts';
+import type { ApiKey } from '../key/port.ts';
+import type { MigrationRow } from '../migration/row.ts';
+import type { IssueRow } from '../migration-issue/row.ts';
+import type { JobRow } from '../migration-job/row.ts';
+import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
 import type { OversightRow } from '../oversight/row.ts';
-import type { QuarterlyRow } from '../quarterly-reports/row.ts';
-import type { RegulationRow } from '../regulations/row.ts';
-import type { ReleaseRow } from '../releases/row.ts';
-import type { RunItemRow, RunRow } from '../runs/row.ts';
-import type { SecurityEventRow } from '../security-events/row.ts';
-import type { ChallengeRow, SignatureRow } from '../signatures/row.ts';
-import type { SiteClaimRow, SiteEvidenceRow, SiteUpgradeRow } from '../site-upgrades/row.ts';
-import type { TicketRow } from '../tickets/row.ts';
-import type { UpgradeRow, UpgradeWarningsRow } from '../upgrades/row.ts';
-import type { SealedSecret } from '../webhooks/row.ts';
+import type { QuarterlyRow } from '../quarterly-report/row.ts';
+import type { RegulationRow } from '../regulation/row.ts';
+import type { ReleaseRow } from '../release/row.ts';
+import type { RunItemRow, RunRow } from '../run/row.ts';
+import type { SecurityEventRow } from '../security-event/row.ts';
+import type { ChallengeRow, SignatureRow } from '../signature/row.ts';
+import type { SiteClaimRow, SiteEvidenceRow, SiteUpgradeRow } from '../site-upgrade/row.ts';
+import type { TicketRow } from '../ticket/row.ts';
+import type { UpgradeRow, UpgradeWarningsRow } from '../upgrade/row.ts';
+import type { SealedSecret } from '../webhook/row.ts';
 
 export type Queued = {
   state: 'queued' | 'parked';

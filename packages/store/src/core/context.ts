@@ -1,4 +1,4 @@
-import type { NumberGuard } from '../numbers/guard.ts';
+import type { NumberGuard } from '../number/guard.ts';
 import type { Collections } from './collections.ts';
 import type { Transact } from './transaction.ts';
 

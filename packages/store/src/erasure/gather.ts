@@ -4,7 +4,7 @@ import type { Identifiers } from '@perennial/domain/erasure/terms';
 import { registers } from '@perennial/domain/register/schema';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
-import { registerKey } from '../registers/references.ts';
+import { registerKey } from '../register/references.ts';
 import type { ErasureRow } from './row.ts';
 import { textsOfStream } from './values.ts';
 

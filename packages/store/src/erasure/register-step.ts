@@ -3,7 +3,7 @@ import type { Change } from '@perennial/domain/audit/rules';
 import { type Person, type RegisterName, registers } from '@perennial/domain/register/schema';
 import type { Entry } from '../audit/entry.ts';
 import type { Rows } from '../core/collections.ts';
-import { registerKey } from '../registers/references.ts';
+import { registerKey } from '../register/references.ts';
 import { changedEntry } from './entry.ts';
 import type { Done, Work } from './work.ts';
 

@@ -1,8 +1,8 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
-import { notify } from '../deliveries/notify.ts';
-import { queueDeliveries } from '../deliveries/queue.ts';
+import { notify } from '../delivery/notify.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
 import { refuseErased } from '../erasure/refuse-erased.ts';
 import type { Delivery } from '../ports.ts';
 import type { Link } from './link.ts';

@@ -1,9 +1,9 @@
-import type { SecurityKind } from '@perennial/domain/security/rules';
+import type { SecurityKind } from '@perennial/domain/security-event/rules';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf, type Noted } from '../audit/entry.ts';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
-import { recordSecurityEvent } from '../security-events/record.ts';
+import { recordSecurityEvent } from '../security-event/record.ts';
 
 type IdentityNote = Noted & {
   type: 'login' | 'session' | 'grant' | 'training' | 'link' | 'identity-provider' | 'passkey';

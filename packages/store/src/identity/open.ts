@@ -1,6 +1,6 @@
 import type { StoreContext } from '../core/context.ts';
 import { guarded } from '../core/outage.ts';
-import { vendorRepository } from '../vendors/repository.ts';
+import { vendorRepository } from '../vendor/repository.ts';
 import { ceremonyRepository } from './ceremonies.ts';
 import { externalIdentityRepository } from './external.ts';
 import { grantRepository } from './grants.ts';

@@ -1,4 +1,4 @@
-import { notify } from '../deliveries/notify.ts';
+import { notify } from '../delivery/notify.ts';
 import type { Delivery } from '../ports.ts';
 import type { Passkey, PasskeyMail } from './port.ts';
 

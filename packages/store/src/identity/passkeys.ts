@@ -2,7 +2,7 @@ import { DomainError } from '@perennial/domain/errors';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import { queueDeliveries } from '../deliveries/queue.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
 import { note } from './note.ts';
 import { noticeOf } from './passkey-notice.ts';
 import type { Passkey, PasskeyMail, PasskeyRepository } from './port.ts';

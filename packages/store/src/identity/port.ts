@@ -5,7 +5,7 @@ import type { IdentityProvider, ProviderDraft } from '@perennial/domain/people/p
 import type { RoleGrant, TrainingRecord } from '@perennial/domain/people/roles';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
 import type { Cause } from '../audit/entry.ts';
-import type { VendorRepository } from '../vendors/port.ts';
+import type { VendorRepository } from '../vendor/port.ts';
 import type { Link } from './link.ts';
 
 export type { Cause } from '../audit/entry.ts';

@@ -1,7 +1,7 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { aVendor, shanghai } from '../entitlements/testing/tickets.ts';
+import { aVendor, shanghai } from '../entitlement/testing/tickets.ts';
 import { openStore } from '../open.ts';
 import type { Store } from '../ports.ts';
 import { oversightQueue } from './queue.ts';

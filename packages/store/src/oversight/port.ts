@@ -1,7 +1,7 @@
 import type { Review } from '@perennial/domain/oversight/rules';
 import type { ReviewBody } from '@perennial/domain/oversight/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { ReportKey } from '../quarterly-reports/port.ts';
+import type { ReportKey } from '../quarterly-report/port.ts';
 
 export interface OversightRepository {
   /** Newest signature of each ticket that was looked at in the period. */

@@ -1,7 +1,7 @@
 import type { Oversight } from '@perennial/domain/oversight/rules';
 import { sample } from '@perennial/domain/oversight/sample';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { QuarterlyReportRepository, ReportKey } from '../quarterly-reports/port.ts';
+import type { QuarterlyReportRepository, ReportKey } from '../quarterly-report/port.ts';
 import type { OversightRepository } from './port.ts';
 
 type Stores = {

@@ -2,8 +2,8 @@
 import type { mongo } from 'mongoose';
 import { sealKeyBinding } from '../audit/seal-key.ts';
 import type { StoreContext } from '../core/context.ts';
-import { dataKeyBinding } from '../secrets/key-ring.ts';
-import type { Binding, Wrapper } from '../secrets/wrap.ts';
+import { dataKeyBinding } from '../secret/key-ring.ts';
+import type { Binding, Wrapper } from '../secret/wrap.ts';
 import { formatOf, setUp, storeFormat } from './format.ts';
 import { StoreNotUsable } from './not-usable.ts';
 

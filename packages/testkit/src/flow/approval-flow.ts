@@ -1,5 +1,5 @@
 /** Stands in for approvals' workflows: the real reducer and the real verification, written to the store. */
-import { verifySignature } from '@perennial/activities/approvals/verify-signature';
+import { verifySignature } from '@perennial/activities/approval/verify-signature';
 import { isApplied, refusalOfCommand } from '@perennial/definitions/approval/allow';
 import { apply, begin } from '@perennial/definitions/approval/apply';
 import type { ApprovalCommand, SignatureGiven } from '@perennial/definitions/approval/contract';

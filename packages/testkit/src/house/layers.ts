@@ -13,7 +13,7 @@ export type Layer = {
 
 const shared = ['store', 'temporal', 'connectors', 'channels', 'service-kit', 'i18n'];
 
-export const layers: Record<string, Layer> = {
+const above: Record<string, Layer> = {
   'domain': { packages: [] },
   ...Object.fromEntries(shared.map((name) => [name, { packages: ['domain'] }])),
   'tabular': { packages: ['domain'] },
@@ -34,9 +34,8 @@ export const layers: Record<string, Layer> = {
   },
   // It renders documents, whose words are in i18n.
   'reporting': { packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'i18n'] },
-  'console': { packages: ['domain', 'i18n', 'service-kit'], types: ['intake', 'reporting'] },
-  // It shows what checks have found, whose Chinese is in i18n.
-  'cli': { packages: ['domain', 'i18n', 'operator', 'tabular'], types: ['intake', 'reporting'] },
+  'console': { packages: ['domain', 'client', 'i18n', 'service-kit'], types: ['intake', 'reporting'] },
+  'cli': { packages: ['domain', 'client', 'i18n', 'operator', 'tabular'], types: ['intake', 'reporting'] },
   // Commands that need the store or local processes, not the HTTP API.
   'operator': {
     packages: [
@@ -53,6 +52,18 @@ export const layers: Record<string, Layer> = {
     packages: ['domain', ...shared, 'activities', 'definitions', 'devstack'],
     types: ['worker', 'intake', 'notification', 'reporting'],
   },
+};
+
+/** Every workspace may use the message catalogues. They and the API client import nothing of ours. */
+export const layers: Record<string, Layer> = {
+  messages: { packages: [] },
+  client: { packages: [] },
+  ...Object.fromEntries(
+    Object.entries(above).map(([name, layer]) => [
+      name,
+      { ...layer, packages: [...layer.packages, 'messages'] },
+    ]),
+  ),
 };
 
 /** Services see a flow through its contract only. */

@@ -4,7 +4,7 @@ import { driftsOf } from '@perennial/domain/fleet/versions';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { DriftTicket } from '@perennial/store/ports';
-import { fleetPage } from '@perennial/store/sites/fleet';
+import { fleetPage } from '@perennial/store/site/fleet';
 import type { UseCaseDeps } from '../deps.ts';
 import { endDriftTicket, openDriftTicket } from './drift-ticket.ts';
 

@@ -3,9 +3,9 @@ import type { Drift } from '@perennial/domain/fleet/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { DriftTicket } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../deps.ts';
-import { endSystemTicket } from '../tickets/end-system-ticket.ts';
-import { moduleOf } from '../tickets/module-of.ts';
-import { openTicket } from '../tickets/open-ticket.ts';
+import { endSystemTicket } from '../ticket/end-system-ticket.ts';
+import { moduleOf } from '../ticket/module-of.ts';
+import { openTicket } from '../ticket/open-ticket.ts';
 
 const words = ({
   site,

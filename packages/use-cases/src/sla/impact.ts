@@ -6,7 +6,7 @@ import { planClock } from '@perennial/domain/sla/plan';
 import type { ClockPolicy, Hours } from '@perennial/domain/sla/policy/rules';
 import { policyRefOf, startsWith } from '@perennial/domain/sla/policy/start/rules';
 import type { Clock, Pause } from '@perennial/domain/sla/rules';
-import type { ClockMove, OpenTicket } from '@perennial/store/runs/port';
+import type { ClockMove, OpenTicket } from '@perennial/store/run/port';
 
 type Due = number | null;
 

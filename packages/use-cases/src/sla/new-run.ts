@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { Store } from '@perennial/store/ports';
-import type { NewRun, RunReason, RunTarget } from '@perennial/store/runs/port';
+import type { NewRun, RunReason, RunTarget } from '@perennial/store/run/port';
 import type { TargetStore } from './targets.ts';
 
 type Plan = {

@@ -6,7 +6,7 @@ import { type Job, type JobProgress, jobDone } from '@perennial/domain/backgroun
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Logger } from '@perennial/service-kit/logger';
-import type { RunJob, RunTask } from '@perennial/store/runs/port';
+import type { RunJob, RunTask } from '@perennial/store/run/port';
 import { type RetargetDeps, retargetTicket } from './retarget-ticket.ts';
 import { targetsOf } from './targets.ts';
 

@@ -3,7 +3,7 @@ import { pinCalendars, type VersionOf } from '@perennial/domain/contract/pin';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { bodyHash } from '@perennial/service-kit/idempotency';
-import { effectiveAt } from '@perennial/store/contracts/effective';
+import { effectiveAt } from '@perennial/store/contract/effective';
 import type { ContractVersion, Store } from '@perennial/store/ports';
 
 export type Repinned = { contract: Contract; draft: ContractDraft; effectiveFrom: number };

@@ -5,10 +5,10 @@ import type { Clock } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { legalFrom } from '@perennial/domain/ticket/rules';
 import type { Store } from '@perennial/store/ports';
-import type { ClockMove, RunHead, RunTask } from '@perennial/store/runs/port';
+import type { ClockMove, RunHead, RunTask } from '@perennial/store/run/port';
 import type { UseCaseDeps } from '../deps.ts';
-import { envelopeOf } from '../tickets/envelope.ts';
-import { giveCommand } from '../tickets/give-command.ts';
+import { envelopeOf } from '../ticket/envelope.ts';
+import { giveCommand } from '../ticket/give-command.ts';
 import { termsOf } from './targets.ts';
 
 export type RetargetDeps = Pick<UseCaseDeps, 'command' | 'now'> & { store: Store };

@@ -6,7 +6,7 @@ import type { Contract, ContractTerms, Tier } from '@perennial/domain/contract/r
 import { termsFor } from '@perennial/domain/contract/terms';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/store/ports';
-import type { ClockMove, OpenTicket, RunTarget } from '@perennial/store/runs/port';
+import type { ClockMove, OpenTicket, RunTarget } from '@perennial/store/run/port';
 import { gainsHolidayYears, impactOf } from './impact.ts';
 
 export type TargetStore = Pick<Store, 'runs' | 'registers' | 'calendars'>;

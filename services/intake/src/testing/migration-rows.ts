@@ -1,5 +1,5 @@
 /** Routes of migrations, asked by those they do not belong to. */
-import { postedMigrationCommands } from '../features/migrations/command.ts';
+import { postedMigrationCommands } from '../features/migration/command.ts';
 import type { Acme } from './acme.ts';
 import type { Call } from './world.ts';
 

@@ -1,6 +1,6 @@
 /** Routes of upgrades, asked by those they do not belong to. */
 import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
-import { postedUpgradeCommands } from '../features/upgrades/command.ts';
+import { postedUpgradeCommands } from '../features/upgrade/command.ts';
 import type { TenancyRow } from './migration-rows.ts';
 
 const reason = { reason: 'for us' };

@@ -10,7 +10,7 @@ import type { Store } from '@perennial/store/ports';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
-import { queueDigests } from '@perennial/use-cases/digests/queue-digests';
+import { queueDigests } from '@perennial/use-cases/digest/queue-digests';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sendOnce } from '../dispatch/dispatch.ts';
 

@@ -3,7 +3,7 @@ import { webhookDisabledText } from '@perennial/i18n/webhook-disabled';
 import {
   type AdministratorStore,
   notifyAdministrators,
-} from '@perennial/store/deliveries/notify-administrators';
+} from '@perennial/store/delivery/notify-administrators';
 import type { Delivery, Store } from '@perennial/store/ports';
 
 export type DisableStore = AdministratorStore & Pick<Store, 'webhooks'>;

@@ -5,7 +5,7 @@ import { webhookChannel } from '@perennial/channels/webhook';
 import { personRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { createLogger } from '@perennial/service-kit/logger';
-import { notify } from '@perennial/store/deliveries/notify';
+import { notify } from '@perennial/store/delivery/notify';
 import { openStore } from '@perennial/store/open';
 import type { Delivery } from '@perennial/store/ports';
 import { httpFarSide } from '@perennial/testkit/channels/http-far-side';

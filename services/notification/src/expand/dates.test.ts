@@ -1,8 +1,9 @@
 /** Each date in a notification is the due time of the clock that it names, as it was when the event happened. */
 import { day, hour, minute, opening, play, someTerms } from '@perennial/definitions/ticket/testing/play';
 import { formatInstant } from '@perennial/i18n/format';
-import { locales, messages } from '@perennial/i18n/locales';
+import { messages } from '@perennial/i18n/locales';
 import { noticeText } from '@perennial/i18n/notice';
+import { locales } from '@perennial/messages/translate';
 import { aPolicy, aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aPlan } from '@perennial/testkit/flow/command';
 import { describe, expect, test } from 'vitest';

@@ -3,7 +3,7 @@
 import { type Audience, audiences, type NoticeTable, noticeTable } from '@perennial/domain/notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { noticeText } from '@perennial/i18n/notice';
-import { notify } from '@perennial/store/deliveries/notify';
+import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery, NoticeRow, Store } from '@perennial/store/ports';
 import { namesOf } from './names-of.ts';
 import { recipientsOf } from './recipients.ts';

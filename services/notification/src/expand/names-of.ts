@@ -2,8 +2,8 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Locale } from '@perennial/i18n/locales';
 import type { NameOf } from '@perennial/i18n/notice';
+import type { Locale } from '@perennial/messages/translate';
 import type { Registers } from './recipients.ts';
 
 /** Those who carry out the steps of a plan. */

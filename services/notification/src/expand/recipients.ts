@@ -5,7 +5,7 @@ import { isReachable } from '@perennial/domain/notice/channel';
 import type { Audience } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Recipient } from '@perennial/store/deliveries/notify';
+import type { Recipient } from '@perennial/store/delivery/notify';
 import type { Store } from '@perennial/store/ports';
 
 export type Registers = Pick<Store, 'registers'>;

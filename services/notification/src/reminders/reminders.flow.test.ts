@@ -11,12 +11,12 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
-import { sendChangeNotice } from '@perennial/use-cases/reminders/change-notice';
+import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
 import {
   remindOfAssessments,
   remindOfImprovements,
   remindOfRegulations,
-} from '@perennial/use-cases/reminders/queue-reminders';
+} from '@perennial/use-cases/reminder/queue-reminders';
 import { stepJobs } from '@perennial/use-cases/testing/step-jobs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sendOnce } from '../dispatch/dispatch.ts';

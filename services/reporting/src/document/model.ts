@@ -2,7 +2,7 @@
  * A document that is filed: sections of text, facts, tables and figures, in one language. All of it is plain text; what
  * renders it escapes everything.
  */
-import type { Locale } from '@perennial/i18n/locales';
+import type { Locale } from '@perennial/messages/translate';
 
 export type Tone = 'good' | 'bad' | 'open';
 

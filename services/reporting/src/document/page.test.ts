@@ -1,5 +1,5 @@
 import { aReport } from '@perennial/domain/migration/report/testing/a-run';
-import { locales } from '@perennial/i18n/locales';
+import { locales } from '@perennial/messages/translate';
 import { awkwardTexts, controlsIn, squeezed } from '@perennial/testkit/awkward-text';
 import { html } from 'hono/html';
 import { expect, test } from 'vitest';

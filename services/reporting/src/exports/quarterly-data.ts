@@ -1,7 +1,7 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { locales } from '@perennial/i18n/locales';
+import { locales } from '@perennial/messages/translate';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
 import type { Handler } from 'hono';

@@ -1,7 +1,7 @@
 /** A report that leaves as a file: what was hashed, or a document made of it. */
 import { createHash } from 'node:crypto';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Locale } from '@perennial/i18n/locales';
+import type { Locale } from '@perennial/messages/translate';
 import type { Export } from '@perennial/store/ports';
 import type { Context } from 'hono';
 import type { PrintedDocument } from '../document/model.ts';

@@ -1,5 +1,5 @@
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
-import type { Locale } from '@perennial/i18n/locales';
+import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../document/model.ts';
 import { cutoverSection, issuesSection, laterWritesSection, timelineSection } from './course-sections.ts';
 import { ledgerSection, quarantineSection, risksSection, verificationSection } from './measured-sections.ts';

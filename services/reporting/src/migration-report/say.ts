@@ -1,9 +1,9 @@
 /** How a report's facts are written in one language. Wall times are those of the place named on its first page. */
 import { localAt } from '@perennial/domain/calendar/zone';
 import { formatDuration } from '@perennial/i18n/format';
-import type { Locale } from '@perennial/i18n/locales';
 import { type ReportNames, reportName } from '@perennial/i18n/migration-report/names';
 import { type ReportWord, reportWord } from '@perennial/i18n/migration-report/words';
+import type { Locale } from '@perennial/messages/translate';
 import type { Rich, Tone } from '../document/model.ts';
 
 export const timeZone = 'Asia/Shanghai';

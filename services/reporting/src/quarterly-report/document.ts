@@ -1,7 +1,7 @@
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly/rules';
-import type { Locale } from '@perennial/i18n/locales';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../document/model.ts';
 import { faultsSection } from './faults.ts';
 import { feeSection } from './fee.ts';

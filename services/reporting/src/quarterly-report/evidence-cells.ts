@@ -3,7 +3,7 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import { serviceNames } from '@perennial/domain/entitlement/service-names';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
-import type { EvidenceRow, QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import type { EvidenceRow, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { faultName } from '@perennial/i18n/quarterly-report/names';
 import type { QuarterlyWord } from '@perennial/i18n/quarterly-report/words';
 import type { Cell } from 'write-excel-file/node';

@@ -1,6 +1,6 @@
 /** Where faults come from, the most frequent first. */
 import type { Share } from '@perennial/domain/metrics/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { faultName } from '@perennial/i18n/quarterly-report/names';
 import type { Block, Section } from '../document/model.ts';
 import type { Sayer } from './say.ts';

@@ -1,5 +1,5 @@
 /** How next year's fee follows from the report, step by step: whoever argues about it sees which figure says what. */
-import type { QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { feeLines, feeSteps } from '@perennial/i18n/quarterly-report/fee';
 import type { Section } from '../document/model.ts';
 import type { Sayer } from './say.ts';

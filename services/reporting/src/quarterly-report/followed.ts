@@ -1,6 +1,6 @@
 /** What is done about the figures, and who has looked at how they came about. */
 import { markKinds } from '@perennial/domain/oversight/rules';
-import type { QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell, Section } from '../document/model.ts';
 import { tableOr } from './blocks.ts';
 import type { Sayer } from './say.ts';

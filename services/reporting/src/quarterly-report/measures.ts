@@ -1,7 +1,7 @@
 /** The figures of the dictionary, and the dictionary itself. */
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
-import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell, Section } from '../document/model.ts';
 import type { Sayer } from './say.ts';
 

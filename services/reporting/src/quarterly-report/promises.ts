@@ -1,5 +1,5 @@
 /** What was promised, and what became of it. */
-import { keptBy, type QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import { keptBy, type QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Block, Section } from '../document/model.ts';
 import { tableOr } from './blocks.ts';
 import type { Sayer } from './say.ts';

@@ -1,11 +1,12 @@
 /** How a quarterly report's figures are written in one language, by the contract's wall clock. */
 import { localAt } from '@perennial/domain/calendar/zone';
 import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
-import type { QuarterNames } from '@perennial/domain/quarterly/rules';
+import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
 import { clockNames } from '@perennial/domain/sla/rules';
 import { formatDuration } from '@perennial/i18n/format';
-import { type Locale, messages } from '@perennial/i18n/locales';
+import { messages } from '@perennial/i18n/locales';
 import { type QuarterlyWord, quarterlyWord } from '@perennial/i18n/quarterly-report/words';
+import type { Locale } from '@perennial/messages/translate';
 
 /** `names`: as the registers had them when the report was made. */
 export const sayer = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {

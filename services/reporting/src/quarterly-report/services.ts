@@ -2,7 +2,7 @@
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { serviceNames } from '@perennial/domain/entitlement/service-names';
 import { percentOf } from '@perennial/domain/metrics/percent';
-import type { DrawFact, QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import type { DrawFact, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { creditStateName } from '@perennial/i18n/quarterly-report/names';
 import type { Cell, Section } from '../document/model.ts';
 import { tableOr } from './blocks.ts';

@@ -1,8 +1,8 @@
 /** A quarterly report as the sheets of a workbook: its figures, and for each of them the records it is made of. Pure. */
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
-import { evidenceOf } from '@perennial/domain/quarterly/evidence';
-import type { Figure, QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly/rules';
+import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
+import type { Figure, QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell } from 'write-excel-file/node';
 import { count, heading, hours, money, text } from '../exports/cells.ts';
 import type { SheetOf } from '../exports/sla-sheets.ts';

@@ -1,7 +1,7 @@
 import { textHash } from '@perennial/domain/migration/report/hash';
-import { quarterlyReport } from '@perennial/domain/quarterly/report';
-import type { QuarterFacts } from '@perennial/domain/quarterly/rules';
-import { someFacts } from '@perennial/domain/quarterly/testing/facts';
+import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
+import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
+import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
 

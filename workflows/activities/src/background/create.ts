@@ -1,18 +1,18 @@
 import type { JobActivities, JobStep, ScheduledActivities } from '@perennial/definitions/background/contract';
 import { commandTicket } from '@perennial/temporal/command-ticket';
-import { addShippedHolidays } from '@perennial/use-cases/calendars/shipped-holidays';
+import { addShippedHolidays } from '@perennial/use-cases/calendar/shipped-holidays';
 import type { UseCaseDeps } from '@perennial/use-cases/deps';
-import { queueDigests } from '@perennial/use-cases/digests/queue-digests';
+import { queueDigests } from '@perennial/use-cases/digest/queue-digests';
 import { erasePerson } from '@perennial/use-cases/erasure/erase';
 import { checkDrift } from '@perennial/use-cases/fleet/check-drift';
-import { trackMigrationIssue } from '@perennial/use-cases/migrations/track-issue';
-import { sendChangeNotice } from '@perennial/use-cases/reminders/change-notice';
-import { warnOfHolidayData } from '@perennial/use-cases/reminders/holiday-data';
+import { trackMigrationIssue } from '@perennial/use-cases/migration/track-issue';
+import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
+import { warnOfHolidayData } from '@perennial/use-cases/reminder/holiday-data';
 import {
   remindOfAssessments,
   remindOfImprovements,
   remindOfRegulations,
-} from '@perennial/use-cases/reminders/queue-reminders';
+} from '@perennial/use-cases/reminder/queue-reminders';
 import { recalculateSlas } from '@perennial/use-cases/sla/recalculate';
 import { Context } from '@temporalio/activity';
 import { beating } from '../migration/beating.ts';

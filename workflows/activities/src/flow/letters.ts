@@ -4,9 +4,9 @@
  */
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Locale } from '@perennial/i18n/locales';
 import type { NoticeText } from '@perennial/i18n/notice';
-import { notify, type Recipient } from '@perennial/store/deliveries/notify';
+import type { Locale } from '@perennial/messages/translate';
+import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import { everyItem } from '@perennial/store/every-item';
 import type { Delivery, RegisterRepository } from '@perennial/store/ports';
 

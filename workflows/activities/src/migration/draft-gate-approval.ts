@@ -1,8 +1,8 @@
 import type { MigrationRecordActivities } from '@perennial/definitions/migration/activities';
 import { scopeOf } from '@perennial/domain/migration/report/scope';
 import type { Gate } from '@perennial/domain/migration/run/rules';
-import type { Locale } from '@perennial/i18n/locales';
 import { statementFacts } from '@perennial/i18n/migration-statement';
+import type { Locale } from '@perennial/messages/translate';
 import { gateApproval } from '../flow/gate-approval.ts';
 import type { StepDeps } from './deps.ts';
 

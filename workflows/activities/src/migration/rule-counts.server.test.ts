@@ -6,7 +6,7 @@ import { proveReport } from '@perennial/domain/migration/report/prove';
 import type { Measured } from '@perennial/domain/migration/report/rules';
 import { aReport, someSources } from '@perennial/domain/migration/report/testing/a-run';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { jobHandlers } from '../migration-jobs/handlers.ts';
+import { jobHandlers } from '../migration-job/handlers.ts';
 import { copyActivities, migrationSteps } from './create.ts';
 import type { StepDeps } from './deps.ts';
 import { asActivity } from './testing/as-activity.ts';

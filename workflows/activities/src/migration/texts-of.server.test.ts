@@ -6,7 +6,7 @@ import { checkPlan } from '@perennial/domain/migration/check/check';
 import { parsePlan } from '@perennial/domain/migration/plan/read';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { jobHandlers } from '../migration-jobs/handlers.ts';
+import { jobHandlers } from '../migration-job/handlers.ts';
 
 const names = Array.from({ length: 60 }, (_, i) => {
   const kinds = ['注射器', '无菌导管', '输液泵', '一次性手套', '心电监护仪'];

@@ -1,7 +1,7 @@
 import type { QuarterlyReportActivities } from '@perennial/definitions/quarterly-report/contract';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import { policies } from '@perennial/domain/approval/policies';
-import { reviewGate } from '@perennial/domain/quarterly/review';
+import { reviewGate } from '@perennial/domain/quarterly-report/review';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { ApplicationFailure } from '@temporalio/activity';

@@ -1,4 +1,4 @@
-import { MissingEvents } from '@perennial/store/flows/conflicts';
+import { MissingEvents } from '@perennial/store/flow/conflicts';
 import { Context } from '@temporalio/activity';
 import {
   approvalProjector,

@@ -11,7 +11,7 @@ import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { siteText, toldOfSite } from '@perennial/i18n/upgrade';
-import { siteSchedule } from '@perennial/store/sites/schedule';
+import { siteSchedule } from '@perennial/store/site/schedule';
 import { ApplicationFailure } from '@temporalio/activity';
 import { lettersOf } from '../flow/letters.ts';
 import type { SiteDeps } from './deps.ts';

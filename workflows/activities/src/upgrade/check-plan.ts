@@ -2,7 +2,7 @@ import type { UpgradeFinding } from '@perennial/definitions/upgrade/activities';
 import { checkUpgrade } from '@perennial/domain/upgrade/check/check';
 import type { UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
 import { warningsOf } from '@perennial/domain/upgrade/check/warnings';
-import { upgradeFacts } from '@perennial/store/sites/upgrade-facts';
+import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import { capped, clip } from '../flow/capped.ts';
 import type { UpgradeDeps } from './deps.ts';
 import type { OpenUpgrade } from './open-upgrade.ts';

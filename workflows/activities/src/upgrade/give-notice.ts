@@ -1,7 +1,7 @@
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
 import { noticeKindOf } from '@perennial/domain/change-notice/periods';
 import { releaseOf } from '@perennial/domain/upgrade/check/release';
-import { giveNotice as announce } from '@perennial/store/change-notices/give';
+import { giveNotice as announce } from '@perennial/store/change-notice/give';
 import type { UpgradeDeps } from './deps.ts';
 import { openUpgrade } from './open-upgrade.ts';
 import { rolloutMs } from './time-waves.ts';

@@ -5,7 +5,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { paceOf, rolloutEnd, type WaveToTime, waveEnd } from '@perennial/domain/upgrade/waves/schedule';
 import { everyItem } from '@perennial/store/every-item';
-import { siteSchedules } from '@perennial/store/sites/schedule';
+import { siteSchedules } from '@perennial/store/site/schedule';
 import type { UpgradeDeps } from './deps.ts';
 import { type OpenUpgrade, scopeOf } from './open-upgrade.ts';
 

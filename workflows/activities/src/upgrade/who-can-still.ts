@@ -6,7 +6,7 @@ import { upgradeGates } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '@perennial/store/ports';
-import { upgradeFacts } from '@perennial/store/sites/upgrade-facts';
+import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import type { UpgradeDeps } from './deps.ts';
 
 export type StillDeps = Pick<UpgradeDeps, 'now'> & {

@@ -1,10 +1,10 @@
 /** Desks played by the real reducer: what a quarterly report says of them is what their event log says, read by itself. */
 
-import { promiseFacts } from '@perennial/domain/quarterly/promise-facts';
-import { quarterlyReport } from '@perennial/domain/quarterly/report';
-import { someFacts } from '@perennial/domain/quarterly/testing/facts';
-import { plainly } from '@perennial/domain/quarterly/testing/plainly';
-import { ticketFact } from '@perennial/domain/quarterly/ticket-fact';
+import { promiseFacts } from '@perennial/domain/quarterly-report/promise-facts';
+import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
+import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
+import { plainly } from '@perennial/domain/quarterly-report/testing/plainly';
+import { ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
 import { type Level, levels } from '@perennial/domain/ticket/rules';
 import { sized } from '@perennial/testkit/env';
 import { aPolicy } from '@perennial/testkit/flow/a-ticket';

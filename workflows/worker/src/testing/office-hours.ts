@@ -1,5 +1,5 @@
 /** Phases that wait for people count by an office calendar, as the shipped activity reckons with it. */
-import { planClocks } from '@perennial/activities/tickets/plan';
+import { planClocks } from '@perennial/activities/ticket/plan';
 import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
 import { calendars, office } from '@perennial/domain/sla/testing/clocks';
 

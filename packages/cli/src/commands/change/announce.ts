@@ -4,7 +4,7 @@ import { path } from '../../http/send.ts';
 import type { Io } from '../../io.ts';
 import { printPage } from '../../output/page.ts';
 import { readerOf } from '../../output/reader.ts';
-import { noticesTable } from '../notice/sheet.ts';
+import { noticesTable } from '../change-notice/sheet.ts';
 
 /** POST /v1/changes/{no}/announce */
 export const addChangeAnnounce = (change: Command, io: Io): void => {

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Io } from '../../io.ts';
-import { addApproveRun } from '../approvals/approve-run.ts';
+import { addApproveRun } from '../approval/approve-run.ts';
 import { addExample } from '../file/example.ts';
 import { addUpgradeList } from './list.ts';
 import { addUpgradePlan } from './plan.ts';

@@ -4,13 +4,13 @@
  * not show in the comparison.
  */
 import mongoose from 'mongoose';
-import { calendarRepository } from '../../calendars/repository.ts';
+import { calendarRepository } from '../../calendar/repository.ts';
 import { type Collections, collectionsOf } from '../../core/collections.ts';
 import type { StoreContext } from '../../core/context.ts';
 import { transactor } from '../../core/transaction.ts';
 import type { TicketRepository } from '../../ports.ts';
-import { knownContracts } from '../../tickets/known-contracts.ts';
-import { ticketRepository } from '../../tickets/repository.ts';
+import { knownContracts } from '../../ticket/known-contracts.ts';
+import { ticketRepository } from '../../ticket/repository.ts';
 
 /** The collection, but for what `instead` has its own way with. */
 const replaced = <T extends object>(collection: T, instead: Record<string, unknown>): T =>

@@ -1,6 +1,6 @@
 /** Approvals: what waits, what was decided, and signing. What is signed comes from intake and goes back as it came. */
 import type { Manifest, Purpose, Verdict } from '@perennial/domain/signature/rules';
-import type { approvalView } from '@perennial/intake/features/approvals/view';
+import type { approvalView } from '@perennial/intake/features/approval/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { ask, askAll } from './http.ts';
 

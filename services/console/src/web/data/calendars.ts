@@ -1,7 +1,7 @@
 /** Business calendars, and what a new version of one does to open tickets before and after it holds. */
 
-import type { appliedView, dryView } from '@perennial/intake/features/calendars/answer';
-import type { impactView } from '@perennial/intake/features/runs/view';
+import type { appliedView, dryView } from '@perennial/intake/features/calendar/answer';
+import type { impactView } from '@perennial/intake/features/run/view';
 import { queryOptions } from '@tanstack/react-query';
 import { ask } from './http.ts';
 

@@ -1,8 +1,8 @@
 /** Contracts with what is left of them, and the credits that broken promises have earned. */
 import type { Contract } from '@perennial/domain/contract/rules';
 import type { CreditCommandName } from '@perennial/domain/credit/rules';
-import type { creditDetail, creditView } from '@perennial/intake/features/credits/view';
-import type { entitlementsView } from '@perennial/intake/features/entitlements/view';
+import type { creditDetail, creditView } from '@perennial/intake/features/credit/view';
+import type { entitlementsView } from '@perennial/intake/features/entitlement/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { ask, askAll } from './http.ts';
 

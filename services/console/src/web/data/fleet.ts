@@ -1,6 +1,6 @@
 /** What is installed where, what should be, and what customers were told of changes to come. */
 import type { SiteVersion } from '@perennial/domain/fleet/rules';
-import type { noticeView } from '@perennial/intake/features/change-notices/view';
+import type { noticeView } from '@perennial/intake/features/change-notice/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { ask, askAll } from './http.ts';
 

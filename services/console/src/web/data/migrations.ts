@@ -6,7 +6,7 @@ import type { Progress as DomainProgress } from '@perennial/domain/migration/pro
 import type { MigrationReport, TableRuleCount } from '@perennial/domain/migration/report/rules';
 import type { HeldRowState } from '@perennial/domain/migration/row/rules';
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
-import type { RunView, WithInstants } from '@perennial/intake/features/migrations/view';
+import type { RunView, WithInstants } from '@perennial/intake/features/migration/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { useFollowed } from './follow.ts';
 import { ask } from './http.ts';

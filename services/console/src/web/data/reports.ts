@@ -1,7 +1,7 @@
 /** The quarterly report of a contract, and what its figures mean. */
 import type { Cut } from '@perennial/domain/attainment/rules';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
-import type { improvementView } from '@perennial/intake/features/improvements/view';
+import type { improvementView } from '@perennial/intake/features/improvement/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { ask } from './http.ts';
 import { type Answers, queries } from './reporting.ts';

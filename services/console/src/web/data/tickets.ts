@@ -1,9 +1,9 @@
 /** One ticket: read, followed, and acted on. Whoever changes it leaves nothing old on the page. */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
-import type { ticketEntitlementView } from '@perennial/intake/features/entitlements/view';
-import type { explainView } from '@perennial/intake/features/tickets/views/explain';
-import type { ticketView } from '@perennial/intake/features/tickets/views/ticket';
+import type { ticketEntitlementView } from '@perennial/intake/features/entitlement/view';
+import type { explainView } from '@perennial/intake/features/ticket/views/explain';
+import type { ticketView } from '@perennial/intake/features/ticket/views/ticket';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import { ask, askAll } from './http.ts';
 import { queries } from './reporting.ts';

@@ -5,7 +5,7 @@ import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/command
 import type { UpgradeRecord, UpgradeState } from '@perennial/domain/upgrade/run/rules';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteEvidence, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import type { WithInstants } from '@perennial/intake/features/migrations/view';
+import type { WithInstants } from '@perennial/intake/features/migration/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { useFollowed } from './follow.ts';
 import { ask } from './http.ts';

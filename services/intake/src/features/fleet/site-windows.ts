@@ -5,7 +5,7 @@ import { frozenSpans } from '@perennial/domain/freeze/frozen';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { openWindows } from '@perennial/domain/freeze/windows';
 import { readQuery } from '@perennial/service-kit/body';
-import { siteSchedule } from '@perennial/store/sites/schedule';
+import { siteSchedule } from '@perennial/store/site/schedule';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { route } from '../../route.ts';

@@ -1,7 +1,7 @@
 import { isDrift } from '@perennial/domain/fleet/versions';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
-import { fleetPage } from '@perennial/store/sites/fleet';
+import { fleetPage } from '@perennial/store/site/fleet';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { route } from '../../route.ts';

@@ -5,7 +5,7 @@ import { invalid } from '@perennial/service-kit/problem';
 import { oversightQueue } from '@perennial/store/oversight/queue';
 import type { Routes } from '../../deps.ts';
 import { route } from '../../route.ts';
-import { requirePerson } from '../approvals/find.ts';
+import { requirePerson } from '../approval/find.ts';
 
 /** The queue itself is reporting's to show. */
 export const oversightRoutes: Routes = (app, { store }) => {

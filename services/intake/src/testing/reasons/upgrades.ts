@@ -5,7 +5,7 @@ import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { fleetPlan } from '@perennial/testkit/flow/fleet';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { postedUpgradeCommands } from '../../features/upgrades/command.ts';
+import { postedUpgradeCommands } from '../../features/upgrade/command.ts';
 import { begun, openUpgrade } from '../open-upgrade.ts';
 import type { Row } from './row.ts';
 import type { ReasonsWorld } from './world.ts';

@@ -1,6 +1,6 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { metricIds } from '@perennial/domain/metrics/rules';
-import { evidenceOf } from '@perennial/domain/quarterly/evidence';
+import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
 import { z } from 'zod';
 import { loadQuarterly } from '../../quarterly-report/load.ts';
 import { procedureFor } from '../trpc.ts';

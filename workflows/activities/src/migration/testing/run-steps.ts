@@ -2,8 +2,8 @@
 import type { Answer } from '@perennial/definitions/migration/activities';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Measured } from '@perennial/domain/migration/report/rules';
-import type { JobHandlers } from '../../migration-jobs/answer.ts';
-import { jobHandlers } from '../../migration-jobs/handlers.ts';
+import type { JobHandlers } from '../../migration-job/answer.ts';
+import { jobHandlers } from '../../migration-job/handlers.ts';
 import { copyActivities, migrationSteps } from '../create.ts';
 import type { StepDeps } from '../deps.ts';
 import { asActivity } from './as-activity.ts';

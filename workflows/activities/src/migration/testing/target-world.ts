@@ -9,7 +9,7 @@ import type { Plan, Source } from '@perennial/domain/migration/plan/rules';
 import type { Measured } from '@perennial/domain/migration/report/rules';
 import { selectionOf } from '@perennial/domain/migration/target/selection';
 import { statementsOf } from '@perennial/domain/migration/target/statements';
-import { jobHandlers } from '../../migration-jobs/handlers.ts';
+import { jobHandlers } from '../../migration-job/handlers.ts';
 import { copyActivities, migrationSteps } from '../create.ts';
 import type { StepDeps } from '../deps.ts';
 import { asActivity } from './as-activity.ts';

@@ -1,7 +1,7 @@
 /** A run of the plan that `migrate init` drafts, through the real workflow. Only the countdown is shortened. */
 import { randomUUID } from 'node:crypto';
 import type { TestDatabase } from '@perennial/activities/migration/testing/least-privileged';
-import { jobHandlers } from '@perennial/activities/migration-jobs/handlers';
+import { jobHandlers } from '@perennial/activities/migration-job/handlers';
 import { draftPlan } from '@perennial/domain/migration/draft/draft';
 import { parsePlan } from '@perennial/domain/migration/plan/read';
 import type { Plan, Source, Target } from '@perennial/domain/migration/plan/rules';

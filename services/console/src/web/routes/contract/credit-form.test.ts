@@ -1,5 +1,5 @@
 import { creditCommands } from '@perennial/domain/credit/rules';
-import { creditBodies } from '@perennial/intake/features/credits/body';
+import { creditBodies } from '@perennial/intake/features/credit/body';
 import { expect, test } from 'vitest';
 import { inLang } from '../../words/words.ts';
 import { creditForm, creditFormWords } from './credit-form.ts';

@@ -1,7 +1,7 @@
 /** How promises were kept by month, module and group: where the trouble lies. */
 import { Group, Progress, Select, SimpleGrid } from '@mantine/core';
 import { type Cut, cuts, type Kept as KeptRow } from '@perennial/domain/attainment/rules';
-import { keptBy } from '@perennial/domain/quarterly/rules';
+import { keptBy } from '@perennial/domain/quarterly-report/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../data/directory.ts';

@@ -1,0 +1,41 @@
+/** Formats messages by code. A catalogue maps codes to ICU MessageFormat strings, one file per area and language. */
+import type { GetICUArgs } from '@schummar/icu-type-parser';
+import { IntlMessageFormat } from 'intl-messageformat';
+
+export const locales = ['zh-CN', 'en'] as const;
+export type Locale = (typeof locales)[number];
+
+export type Catalogue = Readonly<Record<string, string>>;
+
+/** The catalogue of another language. A missing or extra code is a compile error. */
+export type Translation<English extends Catalogue> = { readonly [Code in keyof English]: string };
+
+export type Params = Readonly<Record<string, string | number>>;
+
+/** The parameters that an ICU string names. */
+export type ParamsOf<Text extends string> = GetICUArgs<
+  Text,
+  { ICUArgument: string | number; ICUNumberArgument: number; ICUDateArgument: number }
+>;
+
+export type Translate<English extends Catalogue> = <Code extends keyof English & string>(
+  code: Code,
+  ...params: keyof ParamsOf<English[Code]> extends never ? [] : [ParamsOf<English[Code]>]
+) => string;
+
+const compiled = new Map<string, IntlMessageFormat>();
+
+export const format = (text: string, locale: Locale, params?: Params): string => {
+  const key = `${locale}:${text}`;
+  // Without `ignoreTag`, `--site <id>` would be read as markup.
+  const message = compiled.get(key) ?? new IntlMessageFormat(text, locale, undefined, { ignoreTag: true });
+  compiled.set(key, message);
+  return String(message.format(params));
+};
+
+/** Returns a function that gives the `t(code, params)` of a locale. */
+export const translator =
+  <const English extends Catalogue>(en: English, zhCN: Translation<English>) =>
+  (locale: Locale): Translate<English> =>
+  (code, ...[params]) =>
+    format((locale === 'en' ? en : zhCN)[code] ?? code, locale, params as Params | undefined);

@@ -1,0 +1,74 @@
+import { DomainError } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { newKeyPair, signText } from '@perennial/domain/upgrade/agent/keys';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { masterKeyNeeded } from '../secret/key-ring.ts';
+import type { Wrapper } from '../secret/wrap.ts';
+import type { AgentRepository, SiteAgent } from './port.ts';
+import { agentKey, agentOf } from './row.ts';
+
+const binding = ({ tenant, id }: Pick<SiteAgent, 'tenant' | 'id'>) =>
+  ({ purpose: 'agent-key', tenant, id }) as const;
+
+export const agentRepository = (
+  { rows, transact, now }: StoreContext,
+  wrapper: Wrapper | undefined,
+): AgentRepository => {
+  const note = async (session: Session, scope: Scope, agent: SiteAgent, action: string, reason?: string) => {
+    const { id, customer, rev } = agent;
+    const noted = { type: 'site-agent', id, customer, action, at: now(), rev, reason, record: agent };
+    await appendAudit(rows, session, [entryOf(scope, noted)]);
+  };
+  return {
+    register: (scope, { id, site, customer }) =>
+      transact(async (session) => {
+        const { tenant } = scope;
+        const _id = agentKey(tenant, id);
+        const old = await rows.agents.findOne({ _id }, { session });
+        if (old && old.agent.revokedAt === undefined)
+          throw new DomainError(
+            'register.conflict',
+            `${id} is registered for ${old.agent.site}: revoke it first, or take another id`,
+          );
+        const [theirs, ours] = [newKeyPair(), newKeyPair()];
+        const rev = (old?.agent.rev ?? 0) + 1;
+        const agent = { tenant, id, site, customer, publicKey: theirs.publicKey, createdAt: now(), rev };
+        const wrapped = masterKeyNeeded(wrapper).wrap(binding(agent), Buffer.from(ours.privateKey));
+        await rows.agents.replaceOne({ _id }, { tenant, agent, wrapped }, { session, upsert: true });
+        await note(session, scope, agent, 'site-agent.registered');
+        return { agent, privateKey: theirs.privateKey, vendorKey: ours.publicKey };
+      }),
+    revoke: (scope, id, reason) =>
+      transact(async (session) => {
+        const _id = agentKey(scope.tenant, id);
+        const row = await rows.agents.findOne({ _id }, { session });
+        if (!row || (scope.customer !== undefined && row.agent.customer !== scope.customer)) return undefined;
+        if (row.agent.revokedAt !== undefined) return agentOf(row);
+        const agent = { ...row.agent, revokedAt: now(), rev: row.agent.rev + 1 };
+        const { _id: __, ...rest } = row;
+        await rows.agents.replaceOne({ _id }, { ...rest, agent }, { session });
+        await note(session, scope, agent, 'site-agent.revoked', reason);
+        return agentOf({ ...row, agent });
+      }),
+    async list({ tenant, customer }) {
+      const found = (await rows.agents.find({ tenant }).sort({ _id: 1 }).toArray()).map(agentOf);
+      return found.filter((agent) => customer === undefined || agent.customer === customer);
+    },
+    async find(tenant, id) {
+      const row = await rows.agents.findOne({ _id: agentKey(tenant, id) });
+      if (!row) return undefined;
+      const sign = (text: string): string =>
+        signText(
+          text,
+          Buffer.from(masterKeyNeeded(wrapper).unwrap(binding(row.agent), row.wrapped)).toString(),
+        );
+      return { agent: agentOf(row), sign };
+    },
+    async seen({ tenant, id }, at) {
+      await rows.agents.updateOne({ _id: agentKey(tenant, id) }, { $set: { seenAt: at } });
+    },
+  };
+};

@@ -1,0 +1,48 @@
+import type { ApprovalEventKind } from '@perennial/domain/approval/rules';
+import type { SecurityKind } from '@perennial/domain/security-event/rules';
+import { appendAudit } from '../audit/append.ts';
+import { headId, readHeads } from '../audit/heads.ts';
+import { followApproval } from '../change/follow-approval.ts';
+import type { StoreContext } from '../core/context.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { requireContiguous, requireSameRecord } from '../flow/conflicts.ts';
+import { recordSecurityEvent } from '../security-event/record.ts';
+import type { ApprovalRepository } from './port.ts';
+import { entriesOf, rowOf, streamOf } from './row.ts';
+
+/** What a security administrator has to look at as well. */
+const watched: Partial<Record<ApprovalEventKind, SecurityKind>> = {
+  'glass-broken': 'break-glass',
+  'review-overdue': 'break-glass',
+  'signature-refused': 'signature-refused',
+};
+
+/** Row, events and letters of one flush in one transaction. */
+export const flushApproval =
+  ({ rows, transact }: StoreContext): ApprovalRepository['flush'] =>
+  ({ workflowId, runId, record, events, deliveries, contiguous }) =>
+    transact(async (session) => {
+      const row = rowOf(record);
+      const stream = { tenant: record.tenant, stream: streamOf(record) };
+      const old = await rows.approvals.findOne({ _id: row._id }, { session });
+      requireSameRecord(workflowId, old?.record, record);
+      const heads = await readHeads(rows, session, [stream]);
+      // A stream's numbers have no gaps: what its chain has reached is written.
+      const reached = heads.get(headId(stream))?.seq ?? 0;
+      if (contiguous) requireContiguous(workflowId, reached, { record, events });
+      const missing = events.filter((e) => e.seq > reached);
+      if (!old) await rows.approvals.insertOne(row, { session });
+      else if (old.rev <= row.rev && old.seq <= row.seq) {
+        const { _id, ...set } = row;
+        await rows.approvals.replaceOne({ _id }, set, { session });
+      }
+      if (!old || (old.rev <= row.rev && old.seq <= row.seq)) await followApproval(rows, session, record);
+      await appendAudit(rows, session, entriesOf(record, missing, { workflowId, runId }), heads);
+      for (const { kind, seq, at, actor, requestId = workflowId } of missing) {
+        const watch = watched[kind];
+        const cause = { tenant: record.tenant, actor, requestId };
+        const detail = { approval: record.no, event: kind, seq };
+        if (watch) await recordSecurityEvent(rows, session, cause, { kind: watch, detail }, at);
+      }
+      await queueDeliveries(rows, session, deliveries);
+    });

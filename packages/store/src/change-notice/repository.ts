@@ -1,0 +1,125 @@
+import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import { type Cause, entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import { numberCursor } from '../core/cursor.ts';
+import { failRow, leaseRows } from '../core/queue.ts';
+import { readPage } from '../core/read-page.ts';
+import type { Session } from '../core/transaction.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { numberDrawer } from '../ticket/number.ts';
+import type { ChangeNoticeRepository } from './port.ts';
+import { nextOf, noticeKey, numberOf, rowOfNotice, subjectKey } from './row.ts';
+
+export const changeNoticeRepository = (store: StoreContext): ChangeNoticeRepository => {
+  const { rows, transact, now } = store;
+  const draw = numberDrawer(store, 'notice');
+  const save = async (
+    session: Session,
+    cause: Cause,
+    notice: ChangeNotice,
+    action: string,
+    reason?: string,
+  ): Promise<void> => {
+    const row = rowOfNotice(notice);
+    if (notice.rev === 1) await rows.changeNotices.insertOne(row, { session });
+    else await rows.changeNotices.replaceOne({ _id: row._id }, row, { session });
+    const { no: id, customer, rev } = notice;
+    const noted = { type: 'notice', id, customer, action: `notice.${action}`, at: now(), rev, reason };
+    await appendAudit(rows, session, [entryOf(cause, { ...noted, record: notice })]);
+  };
+  return {
+    async give(scope, draft) {
+      const { tenant } = scope;
+      const _id = noticeKey({ tenant, ...draft });
+      const known = await rows.changeNotices.findOne({ _id });
+      if (known) return known.notice;
+      const no = `N-${await draw(tenant)}`;
+      return transact(async (session) => {
+        const row = await rows.changeNotices.findOne({ _id }, { session });
+        if (row) return row.notice;
+        const notice: ChangeNotice = { ...draft, tenant, no, rev: 1 };
+        await save(session, scope, notice, 'given');
+        return notice;
+      });
+    },
+    async ofSubject({ tenant, customer }, subject) {
+      const found = await rows.changeNotices.find({ tenant, subject: subjectKey(subject) }).toArray();
+      return found
+        .map(({ notice }) => notice)
+        .filter((notice) => customer === undefined || notice.customer === customer)
+        .toSorted((a, b) => a.sentAt - b.sentAt);
+    },
+    async get({ tenant, customer }, no) {
+      const row = await rows.changeNotices.findOne({ tenant, number: numberOf(no) });
+      return row && (customer === undefined || row.customer === customer) ? row.notice : undefined;
+    },
+    async list(scope, { silent, limit, cursor, ...filter }) {
+      const { tenant } = scope;
+      const customer = scope.customer ?? filter.customer;
+      if (filter.customer !== undefined && filter.customer !== customer) return { items: [] };
+      const before = numberCursor(cursor);
+      return readPage(rows.changeNotices, {
+        filter: {
+          tenant,
+          ...(customer === undefined ? {} : { customer }),
+          ...(silent
+            ? { 'notice.acknowledged': { $exists: false }, 'notice.calledOff': { $exists: false } }
+            : {}),
+          ...(before === undefined ? {} : { number: { $lt: before } }),
+        },
+        sort: { number: -1, _id: -1 },
+        limit,
+        item: ({ notice }) => notice,
+        mark: ({ number }) => number,
+      });
+    },
+    acknowledge: (scope, no, { at, note }) =>
+      transact(async (session) => {
+        const row = await rows.changeNotices.findOne(
+          { tenant: scope.tenant, number: numberOf(no) },
+          { session },
+        );
+        if (!row || (scope.customer !== undefined && row.customer !== scope.customer)) return undefined;
+        if (row.notice.acknowledged) return row.notice;
+        const acknowledged = { at, by: scope.actor.id, ...(note === undefined ? {} : { note }) };
+        const notice = { ...row.notice, acknowledged, rev: row.notice.rev + 1 };
+        await save(session, scope, notice, 'acknowledged', note);
+        return notice;
+      }),
+    callOff: (of) =>
+      transact(async (session) => {
+        const row = await rows.changeNotices.findOne({ _id: noticeKey(of) }, { session });
+        if (!row || row.notice.calledOff) return;
+        const cause = { tenant: of.tenant, actor: systemActor, requestId: of.no };
+        const notice = { ...row.notice, calledOff: { at: now() }, rev: row.notice.rev + 1 };
+        await save(session, cause, notice, 'withdrawn');
+      }),
+    async lease(at, leaseMs, limit) {
+      return (await leaseRows(rows.changeNotices, transact, at, leaseMs, limit)).map(({ notice }) => notice);
+    },
+    async due(tenant, no, at) {
+      const row = await rows.changeNotices.findOne({ tenant, number: numberOf(no) });
+      const dueAt = row ? nextOf(row.notice) : undefined;
+      return dueAt !== undefined && dueAt <= at ? row?.notice : undefined;
+    },
+    write: (of, what, letters) =>
+      transact(async (session) => {
+        const row = await rows.changeNotices.findOne({ _id: noticeKey(of) }, { session });
+        // Somebody has answered, or another process was first.
+        if (!row || row.notice.rev !== of.rev) return;
+        await queueDeliveries(rows, session, letters);
+        const at = now();
+        const done = {
+          'told': { told: { at, letters: letters.length } },
+          'escalated': { escalatedAt: at },
+          'called-off': { calledOff: { at: of.calledOff?.at ?? at, letters: letters.length } },
+        }[what];
+        const cause = { tenant: of.tenant, actor: systemActor, requestId: of.no };
+        await save(session, cause, { ...row.notice, ...done, rev: of.rev + 1 }, what);
+      }),
+    failed: (notice, error, retryAt) =>
+      failRow(rows.changeNotices, noticeKey(notice), { error, retryAt, park: false }),
+  };
+};

@@ -1,0 +1,113 @@
+import { isWithinPeriod } from '@perennial/domain/access/period';
+import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
+import { type ChangeRecord, changeRefusals } from '@perennial/domain/change/rules';
+import { DomainError } from '@perennial/domain/errors';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import { textCursor } from '../core/cursor.ts';
+import { requestKeyExpiry } from '../core/expiry.ts';
+import { inPeriod, positionAt, reach } from '../core/reach.ts';
+import { readPage } from '../core/read-page.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { numberDrawer } from '../ticket/number.ts';
+import { requestKey } from '../ticket/open.ts';
+import { insertChange } from './insert.ts';
+import type { ChangeRepository } from './port.ts';
+import { changeKey, rowOf } from './row.ts';
+import { writeStep } from './write-step.ts';
+
+export const changeRepository = (store: StoreContext): ChangeRepository => {
+  const { rows, transact, now } = store;
+  const draw = numberDrawer(store, 'change');
+  const nextNumber = async (tenant: string): Promise<string> => `C-${await draw(tenant)}`;
+  return {
+    nextNumber,
+    async open(scope, { content, author, openedAt, request }) {
+      const { tenant } = scope;
+      const no = await nextNumber(tenant);
+      const stamps = { openedAt, updatedAt: openedAt, rev: 1 };
+      const record: ChangeRecord = { ...content, tenant, no, state: 'open', author, checks: [], ...stamps };
+      return transact(async (session) => {
+        const key = request && requestKey(scope, `change:${request.key}`);
+        const first = key === undefined ? null : await rows.requests.findOne({ _id: key }, { session });
+        if (first && first.bodyHash !== request?.bodyHash) return { kind: 'conflict' };
+        const known =
+          first && (await rows.changeRecords.findOne({ _id: changeKey(tenant, first.no) }, { session }));
+        if (known) return { kind: 'repeated', record: known.record };
+        await insertChange(rows, session, scope, record);
+        if (key !== undefined && request) {
+          const at = now();
+          const { bodyHash } = request;
+          const claimed = { _id: key, bodyHash, no, createdAt: at, expiresAt: requestKeyExpiry(at) };
+          await rows.requests.insertOne(claimed, { session });
+        }
+        return { kind: 'created', record };
+      });
+    },
+    step: (scope, no, step, { id, at, reason }) =>
+      transact(async (session) => {
+        const row = await rows.changeRecords.findOne({ _id: changeKey(scope.tenant, no) }, { session });
+        if (!row || (scope.customer !== undefined && row.customer !== scope.customer)) return undefined;
+        if (row.steps.includes(id)) return row.record;
+        const refusal = refusalOfStep(row.record, step, scope.actor.id);
+        if (refusal)
+          throw new DomainError('change.refused', `${no} is ${row.state}: ${changeRefusals[refusal]}`, {
+            errors: [{ path: '', code: refusal, message: changeRefusals[refusal] }],
+            allowed: stepsFrom(row.record.state),
+          });
+        return (await writeStep(rows, session, scope, row, { step, id, at, reason })).record;
+      }),
+    async get(scope, no) {
+      const { tenant, customer } = scope;
+      const row = await rows.changeRecords.findOne({ _id: changeKey(tenant, no) });
+      const own = row && (customer === undefined || row.customer === customer);
+      return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
+    },
+    async toAssess(at, limit) {
+      const found = await rows.changeRecords
+        .find({ remindAt: { $lte: at } })
+        .sort({ remindAt: 1, _id: 1 })
+        .limit(limit)
+        .toArray();
+      return found.map(({ record }) => record);
+    },
+    reminded: (of, letters) =>
+      transact(async (session) => {
+        const { tenant, no, customer } = of;
+        const row = await rows.changeRecords.findOne({ _id: changeKey(tenant, no) }, { session });
+        const { effectiveness } = row?.record ?? {};
+        if (!row || !effectiveness || row.record.rev !== of.rev) return;
+        await queueDeliveries(rows, session, letters);
+        const at = now();
+        const rev = of.rev + 1;
+        const record = { ...row.record, effectiveness: { ...effectiveness, remindedAt: at }, rev };
+        await rows.changeRecords.replaceOne({ _id: row._id }, rowOf(record, row), { session });
+        const noted = { type: 'change', id: no, customer, action: 'change.reminded', at, rev, record };
+        await appendAudit(rows, session, [entryOf({ tenant, actor: systemActor, requestId: no }, noted)]);
+      }),
+    async list(scope, { state, kind, customer, model, limit, cursor }) {
+      const own = reach(scope, 'change.read');
+      if (!own || (customer !== undefined && (own.customer ?? customer) !== customer)) return { items: [] };
+      const before = textCursor(cursor);
+      const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
+      return readPage(rows.changeRecords, {
+        filter: {
+          ...own,
+          ...(state === undefined ? {} : { state }),
+          ...(kind === undefined ? {} : { kind }),
+          ...(customer === undefined ? {} : { customer }),
+          ...(model === undefined ? {} : { 'record.model': model }),
+          ...(before === undefined && !scope.period
+            ? {}
+            : { position: { ...position, ...(before === undefined ? {} : { $lt: before }) } }),
+        },
+        sort: { position: -1, _id: -1 },
+        limit,
+        item: (row) => row.record,
+        mark: (row) => row.position,
+      });
+    },
+  };
+};

@@ -1,0 +1,99 @@
+import type { RecordIdentity } from '@perennial/domain/flow/identity/rules';
+import type { FlowEvent } from '@perennial/domain/flow/rules';
+import type { mongo } from 'mongoose';
+import { appendAudit } from '../audit/append.ts';
+import type { Entry } from '../audit/entry.ts';
+import { headId, readHeads } from '../audit/heads.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import type { Delivery } from '../delivery/port.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { requireContiguous, requireSameRecord } from './conflicts.ts';
+import { type FlowRef, flowEntries, streamOf } from './entries.ts';
+import type { RestoreHold, Told } from './port.ts';
+
+/** How many names are kept: what is told again is told soon, or never. */
+const remembered = 64;
+
+type FlowRow = {
+  _id: string;
+  rev: number;
+  seq: number;
+  record: RecordIdentity & { updatedAt: number };
+  told?: Told;
+  restoreHold?: RestoreHold;
+};
+
+/**
+ * Whether the run has said this after `old`. What it wrote within a task that the server never heard the end of, it goes through
+ * again: later, with more news maybe, and in fewer writes. So its events count first, and the number of its writes last.
+ */
+const isAsNew = (row: FlowRow, old: FlowRow): boolean =>
+  (row.seq - old.seq || row.record.updatedAt - old.record.updatedAt || row.rev - old.rev) >= 0;
+
+/** `isNewest`: nothing newer was written before. `missing`: events that are written now, and never again. */
+export type Flushing = { session: Session; isNewest: boolean; missing: readonly FlowEvent<string>[] };
+
+export type FlowFlush<R extends FlowRow> = {
+  collection: mongo.Collection<R>;
+  row: mongo.OptionalUnlessRequiredId<R> & R;
+  of: FlowRef;
+  record: unknown;
+  /** Events not yet confirmed as written, ascending by seq. */
+  events: readonly FlowEvent<string>[];
+  cause: Entry['cause'];
+  deliveries: readonly Delivery[];
+  /** Throw `MissingEvents` instead of leaving a gap in the run's events. */
+  contiguous?: true | undefined;
+  /** The name of what is told once, whatever its number; rows of such runs carry `told`. */
+  onceOf?: OnceOf;
+  /** What follows from it elsewhere in the store, in the same transaction. */
+  also?: (flushing: Flushing) => Promise<void>;
+};
+
+type OnceOf = (event: FlowEvent<string>) => string | undefined;
+
+const isMissing =
+  ({ seq, names }: Told, onceOf: OnceOf | undefined) =>
+  (event: FlowEvent<string>): boolean => {
+    const name = onceOf?.(event);
+    return name === undefined ? event.seq > seq : !names.includes(name);
+  };
+
+const after = (told: Told, missing: readonly FlowEvent<string>[], onceOf: OnceOf): Told => ({
+  seq: Math.max(told.seq, ...missing.filter((event) => onceOf(event) === undefined).map(({ seq }) => seq)),
+  names: [...told.names, ...missing.flatMap((event) => onceOf(event) ?? [])].slice(-remembered),
+});
+
+/** Row, events and letters of one flush in one transaction; an older one adds only events that are missing. */
+export const flushFlow = <R extends FlowRow>(
+  { rows, transact }: StoreContext,
+  { collection, row, of, record, events, cause, deliveries, contiguous, onceOf, also }: FlowFlush<R>,
+): Promise<void> =>
+  transact(async (session) => {
+    const byId = { _id: row._id } as mongo.Filter<R>;
+    const stream = streamOf(of);
+    const old = await collection.findOne(byId, { session });
+    requireSameRecord(`${of.type} ${row._id}`, old?.record, row.record);
+    const heads = await readHeads(rows, session, [stream]);
+    // A stream's numbers have no gaps: what its chain has reached is written. What was told twice made it longer than the run.
+    const reached = Math.min(heads.get(headId(stream))?.seq ?? 0, row.seq);
+    if (contiguous) requireContiguous(`${of.type} ${row._id}`, old?.seq ?? reached, { record: row, events });
+    const told = old?.told ?? { seq: reached, names: [] };
+    const missing = events.filter(isMissing(told, old?.told && onceOf));
+    const isNewest = !old || isAsNew(row, old);
+    const next = onceOf ? { ...row, told: after(told, missing, onceOf) } : row;
+    if (!old) await collection.insertOne(next, { session });
+    else if (isNewest) {
+      const { _id, ...set } = next;
+      await collection.replaceOne(byId, old.restoreHold ? { ...set, restoreHold: old.restoreHold } : set, {
+        session,
+      });
+    } else if (next.told) {
+      const set = { told: next.told };
+      await collection.updateOne(byId, { $set: set } as mongo.UpdateFilter<R>, { session });
+    }
+    await also?.({ session, isNewest, missing });
+    await appendAudit(rows, session, flowEntries(of, record, missing, cause), heads);
+    await queueDeliveries(rows, session, deliveries);
+  });

@@ -1,0 +1,37 @@
+import { migrationWork } from '@perennial/domain/entitlement/service-of';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { StoreContext } from '../core/context.ts';
+import type { Meter } from '../entitlement/meter.ts';
+import { flushFlow } from '../flow/flush.ts';
+import { readPlan } from '../flow/plans.ts';
+import { syncIssues } from '../migration-issue/sync.ts';
+import { planKind } from './plan-kind.ts';
+import type { MigrationRepository } from './port.ts';
+import { refOf, rowOf } from './row.ts';
+
+const draws = ({ outcome, rollback }: MigrationRecord): boolean =>
+  outcome === 'closed' || (outcome === 'rolled-back' && rollback?.causedBy === 'customer');
+
+export const flushMigration =
+  (store: StoreContext, meter: Meter): MigrationRepository['flush'] =>
+  async ({ workflowId, runId, record, events, deliveries, contiguous }) => {
+    const { rows, now } = store;
+    const edited = events.some(({ kind }) => kind === 'plan-edited');
+    // Plans never change: read beforehand, it is the same within.
+    const stored = edited ? await readPlan(planKind(rows), record.tenant, record.planHash) : undefined;
+    await flushFlow(store, {
+      ...{ collection: rows.migrations, row: rowOf(record), of: refOf(record), record, events, deliveries },
+      contiguous,
+      cause: { workflowId, runId },
+      also: async ({ session, isNewest }) => {
+        if (!isNewest) return;
+        await syncIssues(rows, session, record, { at: now(), plan: stored?.plan });
+        if (record.outcome === undefined) return;
+        const customers = [record.customer];
+        await meter.settle(session, record, migrationWork, {
+          customers,
+          served: draws(record) ? customers : [],
+        });
+      },
+    });
+  };

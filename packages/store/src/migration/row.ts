@@ -1,0 +1,38 @@
+import { isOver, type MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { FlowRef } from '../flow/entries.ts';
+import type { RestoreHold } from '../flow/port.ts';
+
+export type MigrationRow = {
+  /** `{tenant}/{no}` */
+  _id: string;
+  tenant: string;
+  customer: string;
+  site: string;
+  state: string;
+  open: boolean;
+  /** Opening instant and number as a text that sorts like them. */
+  position: string;
+  rev: number;
+  seq: number;
+  restoreHold?: RestoreHold;
+  record: MigrationRecord;
+};
+
+export const migrationKey = (tenant: string, no: string): string => `${tenant}/${no}`;
+
+export const rowOf = (record: MigrationRecord): MigrationRow => ({
+  _id: migrationKey(record.tenant, record.no),
+  tenant: record.tenant,
+  customer: record.customer,
+  site: record.site,
+  state: record.state,
+  open: !isOver(record),
+  position: `${String(record.openedAt).padStart(15, '0')}/${record.no}`,
+  rev: record.rev,
+  seq: record.seq,
+  record,
+});
+
+export const refOf = ({ no, tenant, customer, rev }: MigrationRecord): FlowRef => ({
+  ...{ type: 'migration', id: no, tenant, customer, rev },
+});

@@ -1,0 +1,209 @@
+/** Gathers what a report is reckoned from, as it stood at an instant, from where it was written down first. */
+import { isOf } from '@perennial/domain/attainment/in-period';
+import type { ChangeRecord } from '@perennial/domain/change/rules';
+import { headOf } from '@perennial/domain/contract/head';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { isTold } from '@perennial/domain/quarterly-report/is-told';
+import { promiseFacts } from '@perennial/domain/quarterly-report/promise-facts';
+import type {
+  ActionFact,
+  ChangeFact,
+  DrawFact,
+  PromiseFact,
+  QuarterFacts,
+  TicketFact,
+  UseFact,
+} from '@perennial/domain/quarterly-report/rules';
+import { type TicketHappening, ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { approvalKey } from '../approval/row.ts';
+import type { HoldingRow } from '../core/collections.ts';
+import type { StoreContext } from '../core/context.ts';
+import { holdingId } from '../entitlement/book.ts';
+import { everyItem } from '../every-item.ts';
+import type {
+  CalendarRepository,
+  ChangeRepository,
+  CreditRepository,
+  EntitlementRepository,
+  ImprovementRepository,
+  OversightRepository,
+  RegisterRepository,
+  TicketStory,
+} from '../ports.ts';
+import { storiesOf } from '../report/stories.ts';
+import { namesOf } from './names.ts';
+
+export type FactDeps = {
+  calendars: Pick<CalendarRepository, 'lookup'>;
+  changes: Pick<ChangeRepository, 'list'>;
+  credits: Pick<CreditRepository, 'list'>;
+  entitlements: Pick<EntitlementRepository, 'use'>;
+  registers: Pick<RegisterRepository, 'list'>;
+  improvements: Pick<ImprovementRepository, 'list'>;
+  oversight: Pick<OversightRepository, 'reviews'>;
+};
+
+type Of = { scope: Scope; contract: Contract; period: QuarterFacts['period']; until: number };
+
+/** Tickets whose events are read at once. */
+const together = 500;
+
+/** What belongs to a migration stands in that one's report. */
+const recordsOf = async ({ rows }: StoreContext, { contract, scope, period, until }: Of) => {
+  const found = await storiesOf(rows, scope, { contract, period, now: until });
+  return found.filter(({ run }) => run === undefined);
+};
+
+/** Nothing for a ticket that has reserved something at most. */
+const drawnOf = (row: HoldingRow): DrawFact | undefined => {
+  const { service, unit, holding, uncovered, rate } = row;
+  const units = holding.drawn + holding.billed + uncovered;
+  return units === 0 ? undefined : { service, unit, units, ...(rate === undefined ? {} : { rate }) };
+};
+
+type Told = { no: string; seq: number; event: TicketHappening };
+const told = { '_id': 0, 'no': 1, 'seq': 1, 'event.kind': 1, 'event.at': 1, 'event.data': 1 } as const;
+
+const ticketsOf = async (
+  { rows }: StoreContext,
+  { scope: { tenant }, until }: Of,
+  records: TicketStory[],
+): Promise<TicketFact[]> => {
+  const facts: TicketFact[] = [];
+  for (let i = 0; i < records.length; i += together) {
+    const some = records.slice(i, i + together);
+    const held = await rows.holdings.find({ _id: { $in: some.map(holdingId) } }).toArray();
+    const drawn = new Map(held.map((row) => [row.ticket, drawnOf(row)]));
+    const found = await rows.events
+      .find({ tenant, no: { $in: some.map(({ no }) => no) } })
+      .project<Told>(told)
+      .toArray();
+    const streams = Map.groupBy(
+      found.toSorted((a, b) => a.seq - b.seq),
+      ({ no }) => no,
+    );
+    for (const record of some) {
+      const events = (streams.get(record.no) ?? []).map(({ event }) => event);
+      const fact = ticketFact({ ...record, events }, until);
+      const of = drawn.get(record.no);
+      if (fact) facts.push(of ? { ...fact, drawn: of } : fact);
+    }
+  }
+  return facts;
+};
+
+const promisesOf = async (
+  { calendars }: FactDeps,
+  { scope, period, until }: Of,
+  records: TicketStory[],
+): Promise<PromiseFact[]> => {
+  const hours = records.flatMap(({ clocks }) =>
+    clocks.filter((clock) => isOf(clock, period, until)).map((clock) => clock.hours),
+  );
+  return promiseFacts(records, { period, until }, await calendars.lookup(scope.tenant, hours));
+};
+
+const useOf = async ({ entitlements }: FactDeps, { scope, contract, until }: Of): Promise<UseFact[]> => {
+  // The end itself lies in the next period already.
+  const found = await entitlements.use(scope, contract, until - 1);
+  return found.map(({ service, unit, period, limit, reserved, drawn, billed }) => ({
+    ...{ service, unit, period, limit, reserved, drawn, billed },
+  }));
+};
+
+/**
+ * When the plan behind each upgrade of a site was signed, by the number of its change. One approval may be for the sites of
+ * several customers, none of whom could read it: of it nothing but the instant is told.
+ */
+const signedAt = async (
+  { rows }: StoreContext,
+  tenant: string,
+  changes: readonly ChangeRecord[],
+): Promise<Map<string, number>> => {
+  const upgrades = changes.flatMap(({ no, source, approval }) =>
+    source?.type === 'upgrade' && approval !== undefined ? [{ no, key: approvalKey(tenant, approval) }] : [],
+  );
+  const keys = [...new Set(upgrades.map(({ key }) => key))];
+  const found = await rows.approvals.find({ _id: { $in: keys } }).toArray();
+  const approved = new Map(found.map(({ _id, record }) => [_id, record.approvedAt]));
+  return new Map(
+    upgrades.flatMap(({ no, key }) => {
+      const at = approved.get(key);
+      return at === undefined ? [] : [[no, at]];
+    }),
+  );
+};
+
+const changesOf = async (context: StoreContext, { changes }: FactDeps, of: Of): Promise<ChangeFact[]> => {
+  const all = await everyItem((page) => changes.list(of.scope, page));
+  const found = all.filter(({ endedAt, rollback }) => isTold(of, endedAt) || isTold(of, rollback?.at));
+  const signed = await signedAt(context, of.scope.tenant, found);
+  return found
+    .map(({ no, state, risk, openedAt, endedAt, rollback }) => ({
+      ...{ no, state, risk, askedAt: signed.get(no) ?? openedAt },
+      ...(endedAt === undefined ? {} : { endedAt }),
+      ...(rollback ? { rollback: { at: rollback.at, result: rollback.result } } : {}),
+    }))
+    .toReversed();
+};
+
+/** People and groups are the vendor's; those that a report names are named to its customer. */
+const vendorOf = ({ customer: _, ...wide }: Scope): Scope => wide;
+
+/** Those that were open at some time in the period. */
+const actionsOf = async (
+  { improvements, registers }: FactDeps,
+  { scope, contract, period, until }: Of,
+): Promise<ActionFact[]> => {
+  const found = await improvements.list(scope, { contract: contract.id });
+  const people =
+    found.length === 0 ? [] : await everyItem((page) => registers.list(vendorOf(scope), 'people', page));
+  return found
+    .filter(({ openedAt, closedAt = until }) => openedAt < until && period.from <= closedAt)
+    .map(({ no, what, because, owner: id, dueOn, state, outcome, openedAt }) => ({
+      ...{ no, what, dueOn, state, openedAt },
+      owner: { id, name: people.find((one) => one.id === id)?.name ?? id },
+      ...(because === undefined ? {} : { because }),
+      ...(outcome === undefined ? {} : { outcome }),
+    }));
+};
+
+const termsOf = (contract: Contract): QuarterFacts['contract'] => {
+  const { annualFee, feeAdjustment } = contract;
+  return {
+    ...headOf(contract),
+    ...(annualFee === undefined ? {} : { annualFee }),
+    ...(feeAdjustment === undefined ? {} : { feeAdjustment }),
+  };
+};
+
+/** `scope` reaches the contract's customer and nobody else: whoever asks gets the same facts. */
+export const quarterFacts =
+  (context: StoreContext, deps: FactDeps) =>
+  async (of: Of): Promise<QuarterFacts> => {
+    const { scope, contract, period, until } = of;
+    const records = await recordsOf(context, of);
+    const credits = await everyItem((page) =>
+      deps.credits.list(scope, { ...page, contract: contract.id, period: period.name }),
+    );
+    const tickets = await ticketsOf(context, of, records);
+    return {
+      v: 1,
+      contract: termsOf(contract),
+      period,
+      until,
+      tickets,
+      promises: await promisesOf(deps, of, records),
+      credits: credits
+        .map(({ id, ticket, currency, credit: { clause, state, amount } }) => ({
+          ...{ id, ticket, clause, state, amount, currency },
+        }))
+        .toReversed(),
+      use: await useOf(deps, of),
+      changes: await changesOf(context, deps, of),
+      actions: await actionsOf(deps, of),
+      reviews: await deps.oversight.reviews(scope, { contract: contract.id, period: period.name }),
+      names: await namesOf(deps.registers, vendorOf(scope), contract.customer, tickets),
+    };
+  };

@@ -1,0 +1,89 @@
+import { periodRange } from '@perennial/domain/attainment/period';
+import { DomainError } from '@perennial/domain/errors';
+import { textHash } from '@perennial/domain/migration/report/hash';
+import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
+import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { ContractRepository } from '../ports.ts';
+import { type FactDeps, quarterFacts } from './facts.ts';
+import type { QuarterlyReportRepository, ReportKey, StoredQuarterlyReport } from './port.ts';
+import { noteReview, reportReview } from './review.ts';
+import { packed, type QuarterlyRow, reportKey, sealedOf } from './row.ts';
+
+type Deps = FactDeps & { contracts: Pick<ContractRepository, 'get' | 'versionAt'> };
+
+const madeOf = (facts: QuarterFacts): StoredQuarterlyReport => {
+  const report = quarterlyReport(facts);
+  const text = canonicalize(report);
+  return { hash: textHash(text), text, report, facts };
+};
+
+export const quarterlyReportRepository = (context: StoreContext, deps: Deps): QuarterlyReportRepository => {
+  const { rows, transact, now } = context;
+  const factsOf = quarterFacts(context, deps);
+
+  /** As things stand now, or stood when the period ended. */
+  const compose = async (scope: Scope, { contract: id, period: name }: ReportKey) => {
+    const newest = await deps.contracts.get(scope, id);
+    if (!newest) return undefined;
+    const { from, to } = periodRange(name, newest.timeZone);
+    const until = Math.max(from, Math.min(now(), to));
+    const contract = (await deps.contracts.versionAt(scope, id, until - 1)) ?? newest;
+    const { tenant, requestId } = scope;
+    const reach: Scope = { tenant, customer: contract.customer, actor: systemActor, requestId };
+    return factsOf({ scope: reach, contract, period: { name, from, to }, until });
+  };
+
+  const seal: QuarterlyReportRepository['seal'] = async (scope, key) => {
+    const facts = await compose(scope, key);
+    if (!facts) return undefined;
+    const { to } = facts.period;
+    if (facts.until < to)
+      throw new DomainError(
+        'report.early',
+        `${key.period} ends at ${new Date(to).toISOString()}: seal it then`,
+      );
+    const { hash, text } = madeOf(facts);
+    return transact(async (session) => {
+      const _id = reportKey(scope, key);
+      const first = await rows.quarterlyReports.findOne({ _id }, { session });
+      if (first?.review?.state === 'returned')
+        return sealedOf(
+          await noteReview(context, session, scope, first, { ...first.review, state: 'open', at: now() }),
+        );
+      if (first) return sealedOf(first);
+      const { tenant } = scope;
+      const { customer } = facts.contract;
+      const sealedAt = now();
+      const row: QuarterlyRow = {
+        ...{ _id, tenant, customer, hash, sealedAt },
+        text: packed(text),
+        facts: packed(canonicalize(facts)),
+      };
+      await rows.quarterlyReports.insertOne(row, { session });
+      const noted = {
+        ...{ type: 'quarterly-report', id: `${key.contract}.${key.period}`, customer },
+        ...{ action: 'quarterly-report.sealed', at: sealedAt, record: facts },
+        changes: [{ path: '/hash', old: null, new: hash }],
+      };
+      await appendAudit(rows, session, [entryOf(scope, noted)]);
+      return sealedOf(row);
+    });
+  };
+
+  return {
+    ...reportReview(context, seal),
+    seal,
+    async read(scope, key) {
+      if (!(await deps.contracts.get(scope, key.contract))) return undefined;
+      const row = await rows.quarterlyReports.findOne({ _id: reportKey(scope, key) });
+      if (row) return sealedOf(row);
+      const facts = await compose(scope, key);
+      return facts && madeOf(facts);
+    },
+  };
+};

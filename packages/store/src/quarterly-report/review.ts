@@ -1,0 +1,104 @@
+/** A sealed report on its way to the customer: asked signatures for, returned or sent. */
+import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
+import { reviewGate, reviewNumber } from '@perennial/domain/quarterly-report/review';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import { endOf, startOf } from '../contract/effective.ts';
+import { contractKey } from '../contract/write.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../number/guard.ts';
+import type { DueReport, QuarterlyReportRepository, ReportKey, ReportReview } from './port.ts';
+import { type QuarterlyRow, reportKey, sealedOf } from './row.ts';
+
+type Review = Pick<QuarterlyReportRepository, 'due' | 'review' | 'reviewed'>;
+
+/** Writes where the report stands now, with its audit event. */
+export const noteReview = async (
+  { rows }: Pick<StoreContext, 'rows'>,
+  session: Session,
+  scope: Scope,
+  row: QuarterlyRow,
+  review: ReportReview,
+): Promise<QuarterlyRow> => {
+  const next = { ...row, review };
+  await rows.quarterlyReports.replaceOne({ _id: row._id }, next, { session });
+  const { state, at, approval } = review;
+  const noted = {
+    ...{ type: 'quarterly-report', id: row._id.split('/').slice(1).join('.'), customer: row.customer },
+    ...{ action: `quarterly-report.${state}`, at, record: { hash: row.hash, review } },
+    changes: [{ path: '/review', old: row.review?.state ?? null, new: { state, approval } }],
+  };
+  await appendAudit(rows, session, [entryOf(scope, noted)]);
+  return next;
+};
+
+export const reportReview = (
+  context: Guarded<StoreContext>,
+  seal: QuarterlyReportRepository['seal'],
+): Review => {
+  const { rows, transact, now, numbers = numberGuard() } = context;
+
+  /** Whether the contract was here before the quarter ended: of an older one nothing was measured. */
+  const isDue = async ({ tenant, contract: id, period }: DueReport, to: number): Promise<boolean> => {
+    const first = await rows.contracts.findOne({ _id: contractKey(tenant, id, 1) });
+    if (!first || first.createdAt >= to) return false;
+    const report = await rows.quarterlyReports.findOne(
+      { _id: reportKey({ tenant }, { contract: id, period }) },
+      { projection: { review: 1 } },
+    );
+    return report?.review === undefined || report.review.state === 'open';
+  };
+
+  return {
+    async due(limit) {
+      const at = now();
+      const found: DueReport[] = [];
+      const open = await rows.quarterlyReports.find({ 'review.state': 'open' }).limit(limit).toArray();
+      for (const { _id } of open) {
+        const [tenant = '', contract = '', period = ''] = _id.split('/');
+        found.push({ tenant, contract, period });
+      }
+      for await (const { tenant, id, contract } of rows.contracts.find({ latest: true })) {
+        if (found.length >= limit) break;
+        const period = lastQuarter(at, contract.timeZone);
+        const { from, to } = periodRange(period, contract.timeZone);
+        const due = { tenant, contract: id, period };
+        const isKnown = found.some((one) => JSON.stringify(one) === JSON.stringify(due));
+        if (!isKnown && startOf(contract) < to && from < endOf(contract) && (await isDue(due, to)))
+          found.push(due);
+      }
+      return found;
+    },
+
+    async review(scope, key) {
+      if (!(await seal(scope, key))) return undefined;
+      const series = attemptSeries(scope.tenant, key.contract, reviewGate(key.period));
+      const issued = await highestAttempt(numbers, series);
+      const reviewed = await transact(async (session) => {
+        const row = await rows.quarterlyReports.findOne({ _id: reportKey(scope, key) }, { session });
+        if (!row) return undefined;
+        const before = row.review;
+        if (before && before.state !== 'open') return { ...sealedOf(row), review: before };
+        const attempt = Math.max(before?.attempt ?? 0, issued) + 1;
+        const approval = reviewNumber(key.contract, key.period, attempt);
+        const review: ReportReview = { state: 'asked', attempt, approval, at: now() };
+        return { ...sealedOf(await noteReview(context, session, scope, row, review)), review };
+      });
+      if (reviewed) numbers.record(series, reviewed.review.attempt);
+      return reviewed;
+    },
+
+    reviewed: (scope, key: ReportKey, { approval, state, letters }) =>
+      transact(async (session) => {
+        const row = await rows.quarterlyReports.findOne({ _id: reportKey(scope, key) }, { session });
+        const { review } = row ?? {};
+        // Written before, by an attempt whose answer was lost.
+        if (!row || review?.state !== 'asked' || review.approval !== approval) return;
+        await queueDeliveries(rows, session, letters);
+        await noteReview(context, session, scope, row, { ...review, state, at: now() });
+      }),
+  };
+};

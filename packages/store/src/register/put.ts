@@ -1,0 +1,166 @@
+import { DomainError } from '@perennial/domain/errors';
+import { requireReason } from '@perennial/domain/reason/wanted';
+import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { canonicalize } from '../core/canonicalize.ts';
+import type { Rows } from '../core/collections.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { refuseErased } from '../erasure/refuse-erased.ts';
+import type { Wrapper } from '../secret/wrap.ts';
+import { placeSecret } from '../webhook/place.ts';
+import { secretSealer, withoutSecret } from '../webhook/sealed.ts';
+import { fieldChanges } from './changes-of.ts';
+import { keepInstalled, olderThan } from './installed.ts';
+import type { FieldChange, ImportOptions, PutResult } from './port.ts';
+import { checkReferences, registerKey } from './references.ts';
+import { type RowWrite, writeRows } from './write-row.ts';
+
+/** Rows per round trip. */
+const batchRows = 1_000;
+
+/** MongoDB aborts a transaction that outgrows its cache: with 1 GB, at about 40,000 rows and their audit events. */
+const transactionRows = 5_000;
+
+/** A large commit may take longer than the usual budget to be confirmed. */
+const largeBudgetMs = 30_000;
+
+const slicesOf = <T>(items: readonly T[], size: number): T[][] =>
+  Array.from({ length: Math.ceil(items.length / size) }, (_, i) => items.slice(i * size, (i + 1) * size));
+
+type Outcome = Required<PutResult> & { changes: FieldChange[] };
+
+const resultOf = (outcomes: Outcome[]): PutResult & { changes?: FieldChange[] } => {
+  const sum = (count: 'created' | 'updated' | 'unchanged') => outcomes.reduce((n, one) => n + one[count], 0);
+  const secrets = outcomes.flatMap((one) => Object.entries(one.secrets));
+  const older = outcomes.flatMap((one) => one.older);
+  const changes = outcomes.flatMap((one) => one.changes);
+  return {
+    ...{ created: sum('created'), updated: sum('updated'), unchanged: sum('unchanged') },
+    ...(secrets.length === 0 ? {} : { secrets: Object.fromEntries(secrets) }),
+    ...(older.length === 0 ? {} : { older }),
+    ...(changes.length === 0 ? {} : { changes }),
+  };
+};
+
+const interrupted = (cause: unknown, stored: number): DomainError =>
+  new DomainError(
+    cause instanceof DomainError ? cause.code : 'store.unavailable',
+    `the import failed after its first ${stored} rows were stored (${cause instanceof DomainError ? cause.message : 'the store failed'}); import the same file again to complete it`,
+    {},
+    { cause },
+  );
+
+const hiddenSecret = '(hidden)';
+
+export const importRows =
+  ({ rows, transact, now }: StoreContext, wrapper: Wrapper | undefined) =>
+  async <N extends RegisterName>(
+    scope: Scope,
+    register: N,
+    given: RegisterRow<N>[],
+    { reason, dryRun = false, basedOn }: ImportOptions,
+  ) => {
+    const { tenant } = scope;
+    await checkReferences(rows, tenant, register, given);
+    const secretOf = placeSecret(secretSealer(wrapper), now);
+    const customerOfSite = new Map<string, string>();
+    if (given.some((row) => 'site' in row && !('customer' in row)))
+      for await (const site of rows.registers.find({ tenant, register: 'sites' }))
+        if (site.customer) customerOfSite.set(site.id, site.customer);
+
+    const checkUnchanged = (id: string, stored: unknown): void => {
+      if (basedOn === undefined) return;
+      const current = stored === undefined ? null : registers[register].parse(stored);
+      if (canonicalize(current) !== canonicalize(basedOn.get(id) ?? null))
+        throw new DomainError(
+          'register.conflict',
+          `${register}/${id} was changed during the import; import the file again`,
+        );
+    };
+
+    /** Undefined if the row stays as it is. */
+    const planWrite = (one: RegisterRow<N>, found: Rows['registers'] | undefined) => {
+      const { id } = one;
+      const old = found && { ...found, row: withoutSecret(found.row) };
+      checkUnchanged(id, old?.row);
+      const row = keepInstalled(register, withoutSecret(one), found?.row);
+      const sealing =
+        register === 'webhooks'
+          ? secretOf({ tenant, id }, found, 'secret' in one ? one.secret : undefined)
+          : undefined;
+      if (found && canonicalize(found.row) === canonicalize(row) && sealing?.change === undefined)
+        return undefined;
+      if (found && !dryRun) requireReason(reason, `${register}/${id} is there already`);
+      const site = 'site' in one ? one.site : undefined;
+      const named = 'customer' in one ? one.customer : undefined;
+      const customer =
+        register === 'customers'
+          ? id
+          : (named ?? (site === undefined ? undefined : customerOfSite.get(site)));
+      const next = {
+        ...{ _id: registerKey(tenant, register, id), tenant, register, id },
+        ...(customer ? { customer } : {}),
+        ...(site ? { site } : {}),
+        row,
+        rev: (old?.rev ?? 0) + 1,
+        ...(sealing ? { sealed: sealing.sealed } : {}),
+      };
+      const write: RowWrite = {
+        next,
+        old,
+        by: scope,
+        at: now(),
+        reason,
+        more: sealing?.change ? [sealing.change] : [],
+      };
+      return { write, sealing };
+    };
+
+    const run = async (session: Session, part: RegisterRow<N>[], store: boolean): Promise<Outcome> => {
+      const counts = { created: 0, updated: 0, unchanged: 0 };
+      const secrets: Record<string, string> = {};
+      const older: string[] = [];
+      const changes: FieldChange[] = [];
+      for (const batch of slicesOf(part, batchRows)) {
+        const ids = batch.map(({ id }) => id);
+        if (register === 'people') await refuseErased(rows, session, tenant, ids);
+        const keys = ids.map((id) => registerKey(tenant, register, id));
+        const found = await rows.registers.find({ _id: { $in: keys } }, { session }).toArray();
+        const stored = new Map<string, Rows['registers']>(found.map((one) => [one.id, one]));
+        const writes: RowWrite[] = [];
+        for (const one of batch) {
+          const { id } = one;
+          const { write, sealing } = planWrite(one, stored.get(id)) ?? {};
+          counts[write === undefined ? 'unchanged' : write.old ? 'updated' : 'created'] += 1;
+          if (write === undefined) continue;
+          writes.push(write);
+          stored.set(id, write.next);
+          if (sealing?.made !== undefined && !dryRun) secrets[id] = sealing.made;
+          if (write.old === undefined) continue;
+          older.push(...olderThan(register, write.next.row, write.old.row));
+          for (const change of fieldChanges(write.old.row, write.next.row)) changes.push({ id, ...change });
+          if (sealing?.change) changes.push({ id, field: 'secret', old: hiddenSecret, new: hiddenSecret });
+        }
+        if (store) await writeRows(rows, session, writes);
+      }
+      return { ...counts, secrets, older, changes };
+    };
+
+    const parts = slicesOf(given, transactionRows);
+    const outcomes: Outcome[] = [];
+    // Whatever would refuse a later part must be found before the first one is written.
+    if (dryRun || parts.length > 1)
+      for (const part of parts) outcomes.push(await transact((session) => run(session, part, false)));
+    if (dryRun) return resultOf(outcomes);
+    for (const [i, part] of parts.entries())
+      try {
+        outcomes[i] = await transact(
+          (session) => run(session, part, true),
+          part.length > batchRows ? largeBudgetMs : undefined,
+        );
+      } catch (error) {
+        throw i === 0 ? error : interrupted(error, i * transactionRows);
+      }
+    return resultOf(outcomes);
+  };

@@ -1,0 +1,97 @@
+import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { mongo } from 'mongoose';
+import { rowsById, sharedRead } from '../core/batch.ts';
+import type { Rows } from '../core/collections.ts';
+import type { StoreContext } from '../core/context.ts';
+import { pageOf, textCursor } from '../core/cursor.ts';
+import type { RegisterRepository } from '../ports.ts';
+import type { Wrapper } from '../secret/wrap.ts';
+import { withoutSecret } from '../webhook/sealed.ts';
+import { importRows } from './put.ts';
+import { referenceFaults, registerKey } from './references.ts';
+import { removeRow } from './remove.ts';
+
+/** What a customer may read: what is its own, and the modules' names. */
+const forCustomers: Record<RegisterName, 'own' | 'all' | 'none'> = {
+  customers: 'own',
+  sites: 'own',
+  interfaces: 'own',
+  changes: 'own',
+  modules: 'all',
+  groups: 'none',
+  people: 'none',
+  rotas: 'none',
+  webhooks: 'none',
+  // Most hold for every customer: who plans for one looks them up in its place.
+  freezes: 'none',
+  'version-plans': 'own',
+  'alert-severities': 'none',
+};
+
+const visible = (scope: Scope, register: RegisterName, row: Rows['registers']): boolean => {
+  if (scope.customer === undefined) return true;
+  const rule = forCustomers[register];
+  return rule === 'all' || (rule === 'own' && row.customer === scope.customer);
+};
+
+/** Rows were parsed when they were put; parsing again turns what is stored into the type it had. */
+const rowOf = <N extends RegisterName>(register: N, stored: Rows['registers']): RegisterRow<N> =>
+  registers[register].parse(withoutSecret(stored.row)) as RegisterRow<N>;
+
+export const registerRepository = (store: StoreContext, wrapper: Wrapper | undefined): RegisterRepository => {
+  const { rows } = store;
+  const byId = rowsById((ids) => rows.registers.find({ _id: { $in: ids } }).toArray());
+  const listed = sharedRead(({ filter, limit }: { filter: mongo.Filter<Rows['registers']>; limit: number }) =>
+    rows.registers
+      .find(filter)
+      .sort({ id: 1, _id: 1 })
+      .limit(limit + 1)
+      .toArray(),
+  );
+  const write = importRows(store, wrapper);
+  return {
+    async get(scope, register, id) {
+      const found = await byId(registerKey(scope.tenant, register, id));
+      return found && visible(scope, register, found) ? rowOf(register, found) : undefined;
+    },
+    async getMany(scope, register, ids) {
+      const found = new Map<string, RegisterRow<typeof register>>();
+      const keys = ids.map((id) => registerKey(scope.tenant, register, id));
+      for await (const stored of rows.registers.find({ _id: { $in: keys } }))
+        if (visible(scope, register, stored)) found.set(stored.id, rowOf(register, stored));
+      return found;
+    },
+    async list(scope, register, { limit, cursor, where }) {
+      if (scope.customer !== undefined && forCustomers[register] === 'none') return { items: [] };
+      const after = textCursor(cursor);
+      const own =
+        scope.customer !== undefined && forCustomers[register] === 'own' ? scope.customer : undefined;
+      if (own !== undefined && where?.customer !== undefined && where.customer !== own) return { items: [] };
+      const customer = own ?? where?.customer;
+      const found = await listed({
+        filter: {
+          tenant: scope.tenant,
+          register,
+          ...(after === undefined ? {} : { id: { $gt: after } }),
+          ...(customer === undefined ? {} : { customer }),
+          ...(where?.site === undefined ? {} : { site: where.site }),
+        },
+        limit,
+      });
+      return pageOf(
+        found,
+        limit,
+        (r) => rowOf(register, r),
+        (r) => r.id,
+      );
+    },
+    faults: ({ tenant }, register, given) => referenceFaults(rows, tenant, register, given),
+    async put(scope, register, given, reason) {
+      const { changes: _, ...result } = await write(scope, register, given, { reason });
+      return result;
+    },
+    import: write,
+    remove: removeRow(store),
+  };
+};

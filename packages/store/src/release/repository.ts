@@ -1,0 +1,107 @@
+import { DomainError } from '@perennial/domain/errors';
+import { requireReason } from '@perennial/domain/reason/wanted';
+import { dependencyCycle } from '@perennial/domain/release/dependencies';
+import { type Release, type ReleaseRef, releaseId } from '@perennial/domain/release/rules';
+import { compareVersions } from '@perennial/domain/release/versions';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import { canonicalize } from '../core/canonicalize.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { changesOf } from '../register/changes-of.ts';
+import type { ReleaseRepository } from './port.ts';
+import type { ReleaseRow } from './row.ts';
+
+export const keyOf = (tenant: string, ref: ReleaseRef): string => `${tenant}/${releaseId(ref)}`;
+
+const isShown = ({ customer }: Scope, { state }: Release): boolean =>
+  customer === undefined || state !== 'draft';
+
+const byVersion = (a: Release, b: Release): number =>
+  a.product === b.product ? compareVersions(b.version, a.version) : a.product < b.product ? -1 : 1;
+
+const refuseCycle = (release: Release, others: Release[]): void => {
+  const cycle = dependencyCycle(
+    release,
+    others.filter((one) => one.state !== 'withdrawn'),
+  );
+  if (!cycle) return;
+  const message = `${cycle.join(' needs ')}: none of them could be installed first; widen a range, or drop one dependency`;
+  throw new DomainError('request.invalid', message, {
+    errors: [{ path: '/dependsOn', code: 'cycle', message }],
+  });
+};
+
+export const releaseRepository = ({ rows, transact, now }: StoreContext): ReleaseRepository => {
+  const write = async (
+    session: Session,
+    scope: Scope,
+    { release, action, reason }: { release: Release; action: string; reason: string | undefined },
+    old: ReleaseRow | null,
+  ): Promise<void> => {
+    const { tenant } = scope;
+    const rev = (old?.rev ?? 0) + 1;
+    const _id = keyOf(tenant, release);
+    const row: ReleaseRow = { _id, tenant, product: release.product, state: release.state, rev, release };
+    if (old) await rows.releases.replaceOne({ _id }, row, { session });
+    else await rows.releases.insertOne(row, { session });
+    const changes = changesOf(old?.release, release);
+    const noted = { type: 'release', id: releaseId(release), action, at: now(), rev, changes, reason };
+    await appendAudit(rows, session, [entryOf(scope, { ...noted, record: release })]);
+  };
+  return {
+    put: (scope, release, reason) =>
+      transact(async (session) => {
+        const old = await rows.releases.findOne({ _id: keyOf(scope.tenant, release) }, { session });
+        if (old && canonicalize(old.release) === canonicalize(release))
+          return { outcome: 'unchanged', release };
+        if (old && old.state !== 'draft')
+          throw new DomainError(
+            'register.conflict',
+            `${releaseId(release)} is ${old.state}, and what it holds is not what was given: give the release a new version`,
+          );
+        if (old) requireReason(reason, `a draft of ${releaseId(release)} is there already`);
+        const others = await rows.releases.find({ tenant: scope.tenant }, { session }).toArray();
+        refuseCycle(
+          release,
+          others.map((row) => row.release),
+        );
+        const action = release.state === 'released' ? 'release.released' : 'release.drafted';
+        await write(session, scope, { release, action, reason }, old);
+        return { outcome: old ? 'updated' : 'created', release };
+      }),
+    async get(scope, ref) {
+      const found = await rows.releases.findOne({ _id: keyOf(scope.tenant, ref) });
+      return found && isShown(scope, found.release) ? found.release : undefined;
+    },
+    async list(scope, { product, kind, state } = {}) {
+      const { tenant } = scope;
+      const found = await rows.releases
+        .find({
+          tenant,
+          ...(product === undefined ? {} : { product }),
+          ...(state === undefined ? {} : { state }),
+        })
+        .toArray();
+      return found
+        .map((row) => row.release)
+        .filter((release) => isShown(scope, release) && (kind === undefined || release.kind === kind))
+        .toSorted(byVersion);
+    },
+    withdraw: (scope, ref, reason) =>
+      transact(async (session) => {
+        const old = await rows.releases.findOne({ _id: keyOf(scope.tenant, ref) }, { session });
+        if (!old) return undefined;
+        if (old.state === 'withdrawn') return old.release;
+        if (old.state === 'draft')
+          throw new DomainError(
+            'register.conflict',
+            `${releaseId(ref)} is a draft: nobody can install it, so there is nothing to withdraw`,
+          );
+        const release: Release = { ...old.release, state: 'withdrawn' };
+        await write(session, scope, { release, action: 'release.withdrawn', reason }, old);
+        return release;
+      }),
+  };
+};

@@ -1,0 +1,105 @@
+/** Each upgrade of a site is a change to its customer's system: it stands in their register from before it is made to its end. */
+import type { ChangeRecord } from '@perennial/domain/change/rules';
+import type { FlowEvent } from '@perennial/domain/flow/rules';
+import { siteRow } from '@perennial/domain/register/site';
+import { systemActor } from '@perennial/domain/scope/rules';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { contentOfUpgrade } from '@perennial/domain/upgrade/run/change';
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { stepsAfterSite } from '@perennial/domain/upgrade/site/change';
+import {
+  type SiteEvent,
+  type SiteEventKind,
+  type SiteUpgrade,
+  siteOutcomes,
+} from '@perennial/domain/upgrade/site/rules';
+import { insertChange } from '../change/insert.ts';
+import { writeStep } from '../change/write-step.ts';
+import type { Collections } from '../core/collections.ts';
+import type { Flushing } from '../flow/flush.ts';
+import type { StoredText } from '../flow/port.ts';
+import { registerKey } from '../register/references.ts';
+import { upgradeKey } from '../upgrade/row.ts';
+import { siteKey } from './row.ts';
+
+/** Whether a site may need an entry for what begins now; one that has its entry needs no other. */
+export const mayNeedEntry = ({ wave, rollback }: SiteUpgrade, events: readonly SiteEvent[]): boolean =>
+  wave > 0 &&
+  events.some(
+    ({ kind }) =>
+      kind === 'begun' ||
+      kind === 'retried' ||
+      (kind === 'rollback-called' && rollback?.fromService === true),
+  );
+
+const calls: readonly string[] = ['begun', 'retried', 'rollback-called'] satisfies SiteEventKind[];
+const ends: readonly string[] = siteOutcomes;
+
+/** News that an entry may follow: of all others the register is not asked. Whoever is touched for the first time is drained. */
+const isFollowed = ({ kind, data }: FlowEvent<string>): boolean =>
+  calls.includes(kind) || ends.includes(kind) || (kind === 'stage-entered' && data.stage === 'drain');
+
+export type Affected = Pick<ChangeRecord, 'modules' | 'items'>;
+
+/** What an upgrade of a product touches there: the modules in use, and the interfaces, servers, settings and customizations. */
+export const affectedAt = async (
+  { registers }: Collections,
+  { tenant, site: id }: Pick<SiteUpgrade, 'tenant' | 'site'>,
+  product: string,
+): Promise<Affected> => {
+  const [stored, interfaces] = await Promise.all([
+    registers.findOne({ _id: registerKey(tenant, 'sites', id) }),
+    registers.find({ tenant, register: 'interfaces', site: id }).toArray(),
+  ]);
+  // Taken from the register meanwhile: the change stands all the same.
+  if (!stored) return { modules: [], items: [] };
+  const { modules, items = [], customizations = [] } = siteRow.parse(stored.row);
+  const own = customizations.filter((one) => one.product === product);
+  return { modules, items: [...interfaces, ...items, ...own].map((one) => one.id) };
+};
+
+export type Numbered = { plan: StoredText<UpgradePlan>; no: string; affected: Affected };
+
+const entryOf = (
+  { tenant, customer, site, upgrade, planHash }: SiteUpgrade,
+  run: UpgradeRecord,
+  { no, plan: { plan }, affected }: Numbered,
+  at: number,
+): ChangeRecord => {
+  const isItsOwn = (one: UpgradeRecord['approvals'][number]): boolean =>
+    one.gate === 'plan' && one.state === 'executing' && one.planHash === planHash;
+  const approval = run.approvals.findLast(isItsOwn)?.no;
+  return {
+    ...contentOfUpgrade({ ...run, no: upgrade }, plan, { ...affected, sites: [site] }, true),
+    ...{ tenant, no, customer, state: 'approved', author: run.author, checks: [] },
+    ...(approval === undefined ? {} : { approval }),
+    ...{ openedAt: at, updatedAt: at, rev: 1 },
+  };
+};
+
+/** `next`: for the entry, where there is none under way. */
+export const noteChange = async (
+  rows: Collections,
+  { session, missing, isNewest }: Flushing,
+  record: SiteUpgrade,
+  at: number,
+  next: Numbered | undefined,
+): Promise<void> => {
+  const { tenant, upgrade, site, wave, workflow } = record;
+  if (wave === 0 || !isNewest || !missing.some(isFollowed)) return;
+  const run = await rows.upgrades.findOne({ _id: upgradeKey(tenant, upgrade) }, { session });
+  if (!run) return;
+  const cause = { tenant, actor: systemActor, requestId: workflow.id };
+  const of = siteKey(tenant, upgrade, site);
+  const entries = await rows.changeRecords.find({ of }, { session }).toArray();
+  let row = entries.find(({ record: { endedAt } }) => endedAt === undefined);
+  if (!row && next)
+    row = await insertChange(rows, session, cause, entryOf(record, run.record, next, at), { of });
+  if (!row) return;
+  for (const step of stepsAfterSite(row.record, record, run.record.author))
+    row = await writeStep(rows, session, cause, row, {
+      step,
+      id: `${site}/${record.rev}/${step.name}`,
+      at,
+    });
+};

@@ -1,0 +1,44 @@
+import { siteRow } from '@perennial/domain/register/site';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { Collections } from '../core/collections.ts';
+import type { Flushing } from '../flow/flush.ts';
+import { registerKey } from '../register/references.ts';
+import { writeRow } from '../register/write-row.ts';
+import { upgradeKey } from '../upgrade/row.ts';
+
+const actor: Scope['actor'] = systemActor;
+
+/** What a site has once its upgrade has ended so; undefined for an end that proves nothing. */
+const versionAfter = ({ missing }: Flushing, { from, to }: SiteUpgrade): string | undefined => {
+  const end = missing.findLast(({ kind }) => kind === 'done' || kind === 'rolled-back');
+  if (!end) return undefined;
+  return end.kind === 'done' ? to : from;
+};
+
+/** The register of sites learns what is installed by the same transaction that ends the site's upgrade, and once only. */
+export const noteInstalled = async (
+  rows: Collections,
+  flushing: Flushing,
+  record: SiteUpgrade,
+  at: number,
+): Promise<void> => {
+  const version = versionAfter(flushing, record);
+  if (version === undefined) return;
+  const { tenant, upgrade, site } = record;
+  const { session } = flushing;
+  const run = await rows.upgrades.findOne({ _id: upgradeKey(tenant, upgrade) }, { session });
+  const old = await rows.registers.findOne({ _id: registerKey(tenant, 'sites', site) }, { session });
+  // Taken from the register meanwhile: nobody asks any more.
+  if (!run || !old) return;
+  const { product } = run.record.release;
+  const row = siteRow.parse(old.row);
+  const { installed = [] } = row;
+  if (installed.some((one) => one.product === product && one.version === version)) return;
+  const others = installed.filter((one) => one.product !== product);
+  await writeRow(rows, session, {
+    next: { ...old, row: { ...row, installed: [...others, { product, version }] }, rev: old.rev + 1 },
+    ...{ old, by: { actor, requestId: record.workflow.id }, at },
+    reason: `${upgrade} has brought it to ${product} ${version}`,
+  });
+};

@@ -1,0 +1,80 @@
+import type { FlowEvent } from '@perennial/domain/flow/rules';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { plannedSite } from '@perennial/domain/upgrade/site/planned';
+import type { SiteEventKind, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { appendAudit } from '../audit/append.ts';
+import type { StoreContext } from '../core/context.ts';
+import { flowEntries } from '../flow/entries.ts';
+import type { SitePlan, SiteUpgradeRepository } from './port.ts';
+import { refOf, rowOf, siteKey } from './row.ts';
+
+/** Rows of one transaction. */
+const atOnce = 100;
+
+const actor = { id: systemActor.id, kind: systemActor.kind } as const;
+
+type Planned = { tenant: string; upgrade: string; planHash: string; at: number };
+
+type Change = { record: SiteUpgrade; event: FlowEvent<SiteEventKind> };
+
+/** The record one event further. */
+const moved = (
+  record: SiteUpgrade,
+  kind: SiteEventKind,
+  at: number,
+  about: Partial<FlowEvent<SiteEventKind>>,
+): Change => {
+  const seq = record.seq + 1;
+  return {
+    record: { ...record, seq, rev: record.rev + 1, updatedAt: at },
+    event: { seq, kind, at, actor, data: {}, ...about },
+  };
+};
+
+/** What the plan says of a site that is there already; undefined where that is nothing new. */
+const changeOf = (
+  old: SiteUpgrade | undefined,
+  site: SitePlan | undefined,
+  { at, ...named }: Planned,
+  reason: string,
+): Change | undefined => {
+  const { planHash } = named;
+  const data = { wave: site?.wave ?? 0, plan: planHash };
+  if (!old) return site && moved(plannedSite({ ...site, ...named }, at), 'planned', at, { data });
+  // Where it is rehearsed, each rehearsal follows the plan as it is by then.
+  const isBound = old.state !== 'planned' && !(old.wave === 0 && old.outcome !== undefined);
+  if (isBound) return undefined;
+  if (!site) return moved({ ...old, state: 'skipped', outcome: 'skipped' }, 'skipped', at, { reason });
+  const isSame = old.planHash === planHash && old.wave === site.wave && old.from === site.from;
+  return isSame ? undefined : moved({ ...old, ...site, planHash }, 'planned', at, { data });
+};
+
+export const planSites =
+  ({ rows, transact, now }: StoreContext): SiteUpgradeRepository['plan'] =>
+  async (tenant, upgrade, { planHash, sites, reason }) => {
+    const wanted = new Map(sites.map((site) => [site.site, site]));
+    const known = await rows.siteUpgrades
+      .find({ tenant, upgrade })
+      .project<{ site: string }>({ site: 1 })
+      .toArray();
+    const names = [...new Set([...wanted.keys(), ...known.map(({ site }) => site)])];
+    for (let from = 0; from < names.length; from += atOnce) {
+      const part = names.slice(from, from + atOnce);
+      await transact(async (session) => {
+        const of = { tenant, upgrade, planHash, at: now() };
+        const ids = part.map((site) => siteKey(tenant, upgrade, site));
+        const found = await rows.siteUpgrades.find({ _id: { $in: ids } }, { session }).toArray();
+        const old = new Map(found.map(({ site, record }) => [site, record]));
+        const changes = part.flatMap((site) => changeOf(old.get(site), wanted.get(site), of, reason) ?? []);
+        const entries = changes.flatMap(({ record, event }) =>
+          flowEntries(refOf(record), record, [event], { workflowId: `upgrade/${tenant}/${upgrade}` }),
+        );
+        for (const { record } of changes) {
+          const { _id, ...set } = rowOf(record);
+          if (old.has(record.site)) await rows.siteUpgrades.replaceOne({ _id }, set, { session });
+          else await rows.siteUpgrades.insertOne({ _id, ...set }, { session });
+        }
+        await appendAudit(rows, session, entries);
+      });
+    }
+  };

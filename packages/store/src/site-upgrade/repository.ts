@@ -1,0 +1,79 @@
+import { isWithinPeriod } from '@perennial/domain/access/period';
+import { onceOf, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { StoreContext } from '../core/context.ts';
+import { textCursor } from '../core/cursor.ts';
+import { reach } from '../core/reach.ts';
+import { readPage } from '../core/read-page.ts';
+import type { Meter } from '../entitlement/meter.ts';
+import { flushFlow } from '../flow/flush.ts';
+import { readPlan } from '../flow/plans.ts';
+import { numberDrawer } from '../ticket/number.ts';
+import { upgradePlans } from '../upgrade/plans.ts';
+import { claimSite } from './claim.ts';
+import { noteEvidence, readEvidence } from './evidence.ts';
+import { affectedAt, mayNeedEntry, type Numbered, noteChange } from './note-change.ts';
+import { noteCounts } from './note-counts.ts';
+import { noteInstalled } from './note-installed.ts';
+import { planSites } from './plan.ts';
+import type { SiteUpgradeRepository } from './port.ts';
+import { refOf, rowOf, siteKey } from './row.ts';
+
+export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUpgradeRepository => {
+  const { rows, now } = store;
+  const draw = numberDrawer(store, 'change');
+  /** Read and drawn outside the transaction; where it turns out not to be needed, a number is left out. */
+  const nextEntry = async (record: SiteUpgrade): Promise<Numbered | undefined> => {
+    const { tenant, planHash } = record;
+    const plan = await readPlan(upgradePlans(rows), tenant, planHash);
+    if (!plan) return undefined;
+    const affected = await affectedAt(rows, record, plan.plan.release.product);
+    return { plan, affected, no: `C-${await draw(tenant)}` };
+  };
+  return {
+    plan: planSites(store),
+    claim: claimSite(store),
+    async flush({ workflowId, runId, record, events, deliveries }) {
+      const next = mayNeedEntry(record, events) ? await nextEntry(record) : undefined;
+      return flushFlow(store, {
+        collection: rows.siteUpgrades,
+        row: rowOf(record),
+        of: refOf(record),
+        record,
+        events,
+        cause: { workflowId, runId },
+        deliveries,
+        onceOf,
+        also: async (flushing) => {
+          await noteInstalled(rows, flushing, record, now());
+          await noteCounts(rows, flushing, record, meter);
+          await noteChange(rows, flushing, record, now(), next);
+        },
+      });
+    },
+    async get(scope, upgrade, site) {
+      const row = await rows.siteUpgrades.findOne({ _id: siteKey(scope.tenant, upgrade, site) });
+      const own = row && (scope.customer === undefined || row.customer === scope.customer);
+      return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
+    },
+    async list(scope, upgrade, { wave, state, limit, cursor }) {
+      const own = reach(scope, 'upgrade.read');
+      if (!own) return { items: [] };
+      const after = textCursor(cursor);
+      return readPage(rows.siteUpgrades, {
+        filter: {
+          ...own,
+          upgrade,
+          ...(wave === undefined ? {} : { wave }),
+          ...(state === undefined ? {} : { state }),
+          ...(after === undefined ? {} : { position: { $gt: after } }),
+        },
+        sort: { position: 1, _id: 1 },
+        limit,
+        item: (row) => row.record,
+        mark: (row) => row.position,
+      });
+    },
+    noteEvidence: noteEvidence(store),
+    evidence: readEvidence(store),
+  };
+};

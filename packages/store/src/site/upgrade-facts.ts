@@ -1,0 +1,86 @@
+/** Everything the check of an upgrade's plan has to know, read from the registers as they are now. */
+import { earliestStart, noticeKindOf } from '@perennial/domain/change-notice/periods';
+import { rolesAt } from '@perennial/domain/people/roles';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import {
+  type KnownSite,
+  type RoleHolder,
+  siteAddresses,
+  type UpgradeFacts,
+} from '@perennial/domain/upgrade/check/facts';
+import { releaseOf } from '@perennial/domain/upgrade/check/release';
+import type { SoundFields } from '@perennial/domain/upgrade/plan/sound-fields';
+import { noticeTermsFor } from '../change-notice/give.ts';
+import { everyItem } from '../every-item.ts';
+import type { Store } from '../ports.ts';
+import { siteInventories } from './inventory.ts';
+import { siteSchedules } from './schedule.ts';
+
+type Sources = Pick<Store, 'registers' | 'calendars' | 'identity' | 'releases' | 'changes' | 'contracts'>;
+
+const knownSites = async (store: Sources, scope: Scope, now: number): Promise<KnownSite[]> => {
+  const [sites, inventoryOf, scheduleOf] = await Promise.all([
+    everyItem<Site>((page) => store.registers.list(scope, 'sites', page)),
+    siteInventories(store, scope, now),
+    siteSchedules(store, scope),
+  ]);
+  return sites.map((site) => ({
+    id: site.id,
+    customer: site.customer,
+    ...(site.ring === undefined ? {} : { ring: site.ring }),
+    staging: site.staging === true,
+    hasTarget: site.target !== undefined,
+    addresses: siteAddresses.filter((field) => site[field] !== undefined),
+    inventory: inventoryOf(site),
+    schedule: scheduleOf(site),
+  }));
+};
+
+const roleHolders = async ({ identity }: Sources, scope: Scope, now: number): Promise<RoleHolder[]> => {
+  const [grants, training] = await Promise.all([identity.grants.list(scope), identity.training.list(scope)]);
+  const records = Map.groupBy(training, ({ person }) => person);
+  return grants
+    .filter((grant) => rolesAt([grant], records.get(grant.person) ?? [], now).length > 0)
+    .map(({ person, role, customer }) => ({ person, role, ...(customer === undefined ? {} : { customer }) }));
+};
+
+/**
+ * `change`: number of the upgrade's entry in the change register, once it has one. The rest is what the caller knows of the
+ * run. `scope` is the vendor's, whose registers the plan is held against.
+ */
+export const upgradeFacts = async (
+  store: Sources,
+  scope: Scope,
+  plan: SoundFields,
+  {
+    now,
+    change,
+    ...known
+  }: Pick<UpgradeFacts, 'now' | 'author' | 'rehearsedMs' | 'begun'> & { change?: string },
+): Promise<UpgradeFacts> => {
+  const [sites, holders, releases, calendars, entry] = await Promise.all([
+    knownSites(store, scope, now),
+    roleHolders(store, scope, now),
+    store.releases.list(scope),
+    store.calendars.list(scope),
+    change === undefined ? undefined : store.changes.get(scope, change),
+  ]);
+  const kind = noticeKindOf(plan.risk, releaseOf(plan, { releases }));
+  const told = { kind, sentAt: now, leastMs: plan.noticeMs ?? 0 };
+  const noticeUntil: Record<string, number> = {};
+  for (const customer of new Set(sites.map((site) => site.customer))) {
+    const { terms, calendar } = await noticeTermsFor(store, scope, customer, now);
+    noticeUntil[customer] = earliestStart(terms, told, calendar);
+  }
+  return {
+    ...known,
+    now,
+    sites,
+    holders,
+    releases,
+    noticeUntil,
+    calendars: calendars.map(({ id, version }) => ({ id, version })),
+    ...(change === undefined ? {} : { change: { no: change, ...(entry ? { entry } : {}) } }),
+  };
+};

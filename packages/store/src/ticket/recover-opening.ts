@@ -1,0 +1,42 @@
+import { systemActor } from '@perennial/domain/scope/rules';
+import { openedEvent } from '@perennial/domain/ticket/open';
+import { appendAudit } from '../audit/append.ts';
+import type { StoreContext } from '../core/context.ts';
+import { reserveAll } from '../entitlement/reserve.ts';
+import { entriesOf } from './audit-entry.ts';
+import { raiseCounter } from './number.ts';
+import type { TicketRepository } from './port.ts';
+import { positionAt } from './position.ts';
+import { rowOf } from './row.ts';
+import type { TicketDeps } from './ticket-deps.ts';
+import { eventRowOf } from './write-events.ts';
+
+/** The workflow's input does not say who opened the ticket, so the recovered event names the system. */
+export const recoverOpening =
+  (store: StoreContext, deps: TicketDeps): TicketRepository['recoverOpening'] =>
+  async (record, workflowId) => {
+    const { rows, transact, now } = store;
+    const contractOf = await deps.contractOf([record]);
+    const requestId = 'recovered-from-workflow';
+    await transact(async (session) => {
+      const row = rowOf(record, positionAt(now()));
+      const { _id, tenant, number } = row;
+      if (await rows.tickets.findOne({ _id }, { session })) return;
+      if (await rows.archive.findOne({ _id }, { session })) return;
+      await rows.tickets.insertOne(row, { session });
+      await raiseCounter(rows, { tenant, kind: 'ticket', number }, session);
+      // Only the read model was dropped: the events and the entitlement are still there.
+      if (await rows.events.findOne({ _id: `${workflowId}/1` }, { session })) return;
+      const event = openedEvent(record, systemActor, requestId);
+      await rows.events.insertOne(eventRowOf(record, event, workflowId), { session });
+      const { id, kind } = systemActor;
+      const cause = {
+        at: new Date(now()).toISOString(),
+        actor: { id, kind },
+        cause: { workflowId, requestId },
+      };
+      // The ticket was accepted once, so it is recovered even if the entitlement has been used up since.
+      const { entries } = await reserveAll(store, session, [{ record, cause }], contractOf);
+      await appendAudit(rows, session, [...entriesOf(record, [event], { workflowId }), ...entries]);
+    });
+  };

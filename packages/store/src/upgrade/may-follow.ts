@@ -1,0 +1,16 @@
+import { wasSigned } from '@perennial/domain/upgrade/run/was-signed';
+import type { StoreContext } from '../core/context.ts';
+import { siteKey } from '../site-upgrade/row.ts';
+import type { UpgradeRepository } from './port.ts';
+
+export const mayFollow =
+  ({ rows }: StoreContext): UpgradeRepository['mayFollow'] =>
+  async (tenant, hash, site) => {
+    const asked = await rows.upgrades.find({ tenant, 'record.approvals.planHash': hash }).toArray();
+    if (asked.some(({ record }) => wasSigned(record, hash))) return true;
+    // The rehearsal comes before the signatures.
+    const open = await rows.upgrades.find({ tenant, open: true }).toArray();
+    const keys = open.map(({ record: { no } }) => siteKey(tenant, no, site));
+    const own = await rows.siteUpgrades.find({ _id: { $in: keys } }).toArray();
+    return own.some(({ wave, record }) => wave === 0 && record.planHash === hash);
+  };

@@ -1,0 +1,107 @@
+/** The upgrade as a whole in the register of changes: written at its opening, and brought to where the upgrade is. */
+import type { ChangeContent, ChangeRecord } from '@perennial/domain/change/rules';
+import { siteRow } from '@perennial/domain/register/site';
+import { systemActor } from '@perennial/domain/scope/rules';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { contentOfUpgrade, stepAfterUpgrade } from '@perennial/domain/upgrade/run/change';
+import type { UpgradeEventKind, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { appendAudit } from '../audit/append.ts';
+import { type Cause, entryOf } from '../audit/entry.ts';
+import { insertChange } from '../change/insert.ts';
+import { type ChangeRow, changeKey, rowOf } from '../change/row.ts';
+import { writeStep } from '../change/write-step.ts';
+import type { Collections } from '../core/collections.ts';
+import type { Session } from '../core/transaction.ts';
+import type { Flushing } from '../flow/flush.ts';
+import { changesOf } from '../register/changes-of.ts';
+import { registerKey } from '../register/references.ts';
+
+/** News that the entry may follow. */
+const followed: readonly string[] = [
+  'approval-requested',
+  'approval-decided',
+  'plan-edited',
+  'wave-begun',
+  'closed',
+  'rolled-back',
+  'aborted',
+] satisfies UpgradeEventKind[];
+
+/** The sites, and the modules that are in use there; items stand in the entries of the sites. */
+const affectedAt = async (
+  rows: Collections,
+  session: Session,
+  tenant: string,
+  sites: string[],
+): Promise<Pick<ChangeContent, 'sites' | 'modules' | 'items'>> => {
+  const _id = { $in: sites.map((site) => registerKey(tenant, 'sites', site)) };
+  const found = await rows.registers.find({ _id }, { session }).toArray();
+  const modules = [...new Set(found.flatMap(({ row }) => siteRow.parse(row).modules))].toSorted();
+  return { sites, modules, items: [] };
+};
+
+export const insertEntry = async (
+  rows: Collections,
+  session: Session,
+  cause: Cause,
+  run: UpgradeRecord,
+  { no, plan, sites }: { no: string; plan: UpgradePlan; sites: string[] },
+): Promise<void> => {
+  const { tenant, author, openedAt } = run;
+  const affected = await affectedAt(rows, session, tenant, sites);
+  await insertChange(rows, session, cause, {
+    ...contentOfUpgrade(run, plan, affected, false),
+    ...{ tenant, no, state: 'open', author, checks: [], openedAt, updatedAt: openedAt, rev: 1 },
+  });
+};
+
+/** What is asked for is what is done: the plan may have been edited, and sites have come or gone. */
+const rewrite = async (
+  rows: Collections,
+  session: Session,
+  cause: Cause,
+  old: ChangeRow,
+  content: ChangeContent,
+  at: number,
+): Promise<ChangeRow> => {
+  const changes = changesOf(old.record, { ...old.record, ...content });
+  if (changes.length === 0) return old;
+  const record: ChangeRecord = { ...old.record, ...content, updatedAt: at, rev: old.record.rev + 1 };
+  const next = rowOf(record, old);
+  await rows.changeRecords.replaceOne({ _id: old._id }, next, { session });
+  const { no: id, rev } = record;
+  await appendAudit(rows, session, [
+    entryOf(cause, { type: 'change', id, action: 'change.edited', at, rev, record, changes }),
+  ]);
+  return next;
+};
+
+/** `plan`: that of the run, once its approval is asked for. */
+export const noteUpgrade = async (
+  rows: Collections,
+  { session, missing, isNewest }: Flushing,
+  run: UpgradeRecord,
+  plan: UpgradePlan | undefined,
+  at: number,
+): Promise<void> => {
+  const { tenant, no, change, rev, workflow } = run;
+  if (change === undefined || !isNewest || !missing.some(({ kind }) => followed.includes(kind))) return;
+  let row = await rows.changeRecords.findOne({ _id: changeKey(tenant, change) }, { session });
+  if (!row) return;
+  const cause = { tenant, actor: systemActor, requestId: workflow.id };
+  if (plan && row.record.source?.id === no) {
+    const planned = await rows.siteUpgrades
+      .find({ tenant, upgrade: no, wave: { $gt: 0 } }, { session })
+      .project<{ site: string }>({ _id: 0, site: 1 })
+      .toArray();
+    const sites = planned.map(({ site }) => site).toSorted();
+    const affected = await affectedAt(rows, session, tenant, sites);
+    row = await rewrite(rows, session, cause, row, contentOfUpgrade(run, plan, affected, true), at);
+  }
+  for (;;) {
+    const step = stepAfterUpgrade(row.record, run);
+    if (!step) return;
+    const id = `${no}/${rev}/${step.name}`;
+    row = await writeStep(rows, session, cause, row, { step, id, at, atSites: false });
+  }
+};

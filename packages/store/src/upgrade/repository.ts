@@ -1,0 +1,93 @@
+import { isWithinPeriod } from '@perennial/domain/access/period';
+import { releaseId } from '@perennial/domain/release/rules';
+import type { StoreContext } from '../core/context.ts';
+import { textCursor } from '../core/cursor.ts';
+import { inPeriod, positionAt, reach } from '../core/reach.ts';
+import { readPage } from '../core/read-page.ts';
+import type { Meter } from '../entitlement/meter.ts';
+import { flushFlow } from '../flow/flush.ts';
+import { openFlow } from '../flow/open.ts';
+import { addPlan, readPlan } from '../flow/plans.ts';
+import { restoreHolds } from '../flow/restore-hold.ts';
+import { numberDrawer } from '../ticket/number.ts';
+import { mayFollow } from './may-follow.ts';
+import { insertEntry, noteUpgrade } from './note-change.ts';
+import { upgradePlans } from './plans.ts';
+import type { UpgradeRepository } from './port.ts';
+import { refOf, rowOf, upgradeKey } from './row.ts';
+import { settleUpgrade, workOf } from './settle.ts';
+import { noteWarnings, readWarnings } from './warnings.ts';
+
+export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRepository => {
+  const { rows, transact, now } = store;
+  const draw = numberDrawer(store, 'upgrade');
+  const kind = upgradePlans(rows);
+  return {
+    ...restoreHolds(store, 'upgrade'),
+    nextNumber: async (tenant) => `U-${await draw(tenant)}`,
+    open: (scope, { plan, record, event, request, entry, customers = [] }) =>
+      openFlow(store, scope, {
+        ...{ plan, record, event, request, kind, rowOf },
+        collection: rows.upgrades,
+        keyOf: upgradeKey,
+        also: async (session) => {
+          await meter.reserve(session, scope, record, await workOf(rows, session, record), customers);
+          if (entry) await insertEntry(rows, session, scope, record, { ...entry, plan: plan.plan });
+        },
+      }),
+    putPlan: (scope, plan, { no, reason }) =>
+      transact(async (session) => {
+        const run = await rows.upgrades.findOne({ _id: upgradeKey(scope.tenant, no) }, { session });
+        if (!run) throw new Error(`a plan for ${no}, which is not there`);
+        return addPlan(rows, session, kind, scope, plan, { customer: run.customer, no, at: now(), reason });
+      }),
+    plan: (tenant, hash) => readPlan(kind, tenant, hash),
+    mayFollow: mayFollow(store),
+    noteWarnings: noteWarnings(store),
+    warnings: readWarnings(store),
+    async flush({ workflowId, runId, record, events, deliveries, contiguous }) {
+      const isAsked = events.some((event) => event.kind === 'approval-requested');
+      const stored = isAsked ? await readPlan(kind, record.tenant, record.planHash) : undefined;
+      return flushFlow(store, {
+        ...{ collection: rows.upgrades, row: rowOf(record), of: refOf(record), record, events, deliveries },
+        contiguous,
+        cause: { workflowId, runId },
+        also: async (flushing) => {
+          await noteUpgrade(rows, flushing, record, stored?.plan, now());
+          if (flushing.isNewest) await settleUpgrade(rows, flushing.session, meter, record);
+        },
+      });
+    },
+    async get(scope, no) {
+      const { tenant, customer } = scope;
+      const row = await rows.upgrades.findOne({ _id: upgradeKey(tenant, no) });
+      const own = row && (customer === undefined || row.customer === customer);
+      return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
+    },
+    async list(scope, { state, open, release, limit, cursor }) {
+      const own = reach(scope, 'upgrade.read');
+      if (!own) return { items: [] };
+      const before = textCursor(cursor);
+      const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
+      return readPage(rows.upgrades, {
+        filter: {
+          ...own,
+          ...(open === undefined ? {} : { open }),
+          ...(state === undefined ? {} : { state }),
+          ...(release === undefined ? {} : { release: releaseId(release) }),
+          ...(before === undefined && !scope.period
+            ? {}
+            : { position: { ...position, ...(before === undefined ? {} : { $lt: before }) } }),
+        },
+        sort: { position: -1, _id: -1 },
+        limit,
+        item: (row) => row.record,
+        mark: (row) => row.position,
+      });
+    },
+    async dropOpen(tenant) {
+      const { deletedCount } = await rows.upgrades.deleteMany({ tenant, open: true });
+      return deletedCount;
+    },
+  };
+};

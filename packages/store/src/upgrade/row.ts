@@ -1,0 +1,51 @@
+import type { PlanWarnings } from '@perennial/domain/upgrade/check/warnings';
+import { isUpgradeOver, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { FlowRef } from '../flow/entries.ts';
+import type { RestoreHold } from '../flow/port.ts';
+
+export type UpgradeRow = {
+  /** `{tenant}/{no}` */
+  _id: string;
+  tenant: string;
+  /** Absent where several are concerned. */
+  customer?: string;
+  release: string;
+  state: string;
+  open: boolean;
+  /** Opening instant and number as a text that sorts like them. */
+  position: string;
+  rev: number;
+  seq: number;
+  restoreHold?: RestoreHold;
+  record: UpgradeRecord;
+};
+
+export type UpgradeWarningsRow = {
+  /** `{tenant}/{no}/{planHash}` */
+  _id: string;
+  tenant: string;
+  no: string;
+  warnings: PlanWarnings;
+};
+
+export const upgradeKey = (tenant: string, no: string): string => `${tenant}/${no}`;
+
+const customerOf = ({ customer }: UpgradeRecord) => (customer === undefined ? {} : { customer });
+
+export const rowOf = (record: UpgradeRecord): UpgradeRow => {
+  const { tenant, no, release, state, openedAt, rev, seq } = record;
+  return {
+    _id: upgradeKey(tenant, no),
+    tenant,
+    ...customerOf(record),
+    release: `${release.product}@${release.version}`,
+    ...{ state, rev, seq, record },
+    open: !isUpgradeOver(record),
+    position: `${String(openedAt).padStart(15, '0')}/${no}`,
+  };
+};
+
+export const refOf = (record: UpgradeRecord): FlowRef => ({
+  ...{ type: 'upgrade', id: record.no, tenant: record.tenant, rev: record.rev },
+  ...customerOf(record),
+});

@@ -1,0 +1,24 @@
+/** Reminds a change's author to assess its effect. Repeated reminders also go to the leads. */
+import type { ChangeRecord } from '@perennial/domain/change/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { assessText } from '@perennial/i18n/change-notice';
+import { notify } from '@perennial/store/delivery/notify';
+import { staffOrLeads } from '@perennial/store/delivery/recipients';
+import type { ReminderDeps } from './deps.ts';
+
+export const askForAssessment = async (deps: ReminderDeps, record: ChangeRecord): Promise<void> => {
+  const { tenant, no, customer = '', author, effectiveness } = record;
+  const scope: Scope = { tenant, actor: systemActor, requestId: no };
+  const now = deps.now();
+  const again = effectiveness?.remindedAt !== undefined;
+  const asked = await staffOrLeads(deps.store, scope, [author.id]);
+  const leads = again ? await staffOrLeads(deps.store, scope, []) : [];
+  const people = new Map([...asked, ...leads].map((person) => [person.id, person]));
+  const letters = notify({
+    id: `change/${tenant}/${no}/assess-${record.rev}`,
+    ...{ tenant, customer, event: 'reminder', about: no, now },
+    to: [...people.values()],
+    text: ({ locale }) => assessText(record, locale),
+  });
+  await deps.store.changes.reminded(record, letters);
+};

@@ -1,0 +1,76 @@
+/** Sends a change notice to the contacts of the customer and its sites, and escalates to the account manager if nobody acknowledges it. */
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { calledOffText, changeNoticeText, silenceText } from '@perennial/i18n/change-notice';
+import { notify } from '@perennial/store/delivery/notify';
+import { accountManagers, staffOrLeads } from '@perennial/store/delivery/recipients';
+import type { Delivery } from '@perennial/store/ports';
+import type { ReminderDeps } from './deps.ts';
+
+type Writing = { deps: ReminderDeps; scope: Scope; notice: ChangeNotice; now: number };
+
+const toContacts = async (
+  { deps, scope, notice, now }: Writing,
+  what: 'told' | 'called-off',
+): Promise<Delivery[]> => {
+  const { registers } = deps.store;
+  const { tenant, no, customer } = notice;
+  const [row, ...sites] = await Promise.all([
+    registers.get(scope, 'customers', customer),
+    ...notice.sites.map((id) => registers.get(scope, 'sites', id)),
+  ]);
+  if (!row) return [];
+  const { locale } = row;
+  const timeZone = sites[0]?.timeZone ?? 'Asia/Shanghai';
+  const contacts = [row, ...sites].flatMap((one) => one?.contacts ?? []);
+  const addresses = new Set(contacts.flatMap(({ email }) => email ?? []));
+  return notify({
+    id: `notice/${tenant}/${no}/${what}`,
+    ...{ tenant, customer, event: 'change-notice', about: no, now },
+    to: [...addresses].map((email, i) => ({
+      id: `contact-${i + 1}`,
+      key: `${i}`,
+      locale,
+      contacts: { email },
+    })),
+    text: () => (what === 'told' ? changeNoticeText : calledOffText)({ notice, timeZone }, locale),
+  });
+};
+
+const toManager = async ({ deps, scope, notice, now }: Writing): Promise<Delivery[]> => {
+  const { tenant, no, customer, sites } = notice;
+  return notify({
+    id: `notice/${tenant}/${no}/silent`,
+    ...{ tenant, customer, event: 'reminder', about: no, now },
+    to: await staffOrLeads(deps.store, scope, await accountManagers(deps.store, scope, sites)),
+    text: ({ locale, timeZone }) => silenceText({ notice, timeZone }, locale),
+  });
+};
+
+const writeNotice = async (deps: ReminderDeps, notice: ChangeNotice): Promise<void> => {
+  const scope: Scope = { tenant: notice.tenant, actor: systemActor, requestId: notice.no };
+  const writing = { deps, scope, notice, now: deps.now() };
+  if (notice.calledOff)
+    await deps.store.changeNotices.write(notice, 'called-off', await toContacts(writing, 'called-off'));
+  else if (notice.told) await deps.store.changeNotices.write(notice, 'escalated', await toManager(writing));
+  else await deps.store.changeNotices.write(notice, 'told', await toContacts(writing, 'told'));
+};
+
+const retryMs = 60_000;
+
+/** Ends when nothing is due. The relay starts the job again when the acknowledgement is overdue. */
+export const sendChangeNotice = async (deps: ReminderDeps, { tenant, id: no }: Job): Promise<JobProgress> => {
+  const { store, now, logger } = deps;
+  const notice = await store.changeNotices.due(tenant, no, now());
+  if (!notice) return jobDone;
+  try {
+    await writeNotice(deps, notice);
+    return jobDone;
+  } catch (e) {
+    const error = e instanceof Error ? e.message : String(e);
+    logger.warn({ notice: no, error }, 'failed to queue the change notice; will retry');
+    await store.changeNotices.failed(notice, error, now() + retryMs);
+    return { status: "Failed and will be retried; the worker's log shows the error", waitMs: retryMs };
+  }
+};

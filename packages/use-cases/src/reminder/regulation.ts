@@ -1,0 +1,58 @@
+/** Warns of a regulation's deadline while work on it is open, and records when the work is complete. */
+import type { Regulation, RegulationTrace } from '@perennial/domain/regulation/rules';
+import { warningDue } from '@perennial/domain/regulation/trace';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { regulationText } from '@perennial/i18n/regulation';
+import { notify } from '@perennial/store/delivery/notify';
+import { accountManagers, staffOrLeads } from '@perennial/store/delivery/recipients';
+import type { Delivery } from '@perennial/store/ports';
+import { regulationTrace } from '@perennial/store/regulation/trace';
+import type { ReminderDeps } from './deps.ts';
+
+/** Its author, those with a document to update or read, and the account managers of sites that are behind. */
+const concernedBy = async (
+  { store }: ReminderDeps,
+  scope: Scope,
+  { author }: Regulation,
+  { sites, documents, reading }: RegulationTrace,
+): Promise<string[]> => [
+  author.id,
+  ...documents.flatMap(({ owner, done }) => (done ? [] : [owner])),
+  ...reading.flatMap(({ person, read }) => (read ? [] : [person])),
+  ...(await accountManagers(
+    store,
+    scope,
+    sites.flatMap(({ site, adopted }) => (adopted ? [] : [site])),
+  )),
+];
+
+const lettersAbout = async (
+  deps: ReminderDeps,
+  scope: Scope,
+  { regulation, trace, days }: { regulation: Regulation; trace: RegulationTrace; days: number },
+): Promise<Delivery[]> => {
+  const { tenant, id: about } = regulation;
+  const ids = await concernedBy(deps, scope, regulation, trace);
+  return notify({
+    id: `regulation/${tenant}/${about}/${days}`,
+    ...{ tenant, event: 'reminder', about, now: deps.now() },
+    to: await staffOrLeads(deps.store, scope, ids),
+    text: ({ locale }) => regulationText({ regulation, trace }, locale),
+  });
+};
+
+export const followRegulation = async (deps: ReminderDeps, regulation: Regulation): Promise<boolean> => {
+  const now = deps.now();
+  const { store } = deps;
+  const scope: Scope = { tenant: regulation.tenant, actor: systemActor, requestId: regulation.id };
+  const trace = await regulationTrace(store, scope, regulation, now);
+  if (trace.open === 0) {
+    await store.regulations.note(regulation, { completedAt: now }, []);
+    return true;
+  }
+  const days = warningDue(regulation, now);
+  if (days === undefined) return false;
+  const letters = await lettersAbout(deps, scope, { regulation, trace, days });
+  await store.regulations.note(regulation, { warnedDays: days }, letters);
+  return true;
+};

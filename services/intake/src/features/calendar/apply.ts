@@ -1,0 +1,52 @@
+import { checkCalendar } from '@perennial/domain/calendar/check';
+import { calendarFile } from '@perennial/domain/calendar/schema';
+import type { FieldFault } from '@perennial/domain/errors';
+import { withLines } from '@perennial/domain/input/yaml/with-lines';
+import { readQuery } from '@perennial/service-kit/body';
+import { invalid } from '@perennial/service-kit/problem';
+import { readReason } from '@perennial/service-kit/reason';
+import { fileOptions } from '@perennial/tabular/read-table';
+import { amendCalendar, planCalendar } from '@perennial/use-cases/calendar/amend-calendar';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { readFileBody } from '../../http/read-file.ts';
+import { route } from '../../route.ts';
+import { appliedView, changeQuery, dryView } from './answer.ts';
+
+const query = z.strictObject({
+  ...changeQuery,
+  encoding: fileOptions.encoding,
+  dateOrder: fileOptions.dateOrder,
+});
+
+const calendarFaults = (value: unknown): FieldFault[] => {
+  const checked = checkCalendar(value);
+  return 'errors' in checked ? checked.errors : [];
+};
+
+export const applyCalendarRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/calendars',
+    permission: 'calendar.write',
+    summary:
+      'Apply a calendar from JSON or YAML: a new version where anything differs; contracts that follow it and their open tickets move with it. dryRun=true only shows what would change.',
+    tag: 'Calendars',
+    body: calendarFile,
+    query,
+    reason: 'if changed',
+    answers: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    handle: async (c) => {
+      const { scope, receivedAt: now } = c.var;
+      const { dryRun, ...options } = readQuery(c, query);
+      const reason = readReason(c);
+      const { value, lineOf } = await readFileBody(c, { ...options, check: calendarFaults });
+      const checked = checkCalendar(value);
+      if ('errors' in checked) throw invalid(withLines(checked.errors, lineOf));
+      const { file } = checked;
+      if (dryRun) return c.json(dryView(scope, await planCalendar(store, scope, file, { now })));
+      const applied = await amendCalendar(store, scope, { file, reason, now });
+      return c.json(appliedView(applied), applied.isNew ? 201 : 200);
+    },
+  });
+};

@@ -1,0 +1,31 @@
+import { calendarVersions } from '@perennial/use-cases/sla/pinning';
+import { repin } from '@perennial/use-cases/sla/repin';
+import { targetsOf } from '@perennial/use-cases/sla/targets';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { impactView, runView } from '../run/view.ts';
+import { findCalendar } from './find.ts';
+
+export const calendarImpactRoute: Routes = (app, { store, now }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/calendars/:id/impact',
+    permission: 'calendar.read',
+    summary:
+      'What the last change did to open tickets, soonest due first; without one, what moving all contracts to the newest version would do',
+    tag: 'Calendars',
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { id, spec } = await findCalendar(store, scope, c.req.param('id'));
+      const run = await store.runs.latest(scope, `calendar/${id}`);
+      if (run) {
+        const { items } = await store.runs.items(scope, run.id);
+        return c.json({ run: runView(run), ...impactView(scope, items, spec.tz) });
+      }
+      const moved = await repin(store, scope, await calendarVersions(store, scope), now());
+      const contracts = moved.filter((m) => m.effectiveFrom <= now()).map((m) => m.contract);
+      const targets = await targetsOf(store, scope.tenant, { contracts, now: now() });
+      return c.json(impactView(scope, targets, spec.tz));
+    },
+  });
+};

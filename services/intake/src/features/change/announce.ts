@@ -1,0 +1,45 @@
+import { changeRef } from '@perennial/domain/change/approval';
+import { stepsFrom } from '@perennial/domain/change/machine';
+import { changeRefusals } from '@perennial/domain/change/rules';
+import { noticeKindOf } from '@perennial/domain/change-notice/periods';
+import { announceBody } from '@perennial/domain/change-notice/schema';
+import { DomainError } from '@perennial/domain/errors';
+import { readBody } from '@perennial/service-kit/body';
+import { giveNotice } from '@perennial/store/change-notice/give';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { noticeView } from '../change-notice/view.ts';
+import { findOwnChange, tag } from './find.ts';
+
+export const announceChangeRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/changes/:no/announce',
+    permission: 'change.write',
+    summary:
+      'Tell the customer of it, as long ahead as the contract says; from then on it cannot begin earlier. Repeating it tells nobody twice',
+    tag,
+    body: announceBody,
+    answers: { 200: 'The notices that were given', 409: 'It was begun, or given up' },
+    handle: async (c) => {
+      const { scope, receivedAt: now } = c.var;
+      const record = await findOwnChange(store, scope, c.req.param('no'));
+      await readBody(c, announceBody);
+      const { no, customer, sites, title, impact, risk, state } = record;
+      if (customer === undefined || !stepsFrom(state).includes('withdraw'))
+        throw new DomainError('change.refused', `${no} is ${state}: ${changeRefusals.state}`, {
+          errors: [{ path: '', code: 'state', message: changeRefusals.state }],
+        });
+      const { notices } = await giveNotice(store, scope, {
+        subject: { type: 'change', id: no },
+        content: changeRef(record).hash,
+        kind: noticeKindOf(risk, undefined),
+        title: { zh: title, en: title },
+        impact,
+        sites: sites.map((id) => ({ id, customer })),
+        now,
+      });
+      return c.json({ items: notices.map(noticeView) });
+    },
+  });
+};

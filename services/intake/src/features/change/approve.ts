@@ -1,0 +1,58 @@
+import { policies } from '@perennial/domain/approval/policies';
+import { changeGate, changePolicyOf, changeRef, changeStatement } from '@perennial/domain/change/approval';
+import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
+import { changeRefusals } from '@perennial/domain/change/rules';
+import { changeStepBodies } from '@perennial/domain/change/schema';
+import { DomainError } from '@perennial/domain/errors';
+import { readBody } from '@perennial/service-kit/body';
+import { approvalWorkflowId } from '@perennial/temporal/ids';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { requirePerson } from '../approval/find.ts';
+import { findChange, findOwnChange, tag } from './find.ts';
+import { changeView } from './view.ts';
+
+export const approveChangeRoute: Routes = (app, { store, wake }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/changes/:no/approve',
+    permission: 'change.write',
+    summary:
+      'Ask for the signatures its risk class wants; repeating it while they are awaited changes nothing',
+    tag,
+    body: changeStepBodies.approve,
+    answers: { 200: 'The change; `approval` is what is signed', 409: 'Not possible now' },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      requirePerson(scope);
+      const record = await findOwnChange(store, scope, c.req.param('no'));
+      await readBody(c, changeStepBodies.approve);
+      if (record.state === 'approving') return c.json(changeView(record));
+      const { tenant, no, customer = '', title, author, state } = record;
+      if (refusalOfStep(record, { name: 'ask', approval: '' }, scope.actor.id))
+        throw new DomainError('change.refused', `${no} is ${state}: ${changeRefusals.state}`, {
+          errors: [{ path: '', code: 'state', message: changeRefusals.state }],
+          allowed: stepsFrom(state),
+        });
+      // Two at once find the same approval open: the change follows it, whoever asked first.
+      await store.approvals.request(
+        scope,
+        {
+          tenant,
+          customer,
+          subject: { type: 'change', id: no },
+          gate: changeGate,
+          title: `${no}: ${title}`.slice(0, 200),
+          statement: changeStatement(record),
+          record: changeRef(record),
+          policy: policies[changePolicyOf(record)],
+          author,
+          openedAt: receivedAt,
+        },
+        { workflowIdOf: (of) => approvalWorkflowId(tenant, of) },
+      );
+      wake();
+      return c.json(changeView(await findChange(store, scope, no)));
+    },
+  });
+};

@@ -1,0 +1,46 @@
+import { changeStepBodies } from '@perennial/domain/change/schema';
+import { DomainError } from '@perennial/domain/errors';
+import { readBody } from '@perennial/service-kit/body';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { nameOf } from '@perennial/use-cases/people/name-of';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { giveApproval } from '../approval/command.ts';
+import { findApproval, requirePerson } from '../approval/find.ts';
+import { findChange, findOwnChange, tag } from './find.ts';
+import { requireNoticeOf } from './notice.ts';
+import { changeView } from './view.ts';
+
+export const executeChangeRoute: Routes = (app, deps) => {
+  const { store } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/changes/:no/execute',
+    permission: 'change.write',
+    summary: 'The caller carries the change out, being neither its author nor among those who signed',
+    tag,
+    body: changeStepBodies.execute,
+    keyed: true,
+    answers: {
+      200: 'The change',
+      409: 'Not approved, four eyes are two, or its notice period has not ended',
+    },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      requirePerson(scope);
+      const record = await findOwnChange(store, scope, c.req.param('no'));
+      const { no, approval, state } = record;
+      const key = idempotencyKey(c);
+      await readBody(c, changeStepBodies.execute);
+      if (approval === undefined)
+        throw new DomainError('approval.needed', `${no} is ${state}: POST /v1/changes/${no}/approve first`);
+      await requireNoticeOf(store, scope, record, receivedAt);
+      const { id } = scope.actor;
+      const body = { executor: { id, name: await nameOf(store, scope, id) } };
+      const of = await findApproval(store, scope, approval);
+      // The approval says whether; the change follows it in the same transaction.
+      await giveApproval(deps, scope, of, { name: 'begin-execution', body }, { key, receivedAt });
+      return c.json(changeView(await findChange(store, scope, no)));
+    },
+  });
+};

@@ -1,0 +1,34 @@
+import { changeBody } from '@perennial/domain/change/schema';
+import { readBody } from '@perennial/service-kit/body';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { requirePerson } from '../approval/find.ts';
+import { customerOf } from './check.ts';
+import { enterChange } from './enter.ts';
+import { tag } from './find.ts';
+import { changeView } from './view.ts';
+
+export const openChangeRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/changes',
+    permission: 'change.write',
+    summary:
+      'Enter a change of configuration, an interface or data, before it is made; whoever does is its author',
+    tag,
+    body: changeBody,
+    keyed: true,
+    answers: { 201: 'The change; `next` says what can be done with it' },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      requirePerson(scope);
+      const key = idempotencyKey(c);
+      const { source, repeatable, ...body } = await readBody(c, changeBody);
+      const customer = await customerOf(store, scope, body);
+      const more = { ...(source ? { source } : {}), ...(repeatable ? { repeatable } : {}) };
+      const of = { key, body: { ...body, ...more }, openedAt: receivedAt };
+      return c.json(changeView(await enterChange(store, scope, { ...body, ...more, customer }, of)), 201);
+    },
+  });
+};

@@ -1,0 +1,51 @@
+import { refusalOfModel, repeatOf } from '@perennial/domain/change/repeat';
+import { changeStepBodies } from '@perennial/domain/change/schema';
+import { DomainError } from '@perennial/domain/errors';
+import { readBody } from '@perennial/service-kit/body';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { invalid } from '@perennial/service-kit/problem';
+import { everyItem } from '@perennial/store/every-item';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { requirePerson } from '../approval/find.ts';
+import { customerOf } from './check.ts';
+import { enterChange } from './enter.ts';
+import { findOwnChange, tag } from './find.ts';
+import { changeView } from './view.ts';
+
+export const repeatChangeRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/changes/:no/repeat',
+    permission: 'change.write',
+    summary:
+      'Enter a standard change: made as this one was, whose signers have agreed to that, it needs the signature of a lead alone',
+    tag,
+    body: changeStepBodies.repeat,
+    keyed: true,
+    answers: { 201: 'The new change', 409: 'It is no model, or no longer; `errors` says why' },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      requirePerson(scope);
+      const key = idempotencyKey(c);
+      const model = await findOwnChange(store, scope, c.req.param('no'));
+      const { source, sites, ...given } = await readBody(c, changeStepBodies.repeat);
+      const others = sites?.flatMap((site, i) => {
+        const message = `${model.no} was not signed for ${site}: open a change for it`;
+        return model.sites.includes(site) ? [] : [{ path: `/sites/${i}`, code: 'model.site', message }];
+      });
+      if (others && others.length > 0) throw invalid(others);
+      const repeats = await everyItem((page) => store.changes.list(scope, { model: model.no, ...page }));
+      const refusal = refusalOfModel(model, repeats, receivedAt);
+      if (refusal)
+        throw new DomainError('change.refused', `${model.no} cannot be repeated: ${refusal.message}`, {
+          errors: [{ path: '', ...refusal }],
+        });
+      const more = { ...(source ? { source } : {}), ...(sites ? { sites } : {}) };
+      const content = repeatOf(model, { ...given, ...more });
+      await customerOf(store, scope, content);
+      const of = { key, body: { model: model.no, ...given, ...more }, openedAt: receivedAt };
+      return c.json(changeView(await enterChange(store, scope, content, of)), 201);
+    },
+  });
+};

@@ -1,0 +1,40 @@
+import { randomUUID } from 'node:crypto';
+import { changeStepBodies } from '@perennial/domain/change/schema';
+import { readBody } from '@perennial/service-kit/body';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { giveApproval } from '../approval/command.ts';
+import { findApproval } from '../approval/find.ts';
+import { findChange, findOwnChange, tag } from './find.ts';
+import { changeView } from './view.ts';
+
+export const withdrawChangeRoute: Routes = (app, deps) => {
+  const { store } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/changes/:no/withdraw',
+    permission: 'change.write',
+    summary: 'Give up a change that was not begun; nobody is asked to sign it any more',
+    tag,
+    body: changeStepBodies.withdraw,
+    keyed: true,
+    answers: { 200: 'The change', 409: 'It was begun: roll it back' },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      const { no, approval, state } = await findOwnChange(store, scope, c.req.param('no'));
+      const { reason } = await readBody(c, changeStepBodies.withdraw);
+      const key = idempotencyKey(c);
+      const id = `withdraw:${scope.actor.id}:${key ?? randomUUID()}`;
+      // The signers first: a change that is gone while its approval waits would be asked for in vain.
+      if (approval !== undefined && (state === 'approving' || state === 'approved')) {
+        const of = await findApproval(store, scope, approval);
+        await giveApproval(deps, scope, of, { name: 'withdraw', body: { reason } }, { key, receivedAt });
+      }
+      const taken = await store.changes.step(scope, no, { name: 'withdraw' }, { id, at: receivedAt, reason });
+      const notices = await store.changeNotices.ofSubject(scope, { type: 'change', id: no });
+      for (const notice of notices) await store.changeNotices.callOff(notice);
+      return c.json(changeView(taken ?? (await findChange(store, scope, no))));
+    },
+  });
+};

@@ -1,0 +1,29 @@
+import { targetsOf } from '@perennial/use-cases/sla/targets';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { impactView, runView } from '../run/view.ts';
+import { findContract } from './find.ts';
+
+export const contractImpactRoute: Routes = (app, { store, now }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/contracts/:id/impact',
+    permission: 'contract.read',
+    summary:
+      'What the last change did to open tickets, soonest due first; without one, what the newest version would do',
+    tag: 'Contracts',
+    handle: async (c) => {
+      const { scope } = c.var;
+      const contract = await findContract(store, scope, c.req.param('id'));
+      const run = await store.runs.latest(scope, `contract/${contract.id}`);
+      if (run) {
+        const { items } = await store.runs.items(scope, run.id);
+        // A calendar's run concerns other contracts, too.
+        const own = items.filter((item) => item.contract === contract.id);
+        return c.json({ run: runView(run), ...impactView(scope, own, contract.timeZone) });
+      }
+      const targets = await targetsOf(store, scope.tenant, { contracts: [contract], now: now() });
+      return c.json(impactView(scope, targets, contract.timeZone));
+    },
+  });
+};

@@ -1,0 +1,79 @@
+import { DomainError } from '@perennial/domain/errors';
+import { loadChanges, smokeChanges } from '@perennial/domain/migration/plan/correction';
+import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
+import { maxReason, reasonText } from '@perennial/domain/reason/schema';
+import { requireReason } from '@perennial/domain/reason/wanted';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { invalid } from '@perennial/service-kit/problem';
+import { readReason } from '@perennial/service-kit/reason';
+import { knownHours } from '@perennial/store/contract/known-hours';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { envelopeOf } from './command.ts';
+import { rehearsalHolds, relevantFaults, requireSameLoad } from './correction.ts';
+import { authorOf, findRun, refusedBy, requireOpen, tag } from './find.ts';
+import { giveMigration } from './give.ts';
+import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
+import { keyed } from './keyed.ts';
+import { planBody, readPlanBody } from './plan-body.ts';
+import { runView } from './view.ts';
+
+/** Asked for first, so that a plan of thousands of lines is not judged in vain. */
+const body = planBody.extend({ reason: reasonText });
+
+export const editPlanRoute: Routes = (app, deps) => {
+  const { store, urls } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/migrations/:no/edit-plan',
+    permission: 'migration.plan',
+    summary: `Another plan for the run; what was signed for the old one is void. A change of cutover, quarantine, phases or hypercareMs keeps the rows loaded, and is possible until the cutover; any other makes the run start over, and is possible only before the load. With YAML as the body the reason (${maxReason} characters at most) stands in X-Reason`,
+    tag,
+    body,
+    keyed: true,
+    answers: { 200: 'The run', 409: 'The edit would change a load that has begun, or the plan is the same' },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      const record = await findRun(store, scope, c.req.param('no'));
+      await authorOf(store, scope);
+      const key = idempotencyKey(c);
+      const read = await readPlanBody(c, body, async (sound) =>
+        relevantFaults(record, await judgeOf(deps, scope)(sound)),
+      );
+      const reason = read.body?.reason ?? requireReason(readReason(c), 'the plan changes');
+      const { given } = read;
+      const { hash, plan, text } = given;
+      requireOpen(record);
+      if (plan.site !== record.site) {
+        const message = `the run moves ${record.site}; open another one for ${plan.site}`;
+        throw new DomainError('request.invalid', message, {
+          errors: [{ path: '/site', code: 'other', message }],
+        });
+      }
+      if (hash === record.planHash) throw refusedBy('plan.same');
+      const before = (await store.migrations.plan(scope.tenant, record.planHash))?.plan;
+      if (before) requireSameLoad(record, before, plan);
+      const faults = relevantFaults(
+        record,
+        faultsAmong((await inspectPlan(deps, scope, given, key)).findings),
+      );
+      if (faults.length > 0) throw invalid(faults);
+      const corrects =
+        before && loadChanges(before, plan).length === 0 && rehearsalHolds(record, plan)
+          ? { corrects: { planHash: record.planHash, smoke: smokeChanges(before, plan) } }
+          : {};
+      const { no, planVersion } = record;
+      const { actor, requestId } = scope;
+      const name = 'edit-plan';
+      const after = await keyed(store, scope, record, { name, key, body: { hash, reason } }, async (id) => {
+        // There before the run may follow it.
+        await store.migrations.putPlan(scope, { hash, plan, text }, { no, reason });
+        const terms = runTermsOf(plan, await knownHours(store, scope, record.customer, receivedAt));
+        const edit = { planHash: hash, planVersion: planVersion + 1, terms, reason, ...corrects };
+        const head = { id, actor, receivedAt, requestId };
+        return giveMigration(deps, scope, record, envelopeOf(name, head, edit));
+      });
+      return c.json(runView(after, urls, scope));
+    },
+  });
+};

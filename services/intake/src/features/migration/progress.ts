@@ -1,0 +1,39 @@
+import { progressOf } from '@perennial/domain/migration/progress/progress';
+import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { phaseCalendars } from '@perennial/store/calendar/of-phases';
+import type { Routes } from '../../deps.ts';
+import { answerLive } from '../../http/answer-live.ts';
+import { route } from '../../route.ts';
+import { findRun, tag } from './find.ts';
+import { withInstants } from './view.ts';
+
+type Seen = MigrationRecord & { heldUp: HoldUp[] };
+
+export const progressRoute: Routes = (app, { store, now, migrations }) => {
+  const withHoldUps = async (record: MigrationRecord): Promise<Seen> => ({
+    ...record,
+    heldUp: (await migrations?.holdUps(record)) ?? [],
+  });
+  const shown = async ({ heldUp, ...record }: Seen): Promise<unknown> =>
+    withInstants(progressOf(record, now(), await phaseCalendars(store, record), heldUp));
+  route(app, {
+    method: 'get',
+    path: '/v1/migrations/:no/progress',
+    permission: 'migration.read',
+    summary:
+      'Rows, rate, time left, phase, verdict and what holds copies up; with Accept: text/event-stream an event `progress` at every change, and `end` with the run',
+    tag,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const record = await findRun(store, scope, c.req.param('no'));
+      return answerLive(c, await withHoldUps(record), {
+        read: async () => {
+          const next = await store.migrations.get(scope, record.no);
+          return next && withHoldUps(next);
+        },
+        shown,
+        stopping: migrations?.stopping,
+      });
+    },
+  });
+};

@@ -1,0 +1,87 @@
+import { latestRuleCounts } from '@perennial/domain/migration/report/rule-counts';
+import { outcomes, runStates } from '@perennial/domain/migration/run/rules';
+import { registerId } from '@perennial/domain/register/schema';
+import { readQuery } from '@perennial/service-kit/body';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { runEntitlements } from '../entitlement/view.ts';
+import { findRun, tag } from './find.ts';
+import { runView, withInstants } from './view.ts';
+
+const query = z.strictObject({
+  state: z.enum(runStates).optional(),
+  site: registerId.optional(),
+  customer: registerId.optional(),
+  open: z
+    .enum(['true', 'false'])
+    .transform((text) => text === 'true')
+    .optional()
+    .describe(`false: those that ended as ${outcomes.join(', ')}`),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(400).optional(),
+});
+
+export const readRoutes: Routes = (app, { store, urls, migrations }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/migrations',
+    permission: 'migration.read',
+    summary: 'Runs, newest first',
+    tag,
+    query,
+    handle: async (c) => {
+      const { limit, state, site, customer, open, cursor } = readQuery(c, query);
+      const { items, nextCursor } = await store.migrations.list(c.var.scope, {
+        limit,
+        ...(state === undefined ? {} : { state }),
+        ...(site === undefined ? {} : { site }),
+        ...(customer === undefined ? {} : { customer }),
+        ...(open === undefined ? {} : { open }),
+        ...(cursor === undefined ? {} : { cursor }),
+      });
+      return c.json({
+        items: items.map((record) => runView(record, urls, c.var.scope)),
+        ...(nextCursor ? { nextCursor } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/migrations/:no',
+    permission: 'migration.read',
+    summary:
+      'One run: phases, tables, approvals, what stands in the way and what holds copies up, its tickets (requirements, findings, late phases), and how many values each rule mended, remarked on or refused, in the load or the last rehearsal',
+    tag,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const record = await findRun(store, scope, c.req.param('no'));
+      const [tickets, measured, heldUp = []] = await Promise.all([
+        store.migrationIssues.list(scope, record.no),
+        store.migrationReports.measured(record.tenant, record.no),
+        migrations?.holdUps(record),
+      ]);
+      const ruleCounts = latestRuleCounts(measured);
+      return c.json({
+        ...runView(record, urls, scope),
+        tickets,
+        heldUp,
+        entitlements: await runEntitlements(store, scope, record.no),
+        ...(ruleCounts ? { ruleCounts } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/migrations/:no/plan',
+    permission: 'migration.read',
+    summary: 'The plan the run follows, and its text as its author wrote it',
+    tag,
+    handle: async (c) => {
+      const { tenant, planHash, planVersion } = await findRun(store, c.var.scope, c.req.param('no'));
+      const stored = await store.migrations.plan(tenant, planHash);
+      if (!stored) throw new Error(`the plan ${planHash} is not there`);
+      return c.json({ ...Object(withInstants(stored)), version: planVersion, plan: stored.plan });
+    },
+  });
+};

@@ -1,0 +1,32 @@
+import { isoIn } from '@perennial/domain/calendar/iso';
+import { DomainError } from '@perennial/domain/errors';
+import { nextWindow } from '@perennial/domain/freeze/windows';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Store } from '@perennial/store/ports';
+import { siteSchedule } from '@perennial/store/site/schedule';
+
+/**
+ * Where the plan says so, the old system is stopped within a maintenance window of its site, and never while a freeze holds.
+ * `at`: when the cut-over is called. @throws DomainError `migration.refused` with the instant from which it may be
+ */
+export const requireWindow = async (
+  store: Store,
+  scope: Scope,
+  { tenant, planHash, site, terms: { countdownMs, freezeMs } }: MigrationRecord,
+  at: number,
+): Promise<void> => {
+  const stored = await store.migrations.plan(tenant, planHash);
+  if (!stored?.plan.cutover?.withinWindows) return;
+  const schedule = await siteSchedule(store, scope, site);
+  const freezeAt = at + countdownMs;
+  const window = schedule && nextWindow(schedule, freezeAt, freezeMs);
+  if (window?.from === freezeAt) return;
+  const iso = isoIn(schedule?.windows.timeZone ?? 'UTC');
+  const message = window
+    ? `${site} may not be stopped at ${iso(freezeAt)}: call the cut-over at ${iso(window.from - countdownMs)} or later, for the window that opens ${iso(window.from)}`
+    : `${site} has no maintenance window that is long enough: agree on one and enter it as \`maintenance\` of the site`;
+  throw new DomainError('migration.refused', message, {
+    errors: [{ path: '', code: 'window.closed', message }],
+  });
+};

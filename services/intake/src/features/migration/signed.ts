@@ -1,0 +1,82 @@
+/** What a plan lets pass only by signature: rows that are left out, findings that are accepted. */
+import { policies } from '@perennial/domain/approval/policies';
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { DomainError } from '@perennial/domain/errors';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { RecordRef, Statement } from '@perennial/domain/signature/rules';
+import { approvalWorkflowId } from '@perennial/temporal/ids';
+import { nameOf } from '@perennial/use-cases/people/name-of';
+import type { IntakeDeps } from '../../deps.ts';
+import { requirePerson } from '../approval/find.ts';
+import { refusedBy } from './find.ts';
+
+export type ToSign = {
+  /** `rows` or `risk`; with the record's hash it names the gate, so that the same thing is asked for once. */
+  what: 'rows' | 'risk';
+  record: RecordRef;
+  title: string;
+  statement: Statement;
+};
+
+/** The last attempt, decided or not. */
+const lastOf = async (
+  { store }: Pick<IntakeDeps, 'store'>,
+  scope: Scope,
+  gate: string,
+): Promise<ApprovalRecord | undefined> => {
+  for (let attempt = 1, last: ApprovalRecord | undefined; ; attempt += 1) {
+    const next = await store.approvals.get(scope, `${gate}.${attempt}`);
+    if (!next) return last;
+    last = next;
+  }
+};
+
+const seatsOf = ({ missing }: Pick<ApprovalRecord, 'missing'>): string =>
+  missing.map(({ role, count }) => `${count} ${role}`).join(', ');
+
+const needed = (approval: Pick<ApprovalRecord, 'no' | 'missing'>, asked: string): DomainError =>
+  new DomainError(
+    'approval.needed',
+    `${approval.no} ${asked} (${seatsOf(approval)}): once it is signed, \`perennial approve ${approval.no}\`, send exactly this again`,
+    { missing: [approval.no] },
+  );
+
+/**
+ * Number of the approval that allows it, signed by the policy that the plan names in `approvals.waive`. Without one it is
+ * asked for; whoever asks is its author, and does not sign.
+ * @throws DomainError `approval.needed`; `migration.refused` where the plan names no policy.
+ */
+export const signedFor = async (
+  deps: Pick<IntakeDeps, 'store' | 'wake'>,
+  scope: Scope,
+  { tenant, customer, no, planHash }: MigrationRecord,
+  { what, record, title, statement }: ToSign,
+  openedAt: number,
+): Promise<string> => {
+  requirePerson(scope);
+  const stored = await deps.store.migrations.plan(tenant, planHash);
+  const policy = stored?.plan.approvals.waive;
+  if (policy === undefined) throw refusedBy('waive.nobody');
+  const gate = `${what}-${record.hash.slice(0, 12)}`;
+  const last = await lastOf(deps, scope, `${no}.${gate}`);
+  if (last?.record.hash === record.hash) {
+    if (last.state === 'approved' || last.state === 'executing') return last.no;
+    if (last.state === 'pending') throw needed(last, 'waits for signatures');
+  }
+  const { id } = scope.actor;
+  const asked = await deps.store.approvals.request(
+    scope,
+    {
+      ...{ tenant, customer, subject: { type: 'migration', id: no }, gate, record, openedAt },
+      ...{ title: title.slice(0, 200), statement, policy: policies[policy] },
+      author: { id, name: await nameOf(deps.store, scope, id) },
+    },
+    { workflowIdOf: (approval) => approvalWorkflowId(tenant, approval) },
+  );
+  if (asked.kind === 'conflict') throw new DomainError('internal', 'a request without a key met one with');
+  if (asked.kind === 'open')
+    throw new DomainError('approval.open', `${asked.no} is under way; send this again once it is decided`);
+  deps.wake();
+  throw needed(asked.record, 'has been asked for');
+};

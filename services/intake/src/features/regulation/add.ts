@@ -1,0 +1,138 @@
+/** One record brings about the rest: a change for each customer, a release, documents and who has to read it. */
+
+import type { FieldFault } from '@perennial/domain/errors';
+import type { Site } from '@perennial/domain/register/schema';
+import { type RegulationBody, regulationBody } from '@perennial/domain/regulation/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { readBody } from '@perennial/service-kit/body';
+import { bodyHash } from '@perennial/service-kit/idempotency';
+import { invalid } from '@perennial/service-kit/problem';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '@perennial/store/ports';
+import { nameOf } from '@perennial/use-cases/people/name-of';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { requirePerson } from '../approval/find.ts';
+import { withinContracts } from '../entitlement/metering.ts';
+import { runEntitlements } from '../entitlement/view.ts';
+import { regulationView, tag } from './view.ts';
+
+type Concerned = Map<string, Site[]>;
+
+const unknown = (path: string, message: string): FieldFault => ({ path, code: 'unknown', message });
+
+/** Sites in service by customer. @throws DomainError `request.invalid` with every name that is in no register. */
+const concernedBy = async (
+  { registers }: Store,
+  scope: Scope,
+  { customers, documents, readers }: RegulationBody,
+): Promise<Concerned> => {
+  const sites = await everyItem<Site>((page) => registers.list(scope, 'sites', page));
+  const people = new Set(
+    (await everyItem((page) => registers.list(scope, 'people', page))).map(({ id }) => id),
+  );
+  const found = Map.groupBy(
+    sites.filter(({ customer, staging }) => staging !== true && (customers?.includes(customer) ?? true)),
+    ({ customer }) => customer,
+  );
+  const errors = [
+    ...(customers ?? []).flatMap((id, i) =>
+      found.has(id) ? [] : [unknown(`/customers/${i}`, `no site in service belongs to ${id}`)],
+    ),
+    ...documents.flatMap(({ owner }, i) =>
+      people.has(owner) ? [] : [unknown(`/documents/${i}/owner`, `there is no person ${owner}`)],
+    ),
+    ...readers.flatMap((id, i) =>
+      people.has(id) ? [] : [unknown(`/readers/${i}`, `there is no person ${id}`)],
+    ),
+  ];
+  if (errors.length > 0) throw invalid(errors);
+  return found;
+};
+
+/** A draft, for whoever builds the release to complete; one that is there already stays as it is. */
+const draftRelease = async (
+  { releases }: Store,
+  scope: Scope,
+  { id, title, source, release }: RegulationBody,
+): Promise<void> => {
+  if (!release || (await releases.get(scope, release))) return;
+  const empty = {
+    platforms: [],
+    interfaces: [],
+    dependsOn: [],
+    artefacts: [],
+    migrations: [],
+    knownIssues: [],
+  };
+  const notes = { zh: `${title.zh}（${source}）`, en: `${title.en} (${source})` };
+  const draft = { ...release, ...empty, title, notes, training: [], regulations: [id] };
+  await releases.put(scope, { ...draft, kind: 'regulation', state: 'draft' }, undefined);
+};
+
+export const addRegulationRoute: Routes = (app, deps) => {
+  const { store } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/regulations',
+    permission: 'change.write',
+    summary:
+      'Enter a change of regulations; it opens a change for each customer, drafts the release, and says who updates and reads what. Repeating it makes nothing twice',
+    tag,
+    body: regulationBody,
+    answers: {
+      201: 'The regulation, with the numbers of its changes',
+      409: 'A contract has no unit of compliance left',
+    },
+    handle: async (c) => {
+      const { scope, receivedAt: openedAt } = c.var;
+      requirePerson(scope);
+      const body = await readBody(c, regulationBody);
+      const { id, title, source, effectiveOn, change, release, documents, readers } = body;
+      const concerned = await concernedBy(store, scope, body);
+      const author = { id: scope.actor.id, name: await nameOf(store, scope, scope.actor.id) };
+      await withinContracts(
+        deps,
+        scope,
+        openedAt,
+        store.regulations.draw(scope, { id, openedAt }, [...concerned.keys()]),
+      );
+      await draftRelease(store, scope, body);
+      const changes: { customer: string; no: string }[] = [];
+      for (const [customer, sites] of concerned) {
+        const content = {
+          ...({
+            customer,
+            kind: 'configuration',
+            ...change,
+            title: `${title.zh} / ${title.en}`.slice(0, 200),
+          } as const),
+          ...{
+            reason: `${id}: ${source}`,
+            sites: sites.map((site) => site.id),
+            modules: [],
+            items: [],
+            evidence: [],
+          },
+          source: { type: 'regulation', id } as const,
+        };
+        // What came of an earlier try is found by this key, whatever has changed in the registers since.
+        const request = { key: `regulation/${id}/${customer}`, bodyHash: bodyHash(id) };
+        const opened = await store.changes.open(scope, { content, author, openedAt, request });
+        if (opened.kind !== 'conflict') changes.push({ customer, no: opened.record.no });
+      }
+      const regulation = await store.regulations.add(scope, {
+        ...{ id, title, source, effectiveOn, changes, documents, author, openedAt },
+        ...(release ? { release: { product: release.product, version: release.version } } : {}),
+        reading: { course: `regulation-${id}`.slice(0, 63), people: readers },
+      });
+      return c.json(
+        {
+          ...regulationView(regulation),
+          entitlements: await runEntitlements(store, scope, `regulation/${id}`),
+        },
+        201,
+      );
+    },
+  });
+};

@@ -1,0 +1,40 @@
+import { DomainError } from '@perennial/domain/errors';
+import { registerId } from '@perennial/domain/register/schema';
+import { compatibilityOf } from '@perennial/domain/release/compatibility';
+import { readQuery } from '@perennial/service-kit/body';
+import { everyItem } from '@perennial/store/every-item';
+import { siteInventories } from '@perennial/store/site/inventory';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { findRelease, tag } from './find.ts';
+
+const query = z.strictObject({ site: registerId.optional() });
+
+export const releaseCompatibilityRoute: Routes = (app, { store, now }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/releases/:id/compatibility',
+    permission: 'fleet.read',
+    summary: 'Which sites can take a release, and every reason why others cannot; `site` asks for one',
+    tag,
+    query,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { site } = readQuery(c, query);
+      const release = await findRelease(store, scope, c.req.param('id'));
+      const sites = (await everyItem((page) => store.registers.list(scope, 'sites', page))).filter(
+        ({ id, installed = [] }) =>
+          site === undefined ? installed.some((one) => one.product === release.product) : id === site,
+      );
+      if (site !== undefined && sites.length === 0)
+        throw new DomainError('notFound', `there is no site ${site}`);
+      const inventoryOf = await siteInventories(store, scope, now());
+      const items = sites.map((one) => {
+        const findings = compatibilityOf(release, inventoryOf(one));
+        return { site: one.id, compatible: findings.every(({ level }) => level !== 'error'), findings };
+      });
+      return c.json({ items });
+    },
+  });
+};

@@ -1,0 +1,85 @@
+/** One POST per command: the body is checked here, whether it is legal is the workflow's to say. */
+
+import { randomUUID } from 'node:crypto';
+import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { isCustomerRole } from '@perennial/domain/scope/rules';
+import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
+import { commandBodies } from '@perennial/domain/ticket/schema';
+import { readBody } from '@perennial/service-kit/body';
+import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { requestKeyDays } from '@perennial/store/core/expiry';
+import { envelopeOf } from '@perennial/use-cases/ticket/envelope';
+import { giveCommand } from '@perennial/use-cases/ticket/give-command';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { requirePerson } from '../approval/find.ts';
+import { checkNames } from './check-names.ts';
+import { findTicket } from './find.ts';
+import { approvalOf } from './views/pending-approval.ts';
+import { readerOf } from './views/reader.ts';
+import { ticketView } from './views/ticket.ts';
+
+/** The workflow has judged and changed nothing. Without an answer it may have: then the key stays with its body. */
+const isRefusal = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] < 500;
+
+const summaries: Partial<Record<PostedCommand, string>> = {
+  'messages': 'A customer’s message. Sent by staff, it is a public update',
+  'record-customer-message': 'Record what the customer said by phone or elsewhere, as the customer’s message',
+  'mark-read': 'Mark the customer’s messages on a resolved ticket as read; automatic closing resumes',
+};
+
+/** Staff cannot speak as the customer by accident: that takes `record-customer-message`. */
+const asItsAuthor = (envelope: AnyEnvelope): AnyEnvelope =>
+  envelope.name === 'messages' && !isCustomerRole(envelope.actor.role)
+    ? { ...envelope, name: 'updates', body: { text: envelope.body.text, visibility: 'public' } }
+    : envelope;
+
+const commandRoute =
+  (name: PostedCommand): Routes =>
+  (app, { store, command, now, urls }) => {
+    route(app, {
+      method: 'post',
+      path: `/v1/tickets/:no/${name}`,
+      permission: `command:${name}`,
+      summary: `${summaries[name] ?? `Command ${name}`}. Send an Idempotency-Key to make repeating safe: it is remembered for ${requestKeyDays} days, unless the command is refused.`,
+      tag: 'Ticket commands',
+      keyed: true,
+      body: commandBodies[name],
+      handle: async (c) => {
+        const { scope, receivedAt } = c.var;
+        const { record, archived } = await findTicket(store, scope, c.req.param('no'));
+        // Where signatures are due the workflow says which.
+        if (name === 'approve' && record.pendingApproval?.no === undefined) requirePerson(scope);
+        const key = idempotencyKey(c);
+        const body = await readBody(c, commandBodies[name]);
+        if (archived)
+          throw new DomainError('ticket.archived', `${record.no} is closed for good; open a new ticket`, {
+            allowed: [],
+          });
+        await checkNames(store, scope, body);
+        const id = key === undefined ? randomUUID() : `${name}:${key}`;
+        const claim = [scope, `${record.no}/${id}`, bodyHash(body)] as const;
+        if (key !== undefined) await store.tickets.claimKey(...claim, record.no);
+        const after = await giveCommand(
+          { store, command, now },
+          record,
+          asItsAuthor(
+            envelopeOf(name, { id, actor: scope.actor, receivedAt, requestId: scope.requestId }, body),
+          ),
+        ).catch(async (e: unknown) => {
+          if (key !== undefined && isRefusal(e)) await store.tickets.releaseKey(...claim);
+          throw e;
+        });
+        const [reader, approval] = await Promise.all([
+          readerOf({ store, now }, scope, [after]),
+          approvalOf(store, scope, after),
+        ]);
+        return c.json(ticketView(after, scope, { ...reader, approval }, urls));
+      },
+    });
+  };
+
+export const commandRoutes: Routes = (app, deps) => {
+  for (const name of postedCommands) commandRoute(name)(app, deps);
+};

@@ -1,0 +1,39 @@
+import { openTicket as openTicketBody } from '@perennial/domain/ticket/schema';
+import { readBody } from '@perennial/service-kit/body';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { requestKeyDays } from '@perennial/store/core/expiry';
+import { openTicket } from '@perennial/use-cases/ticket/open-ticket';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { ticketEntitlementView } from '../entitlement/view.ts';
+import { readerOf } from './views/reader.ts';
+import { ticketView } from './views/ticket.ts';
+
+/** A start older than this is not on its way any more: the caller is told that the workflow starts later. */
+const promptMs = 5_000;
+
+export const openRoute: Routes = (app, deps) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/tickets',
+    permission: 'ticket.open',
+    summary: `Open a ticket. Send an Idempotency-Key to make repeating safe: it is remembered for ${requestKeyDays} days.`,
+    tag: 'Tickets',
+    body: openTicketBody,
+    keyed: true,
+    answers: { 201: 'The ticket', 202: 'The ticket; its workflow starts later' },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      const key = idempotencyKey(c);
+      const body = await readBody(c, openTicketBody);
+      const { record, entitlement } = await openTicket(deps, scope, body, receivedAt, key);
+      const late = await deps.store.starts.waitingSince(deps.now() - promptMs);
+      c.header('Location', `/v1/tickets/${record.no}`);
+      const view = ticketView(record, scope, await readerOf(deps, scope, [record]), deps.urls);
+      return c.json(
+        { ...view, ...(entitlement ? { entitlement: ticketEntitlementView(entitlement) } : {}) },
+        late ? 202 : 201,
+      );
+    },
+  });
+};

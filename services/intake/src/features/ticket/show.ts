@@ -1,0 +1,30 @@
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { ticketEntitlementView } from '../entitlement/view.ts';
+import { findTicket } from './find.ts';
+import { approvalOf } from './views/pending-approval.ts';
+import { readerOf } from './views/reader.ts';
+import { ticketView } from './views/ticket.ts';
+
+export const showRoute: Routes = (app, { store, now, urls }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/tickets/:no',
+    permission: 'ticket.read',
+    summary: 'One ticket',
+    tag: 'Tickets',
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { record } = await findTicket(store, scope, c.req.param('no'));
+      const [reader, entitlement, approval] = await Promise.all([
+        readerOf({ store, now }, scope, [record]),
+        store.entitlements.ofTicket(scope, record.no),
+        approvalOf(store, scope, record),
+      ]);
+      return c.json({
+        ...ticketView(record, scope, { ...reader, approval }, urls),
+        ...(entitlement ? { entitlement: ticketEntitlementView(entitlement) } : {}),
+      });
+    },
+  });
+};

@@ -1,0 +1,73 @@
+/** One POST per command: the body is checked here, whether it is legal is the workflow's to say. */
+import type { Procedure } from '@perennial/domain/access/rules';
+import { type PostedUpgradeCommand, upgradeBodies } from '@perennial/domain/upgrade/run/commands/schema';
+import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
+import { readBody } from '@perennial/service-kit/body';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { keyed } from '../migration/keyed.ts';
+import { findUpgrade, refusedBy, tag } from './find.ts';
+import { envelopeOf, giveUpgrade } from './give.ts';
+import { refuseNewerIn } from './newest.ts';
+import { takeBack } from './take-back.ts';
+import { upgradeView } from './view.ts';
+
+const summaries: Record<PostedUpgradeCommand, string> = {
+  start: 'Begin an upgrade that was opened: rehearsal, signatures, notice, then wave after wave',
+  pause: 'Begin nothing new at any site; where users are off, work goes on until they are in again',
+  resume: 'Go on',
+  abort: 'Leave out what has not begun and take back what is under way; sites that are done stay',
+  retry: 'Take up again whatever stands in the way; a stopped wave goes on in spite of the sites that failed',
+  accept: 'Let one finding pass',
+  rollback: 'Take back one wave, or every wave that has begun, the last one first; also after the end',
+};
+
+const permissionOf = (name: PostedUpgradeCommand): Procedure =>
+  name === 'accept' ? 'upgrade.accept' : 'upgrade.operate';
+
+const waveOf = (body: object): number | undefined =>
+  'wave' in body && typeof body.wave === 'number' ? body.wave : undefined;
+
+const commandRoute =
+  (name: PostedUpgradeCommand): Routes =>
+  (app, deps) => {
+    const { store, urls } = deps;
+    const schema = upgradeBodies[name];
+    route(app, {
+      method: 'post',
+      path: `/v1/upgrades/:no/${name}`,
+      permission: permissionOf(name),
+      summary: summaries[name],
+      tag,
+      body: schema,
+      keyed: true,
+      answers: { 200: 'The upgrade', 409: 'Not possible now; `errors[0].code` says why' },
+      handle: async (c) => {
+        const { scope, receivedAt } = c.var;
+        const record = await findUpgrade(store, scope, c.req.param('no'));
+        const key = idempotencyKey(c);
+        const body = await readBody(c, schema);
+        const isOver = isUpgradeOver(record);
+        // Sites of an upgrade that has ended may be rolling back, and are held after a restore like any other.
+        const confirms =
+          isOver && name === 'resume' && (await store.upgrades.restoreHold(scope.tenant, record.no));
+        if (isOver && name !== 'rollback' && !confirms) throw refusedBy('state.over');
+        const upgraded = name === 'rollback' ? await refuseNewerIn(store, scope, record, waveOf(body)) : [];
+        const { actor, requestId } = scope;
+        const after = await keyed(store, scope, record, { name, key, body }, async (id) => {
+          const command = envelopeOf(name, { id, actor, receivedAt, requestId }, body);
+          if (!isOver || command.name !== 'rollback') return giveUpgrade(deps, scope, record, command);
+          await takeBack(deps, record, upgraded, command);
+          return findUpgrade(store, scope, record.no);
+        });
+        return c.json(upgradeView(after, urls));
+      },
+    });
+  };
+
+export const postedUpgradeCommands = Object.keys(upgradeBodies) as PostedUpgradeCommand[];
+
+export const commandRoutes: Routes = (app, deps) => {
+  for (const name of postedUpgradeCommands) commandRoute(name)(app, deps);
+};

@@ -1,0 +1,60 @@
+import type { FieldFault } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { checkUpgrade, chosenSites } from '@perennial/domain/upgrade/check/check';
+import type { KnownSite, PlanFinding, UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
+import { planHash } from '@perennial/domain/upgrade/plan/hash';
+import { parseUpgradePlan, readUpgradePlan } from '@perennial/domain/upgrade/plan/read';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { type SoundFields, soundFields } from '@perennial/domain/upgrade/plan/sound-fields';
+import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
+import type { IntakeDeps } from '../../deps.ts';
+import { type Given, type OtherFaults, planBodyReader } from '../../http/plan-body.ts';
+
+export const readPlanBody = planBodyReader<UpgradePlan>({
+  parsePlan: parseUpgradePlan,
+  readPlan: readUpgradePlan,
+  planHash,
+});
+
+export type Known = Pick<UpgradeFacts, 'author' | 'rehearsedMs' | 'begun'> & { change?: string };
+
+/** `customer`: the only one concerned, if it is one. */
+export type Inspected = {
+  findings: PlanFinding[];
+  facts: UpgradeFacts;
+  sites: KnownSite[];
+  customer: string | undefined;
+};
+
+/** The plan held against the registers as they are now. */
+export const inspectPlan = async (
+  { store, now }: Pick<IntakeDeps, 'store' | 'now'>,
+  scope: Scope,
+  { plan, lineOf }: { plan: SoundFields } & Pick<Given<UpgradePlan>, 'lineOf'>,
+  known: Known = {},
+): Promise<Inspected> => {
+  const facts = await upgradeFacts(store, scope, plan, { now: now(), ...known });
+  const sites = chosenSites(plan, facts);
+  const [customer, ...others] = new Set(sites.map((site) => site.customer));
+  return {
+    findings: checkUpgrade(plan, facts, lineOf),
+    facts,
+    sites,
+    customer: others.length === 0 ? customer : undefined,
+  };
+};
+
+/** The errors among the findings: with them nothing is started. */
+export const faultsAmong = (findings: readonly PlanFinding[]): FieldFault[] =>
+  findings
+    .filter(({ level }) => level === 'error')
+    .map(({ path, code, message, remedy, zh, line }) => ({
+      ...{ path, code, message: `${message}: ${remedy}`, zh: `${zh.message}：${zh.remedy}` },
+      ...(line === undefined ? {} : { line }),
+    }));
+
+/** What the registers have against the sound part of a plan with other faults. */
+export const othersIn =
+  (deps: Pick<IntakeDeps, 'store' | 'now'>, scope: Scope): OtherFaults =>
+  async (value) =>
+    faultsAmong((await inspectPlan(deps, scope, { plan: soundFields(value) })).findings);

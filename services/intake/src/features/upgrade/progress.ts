@@ -1,0 +1,47 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import { upgradeProgress, wavesAtWork } from '@perennial/domain/upgrade/progress/progress';
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { phaseCalendars } from '@perennial/store/calendar/of-phases';
+import type { Routes } from '../../deps.ts';
+import { answerLive } from '../../http/answer-live.ts';
+import { route } from '../../route.ts';
+import { withInstants } from '../migration/view.ts';
+import { findUpgrade, tag } from './find.ts';
+
+type Seen = { outcome?: string; rev: number; record: UpgradeRecord; sites: SiteUpgrade[] };
+
+export const progressRoute: Routes = (app, { store, now, upgrades }) => {
+  const withSites = async (scope: Scope, record: UpgradeRecord): Promise<Seen> => {
+    const pages = await Promise.all(
+      // A wave has at most 50.
+      wavesAtWork(record).map((wave) => store.siteUpgrades.list(scope, record.no, { wave, limit: 50 })),
+    );
+    const { rev, outcome } = record;
+    const sites = pages.flatMap(({ items }) => items);
+    return { rev, record, sites, ...(outcome === undefined ? {} : { outcome }) };
+  };
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no/progress',
+    permission: 'upgrade.read',
+    summary:
+      'Waves, and the sites at work with their stages; with Accept: text/event-stream an event `progress` at every change, and `end` with the upgrade',
+    tag,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const record = await findUpgrade(store, scope, c.req.param('no'));
+      return answerLive(c, await withSites(scope, record), {
+        read: async () => {
+          const next = await store.upgrades.get(scope, record.no);
+          return next && withSites(scope, next);
+        },
+        shown: async (seen) =>
+          withInstants(
+            upgradeProgress(seen.record, seen.sites, now(), await phaseCalendars(store, seen.record)),
+          ),
+        stopping: upgrades?.stopping,
+      });
+    },
+  });
+};

@@ -1,0 +1,83 @@
+import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
+import { readQuery } from '@perennial/service-kit/body';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { runEntitlements } from '../entitlement/view.ts';
+import { withInstants } from '../migration/view.ts';
+import { findUpgrade, tag } from './find.ts';
+import { upgradeView } from './view.ts';
+
+const query = z.strictObject({
+  state: z.enum(upgradeStates).optional(),
+  open: z
+    .enum(['true', 'false'])
+    .transform((text) => text === 'true')
+    .optional(),
+  release: z
+    .string()
+    .regex(/^[^@\s]+@[^@\s]+$/, 'name a release as product@version')
+    .transform((text) => {
+      const [product = '', version = ''] = text.split('@');
+      return { product, version };
+    })
+    .optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(400).optional(),
+});
+
+export const readRoutes: Routes = (app, { store, urls }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades',
+    permission: 'upgrade.read',
+    summary: 'Upgrades, newest first; a customer sees those that concern nobody else',
+    tag,
+    query,
+    handle: async (c) => {
+      const { limit, state, open, release, cursor } = readQuery(c, query);
+      const { items, nextCursor } = await store.upgrades.list(c.var.scope, {
+        limit,
+        ...(state === undefined ? {} : { state }),
+        ...(open === undefined ? {} : { open }),
+        ...(release === undefined ? {} : { release }),
+        ...(cursor === undefined ? {} : { cursor }),
+      });
+      return c.json({
+        items: items.map((record) => upgradeView(record, urls)),
+        ...(nextCursor ? { nextCursor } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no',
+    permission: 'upgrade.read',
+    summary:
+      'One upgrade: phases, waves, approvals, what stands in the way, and the warnings its plan is signed with',
+    tag,
+    handle: async (c) => {
+      const record = await findUpgrade(store, c.var.scope, c.req.param('no'));
+      const found = await store.upgrades.warnings(record);
+      const warnings = found.find(({ planHash }) => planHash === record.planHash);
+      return c.json({
+        ...upgradeView(record, urls),
+        entitlements: await runEntitlements(store, c.var.scope, record.no),
+        ...(warnings ? { warnings: withInstants(warnings) } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no/plan',
+    permission: 'upgrade.read',
+    summary: 'The plan the upgrade follows, and its text as its author wrote it',
+    tag,
+    handle: async (c) => {
+      const { tenant, planHash, planVersion } = await findUpgrade(store, c.var.scope, c.req.param('no'));
+      const stored = await store.upgrades.plan(tenant, planHash);
+      if (!stored) throw new Error(`the plan ${planHash} is not there`);
+      return c.json({ ...Object(withInstants(stored)), version: planVersion, plan: stored.plan });
+    },
+  });
+};

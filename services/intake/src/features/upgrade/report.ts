@@ -1,0 +1,33 @@
+import { upgradeReport } from '@perennial/domain/upgrade/report/report';
+import { everyItem } from '@perennial/store/every-item';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { withInstants } from '../migration/view.ts';
+import { findUpgrade, tag } from './find.ts';
+
+export const reportRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no/report',
+    permission: 'upgrade.read',
+    summary:
+      'What is filed: signatures, the warnings they were given with, what became of each site, rollbacks and whether they were proven',
+    tag,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const record = await findUpgrade(store, scope, c.req.param('no'));
+      const [sites, signed, warnings] = await Promise.all([
+        everyItem((page) => store.siteUpgrades.list(scope, record.no, page)),
+        Promise.all(record.approvals.map(({ no }) => store.approvals.get(scope, no))),
+        store.upgrades.warnings(record),
+      ]);
+      const report = upgradeReport(
+        record,
+        sites,
+        signed.flatMap((one) => one ?? []),
+        warnings,
+      );
+      return c.json(withInstants(report));
+    },
+  });
+};

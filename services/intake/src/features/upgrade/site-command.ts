@@ -1,0 +1,76 @@
+/** One POST per command to a single site of an upgrade. */
+
+import type { Procedure } from '@perennial/domain/access/rules';
+import { identityOf } from '@perennial/domain/flow/identity/rules';
+import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
+import {
+  type SiteCommand,
+  type SiteCommandBodies,
+  type SiteCommandName,
+  type SiteEnvelope,
+  siteCommands,
+} from '@perennial/domain/upgrade/site/commands/rules';
+import { siteBodies } from '@perennial/domain/upgrade/site/commands/schema';
+import { readBody } from '@perennial/service-kit/body';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { keyed } from '../migration/keyed.ts';
+import { findSite, findUpgrade, tag, upgradeDeps } from './find.ts';
+import { refuseNewerAt } from './newest.ts';
+import { siteView } from './view.ts';
+
+const summaries: Record<SiteCommandName, string> = {
+  'skip': 'Leave a site on its version; one that was touched is left to people',
+  'retry': 'Take up again what failed there; a site that has ended begins anew',
+  'rollback': 'Bring a site back to the version before',
+  'accept': 'Let one finding at a site pass',
+  'extend-window': 'One more stretch of time in which the site may be worked on, from now on',
+};
+
+const permissionOf = (name: SiteCommandName): Procedure =>
+  name === 'accept' ? 'upgrade.accept' : 'upgrade.operate';
+
+const envelopeOf = <N extends SiteCommandName>(
+  name: N,
+  head: Omit<SiteEnvelope, 'name' | 'body'>,
+  body: SiteCommandBodies[N],
+): SiteCommand => ({ ...head, name, body }) as SiteCommand;
+
+const siteCommandRoute =
+  (name: SiteCommandName): Routes =>
+  (app, deps) => {
+    const { store, urls } = deps;
+    const schema = siteBodies[name];
+    route(app, {
+      method: 'post',
+      path: `/v1/upgrades/:no/sites/:site/${name}`,
+      permission: permissionOf(name),
+      summary: summaries[name],
+      tag,
+      body: schema,
+      keyed: true,
+      answers: { 200: 'The site', 409: 'Not possible now; `errors[0].code` says why' },
+      handle: async (c) => {
+        const { scope, receivedAt } = c.var;
+        const run = await findUpgrade(store, scope, c.req.param('no'));
+        const record = await findSite(store, scope, run.no, c.req.param('site'));
+        const key = idempotencyKey(c);
+        const body = await readBody(c, schema);
+        if (name === 'rollback') await refuseNewerAt(store, scope, run, record);
+        const { actor, requestId } = scope;
+        const about = { no: `${run.no}/${record.site}` };
+        await keyed(store, scope, about, { name, key, body }, (id) =>
+          upgradeDeps(deps).commandSite(
+            { record, isFree: isUpgradeOver(run) },
+            envelopeOf(name, { id, actor, receivedAt, requestId, target: identityOf(record) }, body),
+          ),
+        );
+        return c.json(siteView(await findSite(store, scope, run.no, record.site), urls));
+      },
+    });
+  };
+
+export const siteCommandRoutes: Routes = (app, deps) => {
+  for (const name of siteCommands) siteCommandRoute(name)(app, deps);
+};

@@ -1,0 +1,54 @@
+import { registerId } from '@perennial/domain/register/schema';
+import { siteStates } from '@perennial/domain/upgrade/site/rules';
+import { readQuery } from '@perennial/service-kit/body';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { route } from '../../route.ts';
+import { withInstants } from '../migration/view.ts';
+import { findSite, findUpgrade, tag } from './find.ts';
+import { siteView } from './view.ts';
+
+const query = z.strictObject({
+  wave: z.coerce.number().int().min(0).max(1_000).optional().describe('0 is the rehearsal'),
+  state: z.enum(siteStates).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: registerId.or(z.string().max(400)).optional(),
+});
+
+export const siteRoutes: Routes = (app, { store, urls }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no/sites',
+    permission: 'upgrade.read',
+    summary: 'Its sites by wave: stage, steps, window, what stands in the way',
+    tag,
+    query,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { limit, wave, state, cursor } = readQuery(c, query);
+      const { no } = await findUpgrade(store, scope, c.req.param('no'));
+      const { items, nextCursor } = await store.siteUpgrades.list(scope, no, {
+        limit,
+        ...(wave === undefined ? {} : { wave }),
+        ...(state === undefined ? {} : { state }),
+        ...(cursor === undefined ? {} : { cursor }),
+      });
+      return c.json({
+        items: items.map((record) => siteView(record, urls)),
+        ...(nextCursor ? { nextCursor } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no/sites/:site',
+    permission: 'upgrade.read',
+    summary: 'One site with the whole output of each step and check',
+    tag,
+    handle: async (c) => {
+      const record = await findSite(store, c.var.scope, c.req.param('no'), c.req.param('site'));
+      const evidence = await store.siteUpgrades.evidence(record);
+      return c.json({ ...siteView(record, urls), evidence: withInstants(evidence) });
+    },
+  });
+};
