@@ -35,7 +35,7 @@ const broken = (name: string, file: string, source: string, dependencies: string
 
 describe('a violating file is red', () => {
   test.each([
-    ['domain', 'src/x.ts', `import { a } from '@perennial/store/open';`, /may import nothing of ours/],
+    ['domain', 'src/x.ts', `import { a } from '@perennial/store/open';`, /domain may import messages/],
     ['store', 'src/x.ts', `import { a } from '@perennial/temporal/client';`, /store may import domain/],
     ['store', 'src/x.ts', `export * from '@perennial/i18n/zh';`, /store may import domain/],
     ['store', 'src/x.ts', `const a = await import('@perennial/i18n/zh');`, /store may import domain/],
