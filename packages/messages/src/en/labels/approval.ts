@@ -1,0 +1,33 @@
+export const approval = {
+  'role.agent': 'Agent',
+  'role.lead': 'Lead',
+  'role.engineer': 'Engineer',
+  'role.customer': 'Customer',
+  'role.qa': 'QA',
+  'role.project-manager': 'Project manager',
+  'role.customer-owner': 'Customer owner',
+  'role.administrator': 'Administrator',
+  'role.security-administrator': 'Security administrator',
+  'role.auditor': 'Auditor',
+  'role.system': 'System',
+
+  'approvalState.pending': 'Pending',
+  'approvalState.approved': 'Approved',
+  'approvalState.executing': 'Approved and executed',
+  'approvalState.rejected': 'Rejected',
+  'approvalState.expired': 'Expired',
+  'approvalState.withdrawn': 'Withdrawn',
+
+  'meaning.prepared': 'Prepared',
+  'meaning.reviewed': 'Reviewed',
+  'meaning.approved': 'Approved',
+  'meaning.executed': 'Executed',
+  'meaning.accepted': 'Accepted',
+  'meaning.rejected': 'Rejected',
+
+  'gate.load': 'Load',
+  'gate.go-no-go': 'Go/no-go',
+  'gate.rollback-late': 'Late rollback',
+  'gate.rows': 'Exclusion of rows',
+  'gate.risk': 'Risk acceptance',
+} as const;

@@ -1,0 +1,36 @@
+import type { approval as en } from '../../en/labels/approval.ts';
+import type { Translation } from '../../translate.ts';
+
+export const approval = {
+  'role.agent': '客服',
+  'role.lead': '组长',
+  'role.engineer': '工程师',
+  'role.customer': '客户',
+  'role.qa': '质量负责人(QA)',
+  'role.project-manager': '项目经理',
+  'role.customer-owner': '客户负责人',
+  'role.administrator': '管理员',
+  'role.security-administrator': '安全管理员',
+  'role.auditor': '审计员',
+  'role.system': '系统',
+
+  'approvalState.pending': '待签署',
+  'approvalState.approved': '已批准',
+  'approvalState.executing': '已批准并执行',
+  'approvalState.rejected': '已驳回',
+  'approvalState.expired': '已过期',
+  'approvalState.withdrawn': '已撤回',
+
+  'meaning.prepared': '编制',
+  'meaning.reviewed': '审核',
+  'meaning.approved': '批准',
+  'meaning.executed': '执行',
+  'meaning.accepted': '验收',
+  'meaning.rejected': '驳回',
+
+  'gate.load': '数据载入',
+  'gate.go-no-go': '割接决策',
+  'gate.rollback-late': '超期回退',
+  'gate.rows': '排除隔离行',
+  'gate.risk': '接受风险',
+} satisfies Translation<typeof en>;

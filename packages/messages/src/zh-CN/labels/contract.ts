@@ -1,0 +1,52 @@
+import type { contract as en } from '../../en/labels/contract.ts';
+import type { Translation } from '../../translate.ts';
+
+export const contract = {
+  'clock.acknowledge': '接单确认',
+  'clock.response': '首次响应',
+  'clock.workaround': '修复或临时措施',
+  'clock.resolution': '解决',
+  'clock.next-response': '留言回复',
+  'clock.update': '进展更新',
+  'clock.triage': '分类定级',
+
+  'clockState.running': '计时中',
+  'clockState.paused': '已暂停',
+  'clockState.met': '已达标',
+  'clockState.breached': '已超时',
+  'clockState.cancelled': '已取消',
+
+  'creditState.proposed': '待确认',
+  'creditState.agreed': '已确认',
+  'creditState.applied': '已抵扣',
+  'creditState.waived': '已放弃',
+  'creditState.disputed': '有异议',
+  'creditState.void': '已作废',
+  'creditState.reversal-due': '待冲销',
+  'creditState.reversed': '已冲销',
+
+  'service.maintenance': '软件维护与版本升级',
+  'service.operations': '运维与监控',
+  'service.security': '数据安全与灾备',
+  'service.training': '培训与知识转移',
+  'service.migration': '数据迁移与上线支持',
+  'service.customization': '功能定制与接口对接',
+  'service.reports': '报表与BI模板',
+  'service.desk': '日常服务与支持',
+  'service.change': '变更管理与合规记录',
+  'service.compliance': '安全更新与合规培训材料更新',
+  'service.consulting': '改进咨询与架构评估',
+  'service.improvement': '服务水平与持续改进',
+
+  'improvementState.open': '进行中',
+  'improvementState.done': '已完成',
+  'improvementState.dropped': '已取消',
+
+  'reviewTrigger.releveled': '级别调整',
+  'reviewTrigger.held': '挂起',
+  'reviewTrigger.closed-late': '超时关闭',
+  'reviewTrigger.reopened': '重新打开',
+
+  'reviewVerdict.in-order': '符合规定',
+  'reviewVerdict.finding': '发现问题',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,53 @@
+import type { upgrade as en } from '../../en/labels/upgrade.ts';
+import type { Translation } from '../../translate.ts';
+
+export const upgrade = {
+  'upgradePhase.impact': '影响评估',
+  'upgradePhase.rehearsal': '演练',
+  'upgradePhase.approval': '审批',
+  'upgradePhase.notice': '变更预告',
+  'upgradePhase.rollout': '分批升级',
+  'upgradePhase.review': '复核',
+
+  'upgradeStep.planSites': '站点与批次',
+  'upgradeStep.judgeRehearsal': '演练结果',
+  'upgradeStep.giveNotice': '变更预告',
+  'upgradeStep.reviewUpgrade': '复核',
+  'upgradeStep.approval': '审批',
+
+  'waveState.planned': '待开始',
+  'waveState.running': '进行中',
+  'waveState.stopped': '已停止',
+  'waveState.soaking': '观察中',
+  'waveState.done': '已完成',
+  'waveState.rolled-back': '已回退',
+
+  'siteStage.pre-flight': '升级前检查',
+  'siteStage.backup': '备份',
+  'siteStage.drain': '进入维护模式',
+  'siteStage.snapshot': '快照',
+  'siteStage.apply': '安装',
+  'siteStage.migrate': '数据库升级',
+  'siteStage.verify': '验证',
+  'siteStage.restore-service': '恢复服务',
+  'siteStage.soak': '观察',
+  'siteStage.rollback': '回退',
+
+  'siteState.planned': '待开始',
+  'siteState.waiting': '等待窗口',
+  'siteState.running': '升级中',
+  'siteState.parked': '等待下一窗口',
+  'siteState.paused': '已暂停',
+  'siteState.blocked': '待处理',
+  'siteState.rolling-back': '回退中',
+  'siteState.done': '已升级',
+  'siteState.rolled-back': '已回退',
+  'siteState.skipped': '已跳过',
+  'siteState.failed': '需人工恢复',
+
+  'versionState.as-planned': '符合计划',
+  'versionState.behind': '低于计划版本',
+  'versionState.ahead': '高于计划版本',
+  'versionState.missing': '未安装',
+  'versionState.unplanned': '未设定计划版本',
+} satisfies Translation<typeof en>;
