@@ -15,14 +15,15 @@ const fill = async (url: string, { database, ...options }: Options): Promise<Ans
 
 const main = async (): Promise<void> => {
   const options = readOptions(process.argv.slice(2));
-  if (databaseUrl === undefined || databaseUrl === '') throw new RangeError('DEMO_ERP_URL names no server');
+  if (databaseUrl === undefined || databaseUrl === '')
+    throw new RangeError('DEMO_ERP_URL must be the URL of a database server');
   const began = performance.now();
   const key = await fill(databaseUrl, options);
   await writeFile(options.keyFile, `${JSON.stringify(key, null, 2)}\n`);
   const rows = Object.values(key.rows).reduce((sum, n) => sum + n, 0);
   const seconds = ((performance.now() - began) / 1000).toFixed(1);
   process.stdout.write(
-    `${rows} rows in ${Object.keys(key.rows).length} tables in ${seconds} s, ${key.faults.length} planted faults: ${options.keyFile}\n`,
+    `${rows} rows in ${Object.keys(key.rows).length} tables in ${seconds} s, ${key.faults.length} injected data errors: ${options.keyFile}\n`,
   );
 };
 

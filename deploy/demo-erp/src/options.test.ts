@@ -20,12 +20,12 @@ test('classes of faults are counted one by one', () => {
 });
 
 test.each([
-  [['--database', 'x'], '--flavour: one of postgres, mariadb, not undefined'],
+  [['--database', 'x'], '--flavour must be one of postgres, mariadb, not undefined'],
   [['--flavour', 'oracle', '--database', 'x'], 'not oracle'],
-  [['--flavour', 'postgres'], '--database: name the database'],
-  [[...named, '--rows', '1e6'], '--rows: a whole number, not 1e6'],
+  [['--flavour', 'postgres'], '--database is required'],
+  [[...named, '--rows', '1e6'], '--rows must be a whole number, not 1e6'],
   [[...named, '--seed', '-1'], '--seed'],
-  [[...named, '--faults', 'zero-date'], '--faults: a whole number'],
+  [[...named, '--faults', 'zero-date'], '--faults must be a whole number'],
   [[...named, '--faults', '=3'], '--faults: write CLASS=N, not =3'],
   [[...named, '--rowz', '1'], '--rowz'],
 ] as const)('%j is refused', (args, message) => {

@@ -10,13 +10,14 @@ postgres: creates NAME (SQL_ASCII) on the server DEMO_ERP_URL names; mariadb: fi
 export type Options = LegacyOptions & { database: string; keyFile: string };
 
 const wholeNumber = (name: string, text: string): number => {
-  if (!/^\d{1,12}$/.test(text)) throw new RangeError(`--${name}: a whole number, not ${text}`);
+  if (!/^\d{1,12}$/.test(text)) throw new RangeError(`--${name} must be a whole number, not ${text}`);
   return Number(text);
 };
 
 export const flavourOf = (text: string | undefined): Flavour => {
   const found = flavours.find((flavour) => flavour === text);
-  if (found === undefined) throw new RangeError(`--flavour: one of ${flavours.join(', ')}, not ${text}`);
+  if (found === undefined)
+    throw new RangeError(`--flavour must be one of ${flavours.join(', ')}, not ${text}`);
   return found;
 };
 
@@ -45,7 +46,7 @@ export const readOptions = (args: readonly string[]): Options => {
     },
   });
   if (values.database === undefined || values.database === '')
-    throw new RangeError('--database: name the database that is filled');
+    throw new RangeError('--database is required: the name of the database to fill');
   return {
     flavour: flavourOf(values.flavour),
     database: values.database,

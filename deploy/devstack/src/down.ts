@@ -13,6 +13,6 @@ export const down = async (dir: string): Promise<string> => {
   if (!holder(dir)) release(dir);
   if (supervisor) return 'Perennial stopped';
   if (left.length > 0)
-    return `Perennial was not running; ended what a killed run had left: ${left.join(', ')}`;
+    return `Perennial was not running; stopped the processes left over from a killed run: ${left.join(', ')}`;
   return `Perennial is not running in ${dir}`;
 };

@@ -22,7 +22,10 @@ export const setUp = async (
 ): Promise<void> => {
   if (!temporal || !mongodb) {
     const missing = [...(temporal ? [] : ['TEMPORAL_ADDRESS']), ...(mongodb ? [] : ['MONGODB_URI'])];
-    throw new StartFailure('nothing to set up', `set ${missing.join(' and ')}; a local stack sets itself up`);
+    throw new StartFailure(
+      'nothing to set up',
+      `set ${missing.join(' and ')}; a local stack needs no separate setup`,
+    );
   }
   const { namespaceCreated } = await setUpTemporal(temporal).catch(
     failedAt(

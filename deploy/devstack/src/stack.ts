@@ -103,7 +103,11 @@ const reachable = async (variable: string, address: string, ping: () => Promise<
   await ping().catch((error: unknown) => {
     const why = error instanceof Error ? error.message : String(error);
     const remedy = `start it, correct ${variable}, or unset ${variable} to use a local one`;
-    throw new StartFailure(`${variable} is set to ${address}, but nothing usable answers there`, remedy, why);
+    throw new StartFailure(
+      `${variable} is set to ${address}, but no working server responds there`,
+      remedy,
+      why,
+    );
   });
 };
 

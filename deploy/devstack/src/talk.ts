@@ -32,7 +32,7 @@ const rows = (r: Ready & StackDetails, dir: string): [string, string][] => {
     ['Temporal UI', url('temporalUi')],
     ['邮件 Mail', r.mailUi ? `${url('mailUi')}  (${r.mail}; set SMTP_URL to send real mail)` : r.smtp],
     ['Temporal', `${r.temporal}  namespace ${r.namespace}`],
-    ['存储 Store', r.mongodb],
+    ['数据库 Store', r.mongodb],
     ['数据目录 Data', dir],
   ];
 };
@@ -57,18 +57,18 @@ const signIn = ({ people = {} }: { people?: Partial<Ready['people']> }): string 
 const inTemporalUi = (r: Ready): string =>
   r.temporalUi === ''
     ? ''
-    : `  看流程内容 Read payloads in Temporal UI: sign in at ${r.intake}/sign-in as agent, lead, engineer or project manager, in the same browser
+    : `  查看工作流数据 Read payloads in Temporal UI: sign in at ${r.intake}/sign-in as agent, lead, engineer or project manager, in the same browser
 `;
 
 const demoSteps = (r: Ready, key: string): string => `
-  开单 Open a ticket:
+  创建工单 Open a ticket:
     curl -s ${r.intake}/v1/tickets -H 'Authorization: Bearer ${key}' -H 'Content-Type: application/json' \\
       -d '{"title":"拣货单为空","description":"WMS 拣货单没有数据","module":"inventory","site":"acme-shanghai","impact":"site","urgency":"critical","requester":{"name":"Li Wei"}}'
     npx perennial ticket open --help
 ${r.people ? signIn(r) : ''}`;
 
 const firstSteps = (data: string): string => `
-  创建厂商和首位管理员 Create your vendor and its first administrator, once:
+  创建服务商和首位管理员 Create your vendor and its first administrator, once:
     perennial init${data} --vendor ID --name NAME --admin-name NAME --admin-email EMAIL
 `;
 

@@ -30,7 +30,7 @@ const showRunning = async (dir: string, pid: number, signal: AbortSignal): Promi
   if (!ready)
     throw new StartFailure(`process ${pid} failed to start here`, 'read its output, then start again');
   say(
-    `Perennial already runs (process ${pid}); stop it first to change its settings:\n\n${summary(ready, dir)}`,
+    `Perennial is already running (process ${pid}); stop it first to change its settings:\n\n${summary(ready, dir)}`,
   );
 };
 
@@ -89,7 +89,7 @@ const runInBackground = async (options: UpOptions, env: Environment, signal: Abo
     if (ready && ready.pids.supervisor === child.pid) return say(`\n${summary(ready, dir)}\nPerennial is up`);
   }
   signal.throwIfAborted();
-  throw new StartFailure('the start failed', `follow the remedy above, or read ${file}`, logTail(file, 20));
+  throw new StartFailure('failed to start', `follow the remedy above, or read ${file}`, logTail(file, 20));
 };
 
 /** Prints the failure and its remedy, and sets the exit code. */
@@ -98,7 +98,7 @@ export const reportFailure = (error: unknown): void => {
   else if (error instanceof StartFailure) failWith(error.message, error.remedy, error.detail);
   else
     failWith(
-      'the start failed',
+      'failed to start',
       'read the files in log/ of the data folder, or report this',
       error instanceof Error ? error.stack : `${error}`,
     );

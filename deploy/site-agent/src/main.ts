@@ -8,7 +8,9 @@ import { startAgent } from './start.ts';
 
 const [file] = process.argv.slice(2);
 if (file === undefined) {
-  process.stderr.write('usage: perennial-site-agent FILE, as `perennial agent add` prints it\n');
+  process.stderr.write(
+    'usage: perennial-site-agent FILE (the configuration that `perennial agent add` prints)\n',
+  );
   process.exit(2);
 }
 const config = await readConfig(file).catch((e: unknown) => {

@@ -10,6 +10,6 @@ export const startAgent = (
 ): { stop: () => Promise<void> } => {
   const seen = { env: { ...env, ...secrets }, secrets: Object.values(secrets) };
   const target = journalTarget(localShell(), { folder, facts, ...seen });
-  log(`agent ${config.id} asks ${config.url} for what is to be done in ${folder}`);
+  log(`agent ${config.id} is polling ${config.url} for steps to run in ${folder}`);
   return serveAgent({ config, fetch, now: Date.now, target, log });
 };

@@ -28,9 +28,9 @@ test('rehearsed, signed, loaded, verified, followed, cut over; taken back with w
     // A demo that takes too long takes its servers along.
     signal,
   });
-  expect(stdout).toContain('the old system has it, too; its remark there: 加急');
-  expect(stdout).toContain('DN-DEMO in the old system, which is in service again: 加急');
-  const file = /the report: (.+)$/m.exec(stdout)?.[1];
+  expect(stdout).toContain('the delivery was replicated to the old system; its remark there: 加急');
+  expect(stdout).toContain('DN-DEMO in the old system, which is live again: 加急');
+  const file = /; report: (.+)$/m.exec(stdout)?.[1];
   if (file === undefined) throw new Error(`the demo names no report:\n${stdout}`);
   const report: MigrationReport = JSON.parse(readFileSync(file, 'utf8'));
   expect(report.state).toBe('rolled-back');
@@ -52,6 +52,6 @@ test('rehearsed, signed, loaded, verified, followed, cut over; taken back with w
   expect(report.cutovers).toMatchObject([{ attempt: 1, downtimeMs: expect.any(Number) }]);
   expect(report.phases.map(({ phase }) => phase)).toEqual(phases);
   expect(report.quarantine.every(({ state, why }) => state === 'waived' && why !== undefined)).toBe(true);
-  for (const document of stdout.matchAll(/to be signed and filed: (.+)$/gm))
+  for (const document of stdout.matchAll(/report for signing: (.+)$/gm))
     expect(readFileSync(document[1] ?? '', 'latin1')).toMatch(/^(%PDF-|<!doctype html>)/);
 });

@@ -106,7 +106,7 @@ test('start, look, start again, stop; then once more with the same data, ended b
 
   const second = npm('start', '--port-base', `${base}`);
   expect(await second.exit).toBe(0);
-  expect(second.output()).toContain(`already runs (process ${first.ready.pids.supervisor})`);
+  expect(second.output()).toContain(`is already running (process ${first.ready.pids.supervisor})`);
   expect(second.output()).toContain(first.ready.console);
   expect(running.every(isRunning)).toBe(true);
 

@@ -32,7 +32,7 @@ beforeAll(async () => {
   await new Promise<void>((resolve, reject) => {
     demo.stdout.on('data', (chunk: Buffer) => {
       said += chunk.toString();
-      if (said.includes('everything stays up')) resolve();
+      if (said.includes('the demo keeps running')) resolve();
     });
     demo.once('exit', () => reject(new Error(`the demo ended early:\n${said}`)));
   });

@@ -26,7 +26,7 @@ export const runDemo = async (main: string, dir: string, ...options: string[]): 
   const up = new Promise<void>((resolve) => {
     child.stdout.on('data', (chunk: Buffer) => {
       said += chunk.toString();
-      if (said.includes('everything stays up')) resolve();
+      if (said.includes('the demo keeps running')) resolve();
     });
   });
   await Promise.race([up, ended.then(() => Promise.reject(new Error(`the demo ended early:\n${said}`)))]);

@@ -43,7 +43,7 @@ export const migrateUnderKills = async (
     const load = { tables, rows: Object.values(world.key.rows).reduce((sum, n) => sum + n, 0) };
     const told = (line: string): void => {
       say(line);
-      if (!killing && line.includes('opened under plan'))
+      if (!killing && line.includes('created with plan'))
         killing = killAll(world, { dir, load, seed, kills, over: over.signal }, say);
     };
     const run = await migrate(

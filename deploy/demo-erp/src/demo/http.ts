@@ -79,7 +79,7 @@ export const signIn = async (intake: string, person: DemoPerson): Promise<Sessio
   });
   if (!verified.ok) throw new Refused(verified.status, await verified.text());
   const { token } = first.parse(await verified.json());
-  if (token === undefined) throw new Error(`${email} got no token`);
+  if (token === undefined) throw new Error(`failed to sign in ${email}: the response has no token`);
   return { call: callAs(intake, token), intake, token, person };
 };
 

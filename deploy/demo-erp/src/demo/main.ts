@@ -63,10 +63,10 @@ const main = async (): Promise<void> => {
       closing,
     );
     const { key, stack, urls } = world;
-    say(`two servers: the old ERP (${oldErp[flavour]}) and the new one`);
+    say(`started two database servers: the old ERP (${oldErp[flavour]}) and the new one`);
     const rows = Object.values(key.rows).reduce((total, n) => total + n, 0);
     say(
-      `${rows} rows in ${Object.keys(key.rows).length} tables, ${key.faults.length} faults planted; Perennial is up: ${stack.ready.temporalUi}`,
+      `${rows} rows in ${Object.keys(key.rows).length} tables, ${key.faults.length} data errors injected; Perennial is up: ${stack.ready.temporalUi}`,
     );
     const { text, checklist } = await demoPlan(flavour);
     const remarkNow = async (): Promise<string> =>
@@ -82,28 +82,30 @@ const main = async (): Promise<void> => {
           say('users of the new system enter the delivery DN-DEMO');
         },
         carried: async () => {
-          say(`the old system has it, too; its remark there: ${await remarkNow()}`);
+          say(`the delivery was replicated to the old system; its remark there: ${await remarkNow()}`);
           if (values.rollback) return;
           await cancelDelivery(urls.erp);
-          say('the delivery is cancelled again');
+          say('users cancel the delivery');
         },
         goesBack: values.rollback,
       },
     );
     const { report, documents, differing, checks } = await saveReports(stack.ready, run.no, values.dir);
-    say(`${run.no} is ${run.outcome}; the report: ${report}`);
-    for (const file of documents) say(`  to be signed and filed: ${file}`);
-    say(`its numbers again, from ledger, databases and trail: ${checks} checks, ${differing.length} differ`);
+    say(`${run.no} is ${run.outcome}; report: ${report}`);
+    for (const file of documents) say(`  report for signing: ${file}`);
+    say(
+      `recomputed from the ledger, both databases and the audit log: ${checks} checks, ${differing.length} differ`,
+    );
     for (const one of differing) say(`  ${one}`);
     if (values.rollback) {
       // The new system keeps what was written there: it differs from what was loaded, and nothing is lost by that.
       const remark = await remarkNow();
-      say(`DN-DEMO in the old system, which is in service again: ${remark}`);
+      say(`DN-DEMO in the old system, which is live again: ${remark}`);
       if (run.outcome !== 'rolled-back' || remark === 'missing') process.exitCode = 1;
     } else if (run.outcome !== 'closed' || differing.length > 0) process.exitCode = 1;
     if (values.keep) {
       say(`the new ERP's database: ${urls.erp}`);
-      say('everything stays up until Ctrl-C');
+      say('the demo keeps running; press Ctrl-C to stop it');
       await toldToStop();
     }
   } finally {

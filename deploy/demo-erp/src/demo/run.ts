@@ -56,7 +56,7 @@ const sum = (tables: Run['tables'], of: (table: Run['tables'][number]) => number
 const lineOf = ({ phase, state, tables }: Run): string => {
   const copied = tables.filter((table) => ['copied', 'verified', 'sealed'].includes(table.state)).length;
   const verified = tables.filter((table) => table.verdict === 'passed').length;
-  return `${phase} (${state}): ${copied}/${tables.length} tables copied, ${verified} verified, ${sum(tables, (t) => t.written)} rows written, ${sum(tables, (t) => t.quarantined)} held back`;
+  return `${phase} (${state}): ${copied}/${tables.length} tables copied, ${verified} verified, ${sum(tables, (t) => t.written)} rows written, ${sum(tables, (t) => t.quarantined)} quarantined`;
 };
 
 type Blocker = Run['blockers'][number];
@@ -65,7 +65,7 @@ export type People = Record<'engineer' | 'lead', Session> & Record<'qa' | 'custo
 
 export const signInAs = async ({ intake, people }: Ready, role: keyof People): Promise<Session> => {
   const person = people[role];
-  if (person === undefined) throw new Error(`the demo has nobody for the role ${role}`);
+  if (person === undefined) throw new Error(`the demo has no user with the role ${role}`);
   return signIn(intake, person);
 };
 
@@ -102,13 +102,11 @@ const waiveAll = async (people: People, no: string, { say }: Story): Promise<voi
     cursor = `&cursor=${page.nextCursor}`;
   }
   if (rows.length === 0) return;
-  const body = { rows, reason: 'looked at; they stay behind in the archive' };
+  const body = { rows, reason: 'reviewed; the rows remain in the archive' };
   const approval = await signed(people, () =>
     call('POST', `/v1/migrations/${no}/quarantine/waive`, z.unknown(), body),
   );
-  say(
-    `${rows.length} rows that were held back are left out, signed by QA and the customer's owner (${approval})`,
-  );
+  say(`${rows.length} quarantined rows were excluded, signed by QA and the customer owner (${approval})`);
 };
 
 /** Somebody has looked at it: the lead asks, QA and the customer's owner sign exactly this finding with its evidence. */
@@ -118,7 +116,7 @@ const acceptRisk = async (people: People, { no }: Run, blocker: Blocker, story: 
   const approval = await signed(people, () =>
     people.lead.call('POST', `/v1/migrations/${no}/accept-risk`, z.unknown(), body),
   );
-  story.say(`${finding}: ${reason}; accepted by QA and the customer's owner (${approval})`);
+  story.say(`${finding}: ${reason}; accepted by QA and the customer owner (${approval})`);
 };
 
 /** Drives the run until `done`; signs whatever waits for the two of three, and settles rows that are held back. */
@@ -131,20 +129,19 @@ const drive = async (people: People, no: string, story: Story, done: (run: Run) 
     if (line !== last) story.say(line);
     last = line;
     if (done(now)) return now;
-    if (Date.now() > story.until)
-      throw new Error(`it takes too long: ${line}\n${JSON.stringify(now.blockers)}`);
+    if (Date.now() > story.until) throw new Error(`timed out: ${line}\n${JSON.stringify(now.blockers)}`);
     const waiting = now.approvals.find((one) => one.state === 'pending' && !signed.has(one.no));
     if (waiting && (await isThere(people.qa, waiting.no))) {
       await sign(people.qa, waiting.no);
       await sign(people['customer-owner'], waiting.no);
       signed.add(waiting.no);
-      story.say(`${waiting.no}: signed by QA and by the customer's owner`);
+      story.say(`${waiting.no}: signed by QA and the customer owner`);
     }
     const heldBack = now.blockers.filter((one) => one.finding === 'L0.held-back');
     const [risk] = now.blockers.filter((one) => one.waivable && one.finding !== 'L0.held-back');
     const others = now.blockers.filter((one) => !one.waivable);
     if (risk && others.length === 0 && heldBack.length === 0) await acceptRisk(people, now, risk, story);
-    if (others.length > 0) throw new Error(`it waits for somebody: ${JSON.stringify(others, null, 2)}`);
+    if (others.length > 0) throw new Error(`the run is blocked: ${JSON.stringify(others, null, 2)}`);
     if (heldBack.length > 0) {
       await waiveAll(people, no, story);
       await Promise.all(
@@ -170,9 +167,7 @@ export const migrate = async (
   const people = await signInAll(ready);
   const { engineer, lead } = people;
   const { no, planHash, findings } = await engineer.call('POST', '/v1/migrations', opened, plan);
-  story.say(
-    `${no} opened under plan ${planHash.slice(0, 12)}; ${findings.length} remarks of the plan's check`,
-  );
+  story.say(`${no} created with plan ${planHash.slice(0, 12)}; ${findings.length} validation findings`);
   await engineer.call('POST', `/v1/migrations/${no}/start`, z.unknown(), {});
   await drive(
     people,
@@ -190,22 +185,22 @@ export const migrate = async (
     story,
     (now) => now.phase === 'hypercare' || now.outcome !== undefined,
   );
-  if (moved.phase !== 'hypercare') throw new Error(`the cut-over ended as ${moved.outcome}`);
-  story.say(`the new system is in service; the old one stood still for ${moved.cutover?.downtimeMs} ms`);
+  if (moved.phase !== 'hypercare') throw new Error(`the cutover ended as ${moved.outcome}`);
+  story.say(`the new system is live; downtime was ${moved.cutover?.downtimeMs} ms`);
   await work();
   const isCarried = ({ reverse, outcome }: Run): boolean =>
     (reverse?.carried ?? 0) > 0 || outcome !== undefined;
   const { reverse } = await drive(people, no, story, isCarried);
   story.say(
-    `written in the new system since: ${reverse?.carried} rows carried back into the old one, ${reverse?.held} held, ${reverse?.listed} listed`,
+    `post-cutover writes: ${reverse?.carried} rows replicated to the old system, ${reverse?.held} quarantined, ${reverse?.listed} listed for manual transfer`,
   );
   await carried();
   if (goesBack) {
     await lead.call('POST', `/v1/migrations/${no}/rollback`, z.unknown(), {
-      reason: 'to show that it works',
+      reason: 'rollback demonstration',
     });
     const back = await drive(people, no, story, (now) => now.outcome !== undefined);
-    story.say(`the old system is in service again; nobody could write for ${back.rollback?.downtimeMs} ms`);
+    story.say(`the old system is live again; downtime was ${back.rollback?.downtimeMs} ms`);
     return back;
   }
   await lead.call('POST', `/v1/migrations/${no}/finish-hypercare`, z.unknown(), {});

@@ -49,7 +49,7 @@ export const startStack = async (
   });
   await Promise.race([up, ended]);
   const file = join(dir, 'ready.json');
-  if (!existsSync(file)) throw new Error(`${file} is not there`);
+  if (!existsSync(file)) throw new Error(`${file} does not exist`);
   return {
     ready: readyFile.parse(JSON.parse(readFileSync(file, 'utf8'))),
     stop: () =>

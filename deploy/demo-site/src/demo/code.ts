@@ -11,7 +11,10 @@ const fileOf = (name: string): string =>
 const { people } = readyFile.parse(JSON.parse(readFileSync(fileOf('ready.json'), 'utf8')));
 const [role = ''] = process.argv.slice(2);
 const person = people[role];
-if (!person) throw new Error(`the demo has nobody for "${role}"; it has: ${Object.keys(people).join(', ')}`);
+if (!person)
+  throw new Error(
+    `the demo has no user with the role "${role}"; available roles: ${Object.keys(people).join(', ')}`,
+  );
 
 // Each command runs this anew: whoever signs twice within half a minute would type a code that has signed,
 // and five of those lock the account.

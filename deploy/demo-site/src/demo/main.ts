@@ -21,9 +21,9 @@ const byItself = async ({ places, people }: DemoWorld, plan: string, until: numb
   const { no, outcome } = await upgrade(people, plan, { say, until });
   const file = join(root, '.devstack', `${no}-report.json`);
   const { report, differing } = await fileReport(people.lead, no, places, file);
-  say(`${no} is ${outcome}; the report: ${file}`);
+  say(`${no} is ${outcome}; report: ${file}`);
   for (const line of summaryOf(report)) say(`  ${line}`);
-  say(`each site asked again, and the register: ${places.length} sites, ${differing.length} differ`);
+  say(`compared each site with the register: ${places.length} sites, ${differing.length} differ`);
   for (const one of differing) say(`  ${one}`);
   const back = report.reported.filter(({ state }) => state === 'rolled-back').map(({ site }) => site);
   const faulty = places.filter((place) => place.fault !== undefined).map(({ id }) => id);
@@ -43,15 +43,18 @@ const main = async (): Promise<void> => {
       const file = join(dir, 'erp-1.3.yaml');
       await writeFile(file, plan);
       const { settings, commands } = commandsFor(world, file, root);
-      say('the rest is yours, in another terminal; signatures are asked for once it was rehearsed:');
+      say('run these commands in another terminal; signatures are requested after the rehearsal:');
       process.stdout.write(`${[...settings, ...commands].map((line) => `  ${line}\n`).join('')}`);
     } else if (!(await byItself(world, plan, Date.now() + minutes * 60_000))) process.exitCode = 1;
   };
   try {
     // The sites' servers outlive whoever started them: they are stopped, whenever this ends.
-    await Promise.race([work(), stopped.then(() => Promise.reject(new Error('stopped before its end')))]);
+    await Promise.race([
+      work(),
+      stopped.then(() => Promise.reject(new Error('stopped before the upgrade finished'))),
+    ]);
     if (keep || byHand) {
-      say('everything stays up until Ctrl-C');
+      say('the demo keeps running; press Ctrl-C to stop it');
       await stopped;
     }
   } finally {

@@ -46,7 +46,7 @@ const rowOf = (place: DemoPlace, i: number) => ({
 
 const release = {
   ...{ product: 'demo-erp', version: '1.3.0', kind: 'feature', state: 'released' },
-  title: { zh: '批次效期与货位', en: 'Lots with their expiry, shelves of their own' },
+  title: { zh: '批次效期与货位', en: 'Lot expiry dates and shelf locations' },
   notes: {
     zh: '库存按批次效期与货位管理，合计由数据库维护。',
     en: 'Stock by lot and shelf; totals kept by the database.',

@@ -40,9 +40,9 @@ const differencesAt = async (
   const { installed } = await call('GET', `/v1/registers/sites/${place.id}`, installedAt);
   const entered = installed.find(({ product }) => product === 'demo-erp')?.version;
   return [
-    ...(await begunTwiceAt(place)).map((key) => `${place.id} has begun ${key} twice`),
-    ...(served === version ? [] : [`${place.id} serves ${served}, reported is ${version}`]),
-    ...(entered === version ? [] : [`${place.id} stands in the register with ${entered}, not ${version}`]),
+    ...(await begunTwiceAt(place)).map((key) => `${place.id} started ${key} twice`),
+    ...(served === version ? [] : [`${place.id} serves ${served}, but the report says ${version}`]),
+    ...(entered === version ? [] : [`${place.id} is registered with ${entered}, not ${version}`]),
   ];
 };
 
@@ -66,9 +66,9 @@ export const fileReport = async (
 /** What became of each site, a line each, and of the rollbacks. */
 export const summaryOf = ({ reported, rollbacks }: Report): string[] => [
   ...reported.map(({ site: id, wave, state, version = 'version unknown', downtimeMs, rollback }) => {
-    const off = `users were off for ${(downtimeMs / 1_000).toFixed(1)} s`;
-    const why = rollback ? `; turned back by itself: ${rollback.reason}` : '';
+    const off = `downtime ${(downtimeMs / 1_000).toFixed(1)} s`;
+    const why = rollback ? `; rolled back automatically: ${rollback.reason}` : '';
     return `wave ${wave}, ${id}: ${state}, ${version}, ${off}${why}`;
   }),
-  `rollbacks: ${rollbacks.attempted} attempted, ${rollbacks.verified} proven equal to before (${rollbacks.successPct ?? '-'} %)`,
+  `rollbacks: ${rollbacks.attempted} attempted, ${rollbacks.verified} verified (${rollbacks.successPct ?? '-'} %)`,
 ];

@@ -74,11 +74,11 @@ const follow = async (
     for (const line of linesOf(now)) said.add(line);
     if (now.outcome !== undefined) return now.outcome;
     const waits = stuck(isPatient ? { ...now, atWork: [] } : now);
-    if (waits.length > 0) throw new Error(`it waits for somebody: ${waits.join('; ')}`);
-    if (Date.now() > until) throw new Error(`it takes too long: ${linesOf(now).join('\n')}`);
+    if (waits.length > 0) throw new Error(`the run is blocked: ${waits.join('; ')}`);
+    if (Date.now() > until) throw new Error(`timed out: ${linesOf(now).join('\n')}`);
     for (const { site, blockers } of now.atWork) {
       if (blockers.length === 0) continue;
-      say(`${site} is taken up again: ${blockers.map(({ reason }) => reason).join('; ')}`);
+      say(`retrying ${site}: ${blockers.map(({ reason }) => reason).join('; ')}`);
       await engineer.call('POST', `/v1/upgrades/${no}/sites/${site}/retry`, z.unknown(), {});
     }
     for (const approval of now.waitingFor)
@@ -86,7 +86,7 @@ const follow = async (
         await sign(qa, approval);
         await sign(lead, approval);
         signed.add(approval);
-        say(`${approval}: signed by QA and by the lead`);
+        say(`${approval}: signed by QA and the lead`);
       }
     await rest(500);
   }
@@ -101,7 +101,7 @@ export const upgrade = async (
   const { engineer } = people;
   const signers = { engineer, lead: await withPasskey(people.lead), qa: await withPasskey(people.qa) };
   const { no, planHash } = await engineer.call('POST', '/v1/upgrades', opened, plan);
-  story.say(`${no} opened under plan ${planHash.slice(0, 12)}`);
+  story.say(`${no} created with plan ${planHash.slice(0, 12)}`);
   await engineer.call('POST', `/v1/upgrades/${no}/start`, z.unknown(), {});
   return { no, outcome: await follow(signers, no, story) };
 };

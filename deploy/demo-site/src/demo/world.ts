@@ -35,7 +35,7 @@ export const openWorld = async (
   closing.push(async () => release());
   const places = await createPlaces(home, server.url, claim, sites);
   closing.push(() => Promise.all(places.map(({ site }) => stopServer(site.place))));
-  say(`${places.length - 1} sites and a staging system with the demo ERP 1.0.0, each in service`);
+  say(`${places.length - 1} sites and a staging system are running the demo ERP 1.0.0`);
   const settings = Object.fromEntries(places.map(({ id, site }) => [settingOf(id), site.database]));
   const { ready, stop } = await start({ ...settings, PERENNIAL_SITE_FOLDERS: home });
   closing.push(stop);
@@ -51,7 +51,7 @@ export const openWorld = async (
     const agent = await startAgent(people.lead, place);
     closing.push(agent.stop);
     agents.push(agent);
-    say(`${place.id} is behind a firewall: its agent asks for what is to be done there`);
+    say(`${place.id} is behind a firewall: its site agent polls for steps to run`);
   }
   return { places, ready, people, agents };
 };

@@ -53,7 +53,7 @@ export const carryOver = async (options: Options): Promise<void> => {
       signal.throwIfAborted();
       throw new StartFailure(
         `the data in ${path(formerFolder)} could not be moved to MongoDB, and is unchanged`,
-        'correct the cause and start again',
+        'fix the cause and start again',
         error instanceof StartFailure ? `${error.message}\n${error.detail}` : `${error}`,
       );
     });

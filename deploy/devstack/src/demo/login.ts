@@ -51,7 +51,7 @@ export const nextCode = async (
 export const enrol = async (ask: Ask, email: string, password: string): Promise<string> => {
   const { token } = await ask('/auth/sign-in/email', { email, password });
   // An account with a second factor answers none: its secret was lost with the start that died.
-  if (token === undefined) throw new Error(`demo: ${email} is enrolled already; npm start -- --fresh`);
+  if (token === undefined) throw new Error(`demo: ${email} is already enrolled; run npm start -- --fresh`);
   const { totpURI = '' } = await ask('/auth/two-factor/enable', { password }, token);
   const totpSecret = new URL(totpURI).searchParams.get('secret') ?? '';
   for (let attempt = 1; ; attempt += 1) {

@@ -40,7 +40,7 @@ export const mailSink = (folder: string): SMTPServer =>
       const from = session.envelope.mailFrom ? session.envelope.mailFrom.address : '';
       const to = session.envelope.rcptTo.map((r) => r.address);
       keep(folder, envelope(from, to), stream).then(
-        (name) => done(null, `kept as ${name}`),
+        (name) => done(null, `saved as ${name}`),
         (error: Error) => {
           stream.resume();
           done(error);

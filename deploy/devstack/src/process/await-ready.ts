@@ -22,11 +22,7 @@ const refusalOf = (name: string, log: string): StartFailure => {
   const [, cause, remedy] = /Start-up failed: (.*)\nremedy: (.*)(\n\[devstack\].*)?$/.exec(tail) ?? [];
   return cause && remedy
     ? new StartFailure(`${name} failed to start: ${cause}`, remedy)
-    : new StartFailure(
-        `${name} failed to start`,
-        `correct what the lines above name; the whole log is ${log}`,
-        tail,
-      );
+    : new StartFailure(`${name} failed to start`, `fix the error shown above; the full log is ${log}`, tail);
 };
 
 /** Waits until the child serves; fails when it keeps dying or takes longer than its spec allows. */
@@ -40,11 +36,11 @@ export const awaitReady = async (child: Supervised, signal: AbortSignal): Promis
     const dying = child.deaths() >= tooManyDeaths;
     if (dying || Date.now() > until) {
       const what = dying
-        ? 'keeps ending right after its start'
+        ? 'keeps exiting right after it starts'
         : `is not ready after ${readyWithinMs / 1000} s`;
       throw new StartFailure(
         `${name} ${what}`,
-        `read ${log}; if the local data is damaged and can be thrown away, --fresh deletes all of it`,
+        `read ${log}; if the local data is damaged and no longer needed, --fresh deletes all of it`,
         logTail(log),
       );
     }

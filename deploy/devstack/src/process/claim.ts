@@ -33,7 +33,7 @@ export const claim = async (
   log: (line: string) => void,
 ): Promise<{ taken: true } | { taken: false; by: Identity }> => {
   const me = identify(process.pid);
-  if (!me) throw new Error('this process cannot see itself in the process table');
+  if (!me) throw new Error('failed to find this process in the process table');
   for (;;) {
     const other = holder(dir);
     if (other && other.pid !== me.pid) return { taken: false, by: other };
@@ -45,7 +45,7 @@ export const claim = async (
     } else await sleep(60);
   }
   const ended = await endOrphans(dir, 5_000);
-  if (ended.length > 0) log(`ended what an earlier run left behind: ${ended.join(', ')}`);
+  if (ended.length > 0) log(`stopped the processes left over from an earlier run: ${ended.join(', ')}`);
   return { taken: true };
 };
 

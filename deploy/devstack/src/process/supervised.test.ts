@@ -37,7 +37,7 @@ test('a killed child is started again under a new pid, and each birth is told', 
   process.kill(child.identity()?.pid ?? 0, 'SIGKILL');
   await vi.waitFor(() => expect(born).toHaveLength(2), 40_000);
   expect(born[1]?.pid).not.toBe(born[0]?.pid);
-  expect(readFileSync(log, 'utf8')).toContain('child ended (SIGKILL)');
+  expect(readFileSync(log, 'utf8')).toContain('child exited (SIGKILL)');
 });
 
 test('a stopped child stays down', async () => {
@@ -64,14 +64,14 @@ test('a child that keeps dying fails the start with its last words and a remedy'
   const { child, never } = aChild('console.error("no disk left"); process.exit(3)');
   const failure = await awaitReady(child, never).catch((e: unknown) => e);
   expect(failure).toBeInstanceOf(StartFailure);
-  expect(failure).toMatchObject({ message: expect.stringContaining('keeps ending') });
+  expect(failure).toMatchObject({ message: expect.stringContaining('keeps exiting') });
   expect((failure as StartFailure).detail).toContain('no disk left');
   expect((failure as StartFailure).remedy).toContain('--fresh');
 });
 
 test('a program that does not exist fails the start too', async () => {
   const { child, never } = aChild('', { command: '/nowhere/daemon' });
-  await expect(awaitReady(child, never)).rejects.toThrow(/keeps ending/);
+  await expect(awaitReady(child, never)).rejects.toThrow(/keeps exiting/);
 });
 
 test('a child that never serves fails after its time', async () => {

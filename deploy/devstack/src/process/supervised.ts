@@ -79,7 +79,7 @@ export const supervise = (
     const log = openLog(spec.log);
     writeSync(
       log,
-      `[devstack] ${new Date().toISOString()} ${spec.name} ended (${why}); again in ${delay} ms\n`,
+      `[devstack] ${new Date().toISOString()} ${spec.name} exited (${why}); restarting in ${delay} ms\n`,
     );
     closeSync(log);
     timer = setTimeout(start, delay);

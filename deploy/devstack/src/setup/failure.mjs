@@ -11,7 +11,7 @@ export class SetupFailure extends Error {
 export const report = (error) => {
   if (!(error instanceof SetupFailure)) throw error;
   const detail = error.detail.trim().split('\n').slice(-6).join('\n  ');
-  process.stderr.write(`\nset-up failed: ${error.message}\n`);
+  process.stderr.write(`\nSetup failed: ${error.message}\n`);
   if (detail) process.stderr.write(`  ${detail}\n`);
   process.stderr.write(`remedy: ${error.remedy}\n\n`);
   process.exit(1);

@@ -32,7 +32,7 @@ const take = (file) => {
 export const locked = async (file, work) => {
   mkdirSync(dirname(file), { recursive: true });
   for (let waited = 0; !take(file); waited += 200) {
-    if (waited === 1000) process.stderr.write('waiting for another set-up to end\n');
+    if (waited === 1000) process.stderr.write('waiting for another setup to finish\n');
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
   try {

@@ -74,7 +74,7 @@ test('while Temporal is away the answer is a 502, and one cut short is cut short
   await new Promise((resolve) => gone.close(resolve));
   const port = await listening(temporalUiFront({ behind, signIn }));
   const answer = await fetch(`http://127.0.0.1:${port}/`);
-  expect([answer.status, await answer.text()]).toEqual([502, 'Temporal is not there yet\n']);
+  expect([answer.status, await answer.text()]).toEqual([502, 'Temporal is not ready yet\n']);
 
   const ask = await before((_req, res) => {
     res.writeHead(200, { 'content-length': 100 }).write('half', () => res.destroy());

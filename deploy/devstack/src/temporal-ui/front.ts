@@ -53,7 +53,7 @@ const passRewritten = async (
 
 const away = (res: ServerResponse): void => {
   if (res.headersSent) res.destroy();
-  else res.writeHead(502, { 'content-type': 'text/plain; charset=utf-8' }).end('Temporal is not there yet\n');
+  else res.writeHead(502, { 'content-type': 'text/plain; charset=utf-8' }).end('Temporal is not ready yet\n');
 };
 
 /** `behind`: port of the UI itself, on loopback. */

@@ -13,7 +13,7 @@ export type SignIn = {
 export const withSignIn = (text: string, { link, message }: SignIn): string => {
   const settings: unknown = JSON.parse(text);
   if (typeof settings !== 'object' || settings === null || !('Codec' in settings))
-    throw new Error('the settings of Temporal UI say nothing of a codec server');
+    throw new Error('the settings of Temporal UI have no codec section');
   const { Codec } = settings;
   const codec = typeof Codec === 'object' ? Codec : {};
   return JSON.stringify({

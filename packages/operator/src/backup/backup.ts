@@ -34,7 +34,7 @@ const pathFor = async (given: string | undefined, cwd: string): Promise<string> 
   const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
   const file = isFolder ? join(path, `perennial-${time}.backup`) : path;
   if (existsSync(file))
-    throw new OperatorFailure(`${file} exists already`, 'name another file, or delete it first');
+    throw new OperatorFailure(`${file} already exists`, 'name another file, or delete it first');
   return file;
 };
 
@@ -87,7 +87,7 @@ export const backup = async (options: RunOptions & { file?: string | undefined }
   try {
     const result = await withStore(installation, options, (uri) =>
       writeBackup(installation, uri, { draft, signal: options.signal }),
-    ).catch(failedAs('The backup', 'fix the cause and repeat; no backup was written'));
+    ).catch(failedAs('The backup', 'fix the cause and try again; no backup was written'));
     await rename(join(draft, 'backup'), file);
     return { file, ...result };
   } finally {

@@ -34,7 +34,7 @@ export const restoreLines = (result: RestoreResult): string[] => [
     'Start Perennial, then run `perennial reconcile`.',
     ...result.auditBehind.map(
       (tenant) =>
-        `A security administrator of ${tenant} runs \`perennial audit restored --reason TEXT\`; its audit log is not sealed until then.`,
+        `A security administrator of ${tenant} must run \`perennial audit restored --reason TEXT\`; until then, no new events are signed into its audit log.`,
     ),
   ]),
 ];

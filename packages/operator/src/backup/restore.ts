@@ -111,7 +111,7 @@ export const restore = async (options: RestoreOptions): Promise<RestoreResult> =
   ).catch(
     failedAs(
       'The restore',
-      'fix the cause and repeat; a restore replaces the store completely or not at all',
+      'fix the cause and try again; a restore replaces the store completely or not at all',
     ),
   );
   const secretInUse = dir === undefined ? authSecret : findInstallation(options).authSecret;

@@ -26,7 +26,7 @@ export const reconcileCommand = async (
     await store.checkSetUp();
     return await reconcile({ store, client, dryRun, intakeUrl }, { uri, tenant });
   } catch (error) {
-    return failedAs('Reconciling', 'run `perennial doctor`, then repeat this command')(error);
+    return failedAs('Reconciling', 'run `perennial doctor`, then run this command again')(error);
   } finally {
     await Promise.all([connection.close(), store.close()]);
   }

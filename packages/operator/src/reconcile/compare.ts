@@ -82,12 +82,15 @@ export const compare = async <R extends Versioned, P extends { record: R }>(
     const { customer = 'several customers', openedAt } = whole.input.record;
     const other = `its number was also given to a record of ${customer}, opened at ${new Date(openedAt).toISOString()}`;
     if (!kind.renumber && isRunning)
-      return note('unresolved', `${other}; check that one in Temporal UI, terminate it and repeat`);
+      return note(
+        'unresolved',
+        `${other}; check that one in Temporal UI, terminate it and run reconcile again`,
+      );
     const moved = dryRun ? undefined : await kind.renumber?.(context, whole);
     if (kind.renumber)
       note('recovered', `${other}, which ${moved ? `is now ${moved.no}` : 'gets a new number'}`);
     else note('unresolved', `${other}, which has ended and cannot be recovered`);
-    if (moved) note('unresolved', `tell ${customer} that their ${no} is now ${moved.no}`);
+    if (moved) note('unresolved', `notify ${customer} that their ${no} is now ${moved.no}`);
     await replace(stored, 'its workflow id was taken by another record', isRunning);
     if (moved && (await kind.isOpen(moved, store)))
       await restart(moved, `the workflow of ${moved.no} was missing`);

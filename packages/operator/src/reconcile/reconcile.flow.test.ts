@@ -193,7 +193,7 @@ test('two tickets that got one number never mix, and both go on after reconcilin
   expect(await v.reconcile()).toEqual({
     recovered: ['T-1001'],
     restarted: ['T-1001', 'T-1001'],
-    unresolved: ['tell acme that their T-1001 is now T-1002'],
+    unresolved: ['notify acme that their T-1001 is now T-1002'],
   });
   await v.say(bohai, 'messages', { text: 'confidential' });
   await v.say({ ...acme, no: 'T-1002' }, 'respond', aPlan);

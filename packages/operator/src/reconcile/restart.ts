@@ -42,7 +42,7 @@ export const restartTicket: Restart<TicketRecord> = async (
   const scope = scopeOf(tenant);
   const contract = await store.contracts.get(scope, record.contract.id, record.contract.version);
   if (!contract)
-    return `version ${record.contract.version} of contract ${record.contract.id} is not in the store; apply it again and repeat`;
+    return `version ${record.contract.version} of contract ${record.contract.id} is not in the store; apply it again, then run reconcile again`;
   if (dryRun) return;
   const promised = await termsOf(store, tenant, contract, record);
   const terms = record.run === undefined ? promised : withoutPromises(promised);
@@ -86,7 +86,7 @@ export const restartApproval: Restart<ApprovalRecord> = async (
 };
 
 const underWay = ({ phase }: { phase: string }): string =>
-  `it was in phase ${phase}, and only its workflow knew the steps done; check the site and open a new run`;
+  `it was in phase ${phase}, and only its workflow recorded the completed steps; check the site and open a new run`;
 
 export const restartMigration: Restart<MigrationRecord> = async (
   { store, client, dryRun, intakeUrl, taskQueue },
