@@ -8,9 +8,9 @@ import { RouterProvider } from '@tanstack/react-router';
 import { setNonce } from 'get-nonce';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { queryClient } from './api/reporting.ts';
 import { router } from './app/router.tsx';
 import { cssVariables, theme } from './app/theme.ts';
-import { queryClient } from './data/reporting.ts';
 import { LangProvider } from './words/lang.tsx';
 
 const root = document.getElementById('root');

@@ -1,7 +1,7 @@
 /** A banner for users who can import holidays, from 60 days before a calendar's holiday data ends. */
 import { Alert } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { calendarsQuery } from '../data/admin.ts';
+import { calendarsQuery } from '../features/admin/queries.ts';
 import { TextLink } from '../parts/links.tsx';
 import { useWords } from '../words/lang.tsx';
 import { words } from '../words/words.ts';

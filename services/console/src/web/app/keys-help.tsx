@@ -1,5 +1,5 @@
 import { Group, Kbd, Stack, Switch, Table, Text } from '@mantine/core';
-import { useMe } from '../data/me.ts';
+import { useMe } from '../features/identity/me.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { useWords } from '../words/lang.tsx';
 import { words } from '../words/words.ts';

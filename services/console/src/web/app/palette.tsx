@@ -9,8 +9,8 @@ import {
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
-import { useMe } from '../data/me.ts';
-import { queries } from '../data/reporting.ts';
+import { queries } from '../api/reporting.ts';
+import { useMe } from '../features/identity/me.ts';
 import { useWords } from '../words/lang.tsx';
 import { words } from '../words/words.ts';
 import { menuFor, pageNames } from './pages.ts';

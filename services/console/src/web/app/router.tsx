@@ -5,21 +5,21 @@ import {
   createRouter,
   lazyRouteComponent,
 } from '@tanstack/react-router';
-import { Problem } from '../data/http.ts';
-import { meQuery } from '../data/me.ts';
-import { queryClient } from '../data/reporting.ts';
+import { Problem } from '../api/http.ts';
+import { queryClient } from '../api/reporting.ts';
+import { adminSearch } from '../features/admin/search.ts';
+import { upgradesSearch } from '../features/fleet/search.ts';
+import { meQuery } from '../features/identity/me.ts';
+import { migrationsSearch } from '../features/migration/list-search.ts';
+import { migrationSearch } from '../features/migration/search.ts';
+import { reportsSearch } from '../features/report/search.ts';
+import { boardSearch } from '../features/ticket/board/search.ts';
+import { ticketsSearch } from '../features/ticket/list/search.ts';
+import { workSearch } from '../features/work/search.ts';
 import { Failed, Loading } from '../parts/state.tsx';
-import { adminSearch } from '../routes/admin/search.ts';
-import { boardSearch } from '../routes/board/search.ts';
-import { HomePage } from '../routes/home.tsx';
-import { migrationSearch } from '../routes/migration/search.ts';
-import { migrationsSearch } from '../routes/migrations/search.ts';
-import { reportsSearch } from '../routes/reports/search.ts';
-import { ticketsSearch } from '../routes/tickets/search.ts';
-import { upgradesSearch } from '../routes/upgrades/search.ts';
-import { workSearch } from '../routes/work/search.ts';
+import { TurnedAway } from './access-error.tsx';
+import { HomePage } from './home.tsx';
 import { Shell } from './shell.tsx';
-import { TurnedAway } from './turned-away.tsx';
 
 const root = createRootRouteWithContext<{ queryClient: typeof queryClient }>()({
   // Nothing is shown before it is known to whom.
@@ -39,85 +39,85 @@ const work = createRoute({
   getParentRoute: () => root,
   path: '/work',
   validateSearch: workSearch,
-  component: lazyRouteComponent(() => import('../routes/work/page.tsx'), 'WorkPage'),
+  component: lazyRouteComponent(() => import('../features/work/page.tsx'), 'WorkPage'),
 });
 
 const approval = createRoute({
   getParentRoute: () => root,
   path: '/approvals/$no',
-  component: lazyRouteComponent(() => import('../routes/approval/page.tsx'), 'ApprovalPage'),
+  component: lazyRouteComponent(() => import('../features/approval/page.tsx'), 'ApprovalPage'),
 });
 
 const migrations = createRoute({
   getParentRoute: () => root,
   path: '/migrations',
   validateSearch: migrationsSearch,
-  component: lazyRouteComponent(() => import('../routes/migrations/page.tsx'), 'MigrationsPage'),
+  component: lazyRouteComponent(() => import('../features/migration/list-page.tsx'), 'MigrationsPage'),
 });
 
 const migration = createRoute({
   getParentRoute: () => root,
   path: '/migrations/$no',
   validateSearch: migrationSearch,
-  component: lazyRouteComponent(() => import('../routes/migration/page.tsx'), 'MigrationPage'),
+  component: lazyRouteComponent(() => import('../features/migration/page.tsx'), 'MigrationPage'),
 });
 
 const upgrades = createRoute({
   getParentRoute: () => root,
   path: '/upgrades',
   validateSearch: upgradesSearch,
-  component: lazyRouteComponent(() => import('../routes/upgrades/page.tsx'), 'UpgradesPage'),
+  component: lazyRouteComponent(() => import('../features/fleet/page.tsx'), 'UpgradesPage'),
 });
 
 const upgrade = createRoute({
   getParentRoute: () => root,
   path: '/upgrades/$no',
-  component: lazyRouteComponent(() => import('../routes/upgrade/page.tsx'), 'UpgradePage'),
+  component: lazyRouteComponent(() => import('../features/upgrade/page.tsx'), 'UpgradePage'),
 });
 
 const tickets = createRoute({
   getParentRoute: () => root,
   path: '/tickets',
   validateSearch: ticketsSearch,
-  component: lazyRouteComponent(() => import('../routes/tickets/page.tsx'), 'TicketsPage'),
+  component: lazyRouteComponent(() => import('../features/ticket/list/page.tsx'), 'TicketsPage'),
 });
 
 const newTicket = createRoute({
   getParentRoute: () => root,
   path: '/tickets/new',
-  component: lazyRouteComponent(() => import('../routes/new-ticket/page.tsx'), 'NewTicketPage'),
+  component: lazyRouteComponent(() => import('../features/ticket/new/page.tsx'), 'NewTicketPage'),
 });
 
 const ticket = createRoute({
   getParentRoute: () => root,
   path: '/tickets/$no',
-  component: lazyRouteComponent(() => import('../routes/ticket/page.tsx'), 'TicketPage'),
+  component: lazyRouteComponent(() => import('../features/ticket/detail/page.tsx'), 'TicketPage'),
 });
 
 const contracts = createRoute({
   getParentRoute: () => root,
   path: '/contracts',
-  component: lazyRouteComponent(() => import('../routes/contracts/page.tsx'), 'ContractsPage'),
+  component: lazyRouteComponent(() => import('../features/contract/list-page.tsx'), 'ContractsPage'),
 });
 
 const contract = createRoute({
   getParentRoute: () => root,
   path: '/contracts/$id',
-  component: lazyRouteComponent(() => import('../routes/contract/page.tsx'), 'ContractPage'),
+  component: lazyRouteComponent(() => import('../features/contract/page.tsx'), 'ContractPage'),
 });
 
 const reports = createRoute({
   getParentRoute: () => root,
   path: '/reports',
   validateSearch: reportsSearch,
-  component: lazyRouteComponent(() => import('../routes/reports/page.tsx'), 'ReportsPage'),
+  component: lazyRouteComponent(() => import('../features/report/page.tsx'), 'ReportsPage'),
 });
 
 const admin = createRoute({
   getParentRoute: () => root,
   path: '/admin',
   validateSearch: adminSearch,
-  component: lazyRouteComponent(() => import('../routes/admin/page.tsx'), 'AdminPage'),
+  component: lazyRouteComponent(() => import('../features/admin/page.tsx'), 'AdminPage'),
 });
 
 export const router = createRouter({

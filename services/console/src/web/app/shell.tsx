@@ -16,14 +16,14 @@ import {
 import { useDisclosure } from '@mantine/hooks';
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
-import { useMe } from '../data/me.ts';
+import { useMe } from '../features/identity/me.ts';
 import { useLang, useWords } from '../words/lang.tsx';
 import { useNames } from '../words/names.ts';
 import { words } from '../words/words.ts';
+import { accountWords, signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
 import { menuFor, pageNames } from './pages.ts';
-import { accountWords, signOut } from './turned-away.tsx';
 
 const said = words({
   skip: ['跳到正文', 'Skip to the content'],

@@ -1,5 +1,5 @@
 /** An instant in the reader's own zone; the whole of it is in the title and for machines. */
-import { useMe } from '../data/me.ts';
+import { useMe } from '../features/identity/me.ts';
 import { useLang } from '../words/lang.tsx';
 
 const formats = new Map<string, Intl.DateTimeFormat>();

@@ -2,8 +2,8 @@
 import { Tabs } from '@mantine/core';
 import type { Action } from '@perennial/domain/access/matrix';
 import type { ComponentType } from 'react';
-import { Problem } from '../data/http.ts';
-import { useMe } from '../data/me.ts';
+import { Problem } from '../api/http.ts';
+import { useMe } from '../features/identity/me.ts';
 import { Failed } from './state.tsx';
 
 export type Part = { needs: Action; content: ComponentType };

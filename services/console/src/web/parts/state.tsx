@@ -1,8 +1,8 @@
 /** The three states no page may forget: it is coming, there is nothing, it went wrong and what to do. */
 import { Alert, Button, Center, Code, Loader, Stack, Text, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
-import { Problem } from '../data/http.ts';
-import { statusOf } from '../data/reporting.ts';
+import { Problem } from '../api/http.ts';
+import { statusOf } from '../api/reporting.ts';
 import { useWords } from '../words/lang.tsx';
 import { words } from '../words/words.ts';
 

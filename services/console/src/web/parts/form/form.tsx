@@ -3,10 +3,10 @@ import { Alert, Box, Button, Group, SimpleGrid, Stack, Text } from '@mantine/cor
 import type { FieldFault } from '@perennial/domain/errors';
 import { useMutation } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
-import { Problem } from '../../data/http.ts';
+import { Problem } from '../../api/http.ts';
+import { ApprovalNeeded, approvalsNeeded } from '../../features/approval/needed.tsx';
 import { useLang, useWords } from '../../words/lang.tsx';
 import { words } from '../../words/words.ts';
-import { ApprovalNeeded, approvalsNeeded } from '../approval-needed.tsx';
 import { type Field, type Form, isOptional, type Values } from './fields.ts';
 import { FieldInput } from './input.tsx';
 

@@ -13,8 +13,8 @@ import {
 } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId } from 'react';
-import { storeFile } from '../../data/attachments.ts';
-import { type Kind, useEntries } from '../../data/directory.ts';
+import { storeFile } from '../../features/attachment/upload.ts';
+import { type Kind, useEntries } from '../../features/register/directory.ts';
 import type { Choice, Field } from './fields.ts';
 
 type Props = {

@@ -1,0 +1,56 @@
+/** In which ways a reader can act on an approval now: for a seat of their own, for somebody else, or in an emergency. Pure. */
+import type { Role } from '@perennial/domain/scope/rules';
+import type { Purpose } from '@perennial/domain/signature/rules';
+import type { Approval } from './queries.ts';
+
+export type Way = { purpose: Purpose; role?: Role; onBehalfOf?: { id: string; name: string } };
+
+type Reader = { id: string; roles: readonly Role[] };
+
+const holdsOne = ({ roles }: Reader, wanted: readonly Role[] = []): boolean =>
+  roles.some((role) => wanted.includes(role));
+
+/** `now`: epoch ms. The service judges again; this only keeps what would be refused off the page. */
+export const waysFor = (approval: Approval, me: Reader, now: number): Way[] => {
+  const { waitsForMe, missing, delegations, breakGlass, retrospective, signatures, policy, state, author } =
+    approval;
+  const isMissing = (role: Role): boolean => missing.some((seat) => seat.role === role);
+  // One that has begun waits for its review alone, whatever seats were left empty.
+  const own: Way[] =
+    state === 'pending' && waitsForMe && me.roles.some(isMissing) ? [{ purpose: 'approve' }] : [];
+  const forOthers = delegations
+    .filter(({ to, role, since, until }) => {
+      const inForce = Date.parse(since) <= now && now < Date.parse(until);
+      return waitsForMe && to.id === me.id && inForce && isMissing(role);
+    })
+    .map(({ from, role }): Way => ({ purpose: 'approve', role, onBehalfOf: from }));
+  const emergency: Way[] =
+    state === 'pending' && author.id !== me.id && holdsOne(me, policy.breakGlass?.roles)
+      ? [{ purpose: 'break-glass' }]
+      : [];
+  const due = breakGlass ?? retrospective;
+  const hadPart = breakGlass
+    ? breakGlass.by.id === me.id
+    : signatures.some(({ by, onBehalfOf, void: gone }) => !gone && [by.id, onBehalfOf?.id].includes(me.id));
+  const review: Way[] =
+    due &&
+    !due.review &&
+    !hadPart &&
+    author.id !== me.id &&
+    approval.executor?.id !== me.id &&
+    holdsOne(me, policy.breakGlass?.reviewers)
+      ? [{ purpose: 'review' }]
+      : [];
+  return [...own, ...forOthers, ...review, ...emergency];
+};
+
+export const whyNots = ['closed', 'signedAndClosed', 'author', 'signed', 'role'] as const;
+export type WhyNot = (typeof whyNots)[number];
+
+/** Why nothing is asked of this reader. */
+export const whyNot = ({ closed, author, signatures }: Approval, { id }: Reader): WhyNot => {
+  const hasSigned = signatures.some(({ by, void: gone }) => by.id === id && gone === undefined);
+  if (closed) return hasSigned ? 'signedAndClosed' : 'closed';
+  if (author.id === id) return 'author';
+  return hasSigned ? 'signed' : 'role';
+};

@@ -1,0 +1,56 @@
+/** What was asked for and decided about the same subject before: the signer decides in the light of it. */
+import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import { Instant } from '../../parts/instant.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { useWords } from '../../words/lang.tsx';
+import { useNames } from '../../words/names.ts';
+import { words } from '../../words/words.ts';
+import { type Approval, ofSubjectQuery } from './queries.ts';
+
+const said = words({ none: ['此前没有其他审批。', 'Nothing else was asked for before.'] });
+
+export const approvalColors = {
+  pending: 'orange',
+  approved: 'teal',
+  executing: 'teal',
+  rejected: 'red',
+  expired: 'gray',
+} as const satisfies Record<Approval['state'], string>;
+
+export const History = ({ approval: { no, subject } }: { approval: Approval }) => {
+  const w = useWords(said);
+  const nameOf = useNames();
+  const { data, error, refetch } = useQuery(ofSubjectQuery(subject));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  const others = data.filter((one) => one.no !== no).toReversed();
+  if (others.length === 0)
+    return (
+      <Text size="sm" c="dimmed">
+        {w.none}
+      </Text>
+    );
+  return (
+    <Stack gap="sm">
+      {others.map((one) => (
+        <div key={one.no}>
+          <Group gap="xs">
+            <Anchor component={Link} to={`/approvals/${one.no}`} size="sm">
+              {one.no}
+            </Anchor>
+            <Badge size="sm" variant="light" color={approvalColors[one.state]} tt="none">
+              {nameOf('approval', one.state)}
+            </Badge>
+          </Group>
+          <Text size="sm">{one.title}</Text>
+          <Text size="xs" c="dimmed">
+            <Instant at={one.updatedAt} />
+            {one.signatures.map(({ by }) => ` · ${by.name}`)}
+          </Text>
+        </div>
+      ))}
+    </Stack>
+  );
+};

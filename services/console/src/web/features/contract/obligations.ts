@@ -1,0 +1,44 @@
+/**
+ * Days on which a contract asks for something: what of a service has to be delivered before its period ends, when other
+ * promises begin, when it ends. Dates are YYYY-MM-DD in the contract's own time zone. Pure.
+ */
+import type { ServiceKey } from '@perennial/domain/entitlement/rules';
+import type { Contract, Entitlements } from './queries.ts';
+
+export type Obligation = { on: string } & (
+  | { kind: 'deliver'; service: ServiceKey; left: number; unit: Entitlements['items'][number]['unit'] }
+  | { kind: 'phase'; name: string; nameZh?: string }
+  | { kind: 'end' }
+);
+
+/** `2026`, `2026-Q1` or `2026-03`. */
+export const lastDayOf = (period: string): string => {
+  const [year = '', part] = period.split('-');
+  const month = part === undefined ? 12 : part.startsWith('Q') ? Number(part.slice(1)) * 3 : Number(part);
+  // The day before the first of the next month.
+  return new Date(Date.UTC(Number(year), month, 0)).toISOString().slice(0, 10);
+};
+
+/** What is promised by number and not used: of these, somebody has to remind the customer. `today` as a date. */
+export const obligationsOf = (
+  { phases = [], to }: Pick<Contract, 'phases' | 'to'>,
+  items: Entitlements['items'],
+  today: string,
+): Obligation[] => {
+  const due = items.flatMap(({ service, period, free, unit, limit }): Obligation[] =>
+    free !== null && free > 0 && limit !== null && limit > 0
+      ? [{ kind: 'deliver', on: lastDayOf(period), service, left: free, unit }]
+      : [],
+  );
+  const begun = phases.map(
+    ({ name, nameZh, from }): Obligation => ({
+      kind: 'phase',
+      on: from,
+      name,
+      ...(nameZh ? { nameZh } : {}),
+    }),
+  );
+  return [...due, ...begun, { kind: 'end' as const, on: to }]
+    .filter(({ on }) => on >= today)
+    .toSorted((a, b) => a.on.localeCompare(b.on));
+};

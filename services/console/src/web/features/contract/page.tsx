@@ -1,0 +1,84 @@
+/** One contract: what is left of it, what it promises, what broken promises cost, and what comes next. */
+import { Grid, Stack, Text, Title } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { getRouteApi } from '@tanstack/react-router';
+import { useMoney } from '../../parts/money.ts';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { todayIn } from '../../parts/today.ts';
+import { useLang, useWords } from '../../words/lang.tsx';
+import { words } from '../../words/words.ts';
+import { Credits } from '../credit/list.tsx';
+import { EntitlementTable } from '../entitlement/table.tsx';
+import { useMe } from '../identity/me.ts';
+import { useNameOf } from '../register/directory.ts';
+import { ObligationCalendar } from './calendar.tsx';
+import { contractQuery } from './queries.ts';
+import { Stages } from './sla-targets.tsx';
+
+const said = words({
+  entitlements: ['服务用量', 'Services used and left'],
+  credits: ['服务抵扣', 'Credits'],
+  promises: ['服务承诺', 'Promises'],
+  calendar: ['履约日历', 'What is due'],
+});
+
+const { useParams } = getRouteApi('/contracts/$id');
+
+export const ContractPage = () => {
+  const { id } = useParams();
+  const w = useWords(said);
+  const { lang } = useLang();
+  const { can } = useMe();
+  const nameOf = useNameOf();
+  const money = useMoney();
+  const { data: contract, error, refetch } = useQuery(contractQuery(id));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!contract) return <Loading />;
+  const { title, titleZh, customer, from, to, annualFee, timeZone } = contract;
+  const today = todayIn(timeZone);
+  return (
+    <Stack>
+      <PageTitle own title={(lang === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id} />
+      <Text size="sm" c="dimmed">
+        {[
+          nameOf('customers', customer),
+          `${from} – ${to}`,
+          annualFee && money(annualFee.amount, annualFee.currency),
+        ]
+          .filter(Boolean)
+          .join(' · ')}
+      </Text>
+      <Grid gap="xl">
+        <Grid.Col span={{ base: 12, lg: 7 }}>
+          <Stack>
+            <Title order={2} size="h5">
+              {w.entitlements}
+            </Title>
+            <EntitlementTable id={id} />
+            {can('credit.read') ? (
+              <>
+                <Title order={2} size="h5">
+                  {w.credits}
+                </Title>
+                <Credits contract={id} />
+              </>
+            ) : null}
+          </Stack>
+        </Grid.Col>
+        <Grid.Col span={{ base: 12, lg: 5 }}>
+          <Stack>
+            <Title order={2} size="h5">
+              {w.calendar}
+            </Title>
+            <ObligationCalendar contract={contract} today={today} />
+            <Title order={2} size="h5">
+              {w.promises}
+            </Title>
+            <Stages contract={contract} today={today} />
+          </Stack>
+        </Grid.Col>
+      </Grid>
+    </Stack>
+  );
+};

@@ -1,0 +1,72 @@
+/** The commands this run would take now from this reader; what cannot be taken back stands last. */
+import { Button, Group } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
+import { Dialog } from '../../parts/dialog.tsx';
+import { FieldsForm } from '../../parts/form/form.tsx';
+import { useWords } from '../../words/lang.tsx';
+import { migrationCommandWords } from '../../words/migration.ts';
+import { formsOf, type RunCommand } from './forms.ts';
+import { planQuery, type Run, useMigrationCommand } from './queries.ts';
+import { migrationFormWords } from './words.ts';
+
+const order = [
+  'start',
+  'resume',
+  'cutover',
+  'finish-hypercare',
+  'pause',
+  'edit-plan',
+  'add-issue',
+  'rollback',
+  'abort',
+] as const satisfies RunCommand[];
+
+/** What takes the run on. */
+const onward: readonly RunCommand[] = ['start', 'resume', 'cutover', 'finish-hypercare'];
+const undoing: readonly RunCommand[] = ['rollback', 'abort'];
+
+export const Actions = ({ run }: { run: Run }) => {
+  const names = useWords(migrationCommandWords);
+  const say = useWords(migrationFormWords);
+  const give = useMigrationCommand(run.no);
+  const [open, setOpen] = useState<RunCommand>();
+  const { data } = useQuery({ ...planQuery(run.no), enabled: open === 'cutover' || open === 'edit-plan' });
+  const forms = useMemo(
+    () => formsOf(say, { text: data?.text ?? '', checklist: data?.plan.cutover?.checklist ?? [] }),
+    [say, data],
+  );
+  const close = (): void => setOpen(undefined);
+  const possible = order.filter((name) => run.next.includes(name));
+  const isReady = (open !== 'cutover' && open !== 'edit-plan') || data !== undefined;
+  if (possible.length === 0) return null;
+  return (
+    <>
+      <Group gap="xs">
+        {possible.map((name) => (
+          <Button
+            key={name}
+            size="xs"
+            variant={onward.includes(name) ? 'filled' : 'default'}
+            {...(undoing.includes(name) ? { c: 'red' } : {})}
+            onClick={() => setOpen(name)}
+          >
+            {names[name]}
+          </Button>
+        ))}
+      </Group>
+      <Dialog opened={open !== undefined} onClose={close} title={open && names[open]} size="lg">
+        {open !== undefined && isReady ? (
+          <FieldsForm
+            key={open}
+            form={forms[open]}
+            button={names[open]}
+            send={(body, key) => give(open, body, key)}
+            onDone={close}
+            onBack={close}
+          />
+        ) : null}
+      </Dialog>
+    </>
+  );
+};

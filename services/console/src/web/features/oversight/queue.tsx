@@ -1,0 +1,101 @@
+/** Tickets drawn for review, until somebody who had no part in them has signed for each. */
+import { Badge, Text } from '@mantine/core';
+import type { ReportInput } from '@perennial/domain/attainment/schema';
+import { verdicts } from '@perennial/domain/oversight/rules';
+import { useQuery } from '@tanstack/react-query';
+import { ask } from '../../api/http.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { given } from '../../parts/form/fields.ts';
+import { Instant } from '../../parts/instant.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { SubjectLink } from '../../parts/subject-link.tsx';
+import { useWords } from '../../words/lang.tsx';
+import { words } from '../../words/words.ts';
+import { useMe } from '../identity/me.ts';
+import { useNameOf } from '../register/directory.ts';
+import { useReportWord } from '../report/format.ts';
+import { type Oversight, oversightQuery } from '../report/queries.ts';
+import { Rows, Section } from '../report/rows.tsx';
+
+const said = words({
+  sign: ['复核签字', 'Review and sign'],
+  verdict: ['结论', 'Verdict'],
+  note: ['检查了什么、发现了什么', 'What was looked at, and what was found'],
+  none: ['本期没有需要复核的工单。', 'No ticket of the period has to be reviewed.'],
+});
+
+type Drawn = Oversight['tickets'][number];
+
+const Sign = ({ of, ticket }: { of: ReportInput; ticket: string }) => {
+  const w = useWords(said);
+  const word = useReportWord();
+  return (
+    <DialogButton
+      label={w.sign}
+      size="compact-xs"
+      aria-label={`${w.sign}: ${ticket}`}
+      form={{
+        fields: [
+          {
+            ...{ kind: 'choice', name: 'verdict', label: w.verdict, initially: 'in-order' },
+            choices: verdicts.map((value) => ({ value, label: word(`verdict.${value}`) })),
+          },
+          { kind: 'text', name: 'note', label: w.note },
+        ],
+        bodyOf: (values) => ({ ...of, ticket, ...given(values, 'verdict', 'note') }),
+      }}
+      send={(body, key) => ask('POST', '/v1/oversight', { body, key })}
+      changes={oversightQuery(of).queryKey}
+    />
+  );
+};
+
+const Review = ({ review }: Pick<Drawn, 'review'>) => {
+  const word = useReportWord();
+  const nameOf = useNameOf();
+  if (!review)
+    return (
+      <Badge variant="light" color="orange" tt="none">
+        {word('waiting')}
+      </Badge>
+    );
+  return (
+    <>
+      <Badge variant="light" color={review.verdict === 'finding' ? 'red' : 'teal'} tt="none">
+        {word(`verdict.${review.verdict}`)}
+      </Badge>{' '}
+      <Text size="xs" c="dimmed" span>
+        {nameOf('people', review.by)}, <Instant at={new Date(review.at).toISOString()} />
+      </Text>
+    </>
+  );
+};
+
+export const OversightQueue = ({ of }: { of: ReportInput }) => {
+  const w = useWords(said);
+  const word = useReportWord();
+  const { can } = useMe();
+  const { data, error, refetch } = useQuery(oversightQuery(of));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  return (
+    <Section title={word('oversight')}>
+      <Text size="sm" c="dimmed" maw={860} style={{ overflowWrap: 'anywhere' }}>
+        {word('oversightLead')}
+      </Text>
+      <Rows
+        headings={[word('ticket'), word('mark'), word('state'), '']}
+        none={w.none}
+        rows={data.tickets.map(({ ticket, marks, review }) => ({
+          key: ticket,
+          cells: [
+            <SubjectLink key="ticket" type="ticket" id={ticket} />,
+            marks.map(({ kind }) => word(`mark.${kind}`)).join(', '),
+            <Review key="review" {...(review ? { review } : {})} />,
+            !review && can('oversight.sign') ? <Sign key="sign" of={of} ticket={ticket} /> : null,
+          ],
+        }))}
+      />
+    </Section>
+  );
+};

@@ -1,0 +1,77 @@
+/** How promises were kept by month, module and group: where the trouble lies. */
+import { Group, Progress, Select, SimpleGrid } from '@mantine/core';
+import { type Cut, cuts, type Kept as KeptRow } from '@perennial/domain/attainment/rules';
+import { keptBy } from '@perennial/domain/quarterly-report/rules';
+import { useQuery } from '@tanstack/react-query';
+import { getRouteApi } from '@tanstack/react-router';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { useNameOf } from '../register/directory.ts';
+import { percent, useReportWord } from './format.ts';
+import { keptQuery, type Quarterly } from './queries.ts';
+import { Rows, Section } from './rows.tsx';
+
+const registerOf = { customer: 'customers', module: 'modules', group: 'groups' } as const;
+
+const Table = ({ by, kept }: { by: Cut; kept: readonly KeptRow[] }) => {
+  const word = useReportWord();
+  const nameOf = useNameOf();
+  const nameIn = (key: string): string => {
+    if (key === '') return word('noGroup');
+    return by === 'level' || by === 'month' ? key : (nameOf(registerOf[by], key) ?? key);
+  };
+  return (
+    <Rows
+      headings={[word(`keptBy.${by}`), word('met'), word('share'), word('rate')]}
+      none={word('noPromises')}
+      minWidth={280}
+      rows={kept.map(({ key, due, met, pct }) => ({
+        key,
+        cells: [
+          nameIn(key),
+          `${met} / ${due}`,
+          <Progress key="bar" value={pct ?? 0} aria-label={`${nameIn(key)}: ${percent(pct ?? 0)}`} />,
+          percent(pct ?? 0),
+        ],
+      }))}
+    />
+  );
+};
+
+export const Kept = ({ report: { kept } }: { report: Quarterly['report'] }) =>
+  kept && kept.month.length > 0 ? (
+    <SimpleGrid cols={{ base: 1, md: 3 }} spacing="xl">
+      {keptBy
+        .filter((by) => by !== 'level')
+        .map((by) => (
+          <Table key={by} by={by} kept={kept[by]} />
+        ))}
+    </SimpleGrid>
+  ) : null;
+
+const { useSearch, useNavigate } = getRouteApi('/reports');
+
+/** The same of every customer and contract, cut as its reader wants it. */
+export const KeptByAll = ({ period }: { period: string }) => {
+  const word = useReportWord();
+  const search = useSearch();
+  const navigate = useNavigate();
+  const by = cuts.find((one) => one === search.by) ?? 'customer';
+  const { data, error, refetch } = useQuery(keptQuery({ period, by }));
+  return (
+    <Section title={word('allContracts')}>
+      <Group>
+        <Select
+          size="xs"
+          w={160}
+          allowDeselect={false}
+          aria-label={word('allContracts')}
+          value={by}
+          data={cuts.map((one) => ({ value: one, label: word(`keptBy.${one}`) }))}
+          onChange={(next) => void navigate({ search: { ...search, ...(next ? { by: next } : {}) } })}
+        />
+      </Group>
+      {error ? <Failed error={error} retry={() => void refetch()} /> : null}
+      {data ? <Table by={by} kept={data.rows} /> : error ? null : <Loading />}
+    </Section>
+  );
+};

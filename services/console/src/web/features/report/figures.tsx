@@ -1,0 +1,130 @@
+/** A card for each figure; it opens what the figure means and the records it is made of. */
+
+import { Paper, SimpleGrid, Stack, Text, UnstyledButton } from '@mantine/core';
+import type { ReportInput } from '@perennial/domain/attainment/schema';
+import { useQuery } from '@tanstack/react-query';
+import { Dialog } from '../../parts/dialog.tsx';
+import { durationWords, sayDuration } from '../../parts/duration.ts';
+import { Facts } from '../../parts/facts.tsx';
+import { useNumber } from '../../parts/number.ts';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { useWords } from '../../words/lang.tsx';
+import { useNames, useSay } from '../../words/names.ts';
+import { words } from '../../words/words.ts';
+import { Evidence } from './evidence.tsx';
+import { useFigureText, useReportWord } from './format.ts';
+import { type Figure, type Metric, metricsQuery } from './queries.ts';
+
+const said = words({
+  owner: ['负责人', 'Owner'],
+  records: [(n: string) => `${n} 条记录`, (n: string) => `${n} records`],
+});
+
+const useValue = (): ((figure: Figure, metric: Metric) => string) => {
+  const word = useReportWord();
+  const text = useFigureText();
+  return ({ value, missing, currency }, { unit }) =>
+    value === null
+      ? word(missing === 'not-measured' ? 'notMeasured' : 'nothingDue')
+      : text(unit, value, currency);
+};
+
+const useBasis = (): ((figure: Figure) => string) => {
+  const word = useReportWord();
+  const w = useWords(said);
+  const count = useNumber();
+  const time = useWords(durationWords);
+  return ({ of, spread, evidence }) => {
+    if (of) return `${count(of.part)} / ${count(of.whole)}`;
+    if (spread && spread.median !== null && spread.p90 !== null)
+      return `${word('median')} ${sayDuration(spread.median, time)} · ${word('p90')} ${sayDuration(spread.p90, time)}`;
+    return evidence.length === 0 ? '' : w.records(count(evidence.length));
+  };
+};
+
+const Card = ({ figure, metric, onOpen }: { figure: Figure; metric: Metric; onOpen: () => void }) => {
+  const say = useSay();
+  const textOf = useValue();
+  const basisOf = useBasis();
+  const missing = figure.value === null;
+  return (
+    <UnstyledButton onClick={onOpen} data-row>
+      <Paper withBorder p="sm" h="100%" component="span" display="block">
+        <Text size="sm" span display="block">
+          {say(metric.name)}
+        </Text>
+        <Text span display="block" {...(missing ? { c: 'dimmed' } : { size: 'xl', fw: 600 })}>
+          {textOf(figure, metric)}
+        </Text>
+        <Text size="xs" c="dimmed" span display="block">
+          {basisOf(figure)}
+        </Text>
+      </Paper>
+    </UnstyledButton>
+  );
+};
+
+const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: ReportInput }) => {
+  const w = useWords(said);
+  const word = useReportWord();
+  const say = useSay();
+  const named = useNames();
+  const textOf = useValue();
+  const basisOf = useBasis();
+  return (
+    <Stack>
+      <Text size="xl" fw={600}>
+        {textOf(figure, metric)}{' '}
+        <Text span size="sm" c="dimmed">
+          {basisOf(figure)}
+        </Text>
+      </Text>
+      <Facts
+        rows={[
+          [word('definition'), say(metric.definition)],
+          [word('formula'), say(metric.formula)],
+          [word('source'), say(metric.source)],
+          [w.owner, named('role', metric.owner)],
+        ]}
+      />
+      <Evidence of={{ ...of, figure: metric.id }} />
+    </Stack>
+  );
+};
+
+type Props = {
+  of: ReportInput;
+  figures: readonly Figure[];
+  /** Id of the one that is looked into. */
+  open: string | undefined;
+  onOpen: (metric: string | undefined) => void;
+};
+
+export const Figures = ({ of, figures, open, onOpen }: Props) => {
+  const say = useSay();
+  const { data: dictionary, error, refetch } = useQuery(metricsQuery);
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!dictionary) return <Loading />;
+  const known = figures.flatMap((figure) => {
+    const metric = dictionary.find(({ id }) => id === figure.metric);
+    return metric ? [{ figure, metric }] : [];
+  });
+  const shown = known.find(({ metric }) => metric.id === open);
+  return (
+    <>
+      <SimpleGrid cols={{ base: 1, xs: 2, md: 3, xl: 4 }} spacing="sm">
+        {known.map((one) => (
+          <Card key={one.metric.id} {...one} onOpen={() => onOpen(one.metric.id)} />
+        ))}
+      </SimpleGrid>
+      <Dialog
+        opened={shown !== undefined}
+        onClose={() => onOpen(undefined)}
+        title={shown && say(shown.metric.name)}
+        size="xl"
+      >
+        {shown ? <Meaning {...shown} of={of} /> : null}
+      </Dialog>
+    </>
+  );
+};

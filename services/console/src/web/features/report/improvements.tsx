@@ -1,0 +1,130 @@
+/** What is done about the figures: entered here, with who answers for it and by when, and followed until it is done. */
+import { Badge, Group, Text } from '@mantine/core';
+import { improvementStates } from '@perennial/domain/improvement/rules';
+import { useQuery } from '@tanstack/react-query';
+import { ask } from '../../api/http.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { given } from '../../parts/form/fields.ts';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { useWords } from '../../words/lang.tsx';
+import { words } from '../../words/words.ts';
+import { useMe } from '../identity/me.ts';
+import { useNameOf } from '../register/directory.ts';
+import { useReportWord } from './format.ts';
+import { type Action, actionsQuery } from './queries.ts';
+import { Rows, Section } from './rows.tsx';
+
+const said = words({
+  add: ['登记措施', 'Add an action'],
+  change: ['更新', 'Update'],
+  because: ['针对的问题', 'Finding it answers'],
+  outcome: ['说明（完成情况或变更原因）', 'What came of it, or why it changes'],
+  none: [
+    '还没有改进措施。报告中的问题可在此登记、指定负责人和期限。',
+    'No action yet. Enter here what is done about a finding, by whom and by when.',
+  ],
+});
+
+const Add = ({ contract }: { contract: string }) => {
+  const w = useWords(said);
+  const word = useReportWord();
+  return (
+    <DialogButton
+      label={w.add}
+      form={{
+        fields: [
+          { kind: 'text', name: 'what', label: word('action') },
+          { kind: 'line', name: 'because', label: w.because, optional: true },
+          { kind: 'entry', of: 'people', name: 'owner', label: word('owner'), half: true },
+          { kind: 'date', name: 'dueOn', label: word('dueOn'), half: true },
+        ],
+        bodyOf: (values) => ({ contract, ...given(values, 'what', 'because', 'owner', 'dueOn') }),
+      }}
+      send={(body, key) => ask('POST', '/v1/improvements', { body, key })}
+      changes={actionsQuery(contract).queryKey}
+    />
+  );
+};
+
+const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Action }) => {
+  const w = useWords(said);
+  const word = useReportWord();
+  return (
+    <DialogButton
+      label={w.change}
+      size="compact-xs"
+      aria-label={`${w.change}: ${no}`}
+      form={{
+        fields: [
+          {
+            ...{ kind: 'choice', name: 'state', label: word('state'), initially: state },
+            choices: improvementStates.map((value) => ({ value, label: word(`state.${value}`) })),
+          },
+          { kind: 'entry', of: 'people', name: 'owner', label: word('owner'), initially: owner, half: true },
+          { kind: 'date', name: 'dueOn', label: word('dueOn'), initially: dueOn, half: true },
+          { kind: 'text', name: 'reason', label: w.outcome },
+        ],
+        bodyOf: (values) => given(values, 'state', 'owner', 'dueOn', 'reason'),
+      }}
+      send={(body, key) => ask('POST', `/v1/improvements/${no}`, { body, key })}
+      changes={actionsQuery(contract).queryKey}
+    />
+  );
+};
+
+const State = ({ action: { state, overdue, outcome } }: { action: Action }) => {
+  const word = useReportWord();
+  const color = overdue ? 'red' : state === 'done' ? 'teal' : 'gray';
+  return (
+    <>
+      <Badge variant="light" color={color} tt="none">
+        {word(overdue ? 'overdue' : `state.${state}`)}
+      </Badge>
+      {outcome === undefined ? null : (
+        <Text size="xs" c="dimmed">
+          {outcome}
+        </Text>
+      )}
+    </>
+  );
+};
+
+export const Actions = ({ contract }: { contract: string }) => {
+  const w = useWords(said);
+  const word = useReportWord();
+  const nameOf = useNameOf();
+  const { can } = useMe();
+  const { data, error, refetch } = useQuery(actionsQuery(contract));
+  const mayWrite = can('improvement.write');
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  return (
+    <Section title={word('actions')}>
+      <Rows
+        headings={[...(['no', 'action', 'owner', 'dueOn', 'state'] as const).map(word), '']}
+        none={w.none}
+        rows={data.map((action) => ({
+          key: action.no,
+          cells: [
+            action.no,
+            <div key="what">
+              {action.what}
+              <Text size="xs" c="dimmed">
+                {action.because}
+              </Text>
+            </div>,
+            nameOf('people', action.owner),
+            action.dueOn,
+            <State key="state" action={action} />,
+            mayWrite ? <Change key="change" action={action} /> : null,
+          ],
+        }))}
+      />
+      {mayWrite ? (
+        <Group>
+          <Add contract={contract} />
+        </Group>
+      ) : null}
+    </Section>
+  );
+};

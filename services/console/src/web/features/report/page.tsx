@@ -1,0 +1,182 @@
+/** The quarter a contract owes a report for: each figure with its meaning and its records, and the files to send. */
+import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { getRouteApi } from '@tanstack/react-router';
+import { pageNames } from '../../app/pages.ts';
+import { Instant } from '../../parts/instant.tsx';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { todayIn } from '../../parts/today.ts';
+import { useLang, useWords } from '../../words/lang.tsx';
+import { words } from '../../words/words.ts';
+import { type Contract, contractsQuery } from '../contract/queries.ts';
+import { useMe } from '../identity/me.ts';
+import { OversightQueue } from '../oversight/queue.tsx';
+import { Kept, KeptByAll } from './attainment.tsx';
+import { Fee } from './fee.tsx';
+import { Figures } from './figures.tsx';
+import { useReportWord } from './format.ts';
+import { Actions } from './improvements.tsx';
+import { quartersOf, yearsOf } from './periods.ts';
+import { fileFormats, fileOf, quarterlyQuery, useSeal } from './queries.ts';
+import { Breaches, Faults, Promises } from './tables.tsx';
+
+const said = words({
+  none: ['没有可以报告的合同', 'There is no contract to report on'],
+  how: ['合同录入后，其季度报告会显示在这里。', 'Once a contract is entered, its quarters appear here.'],
+  seal: ['封存报告', 'Seal the report'],
+  sealNote: [
+    '期间已结束。封存后，数据和报告不再变化。',
+    'The period is over. Once sealed, its facts and figures stay as they are.',
+  ],
+});
+
+const { useSearch, useNavigate } = getRouteApi('/reports');
+
+type Of = { contract: string; period: string };
+
+const Seal = ({ of }: { of: Of }) => {
+  const w = useWords(said);
+  const { mutate, isPending, error } = useMutation({ mutationFn: useSeal(of) });
+  return (
+    <Alert color="gray">
+      <Group justify="space-between">
+        <Text size="sm">{w.sealNote}</Text>
+        <Button size="xs" loading={isPending} onClick={() => mutate()}>
+          {w.seal}
+        </Button>
+      </Group>
+      {error ? <Failed error={error} /> : null}
+    </Alert>
+  );
+};
+
+const Report = ({ of }: { of: Of }) => {
+  const word = useReportWord();
+  const { can, customer } = useMe();
+  const { figure: open } = useSearch();
+  const navigate = useNavigate();
+  const { data, error, refetch } = useQuery(quarterlyQuery(of));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  const { report, hash, sealedAt } = data;
+  const unsealed = report.final ? 'unsealed' : 'interim';
+  return (
+    <Stack gap="lg">
+      <Group gap="xs">
+        <Badge variant="light" color={sealedAt === null ? 'orange' : 'teal'} tt="none">
+          {word(sealedAt === null ? unsealed : 'sealed')}
+        </Badge>
+        <Text size="sm" c="dimmed">
+          {report.final ? null : `${word('interimNote')} `}
+          <Instant at={sealedAt ?? new Date(report.until).toISOString()} />
+        </Text>
+        {sealedAt === null ? null : <Code>{hash}</Code>}
+      </Group>
+      {report.final && sealedAt === null && can('report.seal') ? <Seal of={of} /> : null}
+      <Figures
+        of={of}
+        figures={report.figures}
+        open={open}
+        onOpen={(figure) => void navigate({ search: figure ? { ...of, figure } : of, replace: true })}
+      />
+      <Grid gap="xl">
+        <Grid.Col span={{ base: 12, lg: 6 }}>
+          <Promises report={report} />
+        </Grid.Col>
+        <Grid.Col span={{ base: 12, lg: 6 }}>
+          <Breaches report={report} />
+        </Grid.Col>
+        <Grid.Col span={12}>
+          <Kept report={report} />
+        </Grid.Col>
+        <Grid.Col span={12}>
+          <Faults report={report} />
+        </Grid.Col>
+        <Grid.Col span={12}>
+          <Fee report={report} />
+        </Grid.Col>
+        <Grid.Col span={12}>
+          <Actions contract={of.contract} />
+        </Grid.Col>
+        {customer === undefined ? (
+          <Grid.Col span={{ base: 12, lg: 6 }}>
+            <KeptByAll period={of.period} />
+          </Grid.Col>
+        ) : null}
+        {can('oversight.read') ? (
+          <Grid.Col span={12}>
+            <OversightQueue of={of} />
+          </Grid.Col>
+        ) : null}
+      </Grid>
+    </Stack>
+  );
+};
+
+const Files = ({ of }: { of: Of }) => {
+  const { lang } = useLang();
+  return fileFormats.map((format) => (
+    <Button
+      key={format}
+      component="a"
+      href={fileOf(of, format, lang === 'zh-CN' ? 'zh-CN' : 'en')}
+      size="xs"
+      variant="default"
+      translate="no"
+    >
+      {format === 'xlsx' ? 'Excel' : format.toUpperCase()}
+    </Button>
+  ));
+};
+
+const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: Contract }) => {
+  const names = useWords(pageNames);
+  const word = useReportWord();
+  const { lang } = useLang();
+  const { can } = useMe();
+  const { contract: asked, period } = useSearch();
+  const navigate = useNavigate();
+  const contract = contracts.find(({ id }) => id === asked) ?? first;
+  const quarters = quartersOf(contract, todayIn(contract.timeZone));
+  const periods = [...quarters, ...yearsOf(quarters)];
+  const of = { contract: contract.id, period: periods.find((one) => one === period) ?? periods[0] ?? '' };
+  return (
+    <Stack>
+      <PageTitle title={names.reports} actions={can('report.export') ? <Files of={of} /> : null} />
+      <Group gap="xs">
+        <Select
+          size="xs"
+          w={280}
+          allowDeselect={false}
+          aria-label={word('contract')}
+          value={of.contract}
+          data={contracts.map(({ id, title, titleZh }) => ({
+            value: id,
+            label: (lang === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id,
+          }))}
+          onChange={(id) => void navigate({ search: { ...of, ...(id ? { contract: id } : {}) } })}
+        />
+        <Select
+          size="xs"
+          w={120}
+          allowDeselect={false}
+          aria-label={word('period')}
+          value={of.period}
+          data={periods}
+          onChange={(next) => void navigate({ search: { ...of, ...(next ? { period: next } : {}) } })}
+        />
+      </Group>
+      <Report key={`${of.contract} ${of.period}`} of={of} />
+    </Stack>
+  );
+};
+
+export const ReportsPage = () => {
+  const w = useWords(said);
+  const { data, error, refetch } = useQuery(contractsQuery);
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  const [first] = data;
+  return first ? <Chosen contracts={data} first={first} /> : <Empty title={w.none}>{w.how}</Empty>;
+};

@@ -1,0 +1,61 @@
+/** The quarterly report of a contract, and what its figures mean. */
+import type { Cut } from '@perennial/domain/attainment/rules';
+import type { ReportInput } from '@perennial/domain/attainment/schema';
+import type { improvementView } from '@perennial/intake/features/improvement/view';
+import { queryOptions, useQueryClient } from '@tanstack/react-query';
+import { ask } from '../../api/http.ts';
+import { type Answers, queries } from '../../api/reporting.ts';
+
+export type Quarterly = Answers['reports']['quarterly'];
+export type Figure = Quarterly['report']['figures'][number];
+export type Metric = Answers['reports']['metrics'][number];
+
+/** It changes when somebody has changed a definition, which takes a release. */
+export const metricsQuery = queryOptions({
+  ...queries.reports.metrics.queryOptions(),
+  staleTime: Number.POSITIVE_INFINITY,
+});
+
+export type Evidence = Answers['reports']['evidence'];
+
+/** The records a figure is made of. */
+export const evidenceQuery = (of: ReportInput & { figure: Metric['id'] }) =>
+  queries.reports.evidence.queryOptions(of);
+
+export type Oversight = Answers['reports']['oversight'];
+
+export const oversightQuery = (of: ReportInput) => queries.reports.oversight.queryOptions(of);
+
+export type Action = ReturnType<typeof improvementView>;
+
+/** Improvement actions as they are now, whatever a sealed report says of them. */
+export const actionsQuery = (contract: string) =>
+  queryOptions({
+    queryKey: ['improvements', contract],
+    queryFn: async ({ signal }) => {
+      const path = `/v1/improvements?contract=${encodeURIComponent(contract)}`;
+      return (await ask<{ items: Action[] }>('GET', path, { signal })).items;
+    },
+  });
+
+export const quarterlyQuery = (of: ReportInput) => queries.reports.quarterly.queryOptions(of);
+
+/** Of all customers and contracts. */
+export const keptQuery = (of: { period: string; by: Cut }) => queries.sla.kept.queryOptions(of);
+
+export const fileFormats = ['pdf', 'html', 'json', 'xlsx', 'csv'] as const;
+
+/** `figure`: of a workbook or CSV, the records of this one alone. */
+export const fileOf = (
+  of: ReportInput & { figure?: string },
+  format: (typeof fileFormats)[number],
+  lang: 'zh-CN' | 'en',
+): string => `/exports/quarterly.${format}?${new URLSearchParams({ ...of, lang })}`;
+
+export const useSeal = (of: ReportInput): (() => Promise<void>) => {
+  const client = useQueryClient();
+  return async () => {
+    await ask('POST', '/v1/reports/quarterly', { body: of });
+    await client.invalidateQueries({ queryKey: queries.reports.quarterly.queryKey(of) });
+  };
+};

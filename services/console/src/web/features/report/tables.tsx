@@ -1,0 +1,112 @@
+/** What was promised and what became of it, and where faults come from. */
+import { Progress } from '@mantine/core';
+import type { Share } from '@perennial/domain/metrics/rules';
+import { faultName } from '@perennial/i18n/quarterly-report/names';
+import { durationWords, sayDuration } from '../../parts/duration.ts';
+import { Instant } from '../../parts/instant.tsx';
+import { useNumber } from '../../parts/number.ts';
+import { SubjectLink } from '../../parts/subject-link.tsx';
+import { useClockName } from '../../words/clocks.ts';
+import { useLang, useWords } from '../../words/lang.tsx';
+import { pseudo } from '../../words/words.ts';
+import { useNameOf } from '../register/directory.ts';
+import { LevelBadge } from '../ticket/level-badge.tsx';
+import { percent, useReportWord } from './format.ts';
+import type { Quarterly } from './queries.ts';
+import { Rows, Section } from './rows.tsx';
+
+type Report = Quarterly['report'];
+export const Promises = ({ report: { attainment } }: { report: Report }) => {
+  const word = useReportWord();
+  const clockName = useClockName();
+  const count = useNumber();
+  return (
+    <Section title={word('attainment')}>
+      <Rows
+        headings={(['level', 'promise', 'due', 'met', 'breached', 'rate'] as const).map(word)}
+        none={word('noPromises')}
+        rows={attainment.map(({ level, kind, clock, due, met, breached, pct }) => ({
+          key: `${level} ${kind} ${clock}`,
+          cells: [
+            <LevelBadge key="level" level={level} />,
+            clockName(clock),
+            count(due),
+            count(met),
+            count(breached),
+            pct === null ? word('nothingDue') : percent(pct),
+          ],
+        }))}
+      />
+    </Section>
+  );
+};
+
+export const Breaches = ({ report: { breaches } }: { report: Report }) => {
+  const word = useReportWord();
+  const clockName = useClockName();
+  const time = useWords(durationWords);
+  return (
+    <Section title={word('breaches')}>
+      <Rows
+        headings={(['ticket', 'level', 'promise', 'dueAt', 'overrun'] as const).map(word)}
+        none={word('noBreaches')}
+        rows={breaches.map(({ ticket, level, clock, dueAt, overrunMs }) => ({
+          key: `${ticket} ${clock} ${dueAt}`,
+          cells: [
+            <SubjectLink key="ticket" type="ticket" id={ticket} />,
+            <LevelBadge key="level" level={level} />,
+            clockName(clock),
+            dueAt === null ? '–' : <Instant key="due" at={new Date(dueAt).toISOString()} />,
+            sayDuration(overrunMs, time),
+          ],
+        }))}
+      />
+    </Section>
+  );
+};
+
+const Pareto = ({ title, shares }: { title: string; shares: { name: string; share: Share }[] }) => {
+  const word = useReportWord();
+  const count = useNumber();
+  return (
+    <Rows
+      headings={[title, word('count'), word('share'), word('upTo')]}
+      none={word('noFaults')}
+      rows={shares.map(({ name, share }) => ({
+        key: share.key,
+        cells: [
+          name,
+          count(share.count),
+          <Progress key="bar" value={share.pct} aria-label={`${name}: ${percent(share.pct)}`} />,
+          percent(share.upTo),
+        ],
+      }))}
+    />
+  );
+};
+
+export const Faults = ({ report: { faults } }: { report: Report }) => {
+  const word = useReportWord();
+  const nameOf = useNameOf();
+  const { lang } = useLang();
+  return (
+    <Section title={word('faults')}>
+      <Pareto
+        title={word('byClass')}
+        shares={faults.byClass.map((share) => ({
+          name: lang === 'pseudo' ? pseudo(faultName('en', share.key)) : faultName(lang, share.key),
+          share,
+        }))}
+      />
+      {faults.byModule.length === 0 ? null : (
+        <Pareto
+          title={word('byModule')}
+          shares={faults.byModule.map((share) => ({
+            name: nameOf('modules', share.key) ?? share.key,
+            share,
+          }))}
+        />
+      )}
+    </Section>
+  );
+};

@@ -1,0 +1,63 @@
+import { Group, Stack, Text, Title } from '@mantine/core';
+import { useWords } from '../../../words/lang.tsx';
+import { stateNames } from '../../../words/ticket.ts';
+import { words } from '../../../words/words.ts';
+import { useNameOf } from '../../register/directory.ts';
+import { BoardCard } from './card.tsx';
+import classes from './lane.module.css';
+import type { Column, Lane } from './lanes.ts';
+
+const said = words({
+  more: [(n: number) => `另有 ${n} 个`, (n: number) => `${n} more`],
+});
+
+/** `isAligned`: with those of other lanes, so that each keeps its width. */
+const BoardColumn = ({ column, isAligned }: { column: Column; isAligned: boolean }) => {
+  const { state, total, cards } = column;
+  const w = useWords(said);
+  const states = useWords(stateNames);
+  return (
+    <Stack
+      component="section"
+      gap="xs"
+      className={classes.column}
+      data-empty={(total === 0 && !isAligned) || undefined}
+      aria-label={states[state]}
+    >
+      <Group gap={6}>
+        <Title order={3} size="h5">
+          {states[state]}
+        </Title>
+        <Text size="sm" c="dimmed">
+          {total}
+        </Text>
+      </Group>
+      {cards.map((ticket) => (
+        <BoardCard key={ticket.no} ticket={ticket} />
+      ))}
+      {total > cards.length ? (
+        <Text size="sm" c="dimmed">
+          {w.more(total - cards.length)}
+        </Text>
+      ) : null}
+    </Stack>
+  );
+};
+
+export const BoardLane = ({ lane: { customer, columns } }: { lane: Lane }) => {
+  const nameOf = useNameOf();
+  return (
+    <Stack gap="xs">
+      {customer === undefined ? null : (
+        <Title order={2} size="h4" translate="no">
+          {nameOf('customers', customer)}
+        </Title>
+      )}
+      <Group align="flex-start" wrap="nowrap" gap="sm">
+        {columns.map((column) => (
+          <BoardColumn key={column.state} column={column} isAligned={customer !== undefined} />
+        ))}
+      </Group>
+    </Stack>
+  );
+};

@@ -1,0 +1,114 @@
+/** The open tickets in columns by state, in each the one that breaches next at the top; live. */
+import { Badge, Chip, Group, ScrollArea, Stack } from '@mantine/core';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { getRouteApi } from '@tanstack/react-router';
+import { applyChange } from '../../../api/apply-change.ts';
+import { queries } from '../../../api/reporting.ts';
+import { pageNames } from '../../../app/pages.ts';
+import { ButtonLink } from '../../../parts/links.tsx';
+import { PageTitle } from '../../../parts/page-title.tsx';
+import { SavedViews } from '../../../parts/saved-views.tsx';
+import { Empty, Failed, Loading } from '../../../parts/state.tsx';
+import { useWords } from '../../../words/lang.tsx';
+import { words } from '../../../words/words.ts';
+import { useMe } from '../../identity/me.ts';
+import { TicketFilters } from '../filters.tsx';
+import { clockMs, useTicketChanges } from '../live.ts';
+import { NewTicketButton } from '../new-button.tsx';
+import { BoardLane } from './lane.tsx';
+import { lanesOf } from './lanes.ts';
+import { withCard } from './with-card.ts';
+
+const said = words({
+  live: ['实时', 'Live'],
+  away: ['连接中断，正在重连', 'Connection lost, trying again'],
+  none: ['没有未关闭的工单', 'No open tickets'],
+  how: ['如有筛选条件，清除后可查看其他工单。', 'Where filters are set, others may lie behind them.'],
+  lanes: ['按客户分行', 'A row per customer'],
+  wall: ['大屏模式', 'Wall screen'],
+  leave: ['退出大屏模式', 'Leave the wall screen'],
+});
+
+const { useSearch, useNavigate } = getRouteApi('/');
+
+export const BoardPage = () => {
+  const w = useWords(said);
+  const names = useWords(pageNames);
+  const { lanes, wall, ...filter } = useSearch();
+  const navigate = useNavigate();
+  const { customer } = useMe();
+  const board = queries.tickets.board.queryOptions({ ...filter, perColumn: 100 });
+  const { data, error, refetch } = useQuery({ ...board, refetchInterval: clockMs });
+  const client = useQueryClient();
+  const { live } = useTicketChanges(board.queryKey, (ticket) => {
+    void applyChange(client, board.queryKey, (before) => ({
+      ...before,
+      columns: withCard(before.columns, ticket, filter),
+    }));
+  });
+  const kept = { ...(lanes ? { lanes } : {}), ...(wall ? { wall } : {}) };
+  return (
+    <Stack>
+      <PageTitle
+        title={names.board}
+        actions={
+          wall ? (
+            <ButtonLink
+              to="/"
+              search={{ ...filter, ...(lanes ? { lanes } : {}) }}
+              size="xs"
+              variant="default"
+            >
+              {w.leave}
+            </ButtonLink>
+          ) : (
+            <>
+              <SavedViews />
+              <ButtonLink to="/" search={{ ...filter, ...kept, wall: true }} size="xs" variant="default">
+                {w.wall}
+              </ButtonLink>
+              <NewTicketButton />
+            </>
+          )
+        }
+      >
+        <Badge variant="dot" color={live ? 'teal' : 'orange'} tt="none" role="status">
+          {live ? w.live : w.away}
+        </Badge>
+      </PageTitle>
+      {wall ? null : (
+        <Group gap="xs">
+          <TicketFilters
+            filter={filter}
+            onChange={(next) => void navigate({ search: { ...next, ...kept }, replace: true })}
+          />
+          {customer === undefined ? (
+            <Chip
+              size="xs"
+              variant="outline"
+              checked={lanes === 'customer'}
+              onChange={(by) =>
+                void navigate({ search: by ? { ...filter, lanes: 'customer' } : filter, replace: true })
+              }
+            >
+              {w.lanes}
+            </Chip>
+          ) : null}
+        </Group>
+      )}
+      {error ? <Failed error={error} retry={() => void refetch()} /> : null}
+      {!data && !error ? <Loading /> : null}
+      {data?.columns.every(({ total }) => total === 0) ? (
+        <Empty title={w.none}>{w.how}</Empty>
+      ) : (
+        <ScrollArea>
+          <Stack gap="lg">
+            {lanesOf(data?.columns ?? [], lanes).map((lane) => (
+              <BoardLane key={lane.customer ?? ''} lane={lane} />
+            ))}
+          </Stack>
+        </ScrollArea>
+      )}
+    </Stack>
+  );
+};

@@ -1,0 +1,34 @@
+/** The board after one ticket has changed, without asking for the others again. Pure. */
+import type { TicketFilter } from '../search.ts';
+import type { Column } from './lanes.ts';
+
+type Card = Column['cards'][number];
+
+const isWanted = (card: Card, { level, customer, site, module, assignee }: TicketFilter): boolean =>
+  (level?.includes(card.level) ?? true) &&
+  (customer ?? card.customer) === card.customer &&
+  (site ?? card.site) === card.site &&
+  (module ?? card.module) === card.module &&
+  (assignee === undefined || assignee === card.assignee);
+
+/** What breaches next stands at the top; whatever has no due instant now stands last. */
+const toBreach = ({ urgent }: Card): number => urgent?.toBreachMs ?? Number.POSITIVE_INFINITY;
+
+const inserted = (cards: readonly Card[], card: Card): Card[] => {
+  const at = cards.findIndex((other) => toBreach(other) > toBreach(card));
+  return at < 0 ? [...cards, card] : cards.toSpliced(at, 0, card);
+};
+
+/** A ticket beyond the cards that are shown was counted somewhere: the totals are exact again with the next reading. */
+export const withCard = (columns: Column[], card: Card, filter: TicketFilter): Column[] => {
+  const known = columns.flatMap(({ cards }) => cards).find(({ no }) => no === card.no);
+  // Told again after a lost connection.
+  if (known && known.rev > card.rev) return columns;
+  return columns.map((column) => {
+    const others = column.cards.filter(({ no }) => no !== card.no);
+    const total = column.total - (column.cards.length - others.length);
+    return column.state === card.state && isWanted(card, filter)
+      ? { ...column, total: total + 1, cards: inserted(others, card) }
+      : { ...column, total, cards: others };
+  });
+};

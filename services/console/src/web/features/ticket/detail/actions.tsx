@@ -1,0 +1,68 @@
+/** The steps that are legal now, for this reader; each opens its form. */
+import { Button, Group } from '@mantine/core';
+import { type PostedCommand, postedCommands, type TicketStateName } from '@perennial/domain/ticket/rules';
+import { useMemo, useState } from 'react';
+import { Dialog } from '../../../parts/dialog.tsx';
+import { FieldsForm } from '../../../parts/form/form.tsx';
+import { commandNames } from '../../../words/commands.ts';
+import { useWords } from '../../../words/lang.tsx';
+import { type Ticket, useTicketCommand } from '../queries.ts';
+import { formsFor } from './forms.ts';
+import { formWords } from './words.ts';
+
+/** What takes a ticket on from where it stands, the usual first. */
+const onward: Record<TicketStateName, readonly PostedCommand[]> = {
+  'new': ['acknowledge', 'triage'],
+  'triaged': ['acknowledge', 'respond'],
+  'responded': ['start'],
+  'in-progress': ['propose-fix'],
+  'waiting': ['resume', 'messages'],
+  'approving': ['approve'],
+  'verifying': ['rollback', 'verify'],
+  'resolved': ['mark-read', 'accept', 'close'],
+  'closed': ['reopen'],
+  'cancelled': [],
+};
+
+export const Actions = ({ ticket }: { ticket: Ticket }) => {
+  const names = useWords(commandNames);
+  const say = useWords(formWords);
+  const forms = useMemo(() => formsFor(say, ticket.type === 'request'), [say, ticket.type]);
+  const [open, setOpen] = useState<PostedCommand>();
+  // A message by staff is a public update, which has its own button.
+  const offered = ticket.next.filter((command) => command !== 'messages' || !ticket.next.includes('updates'));
+  const possible = postedCommands.filter((command) => offered.includes(command));
+  const [first] = onward[ticket.state].filter((command) => possible.includes(command));
+  const close = (): void => setOpen(undefined);
+  const { mutateAsync } = useTicketCommand(ticket.no);
+  return (
+    <>
+      <Group gap="xs">
+        {possible
+          .toSorted((a, b) => Number(b === first) - Number(a === first))
+          .map((command) => (
+            <Button
+              key={command}
+              size="xs"
+              variant={command === first ? 'filled' : 'default'}
+              onClick={() => setOpen(command)}
+            >
+              {names[command]}
+            </Button>
+          ))}
+      </Group>
+      <Dialog opened={open !== undefined} onClose={close} title={open && names[open]} size="lg">
+        {open === undefined ? null : (
+          <FieldsForm
+            key={open}
+            form={forms[open]}
+            button={names[open]}
+            send={(body, key) => mutateAsync({ command: open, body, key })}
+            onDone={close}
+            onBack={close}
+          />
+        )}
+      </Dialog>
+    </>
+  );
+};

@@ -1,0 +1,76 @@
+import { Badge, Button, Card, Collapse, Group, Stack, Text } from '@mantine/core';
+import { useDisclosure } from '@mantine/hooks';
+import { Instant } from '../../../parts/instant.tsx';
+import { useClockName } from '../../../words/clocks.ts';
+import { useWords } from '../../../words/lang.tsx';
+import { clockStateNames } from '../../../words/ticket.ts';
+import { words } from '../../../words/words.ts';
+import type { Ticket } from '../queries.ts';
+import { useTimeLeft } from '../time-left.ts';
+import { Explanation } from './explanation.tsx';
+
+const said = words({
+  due: ['到期', 'due'],
+  why: ['时限计算明细', 'Why this due date'],
+  provisional: ['暂定：缺少以下年度的节假日数据：', 'Provisional: no holiday data for '],
+});
+
+const colors = { running: 'teal', paused: 'gray', met: 'teal', breached: 'red', cancelled: 'gray' } as const;
+
+type Clock = Ticket['clocks'][number];
+
+/** Kept or given up: what would be left of it says nothing any more. */
+const isOver = ({ state }: Clock): boolean => state === 'met' || state === 'cancelled';
+
+const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
+  const w = useWords(said);
+  const states = useWords(clockStateNames);
+  const timeLeft = useTimeLeft();
+  const clockName = useClockName();
+  const [open, { toggle }] = useDisclosure();
+  return (
+    <Card withBorder padding="xs" component="section" aria-label={clockName(clock.name)}>
+      <Group justify="space-between">
+        <Text size="sm" fw={600}>
+          {clockName(clock.name)}
+        </Text>
+        <Badge size="sm" variant="light" color={colors[clock.state]} tt="none">
+          {states[clock.state]}
+        </Badge>
+      </Group>
+      <Group justify="space-between" gap="xs">
+        <Text size="xs" c="dimmed">
+          {isOver(clock) ? null : timeLeft(clock)}
+          {isOver(clock) || clock.dueAt === null ? null : ' · '}
+          {clock.dueAt === null ? null : (
+            <>
+              {w.due} <Instant at={clock.dueAt} />
+            </>
+          )}
+        </Text>
+        <Button variant="subtle" size="compact-xs" onClick={toggle} aria-expanded={open}>
+          {w.why}
+        </Button>
+      </Group>
+      {clock.provisional ? (
+        <Text size="xs" fw={600}>
+          {w.provisional}
+          {clock.missingHolidayYears?.join(', ')}
+        </Text>
+      ) : null}
+      <Collapse expanded={open}>{open ? <Explanation no={no} clock={clock.name} /> : null}</Collapse>
+    </Card>
+  );
+};
+
+/** Promises that can still be kept stand first, the next one on top. */
+const byUrgency = (a: Clock, b: Clock): number =>
+  Number(isOver(a)) - Number(isOver(b)) || a.remainingMs - b.remainingMs;
+
+export const Clocks = ({ ticket }: { ticket: Ticket }) => (
+  <Stack gap="xs">
+    {ticket.clocks.toSorted(byUrgency).map((clock) => (
+      <ClockCard key={`${clock.name} ${clock.startedAt}`} no={ticket.no} clock={clock} />
+    ))}
+  </Stack>
+);

@@ -1,0 +1,61 @@
+/** Everything that happened, the newest first: messages, steps, notices and what clocks did, in one column. */
+import { Badge, Box, Group, Paper, Stack, Text } from '@mantine/core';
+import { eventText } from '@perennial/i18n/notice';
+import { useQuery } from '@tanstack/react-query';
+import { Instant } from '../../../parts/instant.tsx';
+import { Failed, Loading } from '../../../parts/state.tsx';
+import { useLang, useWords } from '../../../words/lang.tsx';
+import { words } from '../../../words/words.ts';
+import { type Ticket, type TimelineEvent, timelineQuery } from '../queries.ts';
+import { useNamesOn } from './names.ts';
+
+const said = words({
+  internal: ['内部', 'Internal'],
+  stream: ['经过', 'What happened'],
+  key: ['API', 'API'],
+  system: ['系统', 'The system'],
+});
+
+/** Somebody speaks, or something is noted: the eye should tell the two apart. */
+const speaks = ({ kind }: TimelineEvent): boolean =>
+  ['opened', 'responded', 'update-posted', 'message-received', 'note-added'].includes(kind);
+
+export const Stream = ({ ticket }: { ticket: Ticket }) => {
+  const w = useWords(said);
+  const { lang } = useLang();
+  const nameOf = useNamesOn(ticket.no);
+  const { data, error, refetch } = useQuery(timelineQuery(ticket.no));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  const named = ({ actor, ...event }: TimelineEvent): TimelineEvent => ({
+    ...event,
+    actor: {
+      ...actor,
+      name: nameOf('people', actor.id) ?? (actor.kind === 'system' ? w.system : w.key),
+    },
+  });
+  return (
+    <Stack gap="xs" component="section" aria-label={w.stream}>
+      {data
+        .map(named)
+        .reverse()
+        .map((event) => (
+          <Paper key={event.seq} withBorder={speaks(event)} p={speaks(event) ? 'sm' : 4}>
+            <Group gap="xs">
+              <Text size="xs" c="dimmed">
+                <Instant at={event.at} /> · {event.actor.name}
+              </Text>
+              {event.visibility === 'internal' ? (
+                <Badge size="xs" variant="light" color="gray">
+                  {w.internal}
+                </Badge>
+              ) : null}
+            </Group>
+            <Box fz="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+              {eventText(event, ticket, lang === 'zh-CN' ? 'zh-CN' : 'en', nameOf)}
+            </Box>
+          </Paper>
+        ))}
+    </Stack>
+  );
+};

@@ -1,0 +1,89 @@
+/** Narrows a board or a list; whatever is chosen stands in the address, so that a link shows the same. */
+import { Button, Chip, Group, Select } from '@mantine/core';
+import { levels } from '@perennial/domain/ticket/rules';
+import { useWords } from '../../words/lang.tsx';
+import { words } from '../../words/words.ts';
+import { useMe } from '../identity/me.ts';
+import { useEntries } from '../register/directory.ts';
+import type { TicketFilter } from './search.ts';
+
+const said = words({
+  level: ['级别', 'Level'],
+  customer: ['客户', 'Customer'],
+  module: ['模块', 'Module'],
+  assignee: ['负责人', 'Assignee'],
+  mine: ['我的', 'Mine'],
+  clear: ['清除筛选', 'Clear the filters'],
+});
+
+type Name = 'customer' | 'module' | 'assignee';
+type Props = { filter: TicketFilter; onChange: (filter: TicketFilter) => void };
+
+const without = (filter: TicketFilter, name: keyof TicketFilter): TicketFilter => {
+  const { [name]: _, ...rest } = filter;
+  return rest;
+};
+
+export const TicketFilters = ({ filter, onChange }: Props) => {
+  const w = useWords(said);
+  const me = useMe();
+  const customers = useEntries('customers');
+  const people = useEntries('people');
+  const choices: Record<Name, { id: string; name: string }[]> = {
+    customer: customers.length > 1 ? customers : [],
+    module: useEntries('modules'),
+    assignee: people,
+  };
+  const isMine = filter.assignee === me.id;
+  return (
+    <Group gap="xs">
+      <Chip.Group
+        multiple
+        value={filter.level ?? []}
+        onChange={(chosen) => {
+          const level = levels.filter((one) => chosen.includes(one));
+          onChange(level.length === 0 ? without(filter, 'level') : { ...filter, level });
+        }}
+      >
+        <Group gap={4} role="group" aria-label={w.level}>
+          {levels.map((level) => (
+            <Chip key={level} value={level} size="xs" variant="outline">
+              {level}
+            </Chip>
+          ))}
+        </Group>
+      </Chip.Group>
+      {(['customer', 'module', 'assignee'] as const)
+        .filter((name) => choices[name].length > 0)
+        .map((name) => (
+          <Select
+            key={name}
+            size="xs"
+            w={150}
+            aria-label={w[name]}
+            placeholder={w[name]}
+            searchable
+            clearable
+            value={filter[name] ?? null}
+            data={choices[name].map(({ id, name: label }) => ({ value: id, label }))}
+            onChange={(id) => onChange(id === null ? without(filter, name) : { ...filter, [name]: id })}
+          />
+        ))}
+      {people.length > 0 ? (
+        <Chip
+          size="xs"
+          variant="outline"
+          checked={isMine}
+          onChange={(mine) => onChange(mine ? { ...filter, assignee: me.id } : without(filter, 'assignee'))}
+        >
+          {w.mine}
+        </Chip>
+      ) : null}
+      {Object.keys(filter).length > 0 ? (
+        <Button size="compact-xs" variant="subtle" onClick={() => onChange({})}>
+          {w.clear}
+        </Button>
+      ) : null}
+    </Group>
+  );
+};

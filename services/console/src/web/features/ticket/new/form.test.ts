@@ -1,0 +1,37 @@
+import { openTicket } from '@perennial/domain/ticket/schema';
+import { expect, test } from 'vitest';
+import type { Values } from '../../../parts/form/fields.ts';
+import { inLang } from '../../../words/words.ts';
+import { newTicketForm } from './form.ts';
+import { newTicketWords } from './words.ts';
+
+const say = inLang(newTicketWords, 'en');
+const typed: Values = {
+  title: 'Picking list empty ',
+  description: 'No orders since 08:40',
+  site: 'acme-shanghai',
+  module: 'inventory',
+  attachments: 'a'.repeat(64),
+  email: '',
+};
+
+test.each([true, false])('what is filled in is what intake takes (customer: %s)', (isCustomer) => {
+  const { fields, bodyOf } = newTicketForm(say, { name: 'Wang Fang', isCustomer });
+  const initial = Object.fromEntries(fields.map(({ name, initially = '' }) => [name, initially]));
+  const body = bodyOf({ ...initial, ...typed, ...(isCustomer ? {} : { name: 'Wang Fang' }) });
+  const read = openTicket.safeParse(body);
+  expect(read.error?.issues).toBeUndefined();
+  expect(read.data).toMatchObject({
+    title: 'Picking list empty',
+    channel: isCustomer ? 'portal' : 'phone',
+    requester: { name: 'Wang Fang' },
+    impact: 'user',
+    attachments: ['a'.repeat(64)],
+  });
+});
+
+test('only a service request is sent with its kind', () => {
+  const { bodyOf } = newTicketForm(say, { name: 'Wang Fang', isCustomer: true });
+  expect(bodyOf({ type: 'request', requestKind: 'drill' })).toHaveProperty('requestKind', 'drill');
+  expect(bodyOf({ type: 'incident', requestKind: 'drill' })).not.toHaveProperty('requestKind');
+});

@@ -1,0 +1,42 @@
+import { Paper, Stack } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { useMemo } from 'react';
+import { ask } from '../../../api/http.ts';
+import { queries } from '../../../api/reporting.ts';
+import { pageNames } from '../../../app/pages.ts';
+import { FieldsForm } from '../../../parts/form/form.tsx';
+import { PageTitle } from '../../../parts/page-title.tsx';
+import { useWords } from '../../../words/lang.tsx';
+import { useMe } from '../../identity/me.ts';
+import type { Ticket } from '../queries.ts';
+import { newTicketForm } from './form.ts';
+import { newTicketWords } from './words.ts';
+
+export const NewTicketPage = () => {
+  const say = useWords(newTicketWords);
+  const names = useWords(pageNames);
+  const { name, customer } = useMe();
+  const navigate = useNavigate();
+  const client = useQueryClient();
+  const form = useMemo(
+    () => newTicketForm(say, { name, isCustomer: customer !== undefined }),
+    [say, name, customer],
+  );
+  return (
+    <Stack maw={720}>
+      <PageTitle title={names.newTicket} />
+      <Paper withBorder p="md">
+        <FieldsForm
+          form={form}
+          button={say.submit}
+          send={(body, key) => ask<Ticket>('POST', '/v1/tickets', { body, key })}
+          onDone={({ no }) => {
+            void client.invalidateQueries({ queryKey: queries.tickets.pathKey() });
+            void navigate({ to: '/tickets/$no', params: { no } });
+          }}
+        />
+      </Paper>
+    </Stack>
+  );
+};

@@ -1,0 +1,24 @@
+/** Which tickets are looked at, as it stands in an address: the board and the list share it. */
+import { type ClockState, clockStates } from '@perennial/domain/sla/rules';
+import { type Level, levels } from '@perennial/domain/ticket/rules';
+import { someOf, textIn } from '../../parts/search.ts';
+
+export type TicketFilter = {
+  level?: Level[];
+  customer?: string;
+  site?: string;
+  module?: string;
+  assignee?: string;
+};
+
+export const ticketFilter = (given: Record<string, unknown>): TicketFilter => {
+  const { customer, site, module, assignee } = given;
+  const level = someOf(levels, given.level);
+  return { ...(level.length > 0 ? { level } : {}), ...textIn({ customer, site, module, assignee }) };
+};
+
+/** Lists can also be narrowed to tickets with a clock in one state. */
+export const slaIn = ({ sla }: Record<string, unknown>): { sla?: ClockState } => {
+  const [known] = someOf(clockStates, sla);
+  return known ? { sla: known } : {};
+};

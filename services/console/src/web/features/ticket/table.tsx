@@ -1,0 +1,87 @@
+/** Tickets in rows, in the order they come. */
+import { Anchor, Table, Text } from '@mantine/core';
+import { Link } from '@tanstack/react-router';
+import type { Answers } from '../../api/reporting.ts';
+import { useWords } from '../../words/lang.tsx';
+import { stateNames } from '../../words/ticket.ts';
+import { words } from '../../words/words.ts';
+import { useNameOf } from '../register/directory.ts';
+import { ClockChip } from './clock-chip.tsx';
+import { LevelBadge } from './level-badge.tsx';
+
+const said = words({
+  no: ['编号', 'No.'],
+  level: ['级别', 'Level'],
+  title: ['标题', 'Title'],
+  state: ['状态', 'State'],
+  customer: ['客户', 'Customer'],
+  module: ['模块', 'Module'],
+  assignee: ['负责人', 'Assignee'],
+  left: ['时限', 'Time left'],
+});
+
+type Ticket = Answers['tickets']['due']['items'][number];
+const columns = ['no', 'level', 'left', 'title', 'state', 'customer', 'module', 'assignee'] as const;
+type Column = (typeof columns)[number];
+
+const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
+  const states = useWords(stateNames);
+  const nameOf = useNameOf();
+  switch (column) {
+    case 'no':
+      return (
+        <Anchor component={Link} to={`/tickets/${ticket.no}`} size="sm" fw={600} data-row>
+          {ticket.no}
+        </Anchor>
+      );
+    case 'level':
+      return <LevelBadge level={ticket.level} />;
+    case 'title':
+      return (
+        <Text size="sm" lineClamp={1} title={ticket.title} miw={160}>
+          {ticket.title}
+        </Text>
+      );
+    case 'left':
+      return <ClockChip ticket={ticket} />;
+    case 'state':
+      return states[ticket.state];
+    case 'customer':
+      return nameOf('customers', ticket.customer);
+    case 'module':
+      return nameOf('modules', ticket.module);
+    case 'assignee':
+      return nameOf('people', ticket.assignee);
+  }
+};
+
+type Props = { tickets: readonly Ticket[]; without?: readonly Column[] };
+
+export const TicketTable = ({ tickets, without = [] }: Props) => {
+  const w = useWords(said);
+  const shown = columns.filter((column) => !without.includes(column));
+  return (
+    <Table.ScrollContainer minWidth={480}>
+      <Table verticalSpacing={6} highlightOnHover>
+        <Table.Thead>
+          <Table.Tr>
+            {shown.map((column) => (
+              <Table.Th key={column}>{w[column]}</Table.Th>
+            ))}
+          </Table.Tr>
+        </Table.Thead>
+        <Table.Tbody>
+          {tickets.map((ticket) => (
+            <Table.Tr key={ticket.no}>
+              {shown.map((column) => (
+                <Table.Td key={column} fz="sm" data-whole={column === 'title' ? undefined : true}>
+                  <Cell column={column} ticket={ticket} />
+                </Table.Td>
+              ))}
+            </Table.Tr>
+          ))}
+        </Table.Tbody>
+      </Table>
+    </Table.ScrollContainer>
+  );
+};

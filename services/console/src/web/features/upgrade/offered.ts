@@ -1,0 +1,49 @@
+/** Commands worth offering for an upgrade as it stands; whether one is taken is its workflow's to say. Pure. */
+
+import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
+import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
+import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
+import type { Site, Upgrade } from './queries.ts';
+
+type Run = Pick<Upgrade, 'outcome' | 'phases' | 'pausedAt' | 'abort' | 'rollback' | 'blockers' | 'waves'>;
+
+/** What lets a finding pass is offered beside it. */
+export type RunCommand = Exclude<PostedUpgradeCommand, 'accept'>;
+
+export const offeredFor = ({
+  outcome,
+  phases,
+  pausedAt,
+  abort,
+  rollback,
+  blockers,
+  waves,
+}: Run): RunCommand[] => {
+  if (outcome !== undefined) return waves.some(({ sites }) => sites.done > 0) ? ['rollback'] : [];
+  if (phases.length === 0) return ['start', 'abort'];
+  const retry: RunCommand[] = blockers.length > 0 ? ['retry'] : [];
+  if (abort || rollback) return retry;
+  const isBack = waves.every(({ state }) => state === 'planned');
+  return [
+    ...retry,
+    pausedAt === undefined ? 'pause' : 'resume',
+    ...(isBack ? [] : (['rollback'] as const)),
+    'abort',
+  ];
+};
+
+export type SiteAction = Exclude<SiteCommandName, 'accept'>;
+
+export const offeredAt = (
+  site: Pick<Site, 'outcome' | 'state' | 'blockers' | 'begun' | 'downSince' | 'rollback'>,
+): SiteAction[] => {
+  const { outcome, state, blockers, begun, downSince } = site;
+  if (outcome === 'done') return ['rollback'];
+  if (outcome !== undefined) return ['retry'];
+  return [
+    ...(blockers.length > 0 ? (['retry'] as const) : []),
+    ...(state === 'waiting' || state === 'parked' ? (['extend-window'] as const) : []),
+    ...(begun.length > 0 && !isGoingBack(site) ? (['rollback'] as const) : []),
+    ...(blockers.length > 0 || (downSince === undefined && !isGoingBack(site)) ? (['skip'] as const) : []),
+  ];
+};

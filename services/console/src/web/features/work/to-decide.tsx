@@ -1,0 +1,49 @@
+/** Fixes that wait for the reader's word alone; those that need signatures stand among the approvals. */
+import { Card, Stack, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { queries } from '../../api/reporting.ts';
+import { SubjectLink } from '../../parts/subject-link.tsx';
+import { useWords } from '../../words/lang.tsx';
+import { words } from '../../words/words.ts';
+import { pendingQuery } from '../approval/queries.ts';
+import { useMe } from '../identity/me.ts';
+import { useNameOf } from '../register/directory.ts';
+import { ClockChip } from '../ticket/clock-chip.tsx';
+import { clockMs } from '../ticket/live.ts';
+
+const said = words({
+  decide: ['修复方案待您批准或驳回', 'A fix waits for your decision'],
+});
+
+export const ToDecide = () => {
+  const w = useWords(said);
+  const { can } = useMe();
+  const nameOf = useNameOf();
+  const enabled = can('command:approve');
+  const { data: tickets } = useQuery({
+    ...queries.tickets.due.queryOptions({ state: ['approving'] }),
+    enabled,
+    refetchInterval: clockMs,
+  });
+  const { data: approvals } = useQuery({ ...pendingQuery, enabled });
+  if (!tickets || !approvals) return null;
+  const signed = new Set(approvals.map(({ subject }) => subject.id));
+  return (
+    <Stack gap="sm">
+      {tickets.items
+        .filter(({ no }) => !signed.has(no))
+        .map((ticket) => (
+          <Card key={ticket.no} withBorder padding="sm" component="article" aria-label={ticket.no}>
+            <SubjectLink type="ticket" id={ticket.no} />
+            <Text size="sm" fw={500}>
+              {ticket.title}
+            </Text>
+            <Text size="xs" c="dimmed">
+              {[w.decide, nameOf('customers', ticket.customer)].join(' · ')}
+            </Text>
+            <ClockChip ticket={ticket} />
+          </Card>
+        ))}
+    </Stack>
+  );
+};
