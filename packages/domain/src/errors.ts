@@ -2,6 +2,8 @@
  * The closed list of error codes and the one table that turns them into HTTP statuses.
  * Workflows import only the types of this file; the class is thrown outside the sandbox.
  */
+import { type Message, messageOf, msg, type Text } from '@perennial/messages/message';
+
 export const httpStatus = {
   'request.invalid': 422,
   'request.malformed': 400,
@@ -56,10 +58,10 @@ export const httpStatus = {
 export type ErrorCode = keyof typeof httpStatus;
 
 /**
- * One faulty field: a JSON pointer into the request, a stable code and a remedy in words; in a file also its line, from 1.
- * `zh`: the same in Chinese, where whoever found it has said it so.
+ * One invalid field: a JSON pointer into the request, a stable code and a message. A fault in a file also has its line,
+ * from 1, and a fault of an import its Chinese text in `zh`.
  */
-export type FieldFault = { path: string; code: string; message: string; line?: number; zh?: string };
+export type FieldFault = Text & { path: string; code: string; line?: number; zh?: string };
 
 export type ErrorDetails = {
   errors?: FieldFault[];
@@ -75,14 +77,41 @@ export type ErrorDetails = {
 export class DomainError extends Error {
   readonly code: ErrorCode;
   readonly details: ErrorDetails;
+  /** The message by code. `message` is its English text. */
+  readonly text: Text;
 
   /** `cause`: for a log, never for the caller. */
-  constructor(code: ErrorCode, message: string, details: ErrorDetails = {}, options?: ErrorOptions) {
-    super(message, options);
+  constructor(code: ErrorCode, given: Text | string, details: ErrorDetails = {}, options?: ErrorOptions) {
+    const text = typeof given === 'string' ? { message: given } : messageOf(given);
+    super(text.message, options);
+    this.text = text;
     this.name = 'DomainError';
     this.code = code;
     this.details = details;
   }
 }
+
+export const notFound = (message: Message): DomainError => new DomainError('notFound', message);
+
+/** A request with one invalid field. */
+export const invalidField = (path: string, code: string, message: Text): DomainError =>
+  new DomainError('request.invalid', message, { errors: [{ path, code, ...messageOf(message) }] });
+
+/** A request with invalid fields. The summary names the first ten. */
+export const invalid = (errors: FieldFault[]): DomainError => {
+  const faults = errors
+    .slice(0, 10)
+    .map((fault) => msg('request.faultAt', { path: fault.path || '/', cause: messageOf(fault) }));
+  return new DomainError('request.invalid', msg('request.faults', { faults }), { errors });
+};
+
+/** A command that a rule refuses. `errors[0].code` names the rule. */
+export const refusedBy = (
+  code: ErrorCode,
+  rule: string,
+  message: Text,
+  details: ErrorDetails = {},
+): DomainError =>
+  new DomainError(code, message, { errors: [{ path: '', code: rule, ...messageOf(message) }], ...details });
 
 export const isErrorCode = (code: string): code is ErrorCode => Object.hasOwn(httpStatus, code);

@@ -74,7 +74,7 @@ test('the instant of receipt is the clock of the service', async () => {
 test('a route nobody has is a problem too', async () => {
   const response = await app.request('/nowhere');
   expect(response.status).toBe(404);
-  expect(await problemOf(response)).toMatchObject({ code: 'notFound', title: 'There is no such thing' });
+  expect(await problemOf(response)).toMatchObject({ code: 'notFound', title: 'Not found' });
 });
 
 test('an error nobody planned for says nothing of itself', async () => {

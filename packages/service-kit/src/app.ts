@@ -1,12 +1,14 @@
 /** What every service has: request ids, problem documents, body limits, health and metrics. */
 import { randomUUID } from 'node:crypto';
 import { OpenAPIHono } from '@hono/zod-openapi';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
 import { routePath } from 'hono/route';
 import type { AppEnv } from './app-env.ts';
+import { localeOf } from './language.ts';
 import type { Logger } from './logger.ts';
 import { declareRoute } from './may-declare.ts';
 import { createMetrics, type Metrics } from './metrics.ts';
@@ -36,16 +38,16 @@ export type AppOptions = {
   onRefused?: NoteRefusal;
 };
 
-const sane = /^[A-Za-z0-9._-]{1,100}$/;
+const validRequestId = /^[A-Za-z0-9._-]{1,100}$/;
 
 const tooLarge = (bytes: number) => () => {
-  throw new DomainError('request.tooLarge', `the body may have at most ${bytes} bytes`);
+  throw new DomainError('request.tooLarge', msg('request.bodyTooLarge', { bytes }));
 };
 
 type CheckSets = { required: Record<string, Check>; soft: Record<string, Check> };
 type CheckResult = { name: string; ok: boolean; required: boolean; error?: string };
 
-const askAll = (checks: Record<string, Check>, required: boolean): Promise<CheckResult>[] =>
+const runChecks = (checks: Record<string, Check>, required: boolean): Promise<CheckResult>[] =>
   Object.entries(checks).map(async ([name, check]) => {
     try {
       await check();
@@ -64,9 +66,12 @@ const addHealth = (app: App, metrics: Metrics, checks: CheckSets): void => {
   });
   app.get('/healthz', (c) => c.json({ status: 'ok' }));
   app.get('/readyz', async (c) => {
-    const results = await Promise.all([...askAll(checks.required, true), ...askAll(checks.soft, false)]);
-    const away = results.filter((r) => !r.ok);
-    const status = away.some((r) => r.required) ? 'unavailable' : away.length > 0 ? 'degraded' : 'ok';
+    const results = await Promise.all([
+      ...runChecks(checks.required, true),
+      ...runChecks(checks.soft, false),
+    ]);
+    const failed = results.filter((r) => !r.ok);
+    const status = failed.some((r) => r.required) ? 'unavailable' : failed.length > 0 ? 'degraded' : 'ok';
     return c.json({ status, checks: results }, status === 'unavailable' ? 503 : 200);
   });
   app.get('/metrics', async (c) =>
@@ -75,7 +80,7 @@ const addHealth = (app: App, metrics: Metrics, checks: CheckSets): void => {
 };
 
 /** The caller's opaque ids for the log, once it is authenticated. */
-const whoAsked = (c: Context<AppEnv>): { tenant?: string; actor?: string } => {
+const callerIds = (c: Context<AppEnv>): { tenant?: string; actor?: string } => {
   const scope: Scope | undefined = c.get('scope');
   return scope === undefined ? {} : { tenant: scope.tenant, actor: scope.actor.id };
 };
@@ -96,7 +101,7 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
   const metrics = createMetrics(name);
   app.use(async (c, next) => {
     const given = c.req.header('X-Request-Id');
-    const requestId = given && sane.test(given) ? given : randomUUID();
+    const requestId = given && validRequestId.test(given) ? given : randomUUID();
     c.set('requestId', requestId);
     c.set('receivedAt', now());
     const begun = performance.now();
@@ -108,8 +113,8 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
       took,
     );
     logger.debug(
-      { requestId, ...whoAsked(c), method: c.req.method, path: c.req.path, status: c.res.status, took },
-      'answered',
+      { requestId, ...callerIds(c), method: c.req.method, path: c.req.path, status: c.res.status, took },
+      'request completed',
     );
   });
   app.use(securityHeaders());
@@ -121,23 +126,23 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
   addHealth(app, metrics, { required: checks, soft: softChecks });
   app.notFound((c) =>
     problemResponse(
-      new DomainError('notFound', `no route ${c.req.method} ${c.req.path}`),
+      notFound(msg('request.noRoute', { method: c.req.method, path: c.req.path })),
       c.get('requestId'),
+      localeOf(c),
     ),
   );
   app.onError(async (e, c) => {
     const requestId = c.get('requestId');
     const shown = known(e);
-    if (!shown) logger.error({ requestId, ...whoAsked(c), err: e }, 'unexpected error');
+    if (!shown)
+      logger.error({ requestId, ...callerIds(c), err: e }, 'request failed with an unexpected error');
     if (onRefused && shown?.code === 'auth.forbidden' && c.get('scope') !== undefined)
       await onRefused(c.get('scope'), {
         kind: 'denied',
         procedure: `${c.req.method}:${routePath(c, -1)}`,
       });
-    return problemResponse(
-      shown ?? new DomainError('internal', `report this with request id ${requestId}`),
-      requestId,
-    );
+    const error = shown ?? new DomainError('internal', msg('request.internal', { requestId }));
+    return problemResponse(error, requestId, localeOf(c));
   });
   return { app, metrics };
 };

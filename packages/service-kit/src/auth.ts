@@ -1,6 +1,7 @@
 /** Authentication: turns an API key or a session into the request's scope. */
 import { DomainError } from '@perennial/domain/errors';
 import { isCustomerRole, type Role, type Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { MiddlewareHandler } from 'hono';
 import type { AppEnv } from './app-env.ts';
 import { credentialOf, requireOwnOrigin } from './credential.ts';
@@ -41,18 +42,17 @@ export type AuthDeps = {
 
 const keyPrefix = 'pk_';
 
-const refuseUnbound = (customer: string | undefined, role: Role, what: string): void => {
+const refuseUnbound = (customer: string | undefined, role: Role): void => {
   // A customer role without a customer would see every customer's data.
   if (isCustomerRole(role) && customer === undefined)
-    throw new DomainError('auth.invalid', `this ${what} names no customer; create it anew`);
+    throw new DomainError('auth.invalid', msg('auth.noCustomer'));
 };
 
 const ofKey = (key: KnownKey | undefined, now: number): Omit<Scope, 'requestId'> => {
   if (!key || key.revokedAt !== undefined)
-    throw new DomainError('auth.invalid', 'the API key or session is unknown or revoked');
-  if (key.expiresAt <= now)
-    throw new DomainError('auth.expired', 'the API key has expired; ask an administrator for a new one');
-  refuseUnbound(key.customer, key.role, 'customer key');
+    throw new DomainError('auth.invalid', msg('auth.unknownCredential'));
+  if (key.expiresAt <= now) throw new DomainError('auth.expired', msg('auth.keyExpired'));
+  refuseUnbound(key.customer, key.role);
   return {
     tenant: key.tenant,
     ...(key.customer === undefined ? {} : { customer: key.customer }),
@@ -70,28 +70,18 @@ export const refuseEnded = (
   { revokedAt, endsAt }: Pick<AskingSession, 'revokedAt' | 'endsAt'>,
   now: number,
 ): void => {
-  if (revokedAt !== undefined)
-    throw new DomainError('auth.invalid', 'this session was revoked; sign in again');
-  if (endsAt <= now)
-    throw new DomainError('auth.expired', 'the session has ended after idling or by its age; sign in again');
+  if (revokedAt !== undefined) throw new DomainError('auth.invalid', msg('auth.sessionRevoked'));
+  if (endsAt <= now) throw new DomainError('auth.expired', msg('auth.sessionExpired'));
 };
 
 const ofSession = (session: AskingSession, now: number): Omit<Scope, 'requestId'> => {
   refuseEnded(session, now);
   const { tenant, person, roles, enrolled } = session;
-  if (!enrolled)
-    throw new DomainError(
-      'auth.forbidden',
-      'set up the second factor first: POST /auth/two-factor/enable, then /auth/two-factor/verify-totp',
-    );
+  if (!enrolled) throw new DomainError('auth.forbidden', msg('auth.secondFactorRequired'));
   // A person of a customer never acts for the vendor, nor the other way round.
   const bound = roles.filter((role) => isCustomerRole(role) === (session.customer !== undefined));
   const [role] = bound;
-  if (role === undefined)
-    throw new DomainError(
-      'auth.forbidden',
-      'no role is in force for this person; an administrator grants one, and training may have run out',
-    );
+  if (role === undefined) throw new DomainError('auth.forbidden', msg('auth.noRole'));
   return {
     tenant,
     ...(session.customer === undefined ? {} : { customer: session.customer }),
@@ -103,8 +93,7 @@ export const authenticate =
   ({ findKey, findSession, origins = [], now }: AuthDeps): MiddlewareHandler<AppEnv> =>
   async (c, next) => {
     const credential = credentialOf(c);
-    if (!credential)
-      throw new DomainError('auth.missing', 'send `Authorization: Bearer KEY` with an API key, or sign in');
+    if (!credential) throw new DomainError('auth.missing', msg('auth.credentialMissing'));
     requireOwnOrigin(c, credential, origins);
     // A key is never taken from a cookie.
     const asKey = credential.via === 'header' && (credential.text.startsWith(keyPrefix) || !findSession);

@@ -1,5 +1,7 @@
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { pointer } from '@perennial/domain/input/faults';
+import { halfCharacters } from '@perennial/domain/input/yaml/halves';
+import { msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 import type { z } from 'zod';
 import { faultsOf, invalid } from './problem.ts';
@@ -12,22 +14,12 @@ const parse = <S extends z.ZodType>(schema: S, value: unknown): z.output<S> => {
   return parsed.data;
 };
 
-/** Finds lone surrogates. They have no UTF-8 form, so neither the store nor Temporal could keep them. */
-const halves = (value: unknown, path: string): FieldFault[] => {
-  if (typeof value === 'string')
-    return value.isWellFormed() ? [] : [{ path, code: 'text', message: 'holds half of a character' }];
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) =>
-    halves(inner, `${path}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`),
-  );
-};
-
 /** Rejects invalid UTF-8 instead of replacing it. */
 const decode = (bytes: ArrayBuffer): string => {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    throw new DomainError('request.malformed', 'the body is not UTF-8');
+    throw new DomainError('request.malformed', msg('request.notUtf8'));
   }
 };
 
@@ -37,7 +29,7 @@ export const readText = async (c: Context): Promise<string> => {
   if (text.trim() === '') return '{}';
   const type = c.req.header('Content-Type');
   if (type !== undefined && !isJson.test(type))
-    throw new DomainError('request.unsupportedMedia', `send application/json, not ${type}`);
+    throw new DomainError('request.unsupportedMedia', msg('request.notJsonType', { type }));
   return text;
 };
 
@@ -46,10 +38,13 @@ export const parseJson = <S extends z.ZodType>(schema: S, text: string): z.outpu
   try {
     value = JSON.parse(text);
   } catch (e) {
-    throw new DomainError('request.malformed', e instanceof Error ? e.message : 'the body is not valid JSON');
+    throw new DomainError(
+      'request.malformed',
+      msg('request.notJson', { detail: e instanceof Error ? e.message : String(e) }),
+    );
   }
   const body = parse(schema, value);
-  const broken = halves(value, '');
+  const broken = halfCharacters(value);
   if (broken.length > 0) throw invalid(broken);
   return body;
 };
@@ -63,7 +58,7 @@ export const readQuery = <S extends z.ZodType>(c: Context, schema: S): z.output<
   const repeated = Object.entries(c.req.queries()).flatMap(([name, values]): FieldFault[] =>
     values.length === 1
       ? []
-      : [{ path: pointer([name]), code: 'repeated', message: 'stands several times: give it once' }],
+      : [{ path: pointer([name]), code: 'repeated', ...msg('input.repeatedParameter') }],
   );
   if (repeated.length > 0) throw invalid(repeated);
   return parse(schema, c.req.query());

@@ -1,6 +1,7 @@
 /** Reads a request's credential: an API key or a session token, from a header or a cookie. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 import { getCookie } from 'hono/cookie';
 
@@ -21,11 +22,7 @@ export const credentialOf = (c: Context): Credential | undefined => {
   const header = c.req.header('Authorization');
   if (header) {
     const [, text] = /^Bearer ([\w.~+/=-]{10,200})$/i.exec(header.trim()) ?? [];
-    if (text === undefined)
-      throw new DomainError(
-        'auth.invalid',
-        'send `Authorization: Bearer KEY` with one API key or session token',
-      );
+    if (text === undefined) throw new DomainError('auth.invalid', msg('auth.malformedHeader'));
     return { text, via: 'header' };
   }
   const cookie = cookieNames.map((name) => getCookie(c, name)).find((value) => value !== undefined);
@@ -42,8 +39,5 @@ export const requireOwnOrigin = (c: Context, { via }: Credential, origins: reado
   if (via !== 'cookie' || reads.has(c.req.method)) return;
   const origin = c.req.header('Origin');
   if (origin === undefined || !origins.includes(origin))
-    throw new DomainError(
-      'auth.forbidden',
-      'a request with a session cookie must come from a page of Perennial (header Origin)',
-    );
+    throw new DomainError('auth.forbidden', msg('auth.foreignOrigin'));
 };

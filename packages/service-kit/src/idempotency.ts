@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { DomainError } from '@perennial/domain/errors';
+import { invalid } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 
 /** The caller's Idempotency-Key, if there is one: 1 to 200 visible ASCII characters. */
@@ -7,19 +8,9 @@ export const idempotencyKey = (c: Context): string | undefined => {
   const key = c.req.header('Idempotency-Key')?.trim();
   if (key === undefined) return undefined;
   if (!/^[\x21-\x7e]{1,200}$/.test(key))
-    throw new DomainError(
-      'request.invalid',
-      'Idempotency-Key: use 1 to 200 visible ASCII characters, e.g. a UUID',
-      {
-        errors: [
-          {
-            path: '/headers/Idempotency-Key',
-            code: 'invalid',
-            message: 'use 1 to 200 visible ASCII characters',
-          },
-        ],
-      },
-    );
+    throw invalid([
+      { path: '/headers/Idempotency-Key', code: 'invalid', ...msg('request.badIdempotencyKey') },
+    ]);
   return key;
 };
 

@@ -57,7 +57,9 @@ test('who approves or leads a project reads tickets; a customer’s approver nee
     ...scope('agent'),
     actor: { id: 'a', kind: 'customer', role: 'customer-owner' },
   } as const;
-  expect(() => requireAction(unbound, 'ticket.read')).toThrow(/names no customer/);
+  expect(() => requireAction(unbound, 'ticket.read')).toThrow(
+    /You cannot use ticket\.read: your customer role is not linked to a customer\./,
+  );
 });
 
 test('the system is no caller', () => {

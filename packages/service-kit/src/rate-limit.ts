@@ -2,10 +2,12 @@
  * Rate limits, counted in each process's memory. N processes allow N times the rate, and a restart resets the counts.
  */
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { Context, MiddlewareHandler } from 'hono';
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible';
 import type { AppEnv } from './app-env.ts';
 import { clientAddressOf, subscriberOf } from './client-address.ts';
+import { localeOf } from './language.ts';
 import { problemResponse } from './problem.ts';
 
 /** So many requests in so many seconds. */
@@ -40,20 +42,20 @@ const limiterOf = (name: string, rate: Rate): Limiter => {
 };
 
 /** Fields of the IETF draft "RateLimit header fields for HTTP". */
-const tell = (headers: Headers, { name, rate }: Limiter, { left, resetS }: Budget): void => {
+const setRateHeaders = (headers: Headers, { name, rate }: Limiter, { left, resetS }: Budget): void => {
   headers.set('RateLimit-Policy', `"${name}";q=${rate.points};w=${rate.seconds}`);
   headers.set('RateLimit', `"${name}";r=${left};t=${resetS}`);
 };
 
-const refusal = (limiter: Limiter, budget: Budget, requestId: string): Response => {
+const refusal = (limiter: Limiter, budget: Budget, c: Context<AppEnv>): Response => {
   const { points, seconds } = limiter.rate;
   const error = new DomainError(
     'limit.rate',
-    `at most ${points} requests in ${seconds} seconds; try again in ${budget.resetS} s`,
+    msg('request.rateLimited', { points, seconds, wait: budget.resetS }),
     { retryAfterS: budget.resetS },
   );
-  const response = problemResponse(error, requestId);
-  tell(response.headers, limiter, budget);
+  const response = problemResponse(error, c.get('requestId'), localeOf(c));
+  setRateHeaders(response.headers, limiter, budget);
   return response;
 };
 
@@ -64,9 +66,9 @@ const gate =
   (limiter: Limiter, keyOf: (c: Context<AppEnv>) => string): MiddlewareHandler<AppEnv> =>
   async (c, next) => {
     const budget = await limiter.take(keyOf(c));
-    if (budget.over) return refusal(limiter, budget, c.get('requestId'));
+    if (budget.over) return refusal(limiter, budget, c);
     await next();
-    tell(c.res.headers, limiter, budget);
+    setRateHeaders(c.res.headers, limiter, budget);
   };
 
 /** For authenticated routes, after the scope is set. A person with several keys has one budget. */
@@ -85,7 +87,7 @@ export const limitRefused = (rate: Rate = addressRate): MiddlewareHandler<AppEnv
     if (c.res.status !== 401) return;
     const budget = await limiter.take(addressOf(c));
     if (!budget.over) return;
-    const answer = refusal(limiter, budget, c.get('requestId'));
+    const answer = refusal(limiter, budget, c);
     // Cleared first, or Hono would merge its headers into the new response.
     c.res = undefined;
     c.res = answer;

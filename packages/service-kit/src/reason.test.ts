@@ -42,7 +42,7 @@ test.each([
   ['/must?reason=a&reason=a', undefined, 'repeated'],
   ['/must', 'x'.repeat(501), 'too_big'],
 ])('%s with %j is a fault of the code %s', async (path, header, code) => {
-  expect(await ask(path, header)).toEqual({
+  expect(await ask(path, header)).toMatchObject({
     errors: [{ path: '/reason', code, message: expect.stringMatching(/\w{3}/) }],
   });
 });

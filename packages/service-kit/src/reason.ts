@@ -5,6 +5,7 @@
 import type { FieldFault } from '@perennial/domain/errors';
 import { maxReason } from '@perennial/domain/reason/schema';
 import { reasonWanted, requireReason } from '@perennial/domain/reason/wanted';
+import { type Message, msg } from '@perennial/messages/message';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import { invalid } from './problem.ts';
@@ -14,11 +15,11 @@ export const reasonHeader = 'X-Reason';
 /** Spread this into a route's strict query schema. `readReason` reads the value. */
 export const reasonQuery = { reason: z.string().optional().describe(`In place of ${reasonHeader}`) };
 
-const fault = (code: string, message: string): FieldFault => ({ path: '/reason', code, message });
+const fault = (code: string, message: Message): FieldFault => ({ path: '/reason', code, ...message });
 
 /** Headers are ASCII, so the reason is percent-encoded. */
 const decoded = (header: string): string => {
-  const refuse = () => invalid([fault('encoding', `percent-encode ${reasonHeader}, as UTF-8: %E6%97%A7`)]);
+  const refuse = () => invalid([fault('encoding', msg('reason.encoding', { header: reasonHeader }))]);
   if (!/^[\x20-\x7e]*$/.test(header)) throw refuse();
   try {
     return decodeURIComponent(header);
@@ -34,14 +35,13 @@ const decoded = (header: string): string => {
 export const readReason = (c: Context): string | undefined => {
   const header = c.req.header(reasonHeader);
   const given = [...(header === undefined ? [] : [decoded(header)]), ...(c.req.queries('reason') ?? [])];
-  if (given.length > 1)
-    throw invalid([fault('repeated', `stands several times: give ${reasonHeader} or ?reason=, once`)]);
+  if (given.length > 1) throw invalid([fault('repeated', msg('reason.repeated', { header: reasonHeader }))]);
   const reason = given[0]?.trim();
   if (reason === '') throw reasonWanted('it is blank');
   if (reason !== undefined && reason.length > maxReason)
-    throw invalid([fault('too_big', `use at most ${maxReason} characters`)]);
+    throw invalid([fault('too_big', msg('input.maxLength', { max: maxReason }))]);
   if (reason !== undefined && !reason.isWellFormed())
-    throw invalid([fault('text', 'holds half of a character')]);
+    throw invalid([fault('text', msg('input.loneSurrogate'))]);
   return reason;
 };
 

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { isGrpcServiceError, NamespaceNotFoundError } from '@temporalio/client';
 import type { Temporal } from './connect.ts';
 import { searchAttributes } from './search-attributes.ts';
@@ -39,6 +40,6 @@ export const checkNamespace = async ({
         `Temporal refuses access to the namespace "${namespace}"`,
         'check TEMPORAL_API_KEY and the TEMPORAL_TLS_* settings',
       );
-    throw new DomainError('flow.unavailable', 'Temporal is unavailable.', {}, { cause });
+    throw new DomainError('flow.unavailable', msg('service.temporalUnavailable'), {}, { cause });
   }
 };

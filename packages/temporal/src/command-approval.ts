@@ -1,5 +1,6 @@
 import type { ApprovalState } from '@perennial/domain/approval/rules';
-import { DomainError } from '@perennial/domain/errors';
+import { refusedBy } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowNotFoundError } from '@temporalio/client';
 import { asDomainError } from './failures.ts';
 
@@ -25,9 +26,7 @@ export const commandApproval = async (
     );
   } catch (e) {
     if (e instanceof WorkflowNotFoundError)
-      throw new DomainError('approval.refused', 'the approval is decided and takes nothing more', {
-        errors: [{ path: '', code: 'state.closed', message: 'it is decided; ask for a new approval' }],
-      });
+      throw refusedBy('approval.refused', 'state.closed', msg('approval.state.closed'));
     throw asDomainError(e);
   }
 };

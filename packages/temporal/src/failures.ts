@@ -1,6 +1,7 @@
 /** Which failures of the Temporal client mean what. */
 
 import { DomainError, type ErrorDetails, isErrorCode } from '@perennial/domain/errors';
+import { msg, type Text } from '@perennial/messages/message';
 import {
   isGrpcServiceError,
   WorkflowNotFoundError,
@@ -30,24 +31,26 @@ export const isGone = (e: unknown): boolean => e instanceof WorkflowNotFoundErro
 
 const isDetails = (value: unknown): value is ErrorDetails => typeof value === 'object' && value !== null;
 
-/** A refusal by the workflow comes back as the error it stands for; whatever else it is stays as it is. */
+const isText = (value: unknown): value is Text =>
+  typeof value === 'object' && value !== null && 'message' in value;
+
+/** Converts a workflow's refusal, or an outage, to a `DomainError`. Other errors are returned unchanged. */
 export const asDomainError = (e: unknown): unknown => {
   if (e instanceof WorkflowUpdateFailedError && e.cause instanceof ApplicationFailure) {
     const { type, message, details } = e.cause;
-    if (type && isErrorCode(type))
-      return new DomainError(type, message, isDetails(details?.[0]) ? details[0] : {});
+    if (type && isErrorCode(type)) {
+      const [given, text] = details ?? [];
+      // A worker of an earlier release sends no message code.
+      return new DomainError(type, isText(text) ? text : { message }, isDetails(given) ? given : {});
+    }
   }
   if (e instanceof WorkflowNotFoundError)
-    return new DomainError('ticket.archived', 'the ticket is closed for good; open a new one', {
+    return new DomainError('ticket.archived', msg('ticket.archived'), {
       allowed: [],
     });
   if (isTransient(e))
-    return new DomainError(
-      'flow.unavailable',
-      'the workflow service did not answer in time; repeating is safe with the same Idempotency-Key',
-      {
-        retryAfterS: 5,
-      },
-    );
+    return new DomainError('flow.unavailable', msg('service.workflowTimeout'), {
+      retryAfterS: 5,
+    });
   return e;
 };

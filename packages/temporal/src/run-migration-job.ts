@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { JobRef } from '@perennial/domain/migration/job/rules';
+import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowExecutionAlreadyStartedError, WorkflowFailedError } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';
 import { asDomainError } from './failures.ts';
@@ -38,11 +39,7 @@ export const runMigrationJob = async (
     // It was done before.
     if (e instanceof WorkflowExecutionAlreadyStartedError) return;
     if (e instanceof WorkflowFailedError)
-      throw new DomainError(
-        'flow.unavailable',
-        'a worker has tried it several times in vain; repeat later with the same Idempotency-Key',
-        { retryAfterS: 30 },
-      );
+      throw new DomainError('flow.unavailable', msg('service.jobFailed'), { retryAfterS: 30 });
     throw asDomainError(e);
   }
 };

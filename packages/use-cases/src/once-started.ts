@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { UseCaseDeps } from './deps.ts';
 
 /** A start usually takes a tenth of this. */
@@ -18,10 +19,10 @@ type Of = {
 const missingCode = 'workflow.missing';
 
 export const workflowMissing = (what: string, workflowId: string): DomainError => {
-  const message = `the ${what} is open, but its workflow ${workflowId} is not running in Temporal; an operator must run \`perennial reconcile\``;
+  const message = msg('service.workflowMissing', { what, workflowId });
   return new DomainError('flow.notStarted', message, {
     retryAfterS: 60,
-    errors: [{ path: '', code: missingCode, message }],
+    errors: [{ path: '', code: missingCode, ...message }],
   });
 };
 
@@ -48,11 +49,9 @@ export const onceStarted = async <T>(
       if (!starting && !(await isOpen())) throw e;
       if (!starting) throw workflowMissing(what, workflowId);
       if (now() >= until)
-        throw new DomainError(
-          'flow.notStarted',
-          `the ${what} is stored, its workflow has not started yet; repeat with the same Idempotency-Key`,
-          { retryAfterS: 2 },
-        );
+        throw new DomainError('flow.notStarted', msg('service.workflowStarting', { what }), {
+          retryAfterS: 2,
+        });
     }
     await wait(100);
   }

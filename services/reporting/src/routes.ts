@@ -1,6 +1,7 @@
 import { trpcServer } from '@hono/trpc-server';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { localeOf } from '@perennial/service-kit/language';
 import { declareRoute, requireDeclared } from '@perennial/service-kit/may-declare';
 import { type Admission, guard } from '@perennial/service-kit/may-guard';
 import { Hono } from 'hono';
@@ -54,8 +55,12 @@ export const reportingRoutes = ({ store, print, now, stopping, onOutage, onError
     trpcServer({
       router: appRouter,
       endpoint: '/trpc',
+      responseMeta: () => ({
+        headers: new Headers({ 'Content-Language': localeOf(c), 'Vary': 'Accept-Language' }),
+      }),
       createContext: (): ReportingContext => ({
         scope: c.var.scope,
+        locale: localeOf(c),
         store,
         now,
         stopping,

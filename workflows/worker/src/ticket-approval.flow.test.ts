@@ -67,7 +67,7 @@ test('two signatures apply the fix, a fourth person verifies it, and then nothin
   expect(await t.read()).toMatchObject({ state: 'approving', pendingApproval: { no: `${t.no}.fix.1` } });
   await expect(t.say('approve', { verdict: 'approve', reason: 'fine' })).rejects.toMatchObject({
     code: 'ticket.illegalTransition',
-    message: expect.stringContaining(`sign approval ${t.no}.fix.1`),
+    message: expect.stringContaining(`Sign approval ${t.no}.fix.1`),
   });
   const a = await t.approval(1);
   const { record, author, statement, policy } = await a.read();

@@ -24,29 +24,33 @@ test('a grant in force lets its person in', () => {
 });
 
 test.each<[string, Partial<AuditGrant>, RegExp]>([
-  ['of another person', { person: 'other' }, /needs a grant in force/],
-  ['of another vendor', { tenant: 'south' }, /needs a grant in force/],
+  ['of another person', { person: 'other' }, /An auditor needs an active grant\./],
+  ['of another vendor', { tenant: 'south' }, /An auditor needs an active grant\./],
   ['that has expired', { expiresAt: now }, /has expired/],
   ['that was revoked', { revokedAt: now - 1 }, /was revoked/],
 ])('a grant %s does not, and the refusal says how to get one', (_, over, why) => {
   const verdict = judgeAuditor([grant(over)], asked, now);
-  expect(verdict).toEqual({ refusal: expect.stringMatching(why) });
-  expect(verdict).toEqual({ refusal: expect.stringContaining('POST /v1/audit-grants') });
+  expect(verdict).toEqual({ refusal: expect.objectContaining({ message: expect.stringMatching(why) }) });
+  expect(verdict).toMatchObject({ refusal: { message: expect.stringContaining('Ask an administrator') } });
 });
 
 test('none at all is refused', () => {
-  expect(judgeAuditor([], asked, now)).toEqual({ refusal: expect.stringMatching(/needs a grant in force/) });
+  expect(judgeAuditor([], asked, now)).toEqual({
+    refusal: expect.objectContaining({
+      message: expect.stringMatching(/An auditor needs an active grant\./),
+    }),
+  });
 });
 
 test('to read is not to export', () => {
   const wanted = { ...asked, action: 'report.export' } as const;
   expect(judgeAuditor([grant()], wanted, now)).toEqual({
-    refusal: expect.stringMatching(/not cover export/),
+    refusal: expect.objectContaining({ message: expect.stringMatching(/not cover export/) }),
   });
   const both = grant({ scopes: ['read', 'export'] });
   expect(judgeAuditor([both], wanted, now)).toEqual({ grant: both });
   expect(judgeAuditor([grant({ scopes: ['export'] })], asked, now)).toEqual({
-    refusal: expect.stringMatching(/not cover read/),
+    refusal: expect.objectContaining({ message: expect.stringMatching(/not cover read/) }),
   });
 });
 

@@ -1,4 +1,6 @@
 /** An auditor reads by a grant: whose records, of which period, until when. Instants are epoch ms, intervals half-open. */
+
+import { type Message, msg } from '@perennial/messages/message';
 import type { FieldFault } from '../errors.ts';
 import type { Action } from './matrix.ts';
 
@@ -27,13 +29,11 @@ const exporting: ReadonlySet<Action> = new Set<Action>(['report.export', 'audit.
 export const isInForce = ({ createdAt, expiresAt, revokedAt }: AuditGrant, at: number): boolean =>
   createdAt <= at && at < expiresAt && revokedAt === undefined;
 
-export type AuditVerdict = { grant: AuditGrant } | { refusal: string };
+export type AuditVerdict = { grant: AuditGrant } | { refusal: Message };
 
-const remedy = 'ask an administrator or security administrator for one (POST /v1/audit-grants)';
-
-const whyNone = (own: readonly AuditGrant[]): string => {
-  if (own.some(({ revokedAt }) => revokedAt === undefined)) return "the auditor's grant has expired";
-  return own.length > 0 ? "the auditor's grant was revoked" : 'an auditor needs a grant in force';
+const whyNone = (own: readonly AuditGrant[]): Message => {
+  if (own.some(({ revokedAt }) => revokedAt === undefined)) return msg('auditGrant.expired');
+  return own.length > 0 ? msg('auditGrant.revoked') : msg('auditGrant.required');
 };
 
 /** Of several grants that fit, the one that lasts longest. */
@@ -50,8 +50,8 @@ export const judgeAuditor = (
     .toSorted((a, b) => b.expiresAt - a.expiresAt || (a.id < b.id ? -1 : 1));
   const [grant] = fitting;
   if (grant) return { grant };
-  if (held.length > 0) return { refusal: `the auditor's grant does not cover ${scope}; ${remedy}` };
-  return { refusal: `${whyNone(own)}; ${remedy}` };
+  if (held.length > 0) return { refusal: msg('auditGrant.scope', { scope }) };
+  return { refusal: whyNone(own) };
 };
 
 const yearMs = 366 * 86_400_000;
@@ -62,11 +62,9 @@ export const grantFaults = (
   by: string,
   now: number,
 ): FieldFault[] => [
-  ...(person === by
-    ? [{ path: '/person', code: 'self', message: 'nobody grants to themselves; ask another administrator' }]
-    : []),
-  ...(from < to ? [] : [{ path: '/to', code: 'range', message: 'must be later than `from`' }]),
+  ...(person === by ? [{ path: '/person', code: 'self', ...msg('auditGrant.self') }] : []),
+  ...(from < to ? [] : [{ path: '/to', code: 'range', ...msg('input.afterFrom', { from: 'from' }) }]),
   ...(now < expiresAt && expiresAt <= now + yearMs
     ? []
-    : [{ path: '/expiresAt', code: 'range', message: 'must lie in the future, a year ahead at most' }]),
+    : [{ path: '/expiresAt', code: 'range', ...msg('auditGrant.expiry') }]),
 ];

@@ -47,7 +47,9 @@ test.each(['customer', 'customer-owner'] as const)('%s without a customer gets n
   for (const held of [[role], ['lead', role]] as const)
     expect(procedures.filter((name) => may(asker([...held]), name))).toEqual([]);
   expect(reachOf(asker([role]), 'approval.read')).toBeUndefined();
-  expect(refusalOf(asker([role]), 'approval.read')).toMatch(/names no customer/);
+  expect(refusalOf(asker([role]), 'approval.read').message).toMatch(
+    /You cannot use approval\.read: your customer role is not linked to a customer\./,
+  );
 });
 
 test("a second role does not lift a customer's bounds", () => {
@@ -63,7 +65,7 @@ test('where nothing is allowed there is no reach', () => {
 });
 
 test('the refusal names who could and what the caller is', () => {
-  expect(refusalOf(asker(['agent', 'qa']), 'command:approve')).toBe(
-    'approve needs one of the roles lead; this caller has agent, qa',
+  expect(refusalOf(asker(['agent', 'qa']), 'command:approve').message).toBe(
+    'You do not have permission for approve. It needs one of the roles lead; you have agent, qa.',
   );
 });

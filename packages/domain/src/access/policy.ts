@@ -1,5 +1,6 @@
 /** Who may do what over which records: one policy judges a call and narrows a list. The table behind it is `rules.ts`. */
 import { createMongoAbility, type ForcedSubject, type MongoAbility, subject } from '@casl/ability';
+import { type Message, msg } from '@perennial/messages/message';
 import { isCustomerRole, rolesOf, type Scope } from '../scope/rules.ts';
 import { type Action, accessMatrix } from './matrix.ts';
 import { setupKeyActions } from './setup-key.ts';
@@ -57,11 +58,14 @@ export const reachOf = (asker: Asker, action: Action): Owner | undefined =>
   policyOf(asker).relevantRuleFor(action, 'record')?.conditions;
 
 /** Why `may` said no, for the caller to read. */
-export const refusalOf = (asker: Asker, action: Action): string => {
-  if (isUnbound(asker)) return `${action} is not for a customer's role that names no customer`;
-  if (asker.setupKey)
-    return `${action.replace(/^command:/, '')} is not allowed with the set-up key; sign in with \`perennial login\``;
+export const refusalOf = (asker: Asker, action: Action): Message => {
+  if (isUnbound(asker)) return msg('auth.roleWithoutCustomer', { action });
+  if (asker.setupKey) return msg('auth.setupKey', { action: action.replace(/^command:/, '') });
   const roles = accessMatrix.find((row) => row.action === action)?.roles ?? [];
   const held = rolesOf(asker.actor);
-  return `${action.replace(/^command:/, '')} needs one of the roles ${roles.join(', ')}; this caller has ${held.join(', ') || 'none'}`;
+  return msg('auth.roleRequired', {
+    action: action.replace(/^command:/, ''),
+    role: roles,
+    held: held.length > 0 ? msg('role.list', { role: held }) : msg('list.none'),
+  });
 };

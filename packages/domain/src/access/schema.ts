@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/schema.ts';
 import { auditScopes } from './auditor.ts';
 
 const instant = z.iso
-  .datetime({ offset: true, message: 'use ISO-8601 with an offset, e.g. 2026-03-31T18:00:00+08:00' })
+  .datetime({ offset: true, ...rule('input.timestamp') })
   .transform((iso) => Date.parse(iso));
 
 export const auditGrantBody = z.strictObject({
@@ -13,7 +14,7 @@ export const auditGrantBody = z.strictObject({
   to: instant.describe('and before here may be read'),
   scopes: z
     .array(z.enum(auditScopes))
-    .min(1, 'name read, export or both')
+    .min(1, rule('auditGrant.scopesRequired'))
     .transform((given) => auditScopes.filter((scope) => given.includes(scope))),
   reason: reasonText,
   expiresAt: instant,

@@ -74,9 +74,9 @@ describe('each fault has its path and its remedy', () => {
   test.each<[string, object, RegExp]>([
     ['an unknown zone', { tz: 'Asia/Peking' }, /^\/tz unknown: use an IANA time zone/],
     ['a bare offset as zone', { tz: '+08:00' }, /^\/tz unknown: /],
-    ['no zone', { tz: undefined }, /^\/tz missing: is missing/],
+    ['no zone', { tz: undefined }, /^\/tz missing: This field is required/],
     ['an id of other letters', { id: 'CN Office' }, /^\/id invalid_format: use 1-63 of/],
-    ['an unknown field', { weeks: {} }, /^\/weeks unknown: unknown field/],
+    ['an unknown field', { weeks: {} }, /^\/weeks unknown: Unknown field/],
     ['an unknown day', { week: { mon: [['09:00', '10:00']], Monday: [] } }, /^\/week/],
     ['end before start', { week: { mon: [['18:00', '09:00']] } }, /^\/week\/mon\/0 order: must end later/],
     [
@@ -149,12 +149,8 @@ describe('each fault has its path and its remedy', () => {
       },
       /^\/holidaySets\/0\/makeUp\/1 overlap: /,
     ],
-    ['a date that does not exist', { holidays: ['2026-02-29'] }, /^\/holidays\/0 .*use a date that exists/],
-    [
-      'one of an object',
-      { holidays: [{ date: '2026-04-31' }] },
-      /^\/holidays\/0\/date .*use a date that exists/,
-    ],
+    ['a date that does not exist', { holidays: ['2026-02-29'] }, /^\/holidays\/0 .*Use a valid date/],
+    ['one of an object', { holidays: [{ date: '2026-04-31' }] }, /^\/holidays\/0\/date .*Use a valid date/],
     [
       'a day of no year',
       { annualHolidays: ['02-30'] },

@@ -130,7 +130,7 @@ describe('without further open time', () => {
   });
 
   test('no opening and no working day is found, and that is said', () => {
-    expect(() => once.nextOpen(after)).toThrow(/give it weekly hours/);
+    expect(() => once.nextOpen(after)).toThrow(/Add weekly hours or more special days\./);
     expect(() => once.addDays(after, 1)).toThrow(DomainError);
     expect(() => once.addDays(before, -1)).toThrow(DomainError);
     expect(once.between(after, after + 1000 * hour)).toBe(0);

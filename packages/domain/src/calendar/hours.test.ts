@@ -65,7 +65,7 @@ test('a calendar nobody knows is refused by id and version', () => {
     expect(ask).toThrow(
       expect.objectContaining({
         code: 'request.invalid',
-        message: expect.stringMatching(/office version 3/),
+        message: expect.stringMatching(/Version 3 of calendar office does not exist\./),
       }),
     );
 });

@@ -1,4 +1,6 @@
 /** The hours a clock names, as something to reckon with. Each is compiled once and shared. */
+
+import { msg } from '@perennial/messages/message';
 import { DomainError } from '../errors.ts';
 import type { Hours } from '../sla/policy/rules.ts';
 import { compileCalendar } from './compile.ts';
@@ -46,7 +48,7 @@ export const businessHours = (hours: Hours, calendars?: CalendarLookup): Busines
       if (spec) return ofSpec(spec);
       throw new DomainError(
         'request.invalid',
-        `calendar ${hours.id} version ${hours.version} is not known: import it first`,
+        msg('calendar.versionNotFound', { version: hours.version, id: hours.id }),
       );
     }
   }

@@ -152,7 +152,7 @@ describe('a faulty vector fails by its id and field, and hides no other', () => 
         'A  calendar office: holidays.0: must be a date that exists, YYYY-MM-DD',
         expect.stringMatching(/^A {2}calendar office: week\.mon\.0\.0: must be HH:MM/),
         expect.stringMatching(/^A {2}calendar office: week\.moonday/),
-        expect.stringMatching(/^B {2}the calendar has too little open time after 2026-01-05/),
+        expect.stringMatching(/^B {2}The calendar has too little open time after 2026-01-05/),
         '0 passed, 2 failed',
       ]),
     );

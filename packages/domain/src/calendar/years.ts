@@ -1,4 +1,6 @@
 /** A calendar's years, each compiled when first asked for, and the range of years reckoned with. */
+
+import { msg } from '@perennial/messages/message';
 import { DomainError } from '../errors.ts';
 import { planner } from './day-plan.ts';
 import type { CalendarSpec } from './rules.ts';
@@ -15,10 +17,7 @@ export type Years = ReturnType<typeof yearsOf>;
  */
 export const yearsOf = (spec: CalendarSpec) => {
   if (!isTimeZone(spec.tz))
-    throw new DomainError(
-      'request.invalid',
-      `unknown time zone "${spec.tz}": use an IANA name such as Asia/Shanghai`,
-    );
+    throw new DomainError('request.invalid', msg('calendar.unknownZone', { tz: spec.tz }));
   const plans = planner(spec);
   const compiled: (Year | undefined)[] = [];
   return {
@@ -35,10 +34,7 @@ export const yearsOf = (spec: CalendarSpec) => {
     indexOf: (at: number): number => {
       const year = new Date(at).getUTCFullYear();
       if (year >= firstYear && year <= lastYear) return year;
-      throw new DomainError(
-        'request.invalid',
-        `business calendars reckon with the years ${firstYear} to ${lastYear}: ${at} ms is outside`,
-      );
+      throw new DomainError('request.invalid', msg('calendar.outOfRange', { firstYear, lastYear, at }));
     },
   };
 };
@@ -46,5 +42,5 @@ export const yearsOf = (spec: CalendarSpec) => {
 export const noOpenTime = (from: number, direction: 'after' | 'before'): DomainError =>
   new DomainError(
     'request.invalid',
-    `the calendar has too little open time ${direction} ${new Date(from).toISOString()}: give it weekly hours or more special days`,
+    msg('calendar.tooLittleOpenTime', { direction, from: new Date(from).toISOString() }),
   );

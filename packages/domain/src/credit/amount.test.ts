@@ -58,5 +58,7 @@ test('a percentage for each started hour is floored once over all of them', () =
 });
 
 test('a percentage of a fee that is not there is a fault of the program, not a credit of 0', () => {
-  expect(() => amountFor(share(1_000, 'year'), 1, undefined)).toThrow('does not name');
+  expect(() => amountFor(share(1_000, 'year'), 1, undefined)).toThrow(
+    'A credit clause is a percentage of the fee, but the contract has no fee.',
+  );
 });

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { DomainError } from '../errors.ts';
 import { partsOfYear } from '../fee/part-of-year.ts';
 import type { CreditAmount, CreditClause } from './rules.ts';
@@ -5,11 +6,7 @@ import type { CreditAmount, CreditClause } from './rules.ts';
 /** `count` times an amount, in minor units; a percentage is floored once, over the whole. Exact in integers. */
 const times = (amount: CreditAmount, count: number, annualFee: number | undefined): number => {
   if ('fixed' in amount) return amount.fixed * count;
-  if (annualFee === undefined)
-    throw new DomainError(
-      'internal',
-      'a credit clause takes a percentage of a fee the contract does not name',
-    );
+  if (annualFee === undefined) throw new DomainError('internal', msg('credit.feeMissing'));
   const share = BigInt(annualFee) * BigInt(amount.milliPct) * BigInt(count);
   return Number(share / (100_000n * partsOfYear[amount.period]));
 };

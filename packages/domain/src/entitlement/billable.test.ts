@@ -69,7 +69,7 @@ test('no work and work of no length draw nothing', () => {
 });
 
 test('work that ends before it begins is refused', () => {
-  expect(() => billableMs([{ from: 1, to: 0 }])).toThrow('swap the two instants');
+  expect(() => billableMs([{ from: 1, to: 0 }])).toThrow('Swap the two times.');
 });
 
 test('work of two people at the same time is one stretch, apart it is two', () => {

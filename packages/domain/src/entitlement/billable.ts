@@ -2,6 +2,8 @@
  * Worked time in started quarters of an hour, weighted by when it was done. Whole milliseconds throughout: a quarter
  * is 900,000 ms and a percent of it 9,000, so no weight leaves a fraction.
  */
+
+import { msg } from '@perennial/messages/message';
 import { type Interval, mergeIntervals } from '../calendar/intervals.ts';
 import { DomainError } from '../errors.ts';
 import type { Factors } from './rules.ts';
@@ -19,7 +21,7 @@ export type Weights = { hours: SlotHours; factors: Factors };
 /** Work of one subject that overlaps or touches is one stretch, however it was booked. */
 export const stretchesOfWork = (intervals: readonly Interval[]): Interval[] => {
   if (intervals.some(({ from, to }) => to < from))
-    throw new DomainError('request.invalid', 'work must not end before it begins: swap the two instants');
+    throw new DomainError('request.invalid', msg('entitlement.workEndsEarly'));
   return mergeIntervals(intervals);
 };
 

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { DomainError } from '../errors.ts';
 import { allowedOf } from './grants.ts';
 import type { Counter, Holding, Outcome, ZeroRule } from './rules.ts';
@@ -7,12 +8,15 @@ export type Use = Pick<Holding, 'reserved' | 'drawn' | 'billed' | 'settled'>;
 /** Units are non-negative safe integers; anything else is a fault of the caller. */
 export const checkUnits = (units: number): void => {
   if (!Number.isSafeInteger(units) || units < 0)
-    throw new DomainError('request.invalid', `${units} is no number of units: use a whole number from 0`);
+    throw new DomainError('request.invalid', msg('entitlement.badUnits', { units }));
 };
 
 const checkSame = (counter: Counter, holding: Holding): void => {
   if (holding.counter !== counter.key)
-    throw new DomainError('internal', `the holding belongs to ${holding.counter}, not to ${counter.key}`);
+    throw new DomainError(
+      'internal',
+      msg('entitlement.wrongCounter', { counter: holding.counter, key: counter.key }),
+    );
 };
 
 /** Replaces what a subject holds by `use`; the counter moves by the difference. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { rollbackParties } from './rules.ts';
 
 export const causedBy = z
@@ -8,6 +9,6 @@ export const causedBy = z
 
 export const serviceRequestNo = z
   .string()
-  .regex(/^T-\d{1,12}$/, 'use the number of a ticket: T-1042')
+  .regex(/^T-\d{1,12}$/, rule('ticket.numberFormat'))
   .optional()
   .describe('The service request that ordered this run. It draws on the contract instead of the run');

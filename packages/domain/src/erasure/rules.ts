@@ -2,6 +2,8 @@
  * Erasure of a person: asked by one administrator, confirmed by another, carried out in the background. The opaque id
  * stays, since it stands in chains; what can tell who it was goes. Instants are epoch ms.
  */
+
+import { type Message, msg } from '@perennial/messages/plain';
 import type { Actor } from '../scope/rules.ts';
 
 /** `waiting`: done but for open work that still names the person; it is swept once it is archived. */
@@ -95,10 +97,10 @@ type Asker = Pick<Actor, 'id' | 'roles'>;
 
 export type SecondPersonFault = 'key' | 'self' | 'same';
 
-export const secondPersonFaults: Record<SecondPersonFault, string> = {
-  key: 'a key says nothing of who uses it; sign in, and do it as yourself',
-  self: 'nobody takes part in the erasure of oneself; ask another administrator',
-  same: 'a second person confirms: another one than who asked, whatever the account',
+export const secondPersonFaults: Record<SecondPersonFault, Message> = {
+  key: msg('erasure.personRequired'),
+  self: msg('erasure.self'),
+  same: msg('erasure.samePerson'),
 };
 
 /** Why this caller may not take the step. Only a session proves a person: somebody else may have made a person's key. */

@@ -1,4 +1,6 @@
 /** When freezes hold: each rule as the stretches of time it covers. */
+
+import { msg } from '@perennial/messages/message';
 import { dayMs, dayOf } from '../calendar/dates.ts';
 import { dayOfLocal } from '../calendar/day-plan.ts';
 import { businessHours } from '../calendar/hours.ts';
@@ -74,8 +76,7 @@ const spansOf = (when: FreezeWhen, { windows, calendars }: SiteSchedule, within:
       { from: instantFrom(when.from, windows.timeZone, 0), to: instantFrom(when.to, windows.timeZone, 1) },
     ];
   const calendar = calendars.find(({ id }) => id === when.calendar);
-  if (!calendar)
-    throw new DomainError('request.invalid', `calendar ${when.calendar} is not known: import it first`);
+  if (!calendar) throw new DomainError('request.invalid', msg('calendar.notFound', { id: when.calendar }));
   const { id, version, spec } = calendar;
   const hours = businessHours({ kind: 'calendar', id, version }, () => spec);
   return when.kind === 'month-end'

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { dayOf } from '../calendar/dates.ts';
 import { weekdays } from '../calendar/rules.ts';
 import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
 
 const wallTime = z
@@ -10,7 +11,7 @@ const wallTime = z
   .regex(/^([01]\d|2[0-3]):[0-5]\d$|^24:00$/, 'use HH:MM, 00:00 to 24:00');
 const instant = z.iso.datetime({
   offset: true,
-  error: 'use ISO-8601 with an offset: 2026-02-16T18:00:00+08:00',
+  ...rule('input.timestamp'),
 });
 
 export const weeklyWindow = closed({
@@ -21,7 +22,7 @@ export const weeklyWindow = closed({
 
 export const singleWindow = closed({ from: instant, to: instant }).refine(
   ({ from, to }) => Date.parse(from) < Date.parse(to),
-  { path: ['to'], params: { code: 'order' }, message: 'must be later than `from`' },
+  { path: ['to'], params: { code: 'order' }, ...rule('input.afterFrom', { from: 'from' }) },
 );
 
 export const maintenance = closed({

@@ -123,7 +123,7 @@ test('work longer than every window has none, and a site that is always open is 
 
 test('a calendar that is not there is named', () => {
   const lost = schedule([{ kind: 'month-end', calendar: 'cn-bank', before: 1, after: 1 }]);
-  expect(() => openWindows(lost, 0, dayMs)).toThrow('calendar cn-bank is not known: import it first');
+  expect(() => openWindows(lost, 0, dayMs)).toThrow('Calendar cn-bank does not exist. Import it first.');
 });
 
 test('a freeze ends with its last date, where the clock skips or repeats the hour at midnight', () => {

@@ -13,21 +13,27 @@ test('a pointer escapes what a pointer needs escaped', () => {
 });
 
 test.each([
-  [z.strictObject({ a: z.string() }), {}, '/a', 'missing', 'is missing: give text'],
-  [z.strictObject({ a: z.int() }), { a: 'x' }, '/a', 'invalid_type', 'must be a number'],
-  [z.strictObject({ a: z.int() }), { a: 1.5 }, '/a', 'invalid_type', 'must be a whole number'],
-  [z.strictObject({ a: z.enum(['x', 'y']) }), {}, '/a', 'missing', 'is missing: use one of x, y'],
-  [z.strictObject({ a: z.enum(['x', 'y']) }), { a: 'z' }, '/a', 'invalid_value', 'use one of x, y'],
-  [z.strictObject({ a: z.int().positive() }), { a: 0 }, '/a', 'too_small', 'must be greater than 0'],
-  [z.strictObject({ a: z.int().max(9) }), { a: 10 }, '/a', 'too_big', 'must be at most 9'],
-  [z.array(z.int()).max(1), [1, 2], '', 'too_big', 'give at most 1 of them'],
-  [z.string().min(2), 'x', '', 'too_small', 'use at least 2 characters'],
-  [z.iso.date(), '2026-02-30', '', 'invalid_format', 'use a date that exists, as YYYY-MM-DD'],
-  [z.email(), 'nobody', '', 'invalid_format', 'use an email address'],
+  [z.strictObject({ a: z.string() }), {}, '/a', 'missing', 'This field is required. Must be text.'],
+  [z.strictObject({ a: z.int() }), { a: 'x' }, '/a', 'invalid_type', 'Must be a number.'],
+  [z.strictObject({ a: z.int() }), { a: 1.5 }, '/a', 'invalid_type', 'Must be a whole number.'],
+  [
+    z.strictObject({ a: z.enum(['x', 'y']) }),
+    {},
+    '/a',
+    'missing',
+    'This field is required. Use one of: x, y.',
+  ],
+  [z.strictObject({ a: z.enum(['x', 'y']) }), { a: 'z' }, '/a', 'invalid_value', 'Use one of: x, y.'],
+  [z.strictObject({ a: z.int().positive() }), { a: 0 }, '/a', 'too_small', 'Must be greater than 0.'],
+  [z.strictObject({ a: z.int().max(9) }), { a: 10 }, '/a', 'too_big', 'Must be at most 9.'],
+  [z.array(z.int()).max(1), [1, 2], '', 'too_big', 'Give at most 1 item.'],
+  [z.string().min(2), 'x', '', 'too_small', 'Use at least 2 characters.'],
+  [z.iso.date(), '2026-02-30', '', 'invalid_format', 'Use a valid date in the format YYYY-MM-DD.'],
+  [z.email(), 'nobody', '', 'invalid_format', 'Enter a valid email address.'],
   [z.string().regex(/^a$/, 'write an a'), 'b', '', 'invalid_format', 'write an a'],
   [z.record(z.string().regex(/^a$/, 'write an a'), z.int()), { b: 1 }, '/b', 'invalid_format', 'write an a'],
 ])('case %#: the fault has its place, code and remedy', (schema, value, path, code, message) => {
-  expect(faults(schema, value)).toEqual([{ path, code, message }]);
+  expect(faults(schema, value)).toMatchObject([{ path, code, message }]);
 });
 
 test('each unknown field is a fault of its own', () => {
@@ -59,8 +65,8 @@ test('of several forms the one that was meant speaks', () => {
 
 test('what says which form it is, is named with its choices', () => {
   const one = (kind: string) => z.strictObject({ kind: z.literal(kind) });
-  expect(faults(z.discriminatedUnion('kind', [one('sql'), one('http')]), { kind: 'ftp' })).toEqual([
-    { path: '/kind', code: 'invalid_union', message: 'use one of sql, http' },
+  expect(faults(z.discriminatedUnion('kind', [one('sql'), one('http')]), { kind: 'ftp' })).toMatchObject([
+    { path: '/kind', code: 'invalid_union', message: 'Use one of: sql, http.' },
   ]);
 });
 
@@ -68,7 +74,11 @@ test('where none was meant, all are named', () => {
   expect(faults(shape, 7)).toEqual([
     { path: '', code: 'invalid_union', message: 'write none, a radius, or width and height' },
   ]);
-  expect(faults(shape, undefined)).toEqual([
-    { path: '', code: 'missing', message: 'is missing: write none, a radius, or width and height' },
+  expect(faults(shape, undefined)).toMatchObject([
+    {
+      path: '',
+      code: 'missing',
+      message: 'This field is required. write none, a radius, or width and height',
+    },
   ]);
 });

@@ -1,15 +1,65 @@
-/** Schema issues as faults a person can act on: where, a code, and the remedy in words. */
+/** Turns zod issues into field errors: a JSON pointer, a stable code and a message. */
+import { type Message, messageOf, msg, type Text } from '@perennial/messages/message';
 import type { z } from 'zod';
 import type { FieldFault } from '../errors.ts';
+import { suggest } from './nearest.ts';
 
-type Issue = z.core.$ZodIssue;
+/** `rule` adds a message code to an issue, and `closed` the names of the known fields. */
+type Issue = z.core.$ZodIssue & Partial<Message> & { known?: string[] };
 
 export const pointer = (path: readonly PropertyKey[]): string =>
   path.map((p) => `/${String(p).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
-const isMissing = (issue: Issue): boolean => 'input' in issue && issue.input === undefined;
+const isMissing = (issue: Issue): boolean =>
+  'input' in issue ? issue.input === undefined : issue.message.endsWith('received undefined');
 
-/** Wrong kind altogether: the branch was never meant. */
+const bound = (issue: Extract<Issue, { code: 'too_small' | 'too_big' }>): Message => {
+  if (issue.code === 'too_small') {
+    const min = Number(issue.minimum);
+    if (issue.origin === 'array') return msg('input.minItems', { min });
+    if (issue.origin === 'string') return min === 1 ? msg('input.notEmpty') : msg('input.minLength', { min });
+    return msg(issue.inclusive === false ? 'input.above' : 'input.min', { min });
+  }
+  const max = Number(issue.maximum);
+  if (issue.origin === 'array') return msg('input.maxItems', { max });
+  if (issue.origin === 'string') return msg('input.maxLength', { max });
+  return msg(issue.inclusive === false ? 'input.below' : 'input.max', { max });
+};
+
+const choice = (options: readonly unknown[]): Message =>
+  options.length === 1
+    ? msg('input.literal', { value: String(options[0]) })
+    : msg('input.oneOf', { values: options.map(String) });
+
+const formatted = ({ format, pattern }: z.core.$ZodIssueInvalidStringFormat): Message => {
+  if (format === 'date') return msg('input.date');
+  if (format === 'datetime') return msg('input.timestamp');
+  if (format === 'email') return msg('input.email');
+  return format === 'regex' && pattern ? msg('input.pattern', { pattern }) : msg('input.format', { format });
+};
+
+/** The schema's own message, or else our wording of zod's. */
+const problem = (issue: Issue): Text => {
+  if (issue.messageCode !== undefined || !/^(Invalid|Too|Unrecognized)/.test(issue.message))
+    return messageOf(issue);
+  if (issue.code === 'invalid_type') return msg('input.type', { type: issue.expected });
+  if (issue.code === 'invalid_value') return choice(issue.values);
+  if (issue.code === 'invalid_union' && 'options' in issue && issue.options) return choice(issue.options);
+  if (issue.code === 'too_small' || issue.code === 'too_big') return bound(issue);
+  if (issue.code === 'invalid_format') return formatted(issue);
+  if (issue.code === 'not_multiple_of') return msg('input.multipleOf', { divisor: issue.divisor });
+  return msg('input.invalid');
+};
+
+export const messageOfIssue = (issue: Issue): Text =>
+  isMissing(issue) ? msg('input.requiredWith', { hint: problem(issue) }) : problem(issue);
+
+export const unknownField = (name: string, known: readonly string[] = []): Message => {
+  const hint = suggest(name, known);
+  return hint ? msg('input.unknownFieldHint', { hint }) : msg('input.unknownField');
+};
+
+/** A branch of the wrong type altogether was never meant. */
 const notMeant = (branch: Issue[]): boolean =>
   branch.some((i) => i.path.length === 0 && (i.code === 'invalid_type' || i.code === 'invalid_value'));
 
@@ -22,62 +72,21 @@ const meantBranch = (branches: Issue[][]): Issue[] =>
     .filter((branch) => !notMeant(branch))
     .reduce<Issue[]>((best, one) => (best.length === 0 || distance(one) < distance(best) ? one : best), []);
 
-const kinds: Record<string, string> = {
-  int: 'a whole number',
-  number: 'a number',
-  string: 'text',
-  boolean: 'true or false',
-  array: 'a list',
-  object: 'an object',
-  record: 'an object',
-};
-
-const bound = (issue: Extract<Issue, { code: 'too_small' | 'too_big' }>): string => {
-  const [side, limit] = issue.code === 'too_small' ? ['at least', issue.minimum] : ['at most', issue.maximum];
-  if (issue.origin === 'array') return `give ${side} ${limit} of them`;
-  if (issue.origin === 'string') return `use ${side} ${limit} characters`;
-  return issue.inclusive === false
-    ? `must be ${issue.code === 'too_small' ? 'greater' : 'less'} than ${limit}`
-    : `must be ${side} ${limit}`;
-};
-
-const own = /^(Invalid|Too|Unrecognized)/;
-
-const remedy = (issue: Issue): string => {
-  if (!own.test(issue.message)) return isMissing(issue) ? `is missing: ${issue.message}` : issue.message;
-  if (issue.code === 'invalid_type') {
-    const kind = kinds[issue.expected] ?? issue.expected;
-    return isMissing(issue) ? `is missing: give ${kind}` : `must be ${kind}`;
-  }
-  if (issue.code === 'invalid_value')
-    return `${isMissing(issue) ? 'is missing: ' : ''}${issue.values.length === 1 ? 'write' : 'use one of'} ${issue.values.map(String).join(', ')}`;
-  if (issue.code === 'invalid_union' && 'options' in issue)
-    return `use one of ${issue.options?.map(String).join(', ')}`;
-  if (issue.code === 'too_small' || issue.code === 'too_big') return bound(issue);
-  if (issue.code === 'invalid_format' && issue.format === 'date')
-    return 'use a date that exists, as YYYY-MM-DD';
-  if (issue.code === 'invalid_format' && issue.format === 'email') return 'use an email address';
-  return issue.message;
-};
-
 const codeOf = (issue: Issue): string => {
-  if (isMissing(issue)) return 'missing';
+  if ('input' in issue && issue.input === undefined) return 'missing';
   const code = issue.code === 'custom' ? issue.params?.code : issue.code;
   return typeof code === 'string' ? code : issue.code;
 };
 
 const ofIssue = (issue: Issue, at: readonly PropertyKey[]): FieldFault[] => {
   const path = [...at, ...issue.path];
-  if (issue.code === 'unrecognized_keys') {
-    // A schema's own words (`closed`) are a line for each field.
-    const words = own.test(issue.message) ? [] : issue.message.split('\n');
-    return issue.keys.map((key, i) => ({
+  if (issue.code === 'unrecognized_keys')
+    return issue.keys.map((key) => ({
       path: pointer([...path, key]),
       code: 'unknown',
-      message: words[i] ?? 'unknown field: remove it, or check its spelling',
+      ...unknownField(key, issue.known),
     }));
-  }
-  // Of a name that is none, the rule it breaks says more.
+  // For an invalid key, the rule that it breaks says more.
   const inner =
     issue.code === 'invalid_union'
       ? meantBranch(issue.errors)
@@ -85,7 +94,9 @@ const ofIssue = (issue: Issue, at: readonly PropertyKey[]): FieldFault[] => {
         ? issue.issues
         : [];
   const nested = inner.flatMap((one) => ofIssue(one, path));
-  return nested.length > 0 ? nested : [{ path: pointer(path), code: codeOf(issue), message: remedy(issue) }];
+  return nested.length > 0
+    ? nested
+    : [{ path: pointer(path), code: codeOf(issue), ...messageOfIssue(issue) }];
 };
 
 export const faultsOf = (error: z.ZodError): FieldFault[] =>

@@ -31,8 +31,8 @@ test('each unknown field of a closed object is told what it may mean', () => {
     { nmae: 'a', sizes: 1 },
     { reportInput: true },
   );
-  expect(parsed.success ? [] : faultsOf(parsed.error)).toEqual([
-    { path: '/nmae', code: 'unknown', message: 'unknown field: did you mean "name"?' },
-    { path: '/sizes', code: 'unknown', message: 'unknown field: did you mean "size"?' },
+  expect(parsed.success ? [] : faultsOf(parsed.error)).toMatchObject([
+    { path: '/nmae', code: 'unknown', message: 'Unknown field. Did you mean "name"?' },
+    { path: '/sizes', code: 'unknown', message: 'Unknown field. Did you mean "size"?' },
   ]);
 });

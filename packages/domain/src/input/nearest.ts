@@ -1,4 +1,5 @@
 /** The name somebody most likely meant. */
+import { type Message, msg } from '@perennial/messages/message';
 
 /** Edits (insert, delete, replace, swap of neighbours) between two texts; above `most` it is not worth knowing. */
 const distance = (a: string, b: string, most: number): number => {
@@ -41,9 +42,15 @@ export const nearest = (name: string, known: readonly string[]): string | undefi
   return best;
 };
 
-/** `: did you mean "x"?`, or `; there are: …` where the known names are few, or nothing. */
 export const hint = (name: string, known: readonly string[]): string => {
   const near = nearest(name, known);
   if (near !== undefined) return `: did you mean "${near}"?`;
   return known.length > 0 && known.length <= 12 ? `; there are: ${known.join(', ')}` : '';
+};
+
+/** Suggests the nearest name, or lists the known names if they are few. Otherwise empty. */
+export const suggest = (name: string, known: readonly string[]): Message | '' => {
+  const near = nearest(name, known);
+  if (near !== undefined) return msg('input.didYouMean', { name: near });
+  return known.length > 0 && known.length <= 12 ? msg('input.available', { names: known }) : '';
 };

@@ -2,13 +2,14 @@
 import { z } from 'zod';
 import { periodName } from '../attainment/schema.ts';
 import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
 import { verdicts } from './rules.ts';
 
 export const reviewBody = closed({
   contract: registerId,
   period: periodName,
-  ticket: z.string().regex(/^T-\d{1,12}$/, 'use the number of a ticket: T-1001'),
+  ticket: z.string().regex(/^T-\d{1,12}$/, rule('ticket.numberFormat')),
   verdict: z.enum(verdicts),
   note: z.string('say what was looked at, and what was found').trim().min(1).max(1_000),
 });

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { freezeRow } from '../freeze/schema.ts';
 import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
 import { stepUrl, webUrl } from '../input/web-url.ts';
 import { checkKinds, faultClasses, levels } from '../ticket/rules.ts';
 import { alertSeverityRow } from './alert-severity.ts';
@@ -156,7 +157,7 @@ export const rotaRow = closed({
         (s) => Date.parse(s.to) > Date.parse(s.from),
         {
           path: ['to'],
-          message: 'must be later than `from`',
+          ...rule('input.afterFrom', { from: 'from' }),
         },
       ),
     )

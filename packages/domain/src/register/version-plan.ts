@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { dayOf } from '../calendar/dates.ts';
 import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
 import { version } from '../release/versions.ts';
 import { registerId } from './id.ts';
 
@@ -14,8 +15,6 @@ export const versionPlanRow = closed({
   site: registerId.optional(),
   product: registerId,
   version,
-  on: z
-    .string('use a date, YYYY-MM-DD')
-    .refine((date) => dayOf(date) !== undefined, 'use a date that exists, as YYYY-MM-DD'),
+  on: z.string(rule('input.date')).refine((date) => dayOf(date) !== undefined, rule('input.date')),
   note: closed({ zh: note, en: note }).optional(),
 });

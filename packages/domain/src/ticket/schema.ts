@@ -1,5 +1,6 @@
 /** What HTTP accepts for tickets. Unknown fields are refused; instants are ISO-8601 with an offset. */
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
 import type { CommandBodies } from './commands/rules.ts';
 import { planFault } from './plan-statement.ts';
@@ -25,7 +26,7 @@ const sha256 = z
   .string()
   .regex(/^[0-9a-f]{64}$/, 'the sha256 answered by POST /v1/attachments, 64 hex digits');
 const instant = z.iso
-  .datetime({ offset: true, message: 'use ISO-8601 with an offset, e.g. 2026-01-05T09:00:00+08:00' })
+  .datetime({ offset: true, ...rule('input.timestamp') })
   .transform((iso) => Date.parse(iso));
 
 export const openTicket = z
@@ -161,7 +162,7 @@ export const commandBodies = {
   'stop-clock': z.strictObject({ clock: line(63), note: line(2000).optional() }),
   'log-work': z
     .strictObject({ from: instant, to: instant, note: line(1000).optional() })
-    .refine((w) => w.to > w.from, { path: ['to'], message: 'must be later than `from`' })
+    .refine((w) => w.to > w.from, { path: ['to'], ...rule('input.afterFrom', { from: 'from' }) })
     .refine((w) => w.to - w.from <= 86_400_000, {
       path: ['to'],
       message: 'log a day at a time: 24 hours at most',

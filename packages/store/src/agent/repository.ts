@@ -1,6 +1,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { newKeyPair, signText } from '@perennial/domain/upgrade/agent/keys';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -31,7 +32,7 @@ export const agentRepository = (
         if (old && old.agent.revokedAt === undefined)
           throw new DomainError(
             'register.conflict',
-            `${id} is registered for ${old.agent.site}: revoke it first, or take another id`,
+            msg('agent.registeredElsewhere', { id, site: old.agent.site }),
           );
         const [theirs, ours] = [newKeyPair(), newKeyPair()];
         const rev = (old?.agent.rev ?? 0) + 1;

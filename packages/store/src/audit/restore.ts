@@ -12,6 +12,7 @@ import {
 } from '@perennial/domain/audit/restore';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
@@ -60,8 +61,8 @@ export const acknowledgeRestore = (
       throw new DomainError(
         'audit.nothingLost',
         standing === 'held'
-          ? `the log holds the ${lost.size} events of this checkpoint; nothing of it is lost`
-          : `the event at leaf ${standing.leaf} names this loss already`,
+          ? msg('audit.nothingLost', { size: lost.size })
+          : msg('audit.lossRecorded', { leaf: standing.leaf }),
       );
     const log = await rows.logs.findOne({ _id: tenant }, { session });
     const restores = await restoresIn(rows, tenant, key.verifier, { session });

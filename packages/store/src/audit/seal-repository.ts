@@ -1,6 +1,7 @@
 import { type Checkpoint, parseCheckpoint } from '@perennial/domain/audit/checkpoint';
 import { openNote } from '@perennial/domain/audit/note';
-import { DomainError } from '@perennial/domain/errors';
+import { invalidField } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import { exporter } from './export.ts';
 import { instantOf, ofTenant, tenantOf } from './marker.ts';
@@ -15,10 +16,8 @@ import { verifyLog } from './verify-log.ts';
 const readKept = ({ verifier }: SealKey, note: string): Checkpoint => {
   const read = parseCheckpoint(openNote(note, verifier) ?? '');
   if (read?.origin === verifier.name && read.size > 0) return read;
-  const message = 'is no checkpoint signed with the key of this log; give it as it was signed, or its base64';
-  throw new DomainError('request.invalid', `the checkpoint ${message}`, {
-    errors: [{ path: '/checkpoint', code: 'signature', message }],
-  });
+  const message = msg('audit.badCheckpoint');
+  throw invalidField('/checkpoint', 'signature', message);
 };
 
 export const sealRepository = (context: StoreContext): SealRepository => {

@@ -1,15 +1,11 @@
 /** Opaque paging cursors: JSON in base64url. */
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 
 export const encodeCursor = (at: string | number): string =>
   Buffer.from(JSON.stringify(at)).toString('base64url');
 
-const bad = (): DomainError =>
-  new DomainError('request.invalid', 'the cursor is not one of ours', {
-    errors: [
-      { path: '/cursor', code: 'invalid', message: 'pass `nextCursor` of the page before, or leave it out' },
-    ],
-  });
+const bad = (): DomainError => invalidField('/cursor', 'invalid', msg('request.badCursor'));
 
 const decode = (cursor: string): unknown => {
   try {

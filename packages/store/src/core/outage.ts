@@ -1,5 +1,6 @@
 /** Translates connection failures into `store.unavailable`. */
 import { DomainError } from '@perennial/domain/errors';
+import { type Message, msg } from '@perennial/messages/message';
 
 /** The driver's network and server selection errors. */
 const outageNames =
@@ -35,19 +36,14 @@ export const isOutage = (e: unknown): boolean =>
     outageLabels.some((label) => hasLabel(e, label)) ||
     [e.cause, 'errorResponse' in e && e.errorResponse].some((inner) => inner !== e && isOutage(inner)));
 
-const outageError = (message: string): DomainError =>
+const outageError = (message: Message): DomainError =>
   new DomainError('store.unavailable', message, { retryAfterS: 5 });
 
 /** Does not claim that nothing changed: a lost connection can also hide the success of a single write. */
-export const unavailable = (): DomainError =>
-  outageError('The store is unavailable. Retry in a few seconds.');
+export const unavailable = (): DomainError => outageError(msg('service.storeUnavailable'));
 
 const translate = (e: unknown): unknown => {
-  if (e instanceof CommitUnknown)
-    return outageError(
-      'The store became unavailable while saving, so the change may or may not be stored. ' +
-        'Check the record, or retry with the same Idempotency-Key.',
-    );
+  if (e instanceof CommitUnknown) return outageError(msg('service.commitUnknown'));
   return isOutage(e) ? unavailable() : e;
 };
 

@@ -1,7 +1,8 @@
 import type { CreditCommand, CreditRefusal } from '@perennial/domain/credit/rules';
 import { transition } from '@perennial/domain/credit/transition';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import type { CreditRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -13,26 +14,25 @@ import { creditKey, recordOf } from './row.ts';
 
 const refusal = ({ code, allowed }: CreditRefusal, row: CreditRow, command: CreditCommand): DomainError => {
   if (code === 'credit.illegalTransition') {
-    const may = allowed.length === 0 ? 'it takes no command any more' : `it takes ${allowed.join(', ')}`;
-    return new DomainError(code, `a credit that is ${row.state} does not take ${command.name}; ${may}`, {
+    const creditState = row.state;
+    const message =
+      allowed.length === 0
+        ? msg('credit.final', { creditState })
+        : msg('credit.notAllowed', { command: command.name, creditState, allowed });
+    return new DomainError(code, message, {
       allowed: [...allowed],
     });
   }
-  const path = code === 'credit.reasonMissing' ? '/reason' : '/invoice';
-  const message = path === '/reason' ? 'say why' : 'name the invoice, or nextFee: true';
-  return new DomainError('request.invalid', `${path}: ${message}`, {
-    errors: [{ path, code: 'required', message }],
-  });
+  return code === 'credit.reasonMissing'
+    ? invalidField('/reason', 'required', msg('reason.required'))
+    : invalidField('/invoice', 'required', msg('credit.invoiceRequired'));
 };
 
 /** Keys are remembered beside the credit they changed: the command was carried out exactly when its key is there. */
 const answered = (row: CreditRow, request: { key: string; bodyHash: string } | undefined): boolean => {
   const first = request && row.requests.find((r) => r.key === request.key);
   if (first && first.bodyHash !== request.bodyHash)
-    throw new DomainError(
-      'idempotency.conflict',
-      'this Idempotency-Key was used with another body; use a new key for a new request',
-    );
+    throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
   return first !== undefined;
 };
 

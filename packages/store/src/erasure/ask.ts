@@ -8,6 +8,7 @@ import {
 } from '@perennial/domain/erasure/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type Message, msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { registerKey } from '../register/references.ts';
@@ -19,7 +20,7 @@ import type { ErasureRepository } from './port.ts';
 import { type ErasureRow, erasureKey, viewOf } from './row.ts';
 import { firstStep } from './steps.ts';
 
-const conflict = (message: string): DomainError => new DomainError('erasure.conflict', message);
+const conflict = (message: Message): DomainError => new DomainError('erasure.conflict', message);
 
 const refuseFault = (fault: keyof typeof secondPersonFaults | undefined): void => {
   if (fault !== undefined) throw conflict(secondPersonFaults[fault]);
@@ -29,9 +30,9 @@ const refuseObstacles = (person: string, obstacles: Obstacle[]): void => {
   if (obstacles.length === 0) return;
   throw new DomainError(
     'erasure.handOver',
-    `${person} has to hand over first: ${obstacles.map((o) => o.subject).join(', ')}`,
+    msg('erasure.handOver', { person, subjects: obstacles.map((o) => o.subject) }),
     {
-      errors: obstacles.map(({ code, subject, message }) => ({ path: `/${subject}`, code, message })),
+      errors: obstacles.map(({ subject, ...fault }) => ({ path: `/${subject}`, ...fault })),
     },
   );
 };
@@ -47,15 +48,14 @@ export const erasureCommands = (
     person: string,
   ): Promise<void> => {
     const found = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
-    if (!found || customer !== undefined) throw new DomainError('notFound', `there is no person ${person}`);
+    if (!found || customer !== undefined)
+      throw new DomainError('notFound', msg('person.notFound', { person }));
   };
   const waiting = async (session: Session, scope: Scope, person: string): Promise<ErasureRow> => {
     await refuseUnknown(session, scope, person);
     const row = await rows.erasures.findOne({ _id: erasureKey(scope.tenant, person) }, { session });
-    if (!row)
-      throw conflict(`nobody has asked to erase ${person}; ask first: POST /v1/people/${person}/erase`);
-    if (row.phase !== 'asked')
-      throw conflict(`the erasure of ${person} is ${row.phase}; it waits for nobody`);
+    if (!row) throw conflict(msg('erasure.notRequested', { person }));
+    if (row.phase !== 'asked') throw conflict(msg('erasure.notWaiting', { person, phase: row.phase }));
     return row;
   };
   const write = async (session: Session, scope: Scope, row: ErasureRow, action: string, reason?: string) => {
@@ -75,7 +75,7 @@ export const erasureCommands = (
         const _id = erasureKey(tenant, person);
         const old = await rows.erasures.findOne({ _id }, { session });
         if (old && old.phase !== 'cancelled')
-          throw conflict(`the erasure of ${person} is ${old.phase} already`);
+          throw conflict(msg('erasure.alreadyRequested', { person, phase: old.phase }));
         refuseObstacles(person, await obstaclesOf({ rows, session, tenant, person }));
         const row: ErasureRow = {
           _id,

@@ -2,6 +2,7 @@
 import type { Obstacle } from '@perennial/domain/erasure/rules';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import { endedStates } from '@perennial/domain/ticket/rules';
+import { msg } from '@perennial/messages/message';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
 
@@ -26,7 +27,7 @@ const ofTickets = async ({ rows, session, tenant, person }: Read): Promise<Obsta
   return found.map(({ record: { no } }) => ({
     code: 'ticket.assigned',
     subject: `ticket/${no}`,
-    message: `${no} is assigned to ${person}; assign it to somebody else`,
+    ...msg('erasure.assignee', { no, person }),
   }));
 };
 
@@ -48,7 +49,7 @@ const ofApprovals = async ({ rows, session, tenant, person }: Read): Promise<Obs
     .map(({ record: { no } }) => ({
       code: 'approval.open',
       subject: `approval/${no}`,
-      message: `${no} is open and names ${person}; have it signed or rejected, and asked for anew by somebody else`,
+      ...msg('erasure.openApproval', { no, person }),
     }));
 };
 
@@ -65,21 +66,21 @@ const ofRegisters = async (read: Read): Promise<Obstacle[]> => {
       .map(({ id }) => ({
         code: 'group.lead' as const,
         subject: `groups/${id}`,
-        message: `the group ${id} escalates to ${person}; name another lead`,
+        ...msg('erasure.groupLead', { id, person }),
       })),
     ...people
       .filter((one) => one.manager === person)
       .map(({ id }) => ({
         code: 'person.manager' as const,
         subject: `people/${id}`,
-        message: `${id} has no other manager than ${person}; name another one`,
+        ...msg('erasure.onlyManager', { person, id }),
       })),
     ...rotas
       .filter((rota) => rota.people.every((one) => one === person))
       .map(({ id }) => ({
         code: 'rota.only' as const,
         subject: `rotas/${id}`,
-        message: `nobody else is on call in ${id}; put somebody on it`,
+        ...msg('erasure.onlyOnCall', { id }),
       })),
   ];
 };
@@ -100,7 +101,7 @@ const ofContracts = async ({ rows, session, tenant, person }: Read): Promise<Obs
     .map(({ id }) => ({
       code: 'contract.names',
       subject: `contract/${id}`,
-      message: `the contract ${id} calls ${person} as counterpart; apply a version that names somebody else`,
+      ...msg('erasure.counterpart', { id, person }),
     }));
 };
 

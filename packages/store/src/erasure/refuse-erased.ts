@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
 import { erasureKey } from './row.ts';
@@ -16,6 +17,6 @@ export const refuseErased = async (
   if (erased.length > 0)
     throw new DomainError(
       'erasure.conflict',
-      `${erased.map(({ person }) => person).join(', ')} was erased and stays so; use another id for another person`,
+      msg('erasure.final', { person: erased.map(({ person }) => person) }),
     );
 };

@@ -1,5 +1,6 @@
 /** Which account an identity at a provider belongs to, and which answers of providers have been used. */
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { note } from './note.ts';
@@ -29,7 +30,7 @@ export const externalIdentityRepository = ({
       if (known?.account === account) return;
       const others = await rows.externalIdentities.find({ tenant, account }, { session }).toArray();
       if (known || others.some((one) => one.issuer === issuer))
-        throw new DomainError('identity.conflict', 'the account or the identity is linked already');
+        throw new DomainError('identity.conflict', msg('account.alreadyLinked'));
       const at = now();
       // The row of the login is written, so that two links of it at once see each other.
       const rev = login.rev + 1;

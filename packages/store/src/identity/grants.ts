@@ -2,12 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
 import { DomainError } from '@perennial/domain/errors';
 import { forbiddenBy, type RoleGrant, validTraining } from '@perennial/domain/people/roles';
+import { type Message, msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { note } from './note.ts';
 import type { GrantRepository, NewGrant } from './port.ts';
 
-const conflict = (message: string): DomainError => new DomainError('identity.conflict', message);
+const conflict = (message: Message): DomainError => new DomainError('identity.conflict', message);
 
 export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRepository => {
   /** When the training the role stands on ends; the grant's own end where it stands on none. */
@@ -20,18 +21,14 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
       course,
       now(),
     );
-    if (!valid)
-      throw conflict(
-        `the role ${wanted.role} needs a valid training record of the course ${course}; record one first with \`perennial user training\` or POST /v1/training`,
-      );
+    if (!valid) throw conflict(msg('role.trainingRequired', { role: wanted.role, course }));
     return Math.min(wanted.expiresAt, valid.expiresAt);
   };
   return {
     grant: (scope, wanted) =>
       transact(async (session) => {
         const { tenant, actor } = scope;
-        if (actor.id === wanted.person)
-          throw conflict('nobody grants a role to oneself; ask another administrator');
+        if (actor.id === wanted.person) throw conflict(msg('role.selfGrant'));
         // One row per person is written by every grant: two at once conflict, and the second sees the first.
         const _id = `${tenant}/${wanted.person}`;
         await rows.grantLocks.updateOne({ _id }, { $inc: { count: 1 } }, { session, upsert: true });
@@ -42,9 +39,7 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
           now(),
         );
         if (against)
-          throw conflict(
-            `${wanted.person} holds ${against}, which excludes ${wanted.role}: whoever administers is watched by others; revoke it first`,
-          );
+          throw conflict(msg('role.exclusive', { person: wanted.person, held: against, role: wanted.role }));
         const grant: RoleGrant = {
           ...wanted,
           id: randomUUID(),

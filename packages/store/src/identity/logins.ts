@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import { lockMs, maxFailures } from '@perennial/domain/people/sign-in';
+import { msg } from '@perennial/messages/message';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
@@ -76,10 +77,7 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
         await refuseErased(rows, session, cause.tenant, [person]);
         const taken = await rows.logins.findOne({ email: row.email }, { session });
         if (taken || (await rows.logins.findOne({ _id: account }, { session })))
-          throw new DomainError(
-            'identity.conflict',
-            'this account or address has a login already; use another',
-          );
+          throw new DomainError('identity.conflict', msg('account.loginExists'));
         await rows.logins.insertOne(row, { session });
         await note(rows, session, cause, {
           type: 'login',

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
@@ -48,10 +49,7 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext): Passke
       transact(async (session) => {
         const { id, ...rest } = given;
         if (await rows.passkeys.findOne({ _id: id }, { session }))
-          throw new DomainError(
-            'identity.conflict',
-            'this passkey is registered already; use another device',
-          );
+          throw new DomainError('identity.conflict', msg('account.passkeyExists'));
         const row: PasskeyRow = { _id: id, tenant: cause.tenant, ...rest, createdAt: now(), rev: 1 };
         await rows.passkeys.insertOne(row, { session });
         await noted(session, cause, row, {
@@ -85,10 +83,7 @@ export const passkeyRepository = ({ rows, transact, now }: StoreContext): Passke
           .find({ tenant: row.tenant, person: row.person }, { session })
           .toArray();
         if (needsAnother && !others.some((one) => one.account === account && one._id !== id))
-          throw new DomainError(
-            'identity.conflict',
-            'this is the last second factor of the account; set up an authenticator app or another passkey first',
-          );
+          throw new DomainError('identity.conflict', msg('account.lastSecondFactor'));
         // Two removals at once, each counting on the other's passkey, meet in this row.
         await rows.grantLocks.updateOne(
           { _id: `${row.tenant}/${row.person}` },

@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Review } from '@perennial/domain/oversight/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -20,10 +21,7 @@ export const oversightRepository = ({ rows, transact, now }: StoreContext): Over
       // Whoever has left a trace in the ticket has worked on it, whatever it was.
       const events = await rows.events.find({ tenant, no: ticket }, { session }).toArray();
       if (events.some(({ event }) => event.actor.id === actor.id))
-        throw new DomainError(
-          'oversight.involved',
-          `you have worked on ${ticket}: somebody who has not must look at it`,
-        );
+        throw new DomainError('oversight.involved', msg('oversight.involved', { ticket }));
       const report = `${contract}/${period}`;
       const _id = `${tenant}/${report}/${ticket}`;
       const review: Review = { ticket, verdict, by: actor.id, at: now() };

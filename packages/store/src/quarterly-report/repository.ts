@@ -5,6 +5,7 @@ import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
 import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -45,7 +46,7 @@ export const quarterlyReportRepository = (context: StoreContext, deps: Deps): Qu
     if (facts.until < to)
       throw new DomainError(
         'report.early',
-        `${key.period} ends at ${new Date(to).toISOString()}: seal it then`,
+        msg('report.periodOpen', { period: key.period, end: new Date(to).toISOString() }),
       );
     const { hash, text } = madeOf(facts);
     return transact(async (session) => {

@@ -2,6 +2,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { canonicalize } from '../core/canonicalize.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -46,7 +47,10 @@ const resultOf = (outcomes: Outcome[]): PutResult & { changes?: FieldChange[] } 
 const interrupted = (cause: unknown, stored: number): DomainError =>
   new DomainError(
     cause instanceof DomainError ? cause.code : 'store.unavailable',
-    `the import failed after its first ${stored} rows were stored (${cause instanceof DomainError ? cause.message : 'the store failed'}); import the same file again to complete it`,
+    msg('register.importInterrupted', {
+      stored,
+      cause: cause instanceof DomainError ? cause.text : msg('service.storeUnavailable'),
+    }),
     {},
     { cause },
   );
@@ -73,10 +77,7 @@ export const importRows =
       if (basedOn === undefined) return;
       const current = stored === undefined ? null : registers[register].parse(stored);
       if (canonicalize(current) !== canonicalize(basedOn.get(id) ?? null))
-        throw new DomainError(
-          'register.conflict',
-          `${register}/${id} was changed during the import; import the file again`,
-        );
+        throw new DomainError('register.conflict', msg('register.changedDuringImport', { register, id }));
     };
 
     /** Undefined if the row stays as it is. */

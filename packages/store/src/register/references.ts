@@ -2,6 +2,8 @@
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import type { Collections } from '../core/collections.ts';
 
 type Reference = { field: string; register: RegisterName };
@@ -46,7 +48,7 @@ const calendarFaults = async (
           {
             path: `/rows/${i}/when/calendar`,
             code: 'unknown',
-            message: `there is no calendar ${id}; import it first`,
+            ...msg('calendar.notFound', { id: String(id) }),
           },
         ]
       : [],
@@ -74,8 +76,7 @@ export const referenceFaults = async (
         errors.push({
           path: `/rows/${i}/${field}`,
           code: 'unknown',
-          message: `there is no ${id} in the register ${target}; put it there first`,
-          zh: `${target} 中不存在 ${id}，请先导入或新增`,
+          ...withZh(msg('register.unknownReference', { id, register: target })),
         });
     });
   }
@@ -86,5 +87,5 @@ export const referenceFaults = async (
 export const checkReferences = async (...of: Parameters<typeof referenceFaults>): Promise<void> => {
   const errors = await referenceFaults(...of);
   if (errors.length > 0)
-    throw new DomainError('request.invalid', 'rows name others that do not exist', { errors });
+    throw new DomainError('request.invalid', msg('register.unknownReferences'), { errors });
 };

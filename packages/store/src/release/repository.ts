@@ -1,9 +1,10 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { dependencyCycle } from '@perennial/domain/release/dependencies';
 import { type Release, type ReleaseRef, releaseId } from '@perennial/domain/release/rules';
 import { compareVersions } from '@perennial/domain/release/versions';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import { canonicalize } from '../core/canonicalize.ts';
@@ -27,10 +28,8 @@ const refuseCycle = (release: Release, others: Release[]): void => {
     others.filter((one) => one.state !== 'withdrawn'),
   );
   if (!cycle) return;
-  const message = `${cycle.join(' needs ')}: none of them could be installed first; widen a range, or drop one dependency`;
-  throw new DomainError('request.invalid', message, {
-    errors: [{ path: '/dependsOn', code: 'cycle', message }],
-  });
+  const message = msg('release.cycle', { cycle: cycle.join(' → ') });
+  throw invalidField('/dependsOn', 'cycle', message);
 };
 
 export const releaseRepository = ({ rows, transact, now }: StoreContext): ReleaseRepository => {
@@ -59,7 +58,7 @@ export const releaseRepository = ({ rows, transact, now }: StoreContext): Releas
         if (old && old.state !== 'draft')
           throw new DomainError(
             'register.conflict',
-            `${releaseId(release)} is ${old.state}, and what it holds is not what was given: give the release a new version`,
+            msg('release.immutable', { id: releaseId(release), state: old.state }),
           );
         if (old) requireReason(reason, `a draft of ${releaseId(release)} is there already`);
         const others = await rows.releases.find({ tenant: scope.tenant }, { session }).toArray();
@@ -97,7 +96,7 @@ export const releaseRepository = ({ rows, transact, now }: StoreContext): Releas
         if (old.state === 'draft')
           throw new DomainError(
             'register.conflict',
-            `${releaseId(ref)} is a draft: nobody can install it, so there is nothing to withdraw`,
+            msg('release.draftNotWithdrawn', { id: releaseId(ref) }),
           );
         const release: Release = { ...old.release, state: 'withdrawn' };
         await write(session, scope, { release, action: 'release.withdrawn', reason }, old);

@@ -1,6 +1,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { concerns, type SecurityEvent } from '@perennial/domain/security-event/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
@@ -16,12 +17,10 @@ export const reviewSecurityEvent = (
     const _id = `${tenant}/${id}`;
     const row = await rows.securityEvents.findOne({ _id }, { session });
     if (row?.tenant !== tenant) return undefined;
-    if (concerns(row.event, actor.id))
-      throw new DomainError('auth.forbidden', 'the event is about you: another person has to review it');
+    if (concerns(row.event, actor.id)) throw new DomainError('auth.forbidden', msg('securityEvent.aboutYou'));
     const before = row.event.review;
     if (before?.by === actor.id && before.note === note) return row.event;
-    if (before)
-      throw new DomainError('security.reviewed', `${before.by} has reviewed the event; nothing was changed`);
+    if (before) throw new DomainError('security.reviewed', msg('securityEvent.reviewed', { by: before.by }));
     const at = now();
     const event: SecurityEvent = { ...row.event, state: 'reviewed', review: { by: actor.id, at, note } };
     const rev = row.rev + 1;

@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import { requestKeyExpiry } from '../core/expiry.ts';
 import { requestKey } from './open.ts';
@@ -18,10 +19,7 @@ export const claimKey =
       return found;
     });
     if (first && first.bodyHash !== bodyHash)
-      throw new DomainError(
-        'idempotency.conflict',
-        'this Idempotency-Key was used with another body; use a new key for a new request',
-      );
+      throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
   };
 
 export const releaseKey =

@@ -10,6 +10,7 @@ import {
 } from '@perennial/domain/entitlement/overdraw';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { EntitlementRefusal } from '@perennial/store/ports';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../deps.ts';
@@ -54,7 +55,7 @@ export const askOverdraw = async (
     },
     { workflowIdOf: (no) => approvalWorkflowId(tenant, no) },
   );
-  if (asked.kind === 'conflict') throw new DomainError('internal', 'a request without a key met one with');
+  if (asked.kind === 'conflict') throw new DomainError('internal', msg('entitlement.requestMismatch'));
   if (asked.kind === 'open') {
     const open = await store.approvals.get(scope, asked.no);
     return { no: asked.no, other: open?.record.hash !== record.hash };

@@ -17,7 +17,7 @@ const said = (over: Partial<EntitlementRefusal> = {}) => exhausted(refusal(over)
 
 test('what is left is never rounded up', () => {
   expect(said()).toMatch(
-    /^of customization 2.25 hours of 40 hours are left in 2026-Q1: estimate at most 2.25/,
+    /The service customization has 2\.25 hours of 40 hours left in 2026-Q1\. Estimate at most 2\.25 hours\./,
   );
 });
 
@@ -28,7 +28,7 @@ test('an estimate is no remedy where nothing is left or none was given', () => {
 });
 
 test('a service that is not included says so', () => {
-  expect(said({ limit: 0, free: 0 })).toMatch(/^the contract does not include customization:/);
+  expect(said({ limit: 0, free: 0 })).toMatch(/The contract does not include the service customization\./);
 });
 
 test('the error names the approval that was requested', () => {
@@ -36,7 +36,7 @@ test('the error names the approval that was requested', () => {
     exhausted(refusal({ code: 'approval.needed' }), 'c', { no: 'c.training.1', other: false }),
   ).toMatchObject({
     code: 'approval.needed',
-    message: expect.stringContaining('approval c.training.1 has been asked for'),
+    message: expect.stringContaining('Approval c.training.1 has been requested.'),
     details: { errors: [{ path: '/type', code: 'approval.needed' }], missing: ['c.training.1'] },
   });
 });
@@ -46,5 +46,5 @@ test('an approval for another amount is waited for first', () => {
     no: 'c.customization.1',
     other: true,
   });
-  expect(message).toContain('approval c.customization.1 for another amount is under way; send this again');
+  expect(message).toContain('Approval c.customization.1 for another amount is in progress.');
 });

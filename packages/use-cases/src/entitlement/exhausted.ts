@@ -1,40 +1,47 @@
 /** The error for a service that is used up: what is left, and what to do. */
 import { DomainError } from '@perennial/domain/errors';
+import { type Message, msg } from '@perennial/messages/message';
 import type { EntitlementRefusal } from '@perennial/store/ports';
 import type { Asked } from './ask-overdraw.ts';
 
 const msPerHour = 3_600_000;
 
-const amountIn = (unit: EntitlementRefusal['unit'], amount: number): string => {
-  if (unit !== 'hours') return `${amount}`;
-  return `${Math.floor((amount * 100) / msPerHour) / 100} hours`;
+const amountIn = (unit: EntitlementRefusal['unit'], amount: number): Message | number => {
+  if (unit !== 'hours') return amount;
+  return msg('entitlement.hours', { hours: Math.floor((amount * 100) / msPerHour) / 100 });
 };
 
-const leftOf = ({ service, unit, period, limit, free }: EntitlementRefusal): string => {
-  if (limit === 0) return `the contract does not include ${service}`;
-  return `of ${service} ${amountIn(unit, free)} of ${amountIn(unit, limit ?? 0)} are left in ${period}`;
+const leftOf = ({ service, unit, period, limit, free }: EntitlementRefusal): Message => {
+  if (limit === 0) return msg('entitlement.notIncluded', { service });
+  return msg('entitlement.left', {
+    service,
+    free: amountIn(unit, free),
+    limit: amountIn(unit, limit ?? 0),
+    period,
+  });
 };
 
-const signing = ({ no, other }: Asked): string =>
-  other
-    ? `approval ${no} for another amount is under way; send this again once it is decided`
-    : `approval ${no} has been asked for; send this again once it is signed (POST /v1/approvals/${no}/challenge, then .../sign)`;
+const signing = ({ no, other }: Asked): Message =>
+  other ? msg('entitlement.otherApproval', { no }) : msg('entitlement.approvalRequested', { no });
 
-const remedies = (refusal: EntitlementRefusal, contract: string, asked?: Asked): string[] => {
+const remedies = (refusal: EntitlementRefusal, contract: string, asked?: Asked): Message[] => {
   const { unit, free, units } = refusal;
   const fits = free > 0 && units > free && unit === 'hours';
   return [
-    ...(fits ? [`estimate at most ${amountIn(unit, free)}`] : []),
+    ...(fits ? [msg('entitlement.lowerEstimate', { amount: amountIn(unit, free) })] : []),
     ...(asked ? [signing(asked)] : []),
-    `close or cancel tickets or runs that hold units, wait for the next period, or amend contract ${contract}`,
-    `GET /v1/contracts/${contract}/entitlements shows what is used`,
+    msg('entitlement.remedy', { contract }),
+    msg('entitlement.seeUsage', { contract }),
   ];
 };
 
 export const exhausted = (refusal: EntitlementRefusal, contract: string, asked?: Asked): DomainError => {
-  const message = `${leftOf(refusal)}: ${remedies(refusal, contract, asked).join('; ')}`;
+  const message = msg('entitlement.exhausted', {
+    left: leftOf(refusal),
+    remedies: remedies(refusal, contract, asked),
+  });
   return new DomainError(refusal.code, message, {
-    errors: [{ path: '/type', code: refusal.code, message }],
+    errors: [{ path: '/type', code: refusal.code, ...message }],
     ...(asked ? { missing: [asked.no] } : {}),
   });
 };

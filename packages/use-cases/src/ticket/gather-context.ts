@@ -1,15 +1,15 @@
 /** Collects a new ticket's context: what the registers know about its site and module now. */
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Module, Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { GroupRef, TicketContext } from '@perennial/domain/ticket/record/rules';
 import { faultClasses } from '@perennial/domain/ticket/rules';
+import { type Message, msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 
 type Registers = Pick<Store, 'registers' | 'tickets'>;
 
-const unknown = (path: string, message: string): DomainError =>
-  new DomainError('request.invalid', message, { errors: [{ path, code: 'unknown', message }] });
+const unknown = (path: string, message: Message): DomainError => invalidField(path, 'unknown', message);
 
 /** Finds a request's site and module. Another customer's site is reported as unknown. */
 export const placeOf = async (store: Registers, scope: Scope, asked: { site: string; module: string }) => {
@@ -18,10 +18,13 @@ export const placeOf = async (store: Registers, scope: Scope, asked: { site: str
     store.registers.get(scope, 'sites', asked.site),
     store.registers.get(staff, 'modules', asked.module),
   ]);
-  if (!site) throw unknown('/site', `there is no site ${asked.site}; see GET /v1/registers/sites`);
-  if (!module) throw unknown('/module', `there is no module ${asked.module}; see GET /v1/registers/modules`);
+  if (!site) throw unknown('/site', msg('site.unknown', { site: asked.site }));
+  if (!module) throw unknown('/module', msg('site.unknownModule', { module: asked.module }));
   if (site.modules.length > 0 && !site.modules.includes(module.id))
-    throw unknown('/module', `site ${site.id} does not run ${module.id}; it runs ${site.modules.join(', ')}`);
+    throw unknown(
+      '/module',
+      msg('site.moduleNotRun', { site: site.id, module: module.id, modules: site.modules }),
+    );
   return { site, module };
 };
 

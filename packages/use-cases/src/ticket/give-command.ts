@@ -3,6 +3,7 @@ import { identityOf } from '@perennial/domain/flow/identity/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { msg } from '@perennial/messages/message';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../deps.ts';
 import { onceStarted } from '../once-started.ts';
@@ -22,8 +23,7 @@ export const giveCommand = (
   return onceStarted(deps, { workflowId, what: 'ticket', isGone: isArchived, isOpen }, async () => {
     await deps.command(workflowId, { ...envelope, target: identityOf(ticket) });
     const found = await read();
-    if (!found)
-      throw new DomainError('internal', `${workflowId} took a command, but the store has no such ticket`);
+    if (!found) throw new DomainError('internal', msg('ticket.notStored', { workflowId }));
     return found.record;
   });
 };

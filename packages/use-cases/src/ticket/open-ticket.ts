@@ -4,13 +4,14 @@ import type { TicketInput } from '@perennial/definitions/ticket/contract';
 import type { ContractTerms } from '@perennial/domain/contract/rules';
 import type { Contract } from '@perennial/domain/contract/schema';
 import { counterpartOf, termsFor } from '@perennial/domain/contract/terms';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { firstClocks } from '@perennial/domain/sla/first-clocks';
 import { openRecord } from '@perennial/domain/ticket/open';
 import type { TicketRecord, TicketSnapshot } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
 import type { OpenTicket } from '@perennial/domain/ticket/schema';
+import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { TicketEntitlement } from '@perennial/store/ports';
 import { ticketNo } from '@perennial/store/ticket/number';
@@ -48,11 +49,9 @@ export const withoutPromises = (terms: ContractTerms): ContractTerms => {
 const checkAttachments = async ({ store }: UseCaseDeps, scope: Scope, given: string[]): Promise<void> => {
   const known = new Set(given.length === 0 ? [] : await store.attachments.exists(scope, given));
   const errors = given.flatMap((hash, i) =>
-    known.has(hash)
-      ? []
-      : [{ path: `/attachments/${i}`, code: 'unknown', message: 'upload it first: POST /v1/attachments' }],
+    known.has(hash) ? [] : [{ path: `/attachments/${i}`, code: 'unknown', ...msg('attachment.notUploaded') }],
   );
-  if (errors.length > 0) throw new DomainError('request.invalid', 'an attachment is not there', { errors });
+  if (errors.length > 0) throw new DomainError('request.invalid', msg('attachment.someMissing'), { errors });
 };
 
 /** Only the product itself may set `fingerprint` and `run`. */
@@ -68,11 +67,7 @@ export const openTicket = async (
   const { store } = deps;
   const hash = bodyHash(request);
   const first = key === undefined ? undefined : await store.tickets.findRequest(scope, key);
-  const conflict = () =>
-    new DomainError(
-      'idempotency.conflict',
-      'this Idempotency-Key was used for another ticket; use a new key for a new request',
-    );
+  const conflict = () => new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
   if (first && first.bodyHash !== hash) throw conflict();
   const known = first && (await store.tickets.get(scope, first.no));
   if (known) {
@@ -84,10 +79,8 @@ export const openTicket = async (
   const { customer } = place.site;
   const contract = await store.contracts.inForce(scope, customer, receivedAt);
   if (!contract) {
-    const message = `customer ${customer} has no contract in force today; put one with PUT /v1/contracts`;
-    throw new DomainError('request.invalid', message, {
-      errors: [{ path: '/site', code: 'noContract', message }],
-    });
+    const message = msg('contract.noneInForce', { customer });
+    throw invalidField('/site', 'noContract', message);
   }
   await checkAttachments(deps, scope, request.attachments);
   const promised = await termsAt(deps, scope, contract, place.module.id, receivedAt);

@@ -1,7 +1,9 @@
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { noticeChannels } from '@perennial/domain/notice/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/schema';
+import { msg } from '@perennial/messages/message';
 import type { App } from '@perennial/service-kit/app';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { declareRoute } from '@perennial/service-kit/may-declare';
@@ -28,7 +30,7 @@ const bulkReplayBody = replayBody
   })
   .refine(({ since, until }) => since === undefined || until === undefined || since < until, {
     path: ['until'],
-    message: 'must be later than `since`',
+    ...rule('input.afterFrom', { from: 'since' }),
   });
 
 const iso = (at: number): string => new Date(at).toISOString();
@@ -78,11 +80,8 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
       (d) => d.id === id,
     );
     throw known
-      ? new DomainError(
-          'delivery.notParked',
-          'only parked deliveries can be replayed; this one was sent or is still being tried',
-        )
-      : new DomainError('notFound', `there is no delivery ${id}`);
+      ? new DomainError('delivery.notParked', msg('delivery.notParked'))
+      : new DomainError('notFound', msg('delivery.notFound', { id }));
   });
 };
 

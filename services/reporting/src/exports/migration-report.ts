@@ -1,5 +1,7 @@
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
@@ -9,7 +11,7 @@ import type { ReportingStore } from '../ports.ts';
 import { type FileDeps, type ReportFormat, sendReport } from './report-file.ts';
 
 const query = z.strictObject({
-  run: z.string().regex(/^M-\d{1,12}$/, 'use the number of a run: M-1001'),
+  run: z.string().regex(/^M-\d{1,12}$/, rule('migration.numberFormat')),
   lang: z.enum(locales).default('zh-CN'),
 });
 
@@ -23,7 +25,7 @@ export const migrationReport =
     if (!asked.success) throw invalid(faultsOf(asked.error));
     const { run, lang } = asked.data;
     const stored = await deps.store.migrationReports.read(c.var.scope, run);
-    if (!stored) throw new DomainError('notFound', `there is no migration ${run}`);
+    if (!stored) throw new DomainError('notFound', msg('migration.notFound', { no: run }));
     const { text, hash, sealedAt, report } = stored;
     const sealed = sealedAt === undefined ? {} : { sealedAt: new Date(sealedAt).toISOString() };
     const { customer, ledger } = report;

@@ -1,6 +1,7 @@
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
 import type { ReportingStore } from '../ports.ts';
 
@@ -11,6 +12,6 @@ export const loadQuarterly = async (
   key: ReportInput,
 ): Promise<StoredQuarterlyReport> => {
   const stored = await quarterlyReports.read(scope, key);
-  if (!stored) throw new DomainError('notFound', `there is no contract ${key.contract}`);
+  if (!stored) throw new DomainError('notFound', msg('contract.notFound', { contract: key.contract }));
   return stored;
 };

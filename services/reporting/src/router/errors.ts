@@ -1,4 +1,6 @@
 import { DomainError, type ErrorCode, type FieldFault, httpStatus } from '@perennial/domain/errors';
+import { messageOfIssue, pointer } from '@perennial/domain/input/faults';
+import { msg } from '@perennial/messages/message';
 import { TRPCError } from '@trpc/server';
 import { ZodError } from 'zod';
 
@@ -19,19 +21,21 @@ const trpcCode = {
 } as const satisfies Record<Status, TRPCError['code']>;
 
 const faults = (error: ZodError): FieldFault[] =>
-  error.issues.map(({ path, code, message }) => ({
-    path: `/${path.map((part) => String(part).replaceAll('~', '~0').replaceAll('/', '~1')).join('/')}`,
-    code,
-    message,
+  error.issues.map((issue) => ({
+    path: pointer(issue.path) || '/',
+    code: issue.code,
+    ...messageOfIssue(issue),
   }));
 
-/** The house's errors with their own statuses; input that does not fit its schema is a 422 with the fields named. */
+/** Gives a `DomainError` its own status. Input that fails its schema becomes a 422 that names the fields. */
 export const toTrpcError = (error: TRPCError): TRPCError => {
   const { cause } = error;
   if (cause instanceof DomainError)
     return new TRPCError({ code: trpcCode[httpStatus[cause.code]], message: cause.message, cause });
   if (error.code === 'BAD_REQUEST' && cause instanceof ZodError) {
-    const invalid = new DomainError('request.invalid', 'the input is not valid', { errors: faults(cause) });
+    const invalid = new DomainError('request.invalid', msg('request.invalidInput'), {
+      errors: faults(cause),
+    });
     return new TRPCError({ code: 'UNPROCESSABLE_CONTENT', message: invalid.message, cause: invalid });
   }
   return error;

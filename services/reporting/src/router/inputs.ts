@@ -1,14 +1,16 @@
 /** Inputs of the procedures. Unknown fields are refused; instants are ISO-8601 with an offset. */
 import { cuts } from '@perennial/domain/attainment/rules';
 import { periodName } from '@perennial/domain/attainment/schema';
+import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { clockNames, clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 
 const instant = z.iso
-  .datetime({ offset: true, message: 'use ISO-8601 with an offset, e.g. 2026-01-05T09:00:00+08:00' })
+  .datetime({ offset: true, ...rule('input.timestamp') })
   .transform((iso) => Date.parse(iso));
 const cursor = z.string().min(1).max(500);
 const limit = z.int().min(1).max(200).default(50);
@@ -60,7 +62,7 @@ const range = {
 };
 /** An instant that is none has its own fault already. */
 const ascending = (r: { from: number; to: number }) => !(r.from >= r.to);
-const notAscending = { path: ['to'], message: 'must be later than `from`' };
+const notAscending = { path: ['to'], ...msg('input.afterFrom', { from: 'from' }) };
 
 export const attainmentInput = z
   .strictObject({ ...range, level: z.enum(levels).optional() })

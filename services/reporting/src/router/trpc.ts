@@ -2,13 +2,17 @@ import { may, refusalOf } from '@perennial/domain/access/policy';
 import type { Procedure } from '@perennial/domain/access/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import type { Locale } from '@perennial/messages/translate';
 import type { Admission } from '@perennial/service-kit/may-guard';
+import { toProblem } from '@perennial/service-kit/problem';
 import { initTRPC, TRPCError } from '@trpc/server';
 import type { ReportingStore } from '../ports.ts';
 import { toTrpcError } from './errors.ts';
 
 export type ReportingContext = {
   scope: Scope;
+  locale: Locale;
   store: ReportingStore;
   now: () => number;
   /** Fires when the process is about to stop: open subscriptions end. */
@@ -28,17 +32,28 @@ const t = initTRPC
     errorFormatter: ({ shape, error, ctx }) => {
       const known = error.cause instanceof DomainError ? error.cause : undefined;
       const leaks = known === undefined && error.code === 'INTERNAL_SERVER_ERROR';
+      const requestId = ctx?.scope.requestId;
+      // The text of an unexpected error goes to the log, never to the caller.
+      const shown = leaks
+        ? new DomainError('internal', msg('request.internal', { requestId: requestId ?? '-' }))
+        : known;
+      const problem = shown && toProblem(shown, requestId ?? '', ctx?.locale);
       return {
         ...shape,
-        // An error nobody planned for tells its story in the log, not to the caller.
-        message: leaks ? 'something went wrong here; quote the request id' : shape.message,
+        message: problem?.detail ?? shape.message,
         data: {
           code: shape.data.code,
           httpStatus: shape.data.httpStatus,
           path: shape.data.path ?? null,
-          problem: known?.code ?? (leaks ? 'internal' : null),
-          requestId: ctx?.scope.requestId ?? null,
+          problem: shown?.code ?? null,
+          requestId: requestId ?? null,
           ...known?.details,
+          ...(problem && {
+            title: problem.title,
+            messageCode: problem.messageCode,
+            messageParams: problem.messageParams,
+            errors: problem.errors,
+          }),
         },
       };
     },
@@ -62,10 +77,6 @@ export const procedureFor = (name: Procedure) =>
         const scope = await ctx.admit(ctx.scope, { action: name, route: `TRPC ${path}` });
         return next({ ctx: { scope } });
       }
-      const message = refusalOf(ctx.scope, name);
-      throw new TRPCError({
-        code: 'FORBIDDEN',
-        message,
-        cause: new DomainError('auth.forbidden', message),
-      });
+      const cause = new DomainError('auth.forbidden', refusalOf(ctx.scope, name));
+      throw new TRPCError({ code: 'FORBIDDEN', message: cause.message, cause });
     });

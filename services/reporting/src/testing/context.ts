@@ -5,6 +5,7 @@ import { noon } from './tickets.ts';
 
 /** What a procedure is called with, half an hour after noon. */
 export const contextOf = (scope: Scope, store: ReportingStore): ReportingContext => ({
+  locale: 'en',
   scope,
   store,
   now: () => noon + 1_800_000,

@@ -1,35 +1,35 @@
 /** Whether a command is legal now, and if not, what the caller can do about it. Sync, so that validators can reject. */
-import { refusals } from '@perennial/domain/approval/rules';
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import { legalFrom, nextCommands, requestKinds } from '@perennial/domain/ticket/rules';
+import { type Message, msg } from '@perennial/messages/plain';
 import { signedUnder } from './approval-due.ts';
 import { clockNamed, isLive, openDuties } from './clocks.ts';
 import type { TicketState } from './state.ts';
 
-export type Refusal = { code: ErrorCode; message: string; details: ErrorDetails };
+export type Refusal = Message & { code: ErrorCode; details: ErrorDetails };
 
-const invalid = (path: string, code: string, message: string): Refusal => ({
+const invalid = (path: string, code: string, message: Message): Refusal => ({
   code: 'request.invalid',
-  message,
-  details: { errors: [{ path, code, message }] },
+  ...message,
+  details: { errors: [{ path, code, ...message }] },
 });
 
-const illegal = ({ record }: TicketState, message: string): Refusal => ({
+const illegal = ({ record }: TicketState, message: Message): Refusal => ({
   code: 'ticket.illegalTransition',
-  message,
+  ...message,
   details: { allowed: nextCommands(record) },
 });
 
-const missing = ({ record }: TicketState, what: string[], message: string): Refusal => ({
+const missing = ({ record }: TicketState, what: string[], message: Message): Refusal => ({
   code: 'ticket.missing',
-  message,
+  ...message,
   details: { missing: what, allowed: nextCommands(record) },
 });
 
 /** Entries of work a ticket carries along. */
-const mostWork = 200;
+const maxWorkEntries = 200;
 
 const attachable = ({ terms, record }: TicketState): string[] =>
   terms.levels[record.level].clocks.filter((p) => p.startsOn === 'attached').map((p) => p.name);
@@ -42,18 +42,18 @@ const overDuties = (state: TicketState): Refusal | undefined => {
     : missing(
         state,
         duties.map((name) => `clock ${name}`),
-        `the period ${duties.join(', ')} still runs: end it with stop-clock once the report is made`,
+        msg('ticket.dutiesOpen', { clock: duties }),
       );
 };
 
 /** Four eyes are of persons: a key that acts for nobody has none. */
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
-const nobody = (does: string): Refusal => ({
+const personRequired: Refusal = {
   code: 'auth.forbidden',
-  message: `a fix that is approved by signatures a person ${does}: sign in, or use a key that names its person`,
+  ...msg('ticket.personRequired'),
   details: {},
-});
+};
 
 /** What the single commands ask beyond the state. */
 const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
@@ -62,97 +62,78 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
     case 'acknowledge':
       return record.milestones.acknowledgedAt === undefined
         ? undefined
-        : illegal(state, 'the ticket is acknowledged already; respond with a plan next');
+        : illegal(state, msg('ticket.acknowledged'));
     case 'triage': {
       const { class: class_, requestKind, level, levelReason } = command.body;
       if (class_ === undefined && (record.type === 'incident' || record.type === 'alert'))
-        return invalid(
-          '/class',
-          'required',
-          `a ticket of type ${record.type} needs its class: configuration, data, interface or code`,
-        );
+        return invalid('/class', 'required', msg('ticket.classRequired', { ticketType: record.type }));
       if (record.type === 'request' && (requestKind ?? record.requestKind) === undefined)
         return invalid(
           '/requestKind',
           'required',
-          `a service request needs its kind: ${requestKinds.join(', ')}`,
+          msg('ticket.requestKindRequired', { category: requestKinds }),
         );
       return level !== undefined && level !== record.level && levelReason === undefined
-        ? invalid('/levelReason', 'required', `say why the level changes from ${record.level} to ${level}`)
+        ? invalid(
+            '/levelReason',
+            'required',
+            msg('ticket.levelReasonRequired', { from: record.level, to: level }),
+          )
         : undefined;
     }
     case 'priority':
       return command.body.level === record.level
-        ? invalid('/level', 'unchanged', `the ticket is ${record.level} already`)
+        ? invalid('/level', 'unchanged', msg('ticket.levelUnchanged', { level: record.level }))
         : undefined;
     case 'propose-fix': {
-      if (signedUnder(state) !== undefined && !isPerson(command.actor)) return nobody('proposes');
+      if (signedUnder(state) !== undefined && !isPerson(command.actor)) return personRequired;
       const { rollback } = command.body;
       const steps = record.context.rollbackSteps;
       if (!rollback || !('step' in rollback) || steps.includes(rollback.step)) return undefined;
-      const offered =
+      const { step } = rollback;
+      const message =
         steps.length > 0
-          ? `one of ${steps.join(', ')}`
-          : 'instructions (the module offers no automated step)';
-      return invalid(
-        '/rollback/step',
-        'unknown',
-        `the module has no rollback step ${rollback.step}: use ${offered}`,
-      );
+          ? msg('ticket.unknownRollbackStep', { step, steps })
+          : msg('ticket.noRollbackSteps', { step });
+      return invalid('/rollback/step', 'unknown', message);
     }
     case 'approve':
       if (record.pendingApproval?.no !== undefined)
-        return illegal(
-          state,
-          `this fix is approved by signatures: sign approval ${record.pendingApproval.no}, POST /v1/approvals/${record.pendingApproval.no}/challenge and then .../sign`,
-        );
+        return illegal(state, msg('ticket.signaturesRequired', { no: record.pendingApproval.no }));
       return command.actor.role === 'lead'
         ? undefined
-        : { code: 'auth.forbidden', message: 'only the lead role approves a fix', details: {} };
+        : { code: 'auth.forbidden', ...msg('ticket.leadApproves'), details: {} };
     case 'verify':
-      if (record.pendingRollback)
-        return illegal(state, 'a rollback has to be confirmed first: POST rollback {"note"}');
-      if (record.fix?.approval && !isPerson(command.actor)) return nobody('verifies');
+      if (record.pendingRollback) return illegal(state, msg('ticket.confirmRollback'));
+      if (record.fix?.approval && !isPerson(command.actor)) return personRequired;
       if (record.fix?.approval?.mayNotExecute.includes(command.actor.id)) {
-        const message = refusals['person.executor'];
+        const message = msg('ticket.verifierInvolved');
         return {
           code: 'approval.refused',
-          message: `${message}; let somebody else verify`,
-          details: { errors: [{ path: '', code: 'person.executor', message }] },
+          ...message,
+          details: { errors: [{ path: '', code: 'person.executor', ...message }] },
         };
       }
       return state.wanted.rollback
-        ? illegal(state, `the automated rollback ${state.wanted.rollback.step} is running; wait for its end`)
+        ? illegal(state, msg('ticket.rollbackRunning', { step: state.wanted.rollback.step }))
         : undefined;
     case 'rollback':
-      return record.pendingRollback ? undefined : illegal(state, 'no rollback is waiting to be confirmed');
+      return record.pendingRollback ? undefined : illegal(state, msg('ticket.noRollbackPending'));
     case 'accept':
-      if (record.milestones.acceptedAt !== undefined)
-        return illegal(
-          state,
-          'the solution is already accepted; staff close the ticket with its change record',
-        );
+      if (record.milestones.acceptedAt !== undefined) return illegal(state, msg('ticket.alreadyAccepted'));
       return record.changeRecord ? overDuties(state) : undefined;
     case 'mark-read':
-      return record.unreadSince === undefined
-        ? illegal(state, 'the ticket has no unread message')
-        : undefined;
+      return record.unreadSince === undefined ? illegal(state, msg('ticket.noUnread')) : undefined;
     case 'close':
       return (command.body.changeRecord ?? record.changeRecord)
         ? overDuties(state)
-        : missing(
-            state,
-            ['changeRecord'],
-            'give a change record {what, impact, prevention} or {noChange: why}',
-          );
+        : missing(state, ['changeRecord'], msg('ticket.changeRecordRequired'));
     case 'alert-ended':
-      return record.type === 'alert'
-        ? undefined
-        : illegal(state, 'only a ticket of type alert can note its end');
+      return record.type === 'alert' ? undefined : illegal(state, msg('ticket.notAlert'));
     case 'attach-clock': {
       const { clock: name } = command.body;
       const known = clockNamed(state, name);
-      if (known && isLive(known)) return illegal(state, `the clock ${name} runs already`);
+      if (known && isLive(known)) return illegal(state, msg('ticket.clockRunning', { clock: name }));
       const offered = attachable(state);
       return offered.includes(name)
         ? undefined
@@ -160,8 +141,8 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
             '/clock',
             'unknown',
             offered.length > 0
-              ? `the contract lets ${offered.join(', ')} be attached at ${record.level}`
-              : `the contract has no clock to attach at ${record.level}`,
+              ? msg('ticket.attachableClocks', { level: record.level, clock: offered })
+              : msg('ticket.noAttachableClock', { level: record.level }),
           );
     }
     case 'stop-clock': {
@@ -172,14 +153,14 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
         : invalid(
             '/clock',
             'unknown',
-            `no clock ${name} can be stopped by hand now; ${running.join(', ') || 'none'} can`,
+            msg('ticket.clockNotStoppable', { name, clock: running.length > 0 ? running : msg('list.none') }),
           );
     }
     case 'log-work':
-      if (command.body.to > command.receivedAt) return invalid('/to', 'future', 'log work after it was done');
-      return (record.work?.length ?? 0) < mostWork
+      if (command.body.to > command.receivedAt) return invalid('/to', 'future', msg('ticket.workInFuture'));
+      return (record.work?.length ?? 0) < maxWorkEntries
         ? undefined
-        : invalid('/from', 'tooMany', `a ticket keeps ${mostWork} entries of work; sum them up`);
+        : invalid('/from', 'tooMany', msg('ticket.tooMuchWork', { max: maxWorkEntries }));
     case 'retarget':
     case 'assign':
     case 'respond':
@@ -201,11 +182,11 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
   if (record.milestones.archivedAt !== undefined)
     return {
       code: 'ticket.archived',
-      message: 'the ticket is archived; open a new one',
+      ...msg('ticket.archived'),
       details: { allowed: [] },
     };
   if (!legalFrom[command.name].includes(record.state))
-    return illegal(state, `${command.name} is not possible while the ticket is ${record.state}`);
+    return illegal(state, msg('ticket.notAllowedNow', { command: command.name, ticketState: record.state }));
   return ofCommand(state, command);
 };
 

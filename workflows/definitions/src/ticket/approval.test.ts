@@ -72,7 +72,7 @@ test('the command `approve` is refused, also to the lead, and says what to do in
   const game = proposed();
   const refusal = game.say('approve', { verdict: 'approve', reason: 'fine' }, opening + 5, { actor: lead });
   expect(refusal?.code).toBe('ticket.illegalTransition');
-  expect(refusal?.message).toContain(`sign approval ${no}`);
+  expect(refusal?.message).toContain(`Sign approval ${no}`);
   expect(refusal?.details.allowed).toEqual(game.record().next);
 });
 
@@ -109,7 +109,7 @@ test('a key that acts for nobody neither proposes nor verifies what is signed; w
   expect(approved().say('verify', checks, opening + 7, { actor: key })?.code).toBe('auth.forbidden');
   const game = proposed();
   decide(game, outcome('rejected'));
-  expect(game.say('propose-fix', fix, opening + 7, { actor: key })?.message).toContain('sign in');
+  expect(game.say('propose-fix', fix, opening + 7, { actor: key })?.message).toContain('Sign in');
   expect(game.record().state).toBe('in-progress');
   const bare = proposed({ terms: someTerms() });
   expect(bare.say('verify', checks, opening + 7, { actor: key })).toBeUndefined();

@@ -82,10 +82,10 @@ test('what show reads is what a contract file becomes', () => {
 });
 
 test('a contract of another customer is 4', async () => {
-  api.reply({ status: 404, body: { code: 'notFound', detail: 'there is no contract bohai' } });
+  api.reply({ status: 404, body: { code: 'notFound', detail: 'Contract bohai does not exist.' } });
   const { code, err } = await perennial('contract', 'show', 'bohai');
   expect(code).toBe(4);
-  expect(err).toContain('there is no contract bohai (notFound)');
+  expect(err).toContain('Contract bohai (notFound) does not exist.');
 });
 
 test('list shows the newest version of each with its fee', async () => {

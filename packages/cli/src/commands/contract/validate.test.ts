@@ -88,7 +88,7 @@ test('with --json the faults are JSON', async () => {
   expect(errors).toContainEqual({
     path: '/from',
     code: 'invalid_format',
-    message: 'use a date that exists, as YYYY-MM-DD',
+    message: 'Use a valid date in the format YYYY-MM-DD.',
     line: 3,
   });
 });

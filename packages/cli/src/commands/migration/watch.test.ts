@@ -80,9 +80,12 @@ test('--json prints each event as it came, --once how far it is', async () => {
 });
 
 test('a run that is not there is 4', async () => {
-  api.reply({ status: 404, body: { code: 'notFound', detail: 'there is no migration M-1', status: 404 } });
+  api.reply({
+    status: 404,
+    body: { code: 'notFound', detail: 'Migration M-1 does not exist.', status: 404 },
+  });
   expect(await watch([])).toMatchObject({
     code: 4,
-    err: expect.stringContaining('there is no migration M-1'),
+    err: expect.stringContaining('Migration M-1 does not exist.'),
   });
 });

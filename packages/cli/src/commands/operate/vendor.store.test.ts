@@ -162,8 +162,8 @@ test('recovery replaces an unused invitation, and appoints somebody new only whe
   const second = await recover('unused');
   expect([await accept(first.invitation), await accept(second.invitation)]).toEqual([401, 200]);
   const adminEmail = 'new@unused.example';
-  await expect(recover('unused', { adminEmail })).rejects.toThrow('its administrators: zhang@unused.example');
-  await expect(recover('nobody')).rejects.toThrow('Vendor nobody does not exist');
+  await expect(recover('unused', { adminEmail })).rejects.toThrow('Its administrators: zhang@unused.example');
+  await expect(recover('nobody')).rejects.toThrow('Vendor nobody does not exist.');
   await world.addLogin('chen.jie', 'staff@north.example');
   for (const vendor of ['north', 'unused'])
     await expect(recover(vendor, { adminEmail: 'staff@north.example' })).rejects.toThrow(
@@ -188,5 +188,5 @@ test('a revoked administrator is recovered only while the vendor has no other on
   expect((await actions('revoked')).filter((action) => action === 'role.granted')).toHaveLength(2);
   await recover('revoked', { adminEmail: 'new@revoked.example', adminName: '李娜' });
   await revoke();
-  await expect(recover('revoked')).rejects.toThrow('its administrators: new@revoked.example');
+  await expect(recover('revoked')).rejects.toThrow('Its administrators: new@revoked.example');
 });

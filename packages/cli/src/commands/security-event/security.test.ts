@@ -59,5 +59,5 @@ test('whoever it is about is told so', async () => {
   api.reply({ status: 403, body: { code: 'auth.forbidden', detail: 'the event is about you' } });
   const { code, err } = await perennial('security', 'review', 'x', '--reason', 'fine');
   expect(code).toBe(3);
-  expect(err).toContain('the event is about you');
+  expect(err).toContain('This event is about you, so someone else must review it.');
 });

@@ -166,10 +166,13 @@ test('a period that is none is named', async () => {
 });
 
 test('a refused file is told with its problem document', async () => {
-  api.reply(answered(report), { status: 404, body: { code: 'notFound', detail: 'there is no contract x' } });
+  api.reply(answered(report), {
+    status: 404,
+    body: { code: 'notFound', detail: 'Contract x does not exist.' },
+  });
   const { code, err } = await perennial(...argv, '--xlsx', 'x.xlsx');
   expect(code).toBe(4);
-  expect(err).toContain('there is no contract x (notFound)');
+  expect(err).toContain('Contract x (notFound) does not exist.');
 });
 
 test.each([[['sla', 'report', '--period', '2026']], [['sla', 'report', '--contract', 'acme-service']]])(

@@ -33,7 +33,7 @@ test.each<[string, object, RegExp]>([
   [
     'a date that does not exist',
     { makeUpDays: [{ date: '2027-02-29' }] },
-    /^\/makeUpDays\/0\/date .*date that exists/,
+    /\/makeUpDays\/0\/date date: Use a valid date in the format YYYY-MM-DD\./,
   ],
   [
     'a holiday given twice',

@@ -97,5 +97,5 @@ test('a calendar says which notices its dates come from', () => {
 });
 
 test('a set no year is known of is refused, not left out', () => {
-  expect(() => resolveHolidaySets(aFile(), [])).toThrow(/holiday set cn is known: import one first/);
+  expect(() => resolveHolidaySets(aFile(), [])).toThrow(/The holiday set cn has no years\./);
 });

@@ -1,4 +1,6 @@
 /** Merges the years of the holiday sets a calendar names into its own dates. */
+
+import { msg } from '@perennial/messages/message';
 import { DomainError } from '../../errors.ts';
 import { ownSpec } from '../normalize.ts';
 import type { Calendar, CalendarSpec, HolidaySetYear, SpecialDay, Window } from '../rules.ts';
@@ -13,11 +15,7 @@ const latest = (sets: readonly HolidaySetYear[], file: CalendarFile): HolidaySet
   }
   const wanted = file.holidaySets.map(({ set }) => {
     const found = [...years.values()].filter((one) => one.set === set);
-    if (found.length === 0)
-      throw new DomainError(
-        'request.invalid',
-        `no year of the holiday set ${set} is known: import one first`,
-      );
+    if (found.length === 0) throw new DomainError('request.invalid', msg('calendar.noHolidayYears', { set }));
     return found.sort((a, b) => a.year - b.year);
   });
   return wanted.flat();

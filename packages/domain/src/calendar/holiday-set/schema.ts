@@ -1,14 +1,15 @@
 /** A year's holiday set as data files hold it. What spans several fields is in check.ts. */
 import { z } from 'zod';
+import { rule } from '../../input/rule.ts';
 import { webUrl } from '../../input/web-url.ts';
 import { dayOf } from '../dates.ts';
 import { holidaySets } from '../rules.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
 
-export const existingDate = z.string('use a date, YYYY-MM-DD').refine((date) => dayOf(date) !== undefined, {
+export const existingDate = z.string(rule('input.date')).refine((date) => dayOf(date) !== undefined, {
   params: { code: 'date' },
-  message: 'use a date that exists, as YYYY-MM-DD',
+  ...rule('input.date'),
 });
 
 export const holidaySource = z.strictObject({

@@ -12,7 +12,7 @@ test.each([
   [4, `${at}/target`, 'with its unit'],
   [{ workingDays: 0 }, `${at}/target/workingDays`, 'at least 1'],
   [{ workingDays: -2 }, `${at}/target/workingDays`, 'at least 1'],
-  [{ workingDay: 1 }, `${at}/target/workingDays`, 'is missing'],
+  [{ workingDay: 1 }, `${at}/target/workingDays`, 'This field is required.'],
   [{ ms: 0 }, `${at}/target/ms`, 'greater than 0'],
   [{ workingDays: 1.5 }, `${at}/target/workingDays`, 'whole number'],
 ])('the target %j is refused where it stands, with the remedy', (target, path, remedy) => {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { timeZone } from '../../calendar/time-zone.ts';
+import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 
 const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$|^24:00$/, 'use HH:MM, 00:00 to 24:00');
@@ -16,7 +17,7 @@ export const hours = z.union(
         z.strictObject({ kind: z.literal('24x7') }),
         z
           .strictObject({ kind: z.literal('weekdays'), tz: timeZone, from: wallTime, to: wallTime })
-          .refine((h) => h.from < h.to, { path: ['to'], message: 'must be later than `from`' }),
+          .refine((h) => h.from < h.to, { path: ['to'], ...rule('input.afterFrom', { from: 'from' }) }),
         z.strictObject({ kind: z.literal('calendar'), id: registerId, version: version.optional() }),
       ],
       { error: 'write hours: 24x7 or hours: { calendar: <id> }; kinds are 24x7, weekdays and calendar' },

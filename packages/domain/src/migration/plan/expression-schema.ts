@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { timeZone } from '../../calendar/time-zone.ts';
 import { closed } from '../../input/closed.ts';
 import { oneOf } from '../../input/one-of.ts';
+import { rule } from '../../input/rule.ts';
 import { compileDateFormat } from '../expression/date-format.ts';
 import { compilePattern } from '../expression/pattern.ts';
 import { type Condition, checks, type Expression } from './rules.ts';
@@ -19,7 +20,7 @@ const literal = z.string('write the value as text, in quotes').max(10_000);
 const compiled = (most: number, code: string, faultIn: (text: string) => string | undefined) =>
   z
     .string('write it as text, in quotes')
-    .min(1, 'must not be empty')
+    .min(1, rule('input.notEmpty'))
     .max(most)
     .superRefine((text, ctx) => {
       const message = faultIn(text);

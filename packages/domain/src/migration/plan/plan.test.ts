@@ -97,7 +97,7 @@ const inTable = (over: object) => ({ ...aPlan(), tables: [{ ...items(), ...over 
 const inValue = (value: unknown) => inTable({ columns: [{ to: 'id', value }] });
 
 test.each([
-  ['a field with a slip', { ...aPlan(), aprovals: {} }, '/aprovals', 'unknown', 'did you mean "approvals"?'],
+  ['a field with a slip', { ...aPlan(), aprovals: {} }, '/aprovals', 'unknown', 'Did you mean "approvals"?'],
   ['a field of a table', inTable({ upsertkey: ['id'] }), '/tables/0/upsertkey', 'unknown', '"upsertKey"'],
   ['a form of value', inValue({ lokup: {} }), '/tables/0/columns/0/value/lokup', 'unknown', '"lookup"'],
   [
@@ -200,7 +200,7 @@ test.each([
     { ...aPlan(), source: { kind: 'files', connection: 'env:DIR', schema: 'x' } },
     '/source/schema',
     'unknown',
-    'unknown field',
+    'Unknown field',
   ],
   ['no tables', { ...aPlan(), tables: [] }, '/tables', 'too_small', 'at least one table'],
   [

@@ -5,6 +5,7 @@ import { phasePlan } from '../../flow/phase-plan/schema.ts';
 import { closed } from '../../input/closed.ts';
 import { milliseconds } from '../../input/milliseconds.ts';
 import { oneOf } from '../../input/one-of.ts';
+import { rule } from '../../input/rule.ts';
 import { webUrl } from '../../input/web-url.ts';
 import { registerId } from '../../register/schema.ts';
 import { upgradePhases } from '../run/phases/rules.ts';
@@ -122,7 +123,5 @@ export const upgradePlanFile = closed({
   stages: z.partialRecord(z.enum(siteStages), closed({ plannedMs: milliseconds })).optional(),
   approvals: closed({ plan: policy.optional(), passFreeze: policy.optional() }).optional(),
   noticeMs: milliseconds.optional(),
-  startAt: z.iso
-    .datetime({ offset: true, error: 'use ISO-8601 with an offset: 2026-02-01T22:00:00+08:00' })
-    .optional(),
+  startAt: z.iso.datetime({ offset: true, ...rule('input.timestamp') }).optional(),
 });

@@ -143,7 +143,11 @@ describe('to know the hash of a file is not to own it', () => {
     const first = await open('bohai', 'bohai-tianjin', [sha256]);
     expect(first.status).toBe(422);
     expect(first.json.errors).toEqual([
-      { path: '/attachments/0', code: 'unknown', message: 'upload it first: POST /v1/attachments' },
+      {
+        path: '/attachments/0',
+        code: 'unknown',
+        message: 'Upload the attachment first: POST /v1/attachments',
+      },
     ]);
     const second = await open('bohai', 'bohai-tianjin', [mine, sha256]);
     expect(second.json.errors.map((e) => e.path)).toEqual(['/attachments/1']);

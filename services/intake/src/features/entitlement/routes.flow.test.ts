@@ -48,7 +48,7 @@ test('of requests at once one gets the last unit, the others are told what is le
   const answers = await Promise.all(Array.from({ length: 4 }, () => open(asks('report'))));
   expect(answers.map((a) => a.status).toSorted()).toEqual([201, 409, 409, 409]);
   const { json } = answers.find((a) => a.status === 409) ?? { json: undefined };
-  expect(json).toMatchObject({ code: 'entitlement.exhausted', title: 'Nothing is left of this service' });
+  expect(json).toMatchObject({ code: 'entitlement.exhausted', title: 'Entitlement used up' });
   expect(json?.detail).toMatch(/^of reports 0 of 1 are left in 2026-01: close or cancel tickets/);
   expect(json?.detail).toContain('GET /v1/contracts/acme-2026/entitlements');
   expect(await useOf('reports')).toEqual({
@@ -114,9 +114,7 @@ describe('where the clause wants an approval', () => {
       const { status, json } = await open(asks('advice'), caller);
       expect([status, json.code, json.errors]).toMatchObject([409, 'approval.needed', [{ path: '/type' }]]);
       expect(json).toMatchObject({ missing: [first] });
-      expect(json.detail).toContain(
-        `approval ${first} has been asked for; send this again once it is signed`,
-      );
+      expect(json.detail).toContain(`Send this again once it is signed (\`perennial approve ${first}\`).`);
     }
     expect((await world.as('agent', 'GET', '/v1/tickets?limit=200')).json.items).toHaveLength(before);
     expect((await world.as('acme', 'GET', `/v1/approvals/${first}`)).json).toMatchObject({

@@ -221,7 +221,7 @@ test('what has to be handed over is named before and when asked', async () => {
     [{ id: 'night', name: 'Night', lead: id, members: [] }],
     undefined,
   );
-  const named = { code: 'group.lead', message: expect.stringContaining('name another lead') };
+  const named = { code: 'group.lead', message: expect.stringContaining('Name another lead') };
   expect((await read(id)).json).toMatchObject({ obstacles: [{ ...named, subject: 'groups/night' }] });
   expect(await post(id, '', adm)).toMatchObject({
     status: 409,

@@ -126,7 +126,9 @@ test.each([
   expect(first.status).toBe(201);
   const refused = await grant(id, wanted);
   expect(refused).toMatchObject({ status: 409, json: { code: 'identity.conflict' } });
-  expect(refused.json.detail).toContain(`holds ${held}, which excludes ${wanted}`);
+  expect(refused.json.detail).toContain(
+    `has the role ${held}, which cannot be combined with ${wanted} (separation of duties).`,
+  );
   await post(`/v1/people/${id}/roles/${first.json.id}/revoke`, { reason: 'moved on' });
   expect((await grant(id, wanted)).status).toBe(201);
 });

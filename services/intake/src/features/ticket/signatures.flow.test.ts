@@ -74,7 +74,7 @@ test('a proposed fix waits for signatures, and the ticket says whose, from the f
 test('the command `approve` is a 409 that says what to sign, also for the lead', async () => {
   const { status, json } = await say('approve', { verdict: 'approve', reason: 'fine' }, 'lead');
   expect([status, json.code]).toEqual([409, 'ticket.illegalTransition']);
-  expect(json.detail).toContain(`sign approval ${approvalNo}, POST /v1/approvals/${approvalNo}/challenge`);
+  expect(json.detail).toContain(`Sign approval ${approvalNo} (\`perennial approve ${approvalNo}\`).`);
   const allowed = (json as { allowed?: string[] }).allowed ?? [];
   expect(allowed).toContain('cancel');
   expect(allowed).not.toContain('approve');

@@ -2,15 +2,10 @@
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { commandNames } from '@perennial/domain/ticket/rules';
-import {
-  ApplicationFailure,
-  defineQuery,
-  defineSignal,
-  defineUpdate,
-  patched,
-  setHandler,
-} from '@temporalio/workflow';
+import { messageOf } from '@perennial/messages/plain';
+import { defineQuery, defineSignal, defineUpdate, patched, setHandler } from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../../approval/contract.ts';
+import { refusalFailure } from '../../flow/refusal.ts';
 import { requireTarget } from '../../flow/require-target.ts';
 import { applied, refusal } from '../allow.ts';
 import { type CommandResult, recordQuery, reflushSignal } from '../contract.ts';
@@ -19,7 +14,7 @@ import type { Machine } from './machine.ts';
 const validate = ({ state }: Machine, command: AnyEnvelope): void => {
   requireTarget(state.record, command);
   const refused = applied(state, command) ? undefined : refusal(state, command);
-  if (refused) throw ApplicationFailure.nonRetryable(refused.message, refused.code, refused.details);
+  if (refused) throw refusalFailure(refused.code, messageOf(refused), refused.details);
 };
 
 /** Returns once the store has the command's events, so that the caller reads its own write. */

@@ -1,0 +1,13 @@
+export const auditGrant = {
+  'auditGrant.expired':
+    'Your audit grant has expired. Ask an administrator or security administrator for a new one.',
+  'auditGrant.revoked':
+    'Your audit grant was revoked. Ask an administrator or security administrator for a new one.',
+  'auditGrant.required':
+    'An auditor needs an active grant. Ask an administrator or security administrator for one (POST /v1/audit-grants).',
+  'auditGrant.scope':
+    'Your audit grant does not cover {scope}. Ask an administrator or security administrator for one that does.',
+  'auditGrant.self': 'You cannot grant audit access to yourself. Ask another administrator.',
+  'auditGrant.expiry': 'Must be in the future, and at most a year ahead.',
+  'auditGrant.scopesRequired': 'Choose read, export or both.',
+} as const;

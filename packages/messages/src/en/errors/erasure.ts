@@ -1,0 +1,17 @@
+export const erasure = {
+  'erasure.handOver': '{person} must first hand over: {subjects}.',
+  'erasure.notRequested':
+    'Nobody has requested the erasure of {person}. Request it first: POST /v1/people/{person}/erase',
+  'erasure.notWaiting': 'The erasure of {person} is {phase} and needs no confirmation.',
+  'erasure.alreadyRequested': 'The erasure of {person} is already {phase}.',
+  'erasure.assignee': 'Ticket {no} is assigned to {person}. Assign it to someone else.',
+  'erasure.openApproval':
+    'Approval {no} is open and names {person}. Have it signed, or rejected and requested again by someone else.',
+  'erasure.groupLead': 'Group {id} escalates to {person}. Name another lead.',
+  'erasure.onlyManager': '{person} is the only manager of {id}. Name another one.',
+  'erasure.onlyOnCall': 'Nobody else is on call in rota {id}. Add another person.',
+  'erasure.counterpart':
+    'Contract {id} names {person} as a counterpart. Apply a version that names someone else.',
+  'erasure.final':
+    'The data of {person} was erased, which cannot be undone. Use another ID for a new person.',
+} as const;

@@ -1,0 +1,3 @@
+export const oversight = {
+  'oversight.involved': 'You worked on ticket {ticket}, so someone else must review it.',
+} as const;

@@ -1,0 +1,3 @@
+export const person = {
+  'person.notFound': 'Person {person} does not exist.',
+} as const;

@@ -1,0 +1,4 @@
+export const securityEvent = {
+  'securityEvent.aboutYou': 'This event is about you, so someone else must review it.',
+  'securityEvent.reviewed': '{by} has already reviewed this event. Nothing was changed.',
+} as const;

@@ -1,0 +1,3 @@
+export const list = {
+  'list.none': 'none',
+} as const;

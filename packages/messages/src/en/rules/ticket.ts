@@ -1,0 +1,35 @@
+export const ticket = {
+  'ticket.archived': 'The ticket is archived. Open a new ticket.',
+  'ticket.dutiesOpen':
+    'These clocks are still running: {clock}. Stop them with stop-clock once the report is filed.',
+  'ticket.personRequired':
+    'A fix that needs signatures must be proposed and verified by a person. Sign in, or use a personal API key.',
+  'ticket.acknowledged': 'The ticket is already acknowledged. Respond with a plan next.',
+  'ticket.classRequired':
+    'A ticket of type {ticketType} needs a class: configuration, data, interface or code.',
+  'ticket.requestKindRequired': 'A service request needs a kind: {category}.',
+  'ticket.levelReasonRequired': 'Give a reason for changing the level from {from} to {to}.',
+  'ticket.levelUnchanged': 'The ticket is already at level {level}.',
+  'ticket.unknownRollbackStep': 'The module has no rollback step {step}. Use one of: {steps}.',
+  'ticket.noRollbackSteps':
+    'The module has no automated rollback steps, so {step} cannot be used. Give instructions instead.',
+  'ticket.signaturesRequired': 'This fix needs signatures. Sign approval {no} (`perennial approve {no}`).',
+  'ticket.leadApproves': 'Only a lead can approve a fix.',
+  'ticket.confirmRollback': 'Confirm the rollback first, with the rollback command and a note.',
+  'ticket.verifierInvolved': 'The author and the approvers of a fix cannot verify it. Ask someone else.',
+  'ticket.rollbackRunning': 'The automated rollback {step} is running. Wait until it ends.',
+  'ticket.noRollbackPending': 'No rollback is waiting for confirmation.',
+  'ticket.alreadyAccepted':
+    'The solution is already accepted. Staff will close the ticket with a change record.',
+  'ticket.noUnread': 'The ticket has no unread message.',
+  'ticket.changeRecordRequired':
+    'Before closing, give a change record (what, impact, prevention), or say why nothing was changed (noChange).',
+  'ticket.notAlert': 'Only an alert ticket can be marked as ended.',
+  'ticket.clockRunning': 'The clock {clock} is already running.',
+  'ticket.attachableClocks': 'At level {level} the contract allows attaching only these clocks: {clock}.',
+  'ticket.noAttachableClock': 'The contract has no clock to attach at level {level}.',
+  'ticket.clockNotStoppable': 'The clock {name} cannot be stopped manually now. Clocks that can: {clock}.',
+  'ticket.workInFuture': 'Work cannot be logged for a time in the future.',
+  'ticket.tooMuchWork': 'A ticket holds at most {max} work entries. Combine some of them.',
+  'ticket.notAllowedNow': 'The command {command} is not allowed while the ticket is {ticketState}.',
+} as const;

@@ -1,0 +1,71 @@
+/**
+ * Messages for workflow code and for the domain's `rules.ts` modules, which it imports. The ICU formatter must stay out
+ * of the workflow sandbox, so the texts in `en/rules/` use nothing but `{name}` placeholders.
+ */
+import type { GetICUArgs } from '@schummar/icu-type-parser';
+import { rules } from './en/rules/index.ts';
+import type { Catalogue, Locale } from './translate.ts';
+
+/** A parameter may be another message, or a list. */
+export type Param = string | number | Text | readonly (string | number | Text)[];
+export type MessageParams = { readonly [name: string]: Param };
+
+/** An error or finding: its code and parameters, and their English rendering for logs and the audit trail. */
+export type Message = { message: string; messageCode: string; messageParams?: MessageParams };
+
+/** A message that may lack a code: one stored by an earlier release, or the output of another system. */
+export type Text = Pick<Message, 'message'> & Partial<Message>;
+
+type ParamsOf<Template extends string> = GetICUArgs<
+  Template,
+  { ICUArgument: Param; ICUNumberArgument: number; ICUDateArgument: number }
+>;
+
+/** The arguments after a message's code. A missing or unknown parameter is a compile error. */
+export type ArgsOf<Template extends string> = keyof ParamsOf<Template> extends never
+  ? []
+  : [ParamsOf<Template>];
+
+export type Msg<English extends Catalogue> = <Code extends keyof English & string>(
+  code: Code,
+  ...params: ArgsOf<English[Code]>
+) => Message;
+
+/** Sentences follow each other; names and phrases are separated by commas. */
+export const joined = (parts: readonly string[], locale: Locale = 'en'): string => {
+  const separator = (part: string): string => {
+    if (/[。？]$/.test(part)) return '';
+    if (/[.?]$/.test(part)) return ' ';
+    return locale === 'en' ? ', ' : '、';
+  };
+  return parts.map((part, i) => (i < parts.length - 1 ? part + separator(part) : part)).join('');
+};
+
+const inEnglish = (param: Param): string | number => {
+  if (typeof param !== 'object') return param;
+  return 'message' in param ? param.message : joined(param.map((one) => String(inEnglish(one))));
+};
+
+export const messagesOf =
+  <English extends Catalogue>(
+    catalogue: English,
+    fill: (template: string, values: Record<string, string | number>) => string,
+  ): Msg<English> =>
+  (messageCode, ...[params]) => {
+    const messageParams = params as MessageParams | undefined;
+    const values = Object.entries(messageParams ?? {}).map(([name, param]) => [name, inEnglish(param)]);
+    const message = fill(catalogue[messageCode] ?? messageCode, Object.fromEntries(values)).trim();
+    return { message, messageCode, ...(messageParams && { messageParams }) };
+  };
+
+export const msg: Msg<typeof rules> = messagesOf(rules, (template, values) =>
+  template.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(values[name])),
+);
+
+/** The message fields of an object that has others too, such as a finding. */
+export const messageOf = <T extends Text>({ message, messageCode, messageParams }: T) =>
+  ({
+    message,
+    ...(messageCode && { messageCode }),
+    ...(messageParams && { messageParams }),
+  }) as T extends Message ? Message : Text;

@@ -1,0 +1,13 @@
+import type { auditGrant as en } from '../../en/errors/audit-grant.ts';
+import type { Translation } from '../../translate.ts';
+
+export const auditGrant = {
+  'auditGrant.expired': '您的审计授权已过期，请向管理员或安全管理员重新申请。',
+  'auditGrant.revoked': '您的审计授权已被撤销，请向管理员或安全管理员重新申请。',
+  'auditGrant.required': '审计员须有生效的审计授权，请向管理员或安全管理员申请（POST /v1/audit-grants）。',
+  'auditGrant.scope':
+    '您的审计授权不包含{scope, select, export {导出} other {查阅}}权限，请向管理员或安全管理员申请。',
+  'auditGrant.self': '不能为自己授予审计权限，请联系其他管理员。',
+  'auditGrant.expiry': '必须是未来一年以内的时间。',
+  'auditGrant.scopesRequired': '请选择 read、export 或两者。',
+} satisfies Translation<typeof en>;

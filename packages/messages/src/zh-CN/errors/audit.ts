@@ -1,0 +1,8 @@
+import type { audit as en } from '../../en/errors/audit.ts';
+import type { Translation } from '../../translate.ts';
+
+export const audit = {
+  'audit.nothingLost': '审计日志包含该检查点的全部 {size} 条事件，没有缺失。',
+  'audit.lossRecorded': '序号为 {leaf} 的审计事件已记录此次缺失。',
+  'audit.badCheckpoint': '该检查点不是用本审计日志的密钥签名的，请原样提交其文本或 base64。',
+} satisfies Translation<typeof en>;

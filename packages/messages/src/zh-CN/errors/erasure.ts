@@ -1,0 +1,16 @@
+import type { erasure as en } from '../../en/errors/erasure.ts';
+import type { Translation } from '../../translate.ts';
+
+export const erasure = {
+  'erasure.handOver': '{person} 须先交接以下事项：{subjects}。',
+  'erasure.notRequested': '尚未申请擦除 {person} 的个人数据，请先申请：POST /v1/people/{person}/erase',
+  'erasure.notWaiting': '{person} 的数据擦除状态为 {phase}，无需确认。',
+  'erasure.alreadyRequested': '{person} 的数据擦除已申请，当前状态为 {phase}。',
+  'erasure.assignee': '工单 {no} 的处理人是 {person}，请改派他人。',
+  'erasure.openApproval': '审批 {no} 尚未结束且涉及 {person}，请完成签署，或驳回后由他人重新发起。',
+  'erasure.groupLead': '{person} 是维护组 {id} 的组长，请另行指定。',
+  'erasure.onlyManager': '{person} 是 {id} 唯一的经理，请另行指定。',
+  'erasure.onlyOnCall': '值班表 {id} 中没有其他人员，请先添加。',
+  'erasure.counterpart': '{person} 是合同 {id} 的对口人，请更新合同并另行指定。',
+  'erasure.final': '{person} 的个人数据已擦除且无法恢复，新增人员请使用其他标识。',
+} satisfies Translation<typeof en>;

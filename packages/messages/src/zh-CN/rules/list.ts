@@ -1,0 +1,6 @@
+import type { list as en } from '../../en/rules/list.ts';
+import type { Translation } from '../../translate.ts';
+
+export const list = {
+  'list.none': '无',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,32 @@
+import type { ticket as en } from '../../en/rules/ticket.ts';
+import type { Translation } from '../../translate.ts';
+
+export const ticket = {
+  'ticket.archived': '工单已归档，请新建工单。',
+  'ticket.dutiesOpen': '以下时限仍在计时：{clock}。请在完成上报后用 stop-clock 停止计时。',
+  'ticket.personRequired': '需签署审批的修复方案须由本人提交和验证，请登录或使用个人 API 密钥。',
+  'ticket.acknowledged': '工单已受理，下一步请回复处理方案。',
+  'ticket.classRequired': '{ticketType}类工单须选择故障分类：配置、数据、接口或程序缺陷。',
+  'ticket.requestKindRequired': '服务请求须选择类别：{category}。',
+  'ticket.levelReasonRequired': '请填写将级别从 {from} 调整为 {to} 的原因。',
+  'ticket.levelUnchanged': '工单级别已是 {level}。',
+  'ticket.unknownRollbackStep': '该模块没有回退步骤 {step}。可用的步骤：{steps}。',
+  'ticket.noRollbackSteps': '该模块没有自动回退步骤，无法使用 {step}，请改为填写回退说明。',
+  'ticket.signaturesRequired': '该修复方案须签署审批，请签署审批 {no}（`perennial approve {no}`）。',
+  'ticket.leadApproves': '只有组长可以批准修复方案。',
+  'ticket.confirmRollback': '请先确认回退已完成，并填写说明。',
+  'ticket.verifierInvolved': '修复方案的申请人和审批人不能验证该方案，请由他人验证。',
+  'ticket.rollbackRunning': '自动回退 {step} 正在执行，请等待其结束。',
+  'ticket.noRollbackPending': '没有待确认的回退。',
+  'ticket.alreadyAccepted': '解决方案已确认，待处理人填写变更记录后关闭工单。',
+  'ticket.noUnread': '该工单没有未读留言。',
+  'ticket.changeRecordRequired': '关闭前请填写变更记录，或说明未做变更的原因。',
+  'ticket.notAlert': '只有告警工单可以标记告警结束。',
+  'ticket.clockRunning': '“{clock}”已在计时。',
+  'ticket.attachableClocks': '按照合同，{level} 级工单只能附加以下时限：{clock}。',
+  'ticket.noAttachableClock': '合同没有为 {level} 级工单规定可附加的时限。',
+  'ticket.clockNotStoppable': '时限 {name} 当前不能手动停止。可手动停止的时限：{clock}。',
+  'ticket.workInFuture': '不能登记尚未发生的工时。',
+  'ticket.tooMuchWork': '每张工单最多登记 {max} 条工时，请合并登记。',
+  'ticket.notAllowedNow': '工单当前状态为“{ticketState}”，不能执行此操作（{command}）。',
+} satisfies Translation<typeof en>;
