@@ -19,7 +19,11 @@ import { upgrade as upgradeZh } from './zh-CN/labels/upgrade.ts';
 
 const en = { ...ticketEn, ...contractEn, ...approvalEn, ...runEn, ...migrationEn, ...upgradeEn };
 const zhCN = { ...ticketZh, ...contractZh, ...approvalZh, ...runZh, ...migrationZh, ...upgradeZh };
-const catalogues: Record<Locale, Readonly<Record<string, string>>> = { en, 'zh-CN': zhCN };
+
+/** To be merged into a catalogue, so that its `t` also names enum values. */
+export const labels = { en, 'zh-CN': zhCN };
+
+const catalogues: Record<Locale, Readonly<Record<string, string>>> = labels;
 
 type Code = keyof typeof en;
 type GroupOf<C> = C extends `${infer Group}.${string}` ? Group : never;

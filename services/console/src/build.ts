@@ -12,7 +12,7 @@ export const built = join(workspace, 'dist');
 const stamp = '.sources';
 
 const sources = [
-  '{packages/domain,packages/i18n}/src/**/*.ts',
+  '{packages/client,packages/domain,packages/i18n,packages/messages}/src/**/*.ts',
   'services/console/src/web/**/*.{ts,tsx,css,html,svg}',
   'services/console/src/build.ts',
 ];

@@ -7,15 +7,15 @@ import { withLateTimers } from '../browser/late-timers.ts';
 import type { Its } from './world.ts';
 
 export const adminJourneys = (its: Its): void => {
-  test('an administrator makes a key that is shown once, and ends it', async () => {
+  test('an administrator creates a key that is shown once, and revokes it', async () => {
     const { visits, stack } = its();
     await visits.become('administrator');
     const page = await visits.open('/admin?tab=keys');
     const form = await openDialog(page, page.getByRole('button', { name: 'New key' }));
     await typeInto(page, form.getByRole('textbox', { name: 'Name' }), 'monitoring');
-    await choose(page, form.getByRole('combobox', { name: 'Role' }), 'service agent');
+    await choose(page, form.getByRole('combobox', { name: 'Role' }), 'Agent');
     const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 16);
-    await form.getByLabel('Until').fill(nextWeek);
+    await form.getByLabel('Expires').fill(nextWeek);
     await press(page, form.getByRole('button', { name: 'New key' }));
     const secret = (await form.locator('pre').textContent()) ?? '';
     const headers = { Authorization: `Bearer ${secret}` };
@@ -30,13 +30,13 @@ export const adminJourneys = (its: Its): void => {
     expect(await read()).toBe(401);
   });
 
-  test('who tabs on from a date faster than the browser follows stays at the button they went to', async () => {
+  test('tabbing quickly out of a date field keeps the focus on the submit button', async () => {
     const { visits } = its();
     await visits.become('administrator');
     const page = await visits.open('/admin?tab=keys');
     const form = await openDialog(page, page.getByRole('button', { name: 'New key' }));
     const submit = form.getByRole('button', { name: 'New key' });
-    await tabTo(page, form.getByLabel('Until'));
+    await tabTo(page, form.getByLabel('Expires'));
     await withLateTimers(page, () => tabTo(page, submit));
     expect(await form.locator(':focus').textContent()).toBe('New key');
     // The dialog still keeps the focus to itself.
@@ -45,8 +45,8 @@ export const adminJourneys = (its: Its): void => {
   });
 
   test('a lead adds a phone number from a sheet, having seen the changed field', async () => {
-    const { visits, aside, scope, site } = its();
-    const file = join(site.folder, 'people.csv');
+    const { visits, aside, scope, folder } = its();
+    const file = join(folder, 'people.csv');
     await visits.become('lead');
     const page = await visits.open('/admin?tab=import');
     const preview = async (text: string): Promise<void> => {
@@ -62,7 +62,7 @@ export const adminJourneys = (its: Its): void => {
     await page.getByText('unknown column "序号" was ignored').waitFor();
     await typeInto(page, page.getByRole('textbox', { name: 'Reason' }), 'new phone');
     await press(page, page.getByRole('button', { name: 'Import', exact: true }));
-    await page.getByText('Imported', { exact: true }).waitFor();
+    await page.getByText('Import complete', { exact: true }).waitFor();
     expect(await aside.store.registers.get(scope, 'people', 'zhao-min')).toMatchObject({
       roles: ['manager'],
       contacts: { email: 'zhao-min@vendor.example', phone: '13800000001' },
@@ -70,20 +70,20 @@ export const adminJourneys = (its: Its): void => {
   });
 
   test('a lead imports a corrected calendar, having seen which tickets it moves', async () => {
-    const { visits, aside, scope, site } = its();
+    const { visits, aside, scope, folder } = its();
     const calendar = await aside.store.calendars.file(scope, 'cn-office');
-    const file = join(site.folder, 'calendar.json');
+    const file = join(folder, 'calendar.json');
     await writeFile(
       file,
       JSON.stringify({ ...calendar, week: { ...calendar?.week, sun: [['09:00', '12:00']] } }),
     );
     await visits.become('lead');
     const page = await visits.open('/admin?tab=calendars');
-    const dialog = await openDialog(page, page.getByRole('button', { name: 'Import a file: cn-office' }));
-    await dialog.getByRole('radio', { name: 'The whole calendar' }).press('Space');
+    const dialog = await openDialog(page, page.getByRole('button', { name: 'Import file: cn-office' }));
+    await dialog.getByRole('radio', { name: 'Entire calendar' }).press('Space');
     await dialog.locator('input[type=file]').setInputFiles(file);
-    await press(page, dialog.getByRole('button', { name: 'Show what would move' }));
-    await dialog.getByText('This would be version 2.').waitFor();
+    await press(page, dialog.getByRole('button', { name: 'Preview impact' }));
+    await dialog.getByText('This will create version 2.').waitFor();
     expect(await aside.store.calendars.get(scope, 'cn-office')).toMatchObject({ version: 1 });
     await typeInto(page, dialog.getByRole('textbox', { name: 'Reason' }), 'Sunday mornings, too');
     await press(page, dialog.getByRole('button', { name: 'Import', exact: true }));

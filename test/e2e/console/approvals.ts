@@ -1,29 +1,10 @@
 /** Signing: exactly what is shown, with password and code, or by the touch of a passkey. */
+
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { createApproval } from './records.ts';
 import { eventually, type Its } from './world.ts';
-
-/** Number of a new approval whose workflow has begun. */
-const askFor = async (its: Its, gate: string, policy: 'fix' | 'document'): Promise<string> => {
-  const { post, aside, scope } = its();
-  const { no } = await post('/v1/approvals', {
-    subject: { type: 'document', id: 'D-7' },
-    gate,
-    customer: 'acme',
-    title: 'Release the manual',
-    statement: {
-      'zh-CN': '我已审阅并同意发布手册。',
-      'en': 'I have read the manual and agree to its release.',
-    },
-    record: { type: 'document', id: 'D-7', version: 3, hash: 'd'.repeat(64) },
-    policy,
-  });
-  await eventually(async () =>
-    expect((await aside.store.approvals.get(scope, no))?.workflow.runId).toBeTruthy(),
-  );
-  return no;
-};
 
 /** In the page: its people come back to it after a minute, and what is older than some seconds is asked for again. */
 const minuteLater = `{
@@ -66,11 +47,11 @@ const addPasskey = `async (proof) => {
 export const approvalJourneys = (its: Its): void => {
   test('a lead signs what waits for them, with password and code, having seen exactly what is signed', async () => {
     const { visits, aside, scope } = its();
-    const no = await askFor(its, 'release', 'fix');
+    const no = await createApproval(its(), 'release', 'fix');
     await visits.become('lead');
     const page = await visits.open('/work');
     await press(page, page.getByRole('link', { name: no }));
-    const sheet = await openDialog(page, page.getByRole('button', { name: 'Show what I would sign' }));
+    const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     await sheet.getByText('d'.repeat(64)).first().waitFor();
     await sheet.getByText(`approval/demo-vendor/${no}`).first().waitFor();
     await changeMeanwhile(its, page, no);
@@ -88,7 +69,7 @@ export const approvalJourneys = (its: Its): void => {
 
   test('a project manager adds a passkey and signs by a touch', async () => {
     const { visits, desk, aside, scope } = its();
-    const no = await askFor(its, 'reprint', 'document');
+    const no = await createApproval(its(), 'reprint', 'document');
     await visits.become('project-manager');
     const page = await visits.open(`/approvals/${no}`);
     const { password } = visits.personOf('project-manager');
@@ -96,12 +77,12 @@ export const approvalJourneys = (its: Its): void => {
     await page.evaluate(`(${addPasskey})(${JSON.stringify(proof)})`);
     await page.reload();
     await page.getByText('Passkey: desk').waitFor();
-    await openDialog(page, page.getByRole('button', { name: 'Show what I would sign' }));
+    await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     await desk.holderIsThere(false);
-    await press(page, page.getByRole('button', { name: 'Sign with the passkey' }));
-    await page.getByText('The passkey has not answered; nothing was signed.').waitFor();
+    await press(page, page.getByRole('button', { name: 'Sign with passkey' }));
+    await page.getByText('The passkey did not respond, so nothing was signed.').waitFor();
     await desk.holderIsThere(true);
-    await press(page, page.getByRole('button', { name: 'Sign with the passkey' }));
+    await press(page, page.getByRole('button', { name: 'Sign with passkey' }));
     await page.getByText('You have signed.').waitFor();
     await eventually(async () =>
       expect((await aside.store.approvals.get(scope, no))?.signatures).toMatchObject([

@@ -6,8 +6,9 @@ import { sized } from '@perennial/testkit/env';
 import type { Page } from 'playwright-core';
 import { expect, test, vi } from 'vitest';
 import { barriersOn, clippedOn, overflowOf, untranslatedOn } from '../browser/look-over.ts';
-import { nameOf, type Screen, screens, settle } from './screens.ts';
-import type { Its } from './world.ts';
+import { createApproval, createMigration, createUpgrade, postAsEngineer } from './records.ts';
+import { nameOf, type Records, type Screen, screensOf, settle } from './screens.ts';
+import { eventually, type Its, type World } from './world.ts';
 
 const widths = [1440, 1024, 390];
 
@@ -61,13 +62,31 @@ const barriersOf = async (page: Page): Promise<string[]> => {
   return found;
 };
 
+/** Both runs are rehearsed and then wait for approval, so that their pages have tables, checks and sites to show. */
+const createRecords = async (world: World): Promise<Records> => {
+  const {
+    aside: { store },
+    scope,
+  } = world;
+  const migration = await createMigration(world, 'lot', 1);
+  const { no: upgrade } = await createUpgrade(world, 'scales');
+  for (const run of [`migrations/${migration}`, `upgrades/${upgrade}`])
+    await postAsEngineer(world, `/v1/${run}/start`, {});
+  const approval = await createApproval(world, 'print', 'fix');
+  await eventually(async () => {
+    expect((await store.migrations.get(scope, migration))?.approvals).toHaveLength(1);
+    expect((await store.upgrades.get(scope, upgrade))?.approvals).toHaveLength(1);
+  });
+  return { migration, upgrade, approval };
+};
+
 const lookOver = async (its: Its): Promise<Faults> => {
   const { visits } = its();
   const faults: Faults = { words: [], layout: [], barriers: [] };
   const note = (screen: Screen, of: keyof Faults, found: string[]): void => {
     faults[of].push(...found.map((fault) => `${nameOf(screen)} ${fault}`));
   };
-  for (const [role, of] of screens) {
+  for (const [role, of] of screensOf(await createRecords(its()))) {
     await visits.become(role);
     for (const screen of of.filter((_, i) => i % sized(3, 1) === 0)) {
       const page = await visits.open(`${screen.at}${screen.at.includes('?') ? '&' : '?'}lang=pseudo`);
@@ -85,7 +104,7 @@ export const looks = (its: Its): void => {
   test.each([
     ['every word of every screen is translated', 'words'],
     ['nothing is cut off or too wide when words grow', 'layout'],
-    ['no screen has a barrier, in Chinese by day and in English by night', 'barriers'],
+    ['no screen violates WCAG, in Chinese (light) or English (dark)', 'barriers'],
   ] as const)('%s', { timeout: 600_000 }, async (_, of) => {
     looked ??= lookOver(its);
     expect((await looked)[of]).toEqual([]);

@@ -1,7 +1,8 @@
-/** The customer's side: report, accept, say how content one is; and nothing of others. */
-import { checkKinds } from '@perennial/domain/ticket/rules';
+/** The customer's side: reporting, accepting and rating, with no access to other customers' data. */
+
 import { expect, test } from 'vitest';
 import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { createTicket, toResolved } from './records.ts';
 import type { Its } from './world.ts';
 
 export const portalJourneys = (its: Its): void => {
@@ -12,8 +13,8 @@ export const portalJourneys = (its: Its): void => {
     await page.getByRole('heading', { name: 'My service' }).waitFor();
     await page.keyboard.press('c');
     const title = 'Labels print without a date';
-    await typeInto(page, page.getByRole('textbox', { name: 'In one sentence' }), title);
-    await typeInto(page, page.getByRole('textbox', { name: 'What happened' }), 'Since this morning');
+    await typeInto(page, page.getByRole('textbox', { name: 'Title' }), title);
+    await typeInto(page, page.getByRole('textbox', { name: 'Description' }), 'Since this morning');
     await choose(page, page.getByRole('combobox', { name: 'Site' }), 'Acme 上海工厂');
     await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Inventory');
     await press(page, page.getByRole('button', { name: 'Submit' }));
@@ -29,44 +30,27 @@ export const portalJourneys = (its: Its): void => {
     expect(await page.getByText('Bohai').count()).toBe(0);
   });
 
-  test('a customer accepts a solution and says how content they are', async () => {
+  test('a customer accepts a solution and rates it', async () => {
     const { visits, ticket } = its();
+    const no = await createTicket(its(), {}, toResolved({ changeRecord: { noChange: 'only a question' } }));
     await visits.become('customer');
     const page = await visits.open('/');
-    const solved = page.getByRole('article').filter({ hasText: 'Accept the solution' }).first();
-    const no = (await solved.getByRole('link').textContent()) ?? '';
+    const solved = page.getByRole('article', { name: no }).filter({ hasText: 'Please confirm the solution' });
     await press(page, solved.getByRole('link'));
-    const form = await openDialog(page, page.getByRole('button', { name: 'Accept the solution' }));
+    const form = await openDialog(page, page.getByRole('button', { name: 'Accept solution' }));
     await form.getByRole('radio', { name: '5' }).press('Space');
-    await press(page, form.getByRole('button', { name: 'Accept the solution' }));
+    await press(page, form.getByRole('button', { name: 'Accept solution' }));
     await form.waitFor({ state: 'detached' });
     await page.getByText('Closed', { exact: true }).waitFor();
     expect(await ticket(no)).toMatchObject({ state: 'closed', rating: 5 });
   });
 
   test('a customer accepts a solution whose change record is still owed', async () => {
-    const { visits, ticket, post } = its();
-    const { no } = await post('/v1/tickets', {
-      ...{ type: 'question', title: 'Which lot is picked first?', description: 'Two lots expire on one day' },
-      ...{
-        site: 'acme-shanghai',
-        module: 'inventory',
-        impact: 'user',
-        urgency: 'low',
-        requester: { name: '王芳' },
-      },
-    });
-    const step = { what: 'explain', owner: 'li-wei', by: '2099-01-05T12:00:00+08:00' };
-    const steps = {
-      'respond': { plan: 'Look up the picking rule and explain it', none: 'a question', nextSteps: [step] },
-      'start': {},
-      'propose-fix': { summary: 'The older lot' },
-      'verify': { checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) },
-    };
-    for (const [name, body] of Object.entries(steps)) await post(`/v1/tickets/${no}/${name}`, body);
+    const { visits, ticket } = its();
+    const no = await createTicket(its(), {}, toResolved());
     await visits.become('customer');
     const page = await visits.open(`/tickets/${no}`);
-    const accept = { name: 'Accept the solution' };
+    const accept = { name: 'Accept solution' };
     const form = await openDialog(page, page.getByRole('button', accept));
     await press(page, form.getByRole('button', accept));
     await page.getByText('The solution is accepted.').waitFor();
@@ -76,7 +60,7 @@ export const portalJourneys = (its: Its): void => {
     });
   });
 
-  test('whoever may not see a page is told so, and gets nothing of it', async () => {
+  test('a forbidden page shows an error and loads no data', async () => {
     const { visits } = its();
     await visits.become('customer');
     const page = await visits.open('/admin?tab=keys');

@@ -12,20 +12,27 @@ const pages = (...paths: string[]): Screen[] => paths.map((at) => ({ at }));
 /** A button of any language: by the command it stands for. */
 const above = (at: string, selector: string): Screen => ({ at, open: { button: selector } });
 
-export const screens: readonly (readonly [Role, readonly Screen[]])[] = [
+export type Records = { migration: string; upgrade: string; approval: string };
+
+/** The tickets and the contract are the demo's, and no test changes them. */
+export const screensOf = ({
+  migration,
+  upgrade,
+  approval,
+}: Records): (readonly [Role, readonly Screen[]])[] => [
   [
     'lead',
     [
       ...pages('/', '/?lanes=customer', '/?wall=true', '/tickets', '/tickets?closed=true', '/tickets/new'),
       ...pages('/tickets/T-1005', '/tickets/T-1006', '/work', '/work?show=all'),
-      ...pages('/migrations', '/migrations/M-1001', '/migrations/M-1001?tab=held'),
-      ...pages('/migrations/M-1001?tab=checks', '/contracts', '/contracts/acme-service'),
-      ...pages('/reports', '/reports?figure=sla-attainment', '/approvals/D-7.release.1'),
-      ...pages('/upgrades', '/upgrades/U-1001', '/upgrades?tab=versions', '/upgrades?tab=windows'),
+      ...pages('/migrations', `/migrations/${migration}`, `/migrations/${migration}?tab=held`),
+      ...pages(`/migrations/${migration}?tab=checks`, '/contracts', '/contracts/acme-service'),
+      ...pages('/reports', '/reports?figure=sla-attainment', `/approvals/${approval}`),
+      ...pages('/upgrades', `/upgrades/${upgrade}`, '/upgrades?tab=versions', '/upgrades?tab=windows'),
       ...pages('/upgrades?tab=notices', '/admin?tab=calendars', '/admin?tab=import'),
       above('/tickets/T-1004', '#content button[data-variant=filled]'),
       above('/tickets/T-1004', '#content section button[aria-expanded=false]'),
-      above('/upgrades/U-1001', '#content [data-row]'),
+      above(`/upgrades/${upgrade}`, '#content [data-row]'),
       above('/admin?tab=calendars', '#content td button:last-of-type'),
       { at: '/tickets', open: { keys: '?' } },
       { at: '/tickets', open: { keys: 'Control+k' } },

@@ -1,60 +1,51 @@
 /** A site whose ERP is a folder with its version in it: enough for an upgrade to be rehearsed there, and taken back. */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { siteRow } from '@perennial/domain/register/schema';
 import { aRelease } from '@perennial/domain/release/testing/a-release';
-import type { Scope } from '@perennial/domain/scope/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
-import type { Store } from '@perennial/store/ports';
+import type { World } from './world.ts';
 
 const before = '1.0.0';
 const after = '1.1.0';
 
-export type ScriptedSite = {
-  folder: string;
-  version: () => Promise<string>;
-  remove: () => Promise<void>;
-};
-
-export const makeSite = async (): Promise<ScriptedSite> => {
-  const folder = await mkdtemp(join(tmpdir(), 'perennial-site-'));
-  await writeFile(join(folder, 'version'), before);
-  return {
-    folder,
-    version: async () => (await readFile(join(folder, 'version'), 'utf8')).trim(),
-    remove: () => rm(folder, { recursive: true, force: true }),
-  };
-};
+export type ScriptedSite = { plan: object; version: () => Promise<string> };
 
 const days = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 
 const step = (id: string, run = 'true', undo = 'true') => ({ id, run, undo, timeoutMs: 30_000 });
 
-export const sitePlan = aPlan({
-  name: 'labels-1.1',
-  release: { product: 'labels', version: after },
-  select: { sites: ['label-line'] },
-  rehearsal: { site: 'label-staging' },
-  recipe: {
-    backup: step('backup'),
-    restoreCheck: step('restore-check'),
-    snapshot: step('snapshot'),
-    drain: step('drain'),
-    apply: [step('install', `echo ${after} >version`, `echo ${before} >version`)],
-    migrate: [step('schema')],
-  },
-  checks: [{ id: 'up', probe: { kind: 'command', run: 'echo up' }, expect: { equals: 'up' } }],
-  invariants: [{ id: 'stock', probe: { kind: 'command', run: 'echo 7' } }],
-});
+const planOf = (product: string) =>
+  aPlan({
+    name: `${product}-1.1`,
+    release: { product, version: after },
+    select: { sites: [`${product}-line`] },
+    rehearsal: { site: `${product}-staging` },
+    recipe: {
+      backup: step('backup'),
+      restoreCheck: step('restore-check'),
+      snapshot: step('snapshot'),
+      drain: step('drain'),
+      apply: [step('install', `echo ${after} >version`, `echo ${before} >version`)],
+      migrate: [step('schema')],
+    },
+    checks: [{ id: 'up', probe: { kind: 'command', run: 'echo up' }, expect: { equals: 'up' } }],
+    invariants: [{ id: 'stock', probe: { kind: 'command', run: 'echo 7' } }],
+  });
 
-/** The line that prints labels, and its double where upgrades are rehearsed. */
-export const enterSites = async (store: Store, scope: Scope, { folder }: ScriptedSite): Promise<void> => {
+/** Registers a production site and its staging copy, with a release to upgrade to. */
+export const addSites = async (
+  { aside: { store }, scope, folder: parent }: World,
+  product: string,
+): Promise<ScriptedSite> => {
+  const folder = join(parent, product);
+  await mkdir(folder);
+  await writeFile(join(folder, 'version'), before);
   const site = {
     customer: 'acme',
     timeZone: 'Asia/Shanghai',
     modules: ['inventory'],
-    installed: [{ product: 'labels', version: before }],
+    installed: [{ product, version: before }],
     maintenance: { weekly: [{ days, from: '00:00', to: '24:00' }] },
     target: {
       kind: 'script',
@@ -63,13 +54,18 @@ export const enterSites = async (store: Store, scope: Scope, { folder }: Scripte
     },
   };
   const rows = [
-    { id: 'label-line', name: 'Label line', ...site },
-    { id: 'label-staging', name: 'Label line, staging', staging: true, ...site },
+    { id: `${product}-line`, name: 'Label line', ...site },
+    { id: `${product}-staging`, name: 'Label line, staging', staging: true, ...site },
   ];
-  // At the end of a month nothing would begin.
-  await store.registers.remove(scope, 'freezes', 'acme-month-end', 'for the journey');
-  await store.registers.remove(scope, 'freezes', 'acme-long-holidays', 'for the journey');
+  // No upgrade would start during a change freeze.
+  for (const id of ['acme-month-end', 'acme-long-holidays'])
+    if (await store.registers.get(scope, 'freezes', id))
+      await store.registers.remove(scope, 'freezes', id, 'for the journey');
   const parsed = rows.map((row) => siteRow.parse(row));
   await store.registers.put(scope, 'sites', parsed, 'for the journey');
-  await store.releases.put(scope, aRelease({ product: 'labels', version: after, from: '^1.0.0' }), undefined);
+  await store.releases.put(scope, aRelease({ product, version: after, from: '^1.0.0' }), undefined);
+  return {
+    plan: planOf(product),
+    version: async () => (await readFile(join(folder, 'version'), 'utf8')).trim(),
+  };
 };

@@ -17,7 +17,7 @@ export const readAsProjectManager = async (world: World, no: string): Promise<vo
   await forceContinueAsNew(world, `upgrade/${scope.tenant}/${no}`);
   await visits.become('project-manager');
   const console = await visits.open(`/upgrades/${no}`);
-  const link = await console.getByRole('link', { name: 'The workflow in Temporal UI' }).getAttribute('href');
+  const link = await console.getByRole('link', { name: 'View in Temporal UI' }).getAttribute('href');
   // In a tab of its own: the console's page is watched for script errors, and Temporal UI's are not ours.
   const page = await console.context().newPage();
   await page.goto(link ?? '');

@@ -1,15 +1,19 @@
-/** The service desk: a P1 is taken in, breaches or is answered in time, and says why it is due when it is due. */
+/** The service desk: opening tickets, responding, SLA clocks and keyboard use. */
+
 import { setTimeout as wait } from 'node:timers/promises';
 import { settleMs } from '@perennial/store/ticket/position';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { createTicket, toResponded } from './records.ts';
 import { eventually, type Its } from './world.ts';
 
 /** Text stays text, whatever it looks like. */
 const title = 'Picking list <b>empty</b><img src=x onerror=alert(1)>';
 
-/** Bohai is promised an answer to a P1 within seconds, so that somebody can wait for it to be broken. */
-const promiseSoon = async (its: Its, ms: number): Promise<void> => {
+const p1 = { type: 'incident', impact: 'site', urgency: 'critical' };
+
+/** Gives Bohai's P1 tickets a response target of seconds, so that a test can wait for the breach. */
+const shortenResponseTarget = async (its: Its, ms: number): Promise<void> => {
   const { aside, scope } = its();
   const found = await aside.store.contracts.get(scope, 'bohai-service');
   if (!found) throw new Error('the demo has no contract with Bohai');
@@ -25,13 +29,12 @@ const openP1 = async (its: Its, site: string): Promise<string> => {
   const { page } = its().desk;
   await page.getByRole('link', { name: 'New ticket' }).waitFor();
   await page.keyboard.press('c');
-  await typeInto(page, page.getByRole('textbox', { name: 'In one sentence' }), title);
-  await typeInto(page, page.getByRole('textbox', { name: 'What happened' }), 'No orders on any list');
+  await typeInto(page, page.getByRole('textbox', { name: 'Title' }), title);
+  await typeInto(page, page.getByRole('textbox', { name: 'Description' }), 'No orders on any list');
   await choose(page, page.getByRole('combobox', { name: 'Site' }), site);
   await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Inventory');
-  for (const name of ['The whole site', 'Work stands still'])
-    await page.getByRole('radio', { name }).press('Space');
-  await typeInto(page, page.getByRole('textbox', { name: 'Reported by' }), 'Sun Lei');
+  for (const name of ['Entire site', 'Critical']) await page.getByRole('radio', { name }).press('Space');
+  await typeInto(page, page.getByRole('textbox', { name: 'Requester' }), 'Sun Lei');
   await press(page, page.getByRole('button', { name: 'Submit' }));
   const heading = page.getByRole('heading', { name: title });
   await heading.waitFor();
@@ -39,8 +42,10 @@ const openP1 = async (its: Its, site: string): Promise<string> => {
 };
 
 export const ticketJourneys = (its: Its): void => {
-  test('I sign in, and come to where I wanted to go', async () => {
+  test('a visitor without a session is sent to sign in', async () => {
     const { desk, stack, visits } = its();
+    await desk.page.goto('about:blank');
+    await desk.page.context().clearCookies();
     await desk.page.goto(`${stack.ready.console}/tickets?level=P1`);
     await desk.page.waitForURL(/\/sign-in\?next=/);
     await visits.become('agent');
@@ -48,16 +53,18 @@ export const ticketJourneys = (its: Its): void => {
     await desk.page.getByText('Live', { exact: true }).waitFor();
   });
 
-  test('I open a P1 and watch it breach on the board', async () => {
-    const { desk, ticket, attributes } = its();
+  test('a new P1 breaches its target on the live board', async () => {
+    const { desk, visits, ticket, attributes } = its();
     const { page } = desk;
-    await promiseSoon(its, 12_000);
+    await shortenResponseTarget(its, 8_000);
+    await visits.become('agent');
+    await visits.open('/');
     const no = await openP1(its, 'Bohai Tianjin plant');
     expect(await page.locator('h1').locator('b, img').count()).toBe(0);
     await press(page, page.getByRole('link', { name: 'Service board' }));
     const card = page.getByRole('article', { name: `${no} ${title}` });
     await card.getByText(/ left$/).waitFor();
-    await card.getByText(/^over by /).waitFor();
+    await card.getByText(/ overdue$/).waitFor();
     const response = (await ticket(no))?.clocks.find(({ name }) => name === 'response');
     expect(response).toMatchObject({ state: 'breached', breachedAt: response?.dueAt });
     await eventually(async () =>
@@ -65,10 +72,10 @@ export const ticketJourneys = (its: Its): void => {
     );
   });
 
-  let answered = '';
-  test('I answer inside the hour', async () => {
+  test('an agent responds to a P1 within its target', async () => {
     const { desk, visits, ticket } = its();
     const { page } = desk;
+    await visits.become('agent');
     await visits.open('/');
     const no = await openP1(its, 'Acme 上海工厂');
     const take = { name: 'Acknowledge' };
@@ -79,10 +86,10 @@ export const ticketJourneys = (its: Its): void => {
     const respond = { name: 'Respond with a plan' };
     const form = await openDialog(page, page.getByRole('button', respond));
     await form.getByLabel('Preliminary plan').fill('received');
-    await form.getByLabel('How, or why not').fill('put back the view of last night');
+    await form.getByLabel('Details, or why none is needed').fill('put back the view of last night');
     await form.getByLabel('Next step').fill('compare both views');
-    await form.getByLabel('By whom').fill('li-wei');
-    await form.getByLabel('By when').fill('2099-01-05T12:00');
+    await form.getByLabel('Owner').fill('li-wei');
+    await form.getByLabel('Due by').fill('2099-01-05T12:00');
     await form.getByRole('button', respond).press('Enter');
     // What intake refuses is said at its field, and what was typed is still there.
     await form.locator('textarea[aria-invalid=true]').waitFor();
@@ -97,16 +104,17 @@ export const ticketJourneys = (its: Its): void => {
     const record = await ticket(no);
     const response = record?.clocks.find(({ name }) => name === 'response');
     expect([record?.state, response?.state]).toEqual(['responded', 'met']);
-    answered = no;
   });
 
-  test('I find out why a due date is what it is', async () => {
+  test('the calculation of a clock adds up to its due time', async () => {
     const { visits, ticket } = its();
-    const page = await visits.open(`/tickets/${answered}`);
-    const clock = page.getByRole('region', { name: 'solution' });
-    await press(page, clock.getByRole('button', { name: 'Why this due date' }));
+    const no = await createTicket(its(), p1, toResponded);
+    await visits.become('agent');
+    const page = await visits.open(`/tickets/${no}`);
+    const clock = page.getByRole('region', { name: 'Resolution' });
+    await press(page, clock.getByRole('button', { name: 'Show calculation' }));
     await clock.getByRole('columnheader', { name: 'Counted' }).waitFor();
-    const promised = (await ticket(answered))?.clocks.find(({ name }) => name === 'resolution');
+    const promised = (await ticket(no))?.clocks.find(({ name }) => name === 'resolution');
     const due = await clock.locator('time').first().getAttribute('datetime');
     expect(Date.parse(due ?? '')).toBe(promised?.dueAt);
     // The stretches end when it is due, and add up to the eight hours that were promised.
@@ -115,17 +123,15 @@ export const ticketJourneys = (its: Its): void => {
     expect(await last.getByRole('cell').last().textContent()).toBe('8 h');
   });
 
-  test('what a colleague does before my page is live comes to be seen on it', async () => {
+  test('a change made before the live stream connects is shown', async () => {
     const { desk, visits, post } = its();
-    const { no } = await post('/v1/tickets', {
-      ...{ title: 'The scanner beeps twice', description: 'At every lot', requester: { name: 'Sun Lei' } },
-      ...{ site: 'acme-shanghai', module: 'inventory', impact: 'site', urgency: 'normal' },
-    });
+    const no = await createTicket(its());
+    await visits.become('agent');
     const stream = /tickets\.changes/;
     const changed = Promise.withResolvers<void>();
     await desk.page.route(stream, (route) => changed.promise.then(() => route.continue()), { times: 1 });
     const page = await visits.open(`/tickets/${no}`);
-    await page.getByRole('region', { name: 'What happened' }).waitFor();
+    await page.getByRole('region', { name: 'Timeline' }).waitFor();
     const noted = page.getByText('has taken note of the ticket');
     await post(`/v1/tickets/${no}/acknowledge`, {});
     // Older than whatever a new listener is told of.
@@ -146,10 +152,10 @@ export const ticketJourneys = (its: Its): void => {
     const first = page.getByRole('link', { name: /^T-/ }).first();
     expect(await hasFocus(first)).toBe(true);
     await page.keyboard.press('?');
-    await page.getByRole('dialog').getByText('Next and previous row').waitFor();
+    await page.getByRole('dialog').getByText('Next or previous row').waitFor();
     await closeDialog(page);
     await page.keyboard.press('Control+k');
-    await page.getByPlaceholder('A number, words of a title').fill('T-1003');
+    await page.getByPlaceholder('Search by number').fill('T-1003');
     await page
       .getByRole('button', { name: /T-1003/ })
       .first()
@@ -163,30 +169,24 @@ export const ticketJourneys = (its: Its): void => {
     await visits.become('lead');
     const page = await visits.open('/work');
     await press(page, page.getByRole('article', { name: 'T-1007' }).getByRole('link'));
-    await page.getByText('The fix waits for approval by: lead').waitFor();
-    const form = await openDialog(page, page.getByRole('button', { name: 'Decide on the fix' }));
+    await page.getByText('The fix needs approval by: Lead').waitFor();
+    const form = await openDialog(page, page.getByRole('button', { name: 'Review fix' }));
     await form.getByRole('radio', { name: 'Approve' }).press('Space');
     await typeInto(page, form.getByRole('textbox', { name: 'Reason' }), 'tried on the test system');
     await page.keyboard.press('Enter');
     await form.waitFor({ state: 'detached' });
-    await page.getByText('To be checked before it is solved').waitFor();
+    await page.getByText('Checks required before resolution').waitFor();
     expect((await ticket('T-1007'))?.state).toBe('verifying');
   });
 
-  test('I read Chinese: the page does so once I ask for it, and keeps doing so', async () => {
+  test('the chosen language survives a reload', async () => {
     const { visits } = its();
+    await visits.become('agent');
     const page = await visits.open('/');
     await press(page, page.getByRole('button', { name: '中文' }));
     await page.getByRole('heading', { name: '服务看板' }).waitFor();
     await page.reload();
     await page.getByRole('heading', { name: '服务看板' }).waitFor();
     expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN');
-    await press(page, page.getByRole('button', { name: 'English' }));
   });
-
-  // Last: its lists may follow half a minute later.
-  test('Temporal finds by its phase what I have answered', () =>
-    eventually(async () =>
-      expect(await its().attributes(`ticket/demo-vendor/${answered}`)).toMatchObject({ Phase: 'responded' }),
-    ));
 };

@@ -2,20 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { openDialog, press, typeInto } from '../browser/keyboard.ts';
-import { enterSites, sitePlan } from './site.ts';
+import { createUpgrade } from './records.ts';
 import { readAsProjectManager } from './temporal-ui.ts';
 import { eventually, type Its } from './world.ts';
 
 export const upgradeJourneys = (its: Its): void => {
-  test('I refuse an upgrade with a reason; its engineer reads it and calls the upgrade off', async () => {
-    const { visits, stack, desk, aside, scope, site, attributes } = its();
-    await enterSites(aside.store, scope, site);
-    await visits.become('engineer');
-    const opened = await desk.page.request.post(`${stack.ready.console}/v1/upgrades`, {
-      headers: { Origin: stack.ready.console },
-      data: { plan: sitePlan },
-    });
-    const { no }: { no: string } = JSON.parse(await opened.text());
+  test('QA rejects an upgrade with a reason, and its engineer aborts it', async () => {
+    const { visits, aside, scope, attributes } = its();
+    const { no, site } = await createUpgrade(its(), 'labels');
     const page = await visits.open(`/upgrades/${no}`);
     const start = { name: 'Start', exact: true };
     const starting = await openDialog(page, page.getByRole('button', start));
@@ -30,7 +24,7 @@ export const upgradeJourneys = (its: Its): void => {
     await page.getByRole('radio', { name: 'Reject' }).press('Space');
     const why = 'The printer of line 2 is away for repair until Friday.';
     await typeInto(page, page.getByRole('textbox', { name: 'Reason' }), why);
-    const sheet = await openDialog(page, page.getByRole('button', { name: 'Show what I would sign' }));
+    const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     await typeInto(page, sheet.getByRole('textbox', { name: 'Password' }), visits.personOf('qa').password);
     await typeInto(page, sheet.getByRole('textbox', { name: 'Code' }), await visits.nextCodeOf('qa'));
     await page.keyboard.press('Enter');
@@ -41,8 +35,8 @@ export const upgradeJourneys = (its: Its): void => {
 
     await visits.become('engineer');
     await visits.open(`/upgrades/${no}`);
-    await page.getByText('It waits for somebody').waitFor();
-    const off = { name: 'Call it off' };
+    await page.getByText('Action required').first().waitFor();
+    const off = { name: 'Abort' };
     const ending = await openDialog(page, page.getByRole('button', off));
     await typeInto(page, ending.getByRole('textbox', { name: 'Reason' }), 'planned anew for next month');
     await press(page, ending.getByRole('button', off));

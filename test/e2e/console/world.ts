@@ -1,3 +1,6 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { openSession, textRows } from '@perennial/connectors/database/postgres/session';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { seedDemo } from '@perennial/devstack/demo/seed';
@@ -8,7 +11,6 @@ import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { vi } from 'vitest';
 import { type Desk, openDesk } from '../browser/open.ts';
 import { type Visits, visitsTo } from '../browser/visits.ts';
-import { makeSite, type ScriptedSite } from './site.ts';
 
 export type World = {
   stack: TestStack;
@@ -16,27 +18,29 @@ export type World = {
   desk: Desk;
   visits: Visits;
   scope: Scope;
-  site: ScriptedSite;
-  /** The old system of a small migration, and the new one. */
+  /** A temporary folder, in which scripted sites are allowed. */
+  folder: string;
+  /** Runs statements in the source or target database of the migrations. */
   inDatabase: (name: 'old' | 'new', ...statements: string[]) => Promise<(string | null)[][]>;
   ticket: (no: string) => Promise<TicketRecord | undefined>;
-  /** What Temporal shows of a workflow in its lists. */
+  /** A workflow's search attributes. */
   attributes: (workflow: string) => Promise<Record<string, unknown>>;
-  /** By the API, as a program does it. */
+  /** Posts with the agent's API key. */
   post: (path: string, body: object) => Promise<{ no: string }>;
   close: () => Promise<void>;
 };
 
-/** Journeys are told of a world that is there once the first of them begins. */
+/** Returns the world, which exists only once the tests run. */
 export type Its = () => World;
 
 export const eventually = (look: () => Promise<void>): Promise<void> =>
   vi.waitFor(look, { timeout: 60_000, interval: 200 });
 
-const table = 'CREATE TABLE item (id int PRIMARY KEY, name text NOT NULL)';
-
 export const openWorld = async (): Promise<World> => {
-  const [databases, site] = await Promise.all([startPostgres(), makeSite()]);
+  const [databases, folder] = await Promise.all([
+    startPostgres(),
+    mkdtemp(join(tmpdir(), 'perennial-site-')),
+  ]);
   const inDatabase: World['inDatabase'] = async (name, ...statements) => {
     const connectionString = databases.url.replace(/postgres$/, name);
     const client = await openSession({ connectionString, name: 'journey', schema: 'public' });
@@ -51,8 +55,6 @@ export const openWorld = async (): Promise<World> => {
   const server = await openSession({ connectionString: databases.url, name: 'journey', schema: 'public' });
   for (const name of ['old', 'new']) await textRows(server, `CREATE DATABASE ${name}`, []);
   await server.end();
-  await inDatabase('old', table, "INSERT INTO item VALUES (1, '导管'), (2, 'suture')");
-  await inDatabase('new', table);
   const urlOf = (name: string): string => databases.url.replace(/postgres$/, name);
   const stack = await startStack({
     services: true,
@@ -60,7 +62,7 @@ export const openWorld = async (): Promise<World> => {
     serviceEnv: {
       JOURNEY_OLD: urlOf('old'),
       JOURNEY_NEW: urlOf('new'),
-      PERENNIAL_SITE_FOLDERS: site.folder,
+      PERENNIAL_SITE_FOLDERS: folder,
     },
     seed: (addresses, dir) => seedDemo({ ...addresses, dir }),
   });
@@ -68,7 +70,7 @@ export const openWorld = async (): Promise<World> => {
   const desk = await openDesk('en-GB');
   const scope: Scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'journey' };
   return {
-    ...{ stack, aside, desk, scope, site, inDatabase },
+    ...{ stack, aside, desk, scope, folder, inDatabase },
     visits: visitsTo(stack.ready, desk.page),
     ticket: async (no) => (await aside.store.tickets.get(scope, no))?.record,
     attributes: async (workflow) => {
@@ -95,7 +97,7 @@ export const openWorld = async (): Promise<World> => {
       await aside.close();
       await stack.stop();
       await databases.stop();
-      await site.remove();
+      await rm(folder, { recursive: true, force: true });
     },
   };
 };

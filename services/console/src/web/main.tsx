@@ -11,7 +11,7 @@ import { createRoot } from 'react-dom/client';
 import { queryClient } from './api/reporting.ts';
 import { router } from './app/router.tsx';
 import { cssVariables, theme } from './app/theme.ts';
-import { LangProvider } from './words/lang.tsx';
+import { getLang, localeOf, onLangChange } from './i18n/lang.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('the page has no place for the console');
@@ -34,6 +34,13 @@ document.fonts.addEventListener('loadingdone', () => {
   setTimeout(drawAgain, 500);
 });
 
+document.documentElement.lang = localeOf(getLang());
+onLangChange(() => {
+  document.documentElement.lang = localeOf(getLang());
+  // Responses contain translated errors and findings.
+  void queryClient.invalidateQueries();
+});
+
 createRoot(root).render(
   <StrictMode>
     <MantineProvider
@@ -42,11 +49,9 @@ createRoot(root).render(
       defaultColorScheme="auto"
       getStyleNonce={() => nonce}
     >
-      <LangProvider>
-        <QueryClientProvider client={queryClient}>
-          <RouterProvider router={router} />
-        </QueryClientProvider>
-      </LangProvider>
+      <QueryClientProvider client={queryClient}>
+        <RouterProvider router={router} />
+      </QueryClientProvider>
     </MantineProvider>
   </StrictMode>,
 );

@@ -1,5 +1,7 @@
 /** Requests to intake, by the session's cookie. What comes back wrong is a `Problem` with words for people. */
+
 import type { FieldFault } from '@perennial/domain/errors';
+import { languageHeader } from '../i18n/lang.ts';
 
 type ProblemBody = {
   code?: string;
@@ -48,6 +50,7 @@ export const ask = async <T>(
   const response = await fetch(path, {
     method,
     headers: {
+      ...languageHeader(),
       ...(sent === undefined ? {} : { 'Content-Type': sent.type }),
       ...(reason === undefined ? {} : { 'X-Reason': encodeURIComponent(reason) }),
       ...(key === undefined ? {} : { 'Idempotency-Key': key }),

@@ -1,4 +1,5 @@
 /** Typed queries of reporting; what changes while somebody looks comes as server-sent events. */
+
 import type { AppRouter } from '@perennial/reporting/router/app-router';
 import { QueryClient } from '@tanstack/react-query';
 import {
@@ -10,6 +11,7 @@ import {
 } from '@trpc/client';
 import type { inferRouterOutputs } from '@trpc/server';
 import { createTRPCOptionsProxy } from '@trpc/tanstack-react-query';
+import { languageHeader } from '../i18n/lang.ts';
 import { Problem } from './http.ts';
 import { toSignIn } from './sign-in.ts';
 
@@ -49,7 +51,7 @@ export const reporting = createTRPCClient<AppRouter>({
     splitLink({
       condition: ({ type }) => type === 'subscription',
       true: httpSubscriptionLink({ url: '/trpc' }),
-      false: httpBatchLink({ url: '/trpc', maxURLLength: 4_000 }),
+      false: httpBatchLink({ url: '/trpc', maxURLLength: 4_000, headers: languageHeader }),
     }),
   ],
 });

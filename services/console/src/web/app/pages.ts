@@ -1,26 +1,19 @@
 /** The pages somebody can go to from anywhere, in the order of the menu, and who finds them there. */
 import type { Action } from '@perennial/domain/access/matrix';
 import type { Me } from '../features/identity/me.ts';
-import { words } from '../words/words.ts';
-
-export const pageNames = words({
-  board: ['服务看板', 'Service board'],
-  tickets: ['工单', 'Tickets'],
-  newTicket: ['新建工单', 'New ticket'],
-  work: ['我的工作', 'My work'],
-  migrations: ['数据迁移', 'Migrations'],
-  upgrades: ['版本升级', 'Upgrades'],
-  contracts: ['合同', 'Contracts'],
-  reports: ['季度报告', 'Quarterly report'],
-  admin: ['系统管理', 'Administration'],
-  portal: ['我的服务', 'My service'],
-});
-
-export type PageName = keyof typeof pageNames;
 
 /** `key`: pressed after `g`, as in `g b`. */
 export type MenuPage = {
-  name: PageName;
+  name:
+    | 'board'
+    | 'portal'
+    | 'tickets'
+    | 'work'
+    | 'migrations'
+    | 'upgrades'
+    | 'contracts'
+    | 'reports'
+    | 'admin';
   to: string;
   needs: Action;
   key: string;

@@ -1,4 +1,5 @@
 /** Goes anywhere by typing: pages, commands, a ticket or run by its number, open tickets by their words. */
+import { useT } from '../i18n/hooks.ts';
 import '@mantine/spotlight/styles.css';
 import {
   Spotlight,
@@ -11,17 +12,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { queries } from '../api/reporting.ts';
 import { useMe } from '../features/identity/me.ts';
-import { useWords } from '../words/lang.tsx';
-import { words } from '../words/words.ts';
-import { menuFor, pageNames } from './pages.ts';
-
-const said = words({
-  search: ['输入编号、标题或页面名称', 'A number, words of a title, or a page'],
-  pages: ['页面', 'Pages'],
-  tickets: ['工单', 'Tickets'],
-  none: ['没有找到。可输入完整编号，如 T-1042。', 'Nothing found. A whole number works, too: T-1042.'],
-  goTo: [(no: string) => `打开 ${no}`, (no: string) => `Open ${no}`],
-});
+import { menuFor } from './pages.ts';
 
 /** What a whole number leads to. */
 const numbered = [
@@ -34,8 +25,7 @@ const shownTickets = 8;
 
 /** `asked`: how often it was; it opens each time. */
 export const Palette = ({ asked }: { asked: number }) => {
-  const w = useWords(said);
-  const names = useWords(pageNames);
+  const t = useT();
   const me = useMe();
   const { can } = me;
   const navigate = useNavigate();
@@ -53,8 +43,8 @@ export const Palette = ({ asked }: { asked: number }) => {
   });
   const typed = query.trim().toLowerCase();
   const pages = [
-    ...menuFor(me).map(({ name, to }) => action(name, names[name], to)),
-    ...(can('ticket.open') ? [action('new', names.newTicket, '/tickets/new')] : []),
+    ...menuFor(me).map(({ name, to }) => action(name, t(`page.${name}`), to)),
+    ...(can('ticket.open') ? [action('new', t('page.newTicket'), '/tickets/new')] : []),
   ].filter(({ label = '' }) => label.toLowerCase().includes(typed));
   const [target] = numbered.flatMap(([pattern, path]) => (pattern.test(typed) ? [path] : []));
   const tickets = (data?.items ?? [])
@@ -65,10 +55,13 @@ export const Palette = ({ asked }: { asked: number }) => {
   const no = query.trim().replace(/^[a-z]/, (letter) => letter.toUpperCase());
   const groups: SpotlightActionGroupData[] = [
     {
-      group: w.tickets,
-      actions: target && tickets.length === 0 ? [action('no', w.goTo(no), `${target}${no}`)] : tickets,
+      group: t('palette.tickets'),
+      actions:
+        target && tickets.length === 0
+          ? [action('no', t('palette.goTo', { no }), `${target}${no}`)]
+          : tickets,
     },
-    { group: w.pages, actions: pages },
+    { group: t('palette.pages'), actions: pages },
   ];
   return (
     <Spotlight
@@ -76,8 +69,8 @@ export const Palette = ({ asked }: { asked: number }) => {
       query={query}
       onQueryChange={setQuery}
       filter={(_, actions) => actions}
-      nothingFound={w.none}
-      searchProps={{ 'placeholder': w.search, 'aria-label': w.search }}
+      nothingFound={t('palette.empty')}
+      searchProps={{ 'placeholder': t('palette.placeholder'), 'aria-label': t('palette.placeholder') }}
       shortcut={null}
       highlightQuery
     />

@@ -1,4 +1,5 @@
 /** What surrounds every page: menu, language, light or dark, and who is signed in. */
+
 import {
   ActionIcon,
   Anchor,
@@ -17,34 +18,22 @@ import { useDisclosure } from '@mantine/hooks';
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import { useMe } from '../features/identity/me.ts';
-import { useLang, useWords } from '../words/lang.tsx';
-import { useNames } from '../words/names.ts';
-import { words } from '../words/words.ts';
-import { accountWords, signOut } from './access-error.tsx';
+import { useLocale, useT } from '../i18n/hooks.ts';
+import { setLang } from '../i18n/lang.ts';
+import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
-import { menuFor, pageNames } from './pages.ts';
-
-const said = words({
-  skip: ['跳到正文', 'Skip to the content'],
-  menu: ['菜单', 'Menu'],
-  scheme: ['切换深浅色', 'Switch between light and dark'],
-  /** Names the other language in that language. */
-  language: ['English', '中文'],
-  account: ['账户与签名', 'Account and signatures'],
-  search: ['搜索与跳转', 'Search and go'],
-  keys: ['快捷键', 'Keys'],
-});
+import { menuFor } from './pages.ts';
 
 const MainMenu = ({ onGo }: { onGo: () => void }) => {
-  const names = useWords(pageNames);
+  const t = useT();
   const path = useRouterState({ select: ({ location }) => location.pathname });
   return menuFor(useMe()).map(({ name, to }) => (
     <NavLink
       key={name}
       component={Link}
       to={to}
-      label={names[name]}
+      label={t(`page.${name}`)}
       active={to === '/' ? path === '/' : path.startsWith(to)}
       onClick={onGo}
     />
@@ -55,13 +44,11 @@ const Palette = lazy(async () => ({ default: (await import('./palette.tsx')).Pal
 const KeysHelp = lazy(async () => ({ default: (await import('./keys-help.tsx')).KeysHelp }));
 
 export const Shell = () => {
-  const w = useWords(said);
-  const account = useWords(accountWords);
-  const { lang, choose } = useLang();
+  const t = useT();
+  const otherLocale = useLocale() === 'zh-CN' ? 'en' : 'zh-CN';
   const { toggleColorScheme } = useMantineColorScheme();
   const [opened, { toggle, close }] = useDisclosure();
   const me = useMe();
-  const nameOf = useNames();
   const [asked, setAsked] = useState(0);
   const [helping, help] = useDisclosure();
   const openPalette = (): void => setAsked((before) => before + 1);
@@ -79,9 +66,9 @@ export const Shell = () => {
         <Group h="100%" px="md" justify="space-between" wrap="nowrap">
           <Group gap="sm" wrap="nowrap">
             <Anchor href="#content" className="skip">
-              {w.skip}
+              {t('shell.skip')}
             </Anchor>
-            <Burger opened={opened} onClick={toggle} hiddenFrom="sm" size="sm" aria-label={w.menu} />
+            <Burger opened={opened} onClick={toggle} hiddenFrom="sm" size="sm" aria-label={t('shell.menu')} />
             <Text fw={700} component={Link} to="/" c="inherit" td="none">
               常年 Perennial
             </Text>
@@ -93,17 +80,17 @@ export const Shell = () => {
           </Group>
           <Group gap="xs" wrap="nowrap">
             <Button variant="default" size="compact-sm" onClick={openPalette} visibleFrom="xs">
-              {w.search} <Kbd ml={6}>Ctrl K</Kbd>
+              {t('common.search')} <Kbd ml={6}>Ctrl K</Kbd>
             </Button>
             <Button
               variant="subtle"
               size="compact-sm"
-              lang={lang === 'zh-CN' ? 'en' : 'zh-CN'}
-              onClick={() => choose(lang === 'zh-CN' ? 'en' : 'zh-CN')}
+              lang={otherLocale}
+              onClick={() => setLang(otherLocale)}
             >
-              {w.language}
+              {t('shell.otherLanguage')}
             </Button>
-            <ActionIcon variant="subtle" onClick={toggleColorScheme} aria-label={w.scheme}>
+            <ActionIcon variant="subtle" onClick={toggleColorScheme} aria-label={t('shell.toggleTheme')}>
               ◐
             </ActionIcon>
             <Menu position="bottom-end">
@@ -113,18 +100,18 @@ export const Shell = () => {
                 </Button>
               </Menu.Target>
               <Menu.Dropdown>
-                <Menu.Label>{me.roles.map((role) => nameOf('role', role)).join(' · ')}</Menu.Label>
+                <Menu.Label>{me.roles.map((role) => t(`role.${role}`)).join(' · ')}</Menu.Label>
                 <Menu.Item component="a" href="/sign-in">
-                  {w.account}
+                  {t('shell.account')}
                 </Menu.Item>
-                <Menu.Item onClick={help.open}>{w.keys}</Menu.Item>
-                <Menu.Item onClick={() => void signOut()}>{account.signOut}</Menu.Item>
+                <Menu.Item onClick={help.open}>{t('common.keyboardShortcuts')}</Menu.Item>
+                <Menu.Item onClick={() => void signOut()}>{t('shell.signOut')}</Menu.Item>
               </Menu.Dropdown>
             </Menu>
           </Group>
         </Group>
       </AppShell.Header>
-      <AppShell.Navbar p="xs" aria-label={w.menu}>
+      <AppShell.Navbar p="xs" aria-label={t('shell.menu')}>
         <ScrollArea>
           <MainMenu onGo={close} />
         </ScrollArea>

@@ -1,6 +1,6 @@
+import { consoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
-import { inLang } from '../words/words.ts';
-import { durationWords, sayDuration } from './duration.ts';
+import { formatDuration } from './duration.ts';
 
 test.each([
   [999, '0 s', '0 秒'],
@@ -13,6 +13,6 @@ test.each([
   [90_000_000, '1 d 1 h', '1 天 1 小时'],
   [-61_000, '1 min', '1 分钟'],
 ])('%i ms are %s, never rounded up', (ms, en, zh) => {
-  expect(sayDuration(ms, inLang(durationWords, 'en'))).toBe(en);
-  expect(sayDuration(ms, inLang(durationWords, 'zh-CN'))).toBe(zh);
+  expect(formatDuration(ms, consoleMessages('en'))).toBe(en);
+  expect(formatDuration(ms, consoleMessages('zh-CN'))).toBe(zh);
 });

@@ -1,22 +1,16 @@
-/** Durations as people say them: the two greatest units that are not zero, never rounded up. */
-import { words } from '../words/words.ts';
+import { type Translate, useT } from '../i18n/hooks.ts';
 
-export const durationWords = words({
-  days: [(d: number) => `${d} 天`, (d: number) => `${d} d`],
-  hours: [(h: number) => `${h} 小时`, (h: number) => `${h} h`],
-  minutes: [(m: number) => `${m} 分钟`, (m: number) => `${m} min`],
-  seconds: [(s: number) => `${s} 秒`, (s: number) => `${s} s`],
-});
+/** The largest unit and, unless it is zero, the next one. Never rounds up. */
+export const formatDuration = (ms: number, t: Translate): string => {
+  const s = Math.floor(Math.abs(ms) / 1_000);
+  const [d, h, m] = [Math.floor(s / 86_400), Math.floor(s / 3_600) % 24, Math.floor(s / 60) % 60];
+  const [hours, minutes] = [t('duration.hours', { h }), t('duration.minutes', { m })];
+  if (d > 0) return h === 0 ? t('duration.days', { d }) : `${t('duration.days', { d })} ${hours}`;
+  if (h > 0) return m === 0 ? hours : `${hours} ${minutes}`;
+  return m > 0 ? minutes : t('duration.seconds', { s });
+};
 
-type Spoken = { [K in keyof typeof durationWords]: (typeof durationWords)[K][0] };
-
-export const sayDuration = (ms: number, w: Spoken): string => {
-  const seconds = Math.floor(Math.abs(ms) / 1_000);
-  const minutes = Math.floor(seconds / 60);
-  const hours = Math.floor(minutes / 60);
-  const and = (greater: string, rest: number, less: (n: number) => string): string =>
-    rest === 0 ? greater : `${greater} ${less(rest)}`;
-  if (hours >= 24) return and(w.days(Math.floor(hours / 24)), hours % 24, w.hours);
-  if (hours > 0) return and(w.hours(hours), minutes % 60, w.minutes);
-  return minutes > 0 ? w.minutes(minutes) : w.seconds(seconds);
+export const useDuration = (): ((ms: number) => string) => {
+  const t = useT();
+  return (ms) => formatDuration(ms, t);
 };

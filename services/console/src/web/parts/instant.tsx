@@ -1,6 +1,7 @@
 /** An instant in the reader's own zone; the whole of it is in the title and for machines. */
+
 import { useMe } from '../features/identity/me.ts';
-import { useLang } from '../words/lang.tsx';
+import { useLocale } from '../i18n/hooks.ts';
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
@@ -14,11 +15,11 @@ const formatOf = (locale: string, timeZone: string): Intl.DateTimeFormat => {
 };
 
 export const Instant = ({ at }: { at: string }) => {
-  const { lang } = useLang();
+  const locale = useLocale();
   const { timeZone } = useMe();
   return (
     <time dateTime={at} title={at}>
-      {formatOf(lang === 'zh-CN' ? 'zh-CN' : 'en-GB', timeZone).format(new Date(at))}
+      {formatOf(locale === 'zh-CN' ? 'zh-CN' : 'en-GB', timeZone).format(new Date(at))}
     </time>
   );
 };

@@ -1,10 +1,10 @@
 /** Money comes in minor units of its currency, however many of them make one. */
-import { useLang } from '../words/lang.tsx';
+import { useLocale } from '../i18n/hooks.ts';
 
 export const useMoney = (): ((amount: number, currency: string) => string) => {
-  const { lang } = useLang();
+  const locale = useLocale();
   return (amount, currency) => {
-    const format = new Intl.NumberFormat(lang === 'zh-CN' ? 'zh-CN' : 'en-GB', {
+    const format = new Intl.NumberFormat(locale === 'zh-CN' ? 'zh-CN' : 'en-GB', {
       style: 'currency',
       currency,
     });

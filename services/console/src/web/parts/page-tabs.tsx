@@ -10,14 +10,14 @@ export type Part = { needs: Action; content: ComponentType };
 
 type Props<T extends string> = {
   parts: Readonly<Record<T, Part>>;
-  names: Readonly<Record<T, string>>;
+  nameOf: (tab: T) => string;
   /** In their order. */
   all: readonly T[];
   tab: T | undefined;
   onChange: (tab: T) => void;
 };
 
-export const PageTabs = <T extends string>({ parts, names, all, tab, onChange }: Props<T>) => {
+export const PageTabs = <T extends string>({ parts, nameOf, all, tab, onChange }: Props<T>) => {
   const { can } = useMe();
   const open = all.filter((one) => can(parts[one].needs));
   const shown = open.find((one) => one === tab) ?? open[0];
@@ -35,7 +35,7 @@ export const PageTabs = <T extends string>({ parts, names, all, tab, onChange }:
       <Tabs.List mb="md">
         {open.map((one) => (
           <Tabs.Tab key={one} value={one}>
-            {names[one]}
+            {nameOf(one)}
           </Tabs.Tab>
         ))}
       </Tabs.List>

@@ -1,25 +1,17 @@
 /** Addresses under names of the reader's own. They are kept in this browser; a link takes a view to somebody else. */
+
 import { Button, Menu } from '@mantine/core';
 import { useLocalStorage } from '@mantine/hooks';
 import { Link, useRouterState } from '@tanstack/react-router';
 import { useState } from 'react';
-import { useWords } from '../words/lang.tsx';
-import { words } from '../words/words.ts';
+import { useT } from '../i18n/hooks.ts';
 import { Dialog } from './dialog.tsx';
 import { FieldsForm } from './form/form.tsx';
-
-const said = words({
-  views: ['视图', 'Views'],
-  save: ['保存当前视图…', 'Save this view…'],
-  forget: [(name: string) => `删除“${name}”`, (name: string) => `Remove “${name}”`],
-  name: ['名称', 'Name'],
-  add: ['保存', 'Save'],
-});
 
 type View = { name: string; href: string };
 
 export const SavedViews = () => {
-  const w = useWords(said);
+  const t = useT();
   const [views, setViews] = useLocalStorage<View[]>({ key: 'perennial-views', defaultValue: [] });
   const [naming, setNaming] = useState(false);
   const href = useRouterState({ select: ({ location }) => location.href });
@@ -29,7 +21,7 @@ export const SavedViews = () => {
       <Menu position="bottom-end">
         <Menu.Target>
           <Button size="xs" variant="default">
-            {current?.name ?? w.views}
+            {current?.name ?? t('views.title')}
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
@@ -41,20 +33,20 @@ export const SavedViews = () => {
           {views.length > 0 ? <Menu.Divider /> : null}
           {current ? (
             <Menu.Item onClick={() => setViews(views.filter((view) => view !== current))}>
-              {w.forget(current.name)}
+              {t('views.delete', { name: current.name })}
             </Menu.Item>
           ) : (
-            <Menu.Item onClick={() => setNaming(true)}>{w.save}</Menu.Item>
+            <Menu.Item onClick={() => setNaming(true)}>{t('views.saveCurrent')}</Menu.Item>
           )}
         </Menu.Dropdown>
       </Menu>
-      <Dialog opened={naming} onClose={() => setNaming(false)} title={w.save}>
+      <Dialog opened={naming} onClose={() => setNaming(false)} title={t('views.saveCurrent')}>
         <FieldsForm
           form={{
-            fields: [{ kind: 'line', name: 'name', label: w.name }],
+            fields: [{ kind: 'line', name: 'name', label: t('common.name') }],
             bodyOf: ({ name = '' }): View => ({ name: name.trim(), href }),
           }}
-          button={w.add}
+          button={t('views.save')}
           send={async (view) => setViews([...views.filter(({ name }) => name !== view.name), view])}
           onDone={() => setNaming(false)}
           onBack={() => setNaming(false)}

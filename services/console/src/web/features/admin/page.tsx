@@ -1,12 +1,12 @@
 /** Administration, a tab for each part. */
+
 import { Stack } from '@mantine/core';
 import { getRouteApi } from '@tanstack/react-router';
 import { Problem } from '../../api/http.ts';
-import { pageNames } from '../../app/pages.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { PageTabs, type Part } from '../../parts/page-tabs.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
 import { Audit } from '../audit/tab.tsx';
 import { Calendars } from '../calendar/tab.tsx';
 import { Deliveries } from '../delivery/tab.tsx';
@@ -17,7 +17,6 @@ import { RegisterImport } from '../register/tab.tsx';
 import { System } from '../system/tab.tsx';
 import { Webhooks } from '../webhook/tab.tsx';
 import { type AdminTab, adminTabs } from './search.ts';
-import { adminWords } from './words.ts';
 
 const parts: Record<AdminTab, Part> = {
   people: { needs: 'person.read', content: People },
@@ -33,8 +32,7 @@ const parts: Record<AdminTab, Part> = {
 const { useSearch, useNavigate } = getRouteApi('/admin');
 
 export const AdminPage = () => {
-  const w = useWords(adminWords);
-  const names = useWords(pageNames);
+  const t = useT();
   const { customer } = useMe();
   const { tab } = useSearch();
   const navigate = useNavigate();
@@ -42,9 +40,10 @@ export const AdminPage = () => {
   if (customer !== undefined) return <Failed error={new Problem(403, {})} />;
   return (
     <Stack>
-      <PageTitle title={names.admin} />
+      <PageTitle title={t('page.admin')} />
       <PageTabs
-        {...{ parts, tab, names: w, all: adminTabs }}
+        {...{ parts, tab, all: adminTabs }}
+        nameOf={(one) => t(`adminTab.${one}`)}
         onChange={(chosen) => void navigate({ search: { tab: chosen } })}
       />
     </Stack>

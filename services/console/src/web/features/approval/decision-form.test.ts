@@ -1,20 +1,19 @@
 /** What is asked for is what intake takes: held against its own schema. */
 import { challengeBody } from '@perennial/domain/approval/schema';
+import { consoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { isOptional } from '../../parts/form/fields.ts';
-import { inLang } from '../../words/words.ts';
 import type { Way } from './capacities.ts';
 import { askForm } from './decision-form.ts';
-import { approvalWords } from './words.ts';
 
-const say = inLang(approvalWords, 'en');
+const t = consoleMessages('en');
 const passkeys = [{ id: 'pk-0123456789abcdef', name: 'Laptop' }];
 const ways: Way[] = [
   { purpose: 'approve' },
   { purpose: 'approve', role: 'lead', onBehalfOf: { id: 'li', name: 'Li' } },
   { purpose: 'break-glass' },
 ];
-const form = askForm(ways, passkeys, say);
+const form = askForm(ways, passkeys, t);
 const initial = { way: '0', verdict: 'approve', how: 'password', reason: '' };
 
 test.each([
@@ -49,7 +48,7 @@ test('a rejection and an emergency need a reason, an approval does not', () => {
 });
 
 test('what leaves no choice is not asked', () => {
-  const { fields } = askForm([{ purpose: 'approve' }], [], say);
+  const { fields } = askForm([{ purpose: 'approve' }], [], t);
   expect(fields.filter(({ when }) => when?.(initial) ?? true).map(({ name }) => name)).toEqual([
     'verdict',
     'reason',

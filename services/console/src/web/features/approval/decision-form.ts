@@ -1,55 +1,52 @@
 /** What a signer chooses before the sheet is made: capacity, decision, reason, and how they prove who they are. Pure. */
 
+import { type Translate } from '../../i18n/hooks.ts';
 import { type Choice, type Form, given, type Values } from '../../parts/form/fields.ts';
-import type { Spoken } from '../../words/words.ts';
 import type { Way } from './capacities.ts';
 import type { Asked, Passkey } from './queries.ts';
-import type { approvalWords } from './words.ts';
 
-type Say = Spoken<typeof approvalWords>;
-
-const nameOf = ({ purpose, onBehalfOf }: Way, say: Say): string => {
-  if (purpose === 'break-glass') return say.breakGlass;
-  if (purpose === 'review') return say.review;
-  return onBehalfOf ? say.onBehalfOf(onBehalfOf.name) : say.own;
+const nameOf = ({ purpose, onBehalfOf }: Way, t: Translate): string => {
+  if (purpose === 'break-glass') return t('decision.breakGlass');
+  if (purpose === 'review') return t('decision.review');
+  return onBehalfOf ? t('decision.onBehalfOf', { name: onBehalfOf.name }) : t('decision.ownRole');
 };
 
 const withPassword = 'password';
 
-export const askForm = (ways: readonly Way[], passkeys: readonly Passkey[], say: Say): Form<Asked> => {
+export const askForm = (ways: readonly Way[], passkeys: readonly Passkey[], t: Translate): Form<Asked> => {
   const wayOf = ({ way }: Values): Way | undefined => ways[Number(way)];
   const needsReason = (values: Values): boolean =>
     values.verdict === 'reject' || wayOf(values)?.purpose === 'break-glass';
   const methods: Choice[] = [
-    ...passkeys.map(({ id, name }) => ({ value: id, label: say.byPasskey(name) })),
-    { value: withPassword, label: say.byPassword },
+    ...passkeys.map(({ id, name }) => ({ value: id, label: t('decision.byPasskey', { name }) })),
+    { value: withPassword, label: t('decision.byPassword') },
   ];
   return {
     fields: [
       {
         kind: 'choice',
         name: 'way',
-        label: say.capacity,
-        choices: ways.map((way, i) => ({ value: `${i}`, label: nameOf(way, say) })),
+        label: t('decision.capacity'),
+        choices: ways.map((way, i) => ({ value: `${i}`, label: nameOf(way, t) })),
         initially: '0',
         when: () => ways.length > 1,
       },
       {
         kind: 'choice',
         name: 'verdict',
-        label: say.verdict,
+        label: t('common.decision'),
         choices: [
-          { value: 'approve', label: say.approve },
-          { value: 'reject', label: say.reject },
+          { value: 'approve', label: t('decision.approve') },
+          { value: 'reject', label: t('decision.reject') },
         ],
         initially: 'approve',
         when: (values) => wayOf(values)?.purpose !== 'break-glass',
       },
-      { kind: 'text', name: 'reason', label: say.reason, optional: (values) => !needsReason(values) },
+      { kind: 'text', name: 'reason', label: t('common.reason'), optional: (values) => !needsReason(values) },
       {
         kind: 'choice',
         name: 'how',
-        label: say.how,
+        label: t('decision.authentication'),
         choices: methods,
         initially: methods[0]?.value ?? withPassword,
         when: () => methods.length > 1,

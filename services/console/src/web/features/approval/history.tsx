@@ -1,15 +1,12 @@
 /** What was asked for and decided about the same subject before: the signer decides in the light of it. */
+
 import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { useNames } from '../../words/names.ts';
-import { words } from '../../words/words.ts';
 import { type Approval, ofSubjectQuery } from './queries.ts';
-
-const said = words({ none: ['此前没有其他审批。', 'Nothing else was asked for before.'] });
 
 export const approvalColors = {
   pending: 'orange',
@@ -20,8 +17,7 @@ export const approvalColors = {
 } as const satisfies Record<Approval['state'], string>;
 
 export const History = ({ approval: { no, subject } }: { approval: Approval }) => {
-  const w = useWords(said);
-  const nameOf = useNames();
+  const t = useT();
   const { data, error, refetch } = useQuery(ofSubjectQuery(subject));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
@@ -29,7 +25,7 @@ export const History = ({ approval: { no, subject } }: { approval: Approval }) =
   if (others.length === 0)
     return (
       <Text size="sm" c="dimmed">
-        {w.none}
+        {t('approval.noHistory')}
       </Text>
     );
   return (
@@ -41,7 +37,7 @@ export const History = ({ approval: { no, subject } }: { approval: Approval }) =
               {one.no}
             </Anchor>
             <Badge size="sm" variant="light" color={approvalColors[one.state]} tt="none">
-              {nameOf('approval', one.state)}
+              {t(`approvalState.${one.state}`)}
             </Badge>
           </Group>
           <Text size="sm">{one.title}</Text>

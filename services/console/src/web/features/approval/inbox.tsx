@@ -1,35 +1,21 @@
 /** Approvals as cards, the one with the nearest deadline first. */
+
 import { Anchor, Badge, Card, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useLang, useWords } from '../../words/lang.tsx';
-import { useNames } from '../../words/names.ts';
-import { words } from '../../words/words.ts';
 import { useNameOf } from '../register/directory.ts';
 import { type Approval, pendingQuery, waitingQuery } from './queries.ts';
-
-const said = words({
-  none: ['没有等待您签署的审批', 'Nothing waits for your signature'],
-  later: [
-    '新的审批会出现在这里，并通过邮件通知您。',
-    'Whatever you are asked to sign appears here, and you are told by mail.',
-  ],
-  by: [(name: string) => `作者 ${name}`, (name: string) => `by ${name}`],
-  until: ['截止', 'until'],
-  mine: ['等待您签署', 'Waits for you'],
-  missing: [(roles: string) => `缺少：${roles}`, (roles: string) => `missing: ${roles}`],
-});
 
 const byDeadline = (a: Approval, b: Approval): number =>
   (a.deadline ?? '9').localeCompare(b.deadline ?? '9') || a.no.localeCompare(b.no);
 
 const ApprovalCard = ({ approval }: { approval: Approval }) => {
-  const w = useWords(said);
-  const nameOf = useNames();
+  const t = useT();
   const entryName = useNameOf();
-  const { lang } = useLang();
+  const locale = useLocale();
   const { no, title, statement, author, deadline, missing, waitsForMe, customer } = approval;
   return (
     <Card withBorder padding="sm" component="article" aria-label={`${no} ${title}`}>
@@ -39,7 +25,7 @@ const ApprovalCard = ({ approval }: { approval: Approval }) => {
         </Anchor>
         {waitsForMe ? (
           <Badge size="sm" color="orange" variant="light" tt="none">
-            {w.mine}
+            {t('common.awaitingYourSignature')}
           </Badge>
         ) : null}
       </Group>
@@ -47,33 +33,35 @@ const ApprovalCard = ({ approval }: { approval: Approval }) => {
         {title}
       </Text>
       <Text size="sm" lineClamp={2}>
-        {statement[lang === 'zh-CN' ? 'zh-CN' : 'en']}
+        {statement[locale]}
       </Text>
       <Text size="xs" c="dimmed" mt={6}>
-        {[entryName('customers', customer), w.by(author.name)].filter(Boolean).join(' · ')}
+        {[entryName('customers', customer), t('inbox.requester', { name: author.name })]
+          .filter(Boolean)
+          .join(' · ')}
         {deadline ? (
           <>
             {' · '}
-            {w.until} <Instant at={deadline} />
+            {t('common.due')} <Instant at={deadline} />
           </>
         ) : null}
       </Text>
       <Text size="xs" c="dimmed">
-        {w.missing(missing.map(({ role }) => nameOf('role', role)).join(', '))}
+        {t('common.awaiting', { roles: missing.map(({ role }) => t(`role.${role}`)).join(', ') })}
       </Text>
     </Card>
   );
 };
 
 export const Inbox = ({ all }: { all: boolean }) => {
-  const w = useWords(said);
+  const t = useT();
   const { data, error, refetch } = useQuery({
     ...(all ? pendingQuery : waitingQuery),
     refetchInterval: 10_000,
   });
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
-  if (data.length === 0) return <Empty title={w.none}>{w.later}</Empty>;
+  if (data.length === 0) return <Empty title={t('inbox.empty')}>{t('inbox.emptyHint')}</Empty>;
   return (
     <Stack gap="sm">
       {data.toSorted(byDeadline).map((approval) => (

@@ -1,40 +1,28 @@
 /** Who has signed, who no longer counts, and whose signature is missing. */
+
 import { Badge, Button, Group, Stack, Text, Timeline } from '@mantine/core';
 import { useState } from 'react';
+import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Instant } from '../../parts/instant.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { useNames } from '../../words/names.ts';
-import { words } from '../../words/words.ts';
 import { useMe } from '../identity/me.ts';
 import { type Approval, useApprovalCommand } from './queries.ts';
-
-const said = words({
-  missing: ['待签署', 'Missing'],
-  revoked: ['已撤回', 'taken back'],
-  changed: ['记录已变更，签名失效', 'void: the record has changed'],
-  onBehalfOf: [(name: string) => `代表 ${name}`, (name: string) => `on behalf of ${name}`],
-  emergency: ['紧急批准', 'emergency approval'],
-  takeBack: ['撤回签名', 'Take it back'],
-  reason: ['原因', 'Reason'],
-});
 
 type Signature = Approval['signatures'][number];
 
 const SignatureLine = ({ signature }: { signature: Signature }) => {
-  const w = useWords(said);
-  const nameOf = useNames();
+  const t = useT();
   const { role, meaning, at, reason, onBehalfOf, purpose, void: gone } = signature;
   return (
     <>
       <Text size="xs" c="dimmed">
         {[
-          nameOf('role', role),
-          nameOf('meaning', meaning),
-          onBehalfOf && w.onBehalfOf(onBehalfOf.name),
-          purpose === 'break-glass' && w.emergency,
+          t(`role.${role}`),
+          t(`meaning.${meaning}`),
+          onBehalfOf && t('signature.onBehalfOf', { name: onBehalfOf.name }),
+          purpose === 'break-glass' && t('signature.emergency'),
         ]
           .filter(Boolean)
           .join(' · ')}{' '}
@@ -43,7 +31,7 @@ const SignatureLine = ({ signature }: { signature: Signature }) => {
       {reason ? <Text size="sm">{reason}</Text> : null}
       {gone ? (
         <Badge size="sm" color="gray" variant="light" tt="none">
-          {gone.why === 'revoked' ? w.revoked : w.changed}
+          {gone.why === 'revoked' ? t('signature.revoked') : t('signature.void')}
         </Badge>
       ) : null}
     </>
@@ -51,8 +39,7 @@ const SignatureLine = ({ signature }: { signature: Signature }) => {
 };
 
 export const Seats = ({ approval }: { approval: Approval }) => {
-  const w = useWords(said);
-  const nameOf = useNames();
+  const t = useT();
   const me = useMe();
   const { give } = useApprovalCommand(approval.no);
   const [open, setOpen] = useState(false);
@@ -73,9 +60,9 @@ export const Seats = ({ approval }: { approval: Approval }) => {
         ))}
         {state === 'pending'
           ? missing.map(({ role, count }) => (
-              <Timeline.Item key={role} title={nameOf('role', role)}>
+              <Timeline.Item key={role} title={t(`role.${role}`)}>
                 <Text size="xs" c="dimmed">
-                  {w.missing}
+                  {t('signature.pending')}
                   {count > 1 ? ` × ${count}` : ''}
                 </Text>
               </Timeline.Item>
@@ -85,17 +72,17 @@ export const Seats = ({ approval }: { approval: Approval }) => {
       {revocable ? (
         <Group>
           <Button size="xs" variant="default" onClick={() => setOpen(true)}>
-            {w.takeBack}
+            {t('signature.revoke')}
           </Button>
         </Group>
       ) : null}
-      <Dialog opened={open} onClose={() => setOpen(false)} title={w.takeBack}>
+      <Dialog opened={open} onClose={() => setOpen(false)} title={t('signature.revoke')}>
         <FieldsForm
           form={{
-            fields: [{ kind: 'text', name: 'reason', label: w.reason }],
+            fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
             bodyOf: (values) => ({ signature: mine?.id, ...given(values, 'reason') }),
           }}
-          button={w.takeBack}
+          button={t('signature.revoke')}
           send={(body, key) => give('revoke', body, key)}
           onDone={() => setOpen(false)}
           onBack={() => setOpen(false)}

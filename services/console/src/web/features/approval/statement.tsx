@@ -1,11 +1,11 @@
 /** What a signer agrees to. Both languages are signed, so both are shown; the reader's first. */
+
 import { Blockquote, Text } from '@mantine/core';
 import type { Statement as Words } from '@perennial/domain/signature/rules';
-import { useLang } from '../../words/lang.tsx';
+import { useLocale } from '../../i18n/hooks.ts';
 
 export const Statement = ({ statement }: { statement: Words }) => {
-  const [first, second] =
-    useLang().lang === 'zh-CN' ? (['zh-CN', 'en'] as const) : (['en', 'zh-CN'] as const);
+  const [first, second] = useLocale() === 'zh-CN' ? (['zh-CN', 'en'] as const) : (['en', 'zh-CN'] as const);
   return (
     <Blockquote p="md" radius="sm" style={{ whiteSpace: 'pre-wrap' }}>
       <Text lang={first}>{statement[first]}</Text>

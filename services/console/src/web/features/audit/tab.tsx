@@ -1,58 +1,36 @@
 /** The audit trail: found by record, person or deed, and recomputed on demand. */
+
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import type { FormEvent } from 'react';
+import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { instantOf } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
-import { useNumber } from '../../parts/number.ts';
 import { Failed } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import { auditQuery, type Finding, verifyTrail } from '../admin/queries.ts';
 import { useMe } from '../identity/me.ts';
-
-const said = words({
-  stream: ['记录，如 ticket/T-1001', 'Record, as ticket/T-1001'],
-  actor: ['操作者编号', 'Id of who did it'],
-  action: ['操作，如 ticket.acknowledged', 'Deed, as ticket.acknowledged'],
-  since: ['起始日期', 'Since'],
-  search: ['搜索', 'Search'],
-  verify: ['校验', 'Verify'],
-  sound: [(events: string) => `完整无误：${events} 条事件`, (events: string) => `Sound: ${events} events`],
-  broken: [
-    (what: string, why: string) => `自 ${what} 起不一致：${why}`,
-    (what: string, why: string) => `Broken at ${what}: ${why}`,
-  ],
-  none: ['没有符合条件的事件', 'No event fits'],
-  place: ['序号', 'Place'],
-  at: ['时间', 'At'],
-  record: ['记录', 'Record'],
-  deed: ['操作', 'Deed'],
-  by: ['操作者', 'By'],
-  hash: ['哈希', 'Hash'],
-  next: ['后续事件', 'Later events'],
-});
 
 const { useSearch, useNavigate } = getRouteApi('/admin');
 
 const fields = ['stream', 'actor', 'action', 'since'] as const;
 
 const Verdict = ({ finding: { ok, events, size, bad } }: { finding: Finding }) => {
-  const w = useWords(said);
-  const digits = useNumber();
+  const t = useT();
   return (
     <Alert color={ok ? 'teal' : 'red'} role="status">
-      {bad ? w.broken(bad.what, bad.why) : w.sound(digits(events ?? size ?? 0))}
+      {bad
+        ? t('audit.broken', { what: bad.what, why: bad.why })
+        : t('audit.intact', { events: events ?? size ?? 0 })}
     </Alert>
   );
 };
 
 export const Audit = () => {
-  const w = useWords(said);
+  const t = useT();
   const search = useSearch();
   const navigate = useNavigate();
   const { timeZone } = useMe();
@@ -89,15 +67,15 @@ export const Audit = () => {
               w={name === 'since' ? 150 : 200}
               type={name === 'since' ? 'date' : 'text'}
               name={name}
-              label={w[name]}
+              label={t(`audit.${name}`)}
               defaultValue={(name === 'since' ? since : search[name]) ?? ''}
             />
           ))}
           <Button type="submit" size="xs">
-            {w.search}
+            {t('audit.search')}
           </Button>
           <Button size="xs" variant="default" loading={verify.isPending} onClick={() => verify.mutate()}>
-            {w.verify}
+            {t('audit.verify')}
           </Button>
         </Group>
       </form>
@@ -106,22 +84,22 @@ export const Audit = () => {
       <DataTable
         query={query}
         keyOf={({ leaf }) => `${leaf}`}
-        none={w.none}
+        none={t('audit.empty')}
         columns={[
-          [w.place, ({ leaf }) => leaf],
-          [w.at, ({ event }) => <Instant at={event.at} />],
+          [t('audit.sequence'), ({ leaf }) => leaf],
+          [t('common.time'), ({ event }) => <Instant at={event.at} />],
           [
-            w.record,
+            t('common.record'),
             ({ event }) => (
               <TextLink to="/admin" search={{ tab: 'audit', stream: event.stream }} size="sm">
                 {event.stream}
               </TextLink>
             ),
           ],
-          [w.deed, ({ event }) => event.action],
-          [w.by, ({ event }) => event.actor.id],
+          [t('audit.actionColumn'), ({ event }) => event.action],
+          [t('audit.actorColumn'), ({ event }) => event.actor.id],
           [
-            w.hash,
+            t('audit.hash'),
             ({ hash }) => (
               <Text size="xs" title={hash}>
                 <Code>{hash.slice(0, 12)}</Code>
@@ -132,7 +110,7 @@ export const Audit = () => {
       />
       {query.data?.nextCursor ? (
         <TextLink to="/admin" search={{ ...search, cursor: query.data.nextCursor }} size="sm">
-          {w.next}
+          {t('common.nextPage')}
         </TextLink>
       ) : null}
     </Stack>

@@ -1,12 +1,11 @@
 /** A calendar's new version from a file: first what would move, then, with a reason, the change itself. */
+
 import { Alert, Stack, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
+import { useT } from '../../i18n/hooks.ts';
 import { type Form, given as filledIn, type Values } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
-import { adminWords } from '../admin/words.ts';
 import { ChangedDates } from './dates.tsx';
 import { ImpactTable } from './impact.tsx';
 import {
@@ -17,34 +16,9 @@ import {
   planImport,
 } from './queries.ts';
 
-const said = words({
-  of: ['文件内容', 'File contents'],
-  holidays: ['一年的放假安排', 'Holidays of a year'],
-  calendar: ['整个日历', 'The whole calendar'],
-  file: ['文件（CSV、Excel、iCalendar、JSON 或 YAML）', 'File (CSV, Excel, iCalendar, JSON or YAML)'],
-  mode: ['导入方式', 'Mode'],
-  update: ['更新该年度', 'Update the year'],
-  add: ['追加日期', 'Add dates'],
-  replace: ['强制替换', 'Force replacement'],
-  year: ['年份（文件含多个年份时填写）', 'Year (if the file has several)'],
-  encoding: ['文件编码（无法识别时填写）', 'Encoding (if it is not detected)'],
-  noFile: ['请选择文件', 'Choose a file'],
-  look: ['查看影响', 'Show what would move'],
-  same: ['文件与现有版本相同，没有变化。', 'The file matches the calendar. Nothing changes.'],
-  next: [
-    (version: number) => `将生成版本 ${version}。`,
-    (version: number) => `This would be version ${version}.`,
-  ],
-  apply: ['导入', 'Import'],
-  done: [
-    (version: number) => `版本 ${version} 已生效，未关闭工单的时限随之重算。`,
-    (version: number) => `Version ${version} is in effect. Open tickets are being recalculated.`,
-  ],
-});
-
 export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => void }) => {
-  const w = useWords(said);
-  const { reason } = useWords(adminWords);
+  const t = useT();
+  const reason = t('common.reason');
   const client = useQueryClient();
   const [given, setGiven] = useState<Import>();
   const [planned, setPlanned] = useState<Planned>();
@@ -56,27 +30,33 @@ export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => voi
       {
         kind: 'choice',
         name: 'of',
-        label: w.of,
-        choices: (['holidays', 'calendar'] as const).map((value) => ({ value, label: w[value] })),
+        label: t('calendarImport.contents'),
+        choices: (['holidays', 'calendar'] as const).map((value) => ({
+          value,
+          label: t(`calendarImport.${value}`),
+        })),
         initially: 'holidays',
       },
       {
         kind: 'file',
         name: 'upload',
-        label: w.file,
+        label: t('calendarImport.file'),
         accept: '.csv,.tsv,.txt,.xlsx,.ics,.json,.yaml,.yml',
         onFile: setFile,
       },
       {
         kind: 'choice',
         name: 'mode',
-        label: w.mode,
-        choices: (['update', 'add', 'replace'] as const).map((value) => ({ value, label: w[value] })),
+        label: t('calendarImport.mode'),
+        choices: (['update', 'add', 'replace'] as const).map((value) => ({
+          value,
+          label: t(`calendarImport.${value}`),
+        })),
         initially: 'update',
         when,
       },
-      { kind: 'line', name: 'year', label: w.year, optional: true, half: true, when },
-      { kind: 'line', name: 'encoding', label: w.encoding, optional: true, half: true, when },
+      { kind: 'line', name: 'year', label: t('calendarImport.year'), optional: true, half: true, when },
+      { kind: 'line', name: 'encoding', label: t('common.encoding'), optional: true, half: true, when },
     ],
     bodyOf: (values) => {
       if (!when(values)) return { id, of: 'calendar', options: {} };
@@ -84,11 +64,16 @@ export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => voi
       return { id, of: 'holidays', options: { ...mode, ...filledIn(values, 'year', 'encoding') } };
     },
   };
-  if (applied) return <Alert role="status">{w.done(applied.calendar.version)}</Alert>;
+  if (applied)
+    return <Alert role="status">{t('calendarImport.done', { version: applied.calendar.version })}</Alert>;
   if (given && planned)
     return (
       <Stack>
-        <Text size="sm">{planned.created ? w.next(planned.calendar.version) : w.same}</Text>
+        <Text size="sm">
+          {planned.created
+            ? t('calendarImport.nextVersion', { version: planned.calendar.version })
+            : t('calendarImport.unchanged')}
+        </Text>
         <ChangedDates planned={planned} />
         {planned.created ? (
           <>
@@ -98,7 +83,7 @@ export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => voi
                 fields: [{ kind: 'line', name: 'reason', label: reason }],
                 bodyOf: (values) => ({ reason: values.reason ?? '' }),
               }}
-              button={w.apply}
+              button={t('common.import')}
               send={(body) => applyImport(given, body.reason)}
               onDone={(answer) => {
                 setApplied(answer);
@@ -116,9 +101,9 @@ export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => voi
   return (
     <FieldsForm
       form={fileForm}
-      button={w.look}
+      button={t('calendarImport.preview')}
       send={async (choices) => {
-        if (!file) throw new Error(w.noFile);
+        if (!file) throw new Error(t('common.chooseAFile'));
         setGiven({ ...choices, file });
         return planImport({ ...choices, file });
       }}

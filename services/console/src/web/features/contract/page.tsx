@@ -1,13 +1,13 @@
 /** One contract: what is left of it, what it promises, what broken promises cost, and what comes next. */
+
 import { Grid, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
-import { useLang, useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import { Credits } from '../credit/list.tsx';
 import { EntitlementTable } from '../entitlement/table.tsx';
 import { useMe } from '../identity/me.ts';
@@ -16,19 +16,12 @@ import { ObligationCalendar } from './calendar.tsx';
 import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
 
-const said = words({
-  entitlements: ['服务用量', 'Services used and left'],
-  credits: ['服务抵扣', 'Credits'],
-  promises: ['服务承诺', 'Promises'],
-  calendar: ['履约日历', 'What is due'],
-});
-
 const { useParams } = getRouteApi('/contracts/$id');
 
 export const ContractPage = () => {
   const { id } = useParams();
-  const w = useWords(said);
-  const { lang } = useLang();
+  const t = useT();
+  const locale = useLocale();
   const { can } = useMe();
   const nameOf = useNameOf();
   const money = useMoney();
@@ -39,7 +32,7 @@ export const ContractPage = () => {
   const today = todayIn(timeZone);
   return (
     <Stack>
-      <PageTitle own title={(lang === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id} />
+      <PageTitle own title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id} />
       <Text size="sm" c="dimmed">
         {[
           nameOf('customers', customer),
@@ -53,13 +46,13 @@ export const ContractPage = () => {
         <Grid.Col span={{ base: 12, lg: 7 }}>
           <Stack>
             <Title order={2} size="h5">
-              {w.entitlements}
+              {t('contract.entitlements')}
             </Title>
             <EntitlementTable id={id} />
             {can('credit.read') ? (
               <>
                 <Title order={2} size="h5">
-                  {w.credits}
+                  {t('contract.credits')}
                 </Title>
                 <Credits contract={id} />
               </>
@@ -69,11 +62,11 @@ export const ContractPage = () => {
         <Grid.Col span={{ base: 12, lg: 5 }}>
           <Stack>
             <Title order={2} size="h5">
-              {w.calendar}
+              {t('contract.keyDates')}
             </Title>
             <ObligationCalendar contract={contract} today={today} />
             <Title order={2} size="h5">
-              {w.promises}
+              {t('contract.slaTargets')}
             </Title>
             <Stages contract={contract} today={today} />
           </Stack>

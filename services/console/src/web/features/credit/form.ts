@@ -1,19 +1,14 @@
 import type { CreditCommandName } from '@perennial/domain/credit/rules';
+import { type Translate } from '../../i18n/hooks.ts';
 import { type Form, given } from '../../parts/form/fields.ts';
-import { type Spoken, words } from '../../words/words.ts';
-
-export const creditFormWords = words({
-  reason: ['原因', 'Reason'],
-  invoice: ['发票号；留空则从下期年费中扣减', 'Number of the invoice; empty: the next fee is lowered'],
-});
 
 /** Every step says why; where money moves, also where to. */
-export const creditForm = (name: CreditCommandName, say: Spoken<typeof creditFormWords>): Form => {
+export const creditForm = (name: CreditCommandName, t: Translate): Form => {
   const settles = name === 'apply' || name === 'reverse';
   return {
     fields: [
-      { kind: 'line', name: 'invoice', label: say.invoice, optional: true, when: () => settles },
-      { kind: 'text', name: 'reason', label: say.reason },
+      { kind: 'line', name: 'invoice', label: t('credit.invoice'), optional: true, when: () => settles },
+      { kind: 'text', name: 'reason', label: t('common.reason') },
     ],
     bodyOf: (values) => {
       const { invoice } = given(values, 'invoice');

@@ -1,37 +1,17 @@
 /** Every notice with what became of it, newest first; one that was given up can be sent again. */
+
 import { Badge, Group, Select, Stack, TextInput } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { ask } from '../../api/http.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import { type Delivery, deliveriesQuery, deliveryStates, webhooksQuery } from '../admin/queries.ts';
-import { adminWords } from '../admin/words.ts';
 import { useMe } from '../identity/me.ts';
-
-const said = words({
-  queued: ['待发送', 'Queued'],
-  sent: ['已发送', 'Sent'],
-  parked: ['已放弃', 'Given up'],
-  all: ['全部状态', 'Every state'],
-  anyone: ['全部收件人', 'To anybody'],
-  webhook: ['Webhook', 'Webhook'],
-  ticket: ['工单编号，如 T-1001', 'Ticket, as T-1001'],
-  at: ['时间', 'At'],
-  about: ['关于', 'About'],
-  to: ['收件人', 'To'],
-  channel: ['渠道', 'Channel'],
-  error: ['最后一次错误', 'Last error'],
-  replay: ['重新发送', 'Send again'],
-  replayAll: ['批量重发失败通知', 'Resend all failed'],
-  none: ['没有投递记录', 'Nothing was sent'],
-  next: ['更多', 'More'],
-});
 
 const colors = { queued: 'orange', sent: 'teal', parked: 'red' } as const satisfies Record<
   Delivery['state'],
@@ -41,14 +21,13 @@ const colors = { queued: 'orange', sent: 'teal', parked: 'red' } as const satisf
 const { useSearch, useNavigate } = getRouteApi('/admin');
 
 const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
-  const w = useWords(said);
-  const words = useWords(adminWords);
+  const t = useT();
   return (
     <DialogButton
-      label={w.replay}
-      aria-label={`${w.replay}: ${id}`}
+      label={t('delivery.resend')}
+      aria-label={`${t('delivery.resend')}: ${id}`}
       form={{
-        fields: [{ kind: 'text', name: 'reason', label: words.reason }],
+        fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
         bodyOf: (values) => given(values, 'reason'),
       }}
       send={(body) => ask('POST', `/v1/deliveries/${encodeURIComponent(id)}/replay`, { body })}
@@ -58,8 +37,7 @@ const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
 };
 
 export const Deliveries = () => {
-  const w = useWords(said);
-  const words = useWords(adminWords);
+  const t = useT();
   const { can } = useMe();
   const search = useSearch();
   const navigate = useNavigate();
@@ -82,17 +60,17 @@ export const Deliveries = () => {
       <Group>
         <Select
           size="xs"
-          aria-label={words.state}
-          placeholder={w.all}
+          aria-label={t('common.state')}
+          placeholder={t('common.allStates')}
           clearable
           value={state ?? null}
-          data={deliveryStates.map((one) => ({ value: one, label: w[one] }))}
+          data={deliveryStates.map((one) => ({ value: one, label: t(`delivery.${one}`) }))}
           onChange={(chosen) => narrow('state', chosen)}
         />
         <Select
           size="xs"
-          aria-label={w.webhook}
-          placeholder={w.anyone}
+          aria-label={t('delivery.webhook')}
+          placeholder={t('delivery.allRecipients')}
           clearable
           value={webhook ?? null}
           data={[
@@ -104,8 +82,8 @@ export const Deliveries = () => {
           key={ticket}
           size="xs"
           w={200}
-          aria-label={w.ticket}
-          placeholder={w.ticket}
+          aria-label={t('delivery.ticket')}
+          placeholder={t('delivery.ticket')}
           defaultValue={ticket ?? ''}
           onKeyDown={({ key, currentTarget: { value } }) => {
             if (key === 'Enter') narrow('ticket', value.trim());
@@ -113,9 +91,9 @@ export const Deliveries = () => {
         />
         {can('delivery.replay') && query.data?.items.some((one) => one.state === 'parked') ? (
           <DialogButton
-            label={w.replayAll}
+            label={t('delivery.resendAll')}
             form={{
-              fields: [{ kind: 'text', name: 'reason', label: words.reason }],
+              fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
               bodyOf: (values) => ({ ticket, webhook, ...given(values, 'reason') }),
             }}
             send={(body) => ask('POST', '/v1/deliveries/replay', { body })}
@@ -126,26 +104,29 @@ export const Deliveries = () => {
       <DataTable
         query={query}
         keyOf={({ id }) => id}
-        none={w.none}
+        none={t('delivery.empty')}
         columns={[
-          [w.at, ({ createdAt }) => <Instant at={createdAt} />],
-          [w.about, ({ ticket, event }) => `${ticket} · ${event}`],
-          [w.to, ({ recipient, address }) => (recipient === address ? address : `${recipient} · ${address}`)],
-          [w.channel, ({ channel }) => channel],
+          [t('common.time'), ({ createdAt }) => <Instant at={createdAt} />],
+          [t('delivery.event'), ({ ticket, event }) => `${ticket} · ${event}`],
           [
-            words.state,
+            t('delivery.recipient'),
+            ({ recipient, address }) => (recipient === address ? address : `${recipient} · ${address}`),
+          ],
+          [t('common.channel'), ({ channel }) => channel],
+          [
+            t('common.state'),
             ({ state: now, attempts }) => (
               <Badge size="sm" variant="light" color={colors[now]} tt="none">
-                {w[now]}
+                {t(`delivery.${now}`)}
                 {attempts > 1 ? ` × ${attempts}` : ''}
               </Badge>
             ),
           ],
-          [w.error, ({ lastError }) => lastError],
+          [t('delivery.lastError'), ({ lastError }) => lastError],
           ...(can('delivery.replay')
             ? [
                 [
-                  words.actions,
+                  t('common.actions'),
                   (delivery: Delivery) =>
                     delivery.state === 'parked' ? <Replay delivery={delivery} /> : null,
                 ] as const,
@@ -155,7 +136,7 @@ export const Deliveries = () => {
       />
       {query.data?.nextCursor ? (
         <TextLink to="/admin" search={{ ...search, cursor: query.data.nextCursor }} size="sm">
-          {w.next}
+          {t('common.nextPage')}
         </TextLink>
       ) : null}
     </Stack>

@@ -1,26 +1,13 @@
 /** The map of the fleet: a row for each site, a column for each product, against the version plan. */
+
 import { Badge, Group, Stack, Table, Text } from '@mantine/core';
 import { versionStates } from '@perennial/domain/fleet/rules';
 import { useQuery } from '@tanstack/react-query';
+import { useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { versionStateWords } from '../../words/upgrade.ts';
-import { words } from '../../words/words.ts';
 import { useNameOf } from '../register/directory.ts';
 import { type FleetVersion, fleetQuery } from './queries.ts';
-
-const said = words({
-  site: ['站点', 'Site'],
-  customer: ['客户', 'Customer'],
-  next: [
-    (version: string, on: string) => `${on} 起 ${version}`,
-    (version: string, on: string) => `${version} from ${on}`,
-  ],
-  should: [(version: string) => `应为 ${version}`, (version: string) => `should be ${version}`],
-  none: ['没有站点版本信息', 'Nothing is known of any site'],
-  how: ['站点登记后，其已安装版本会显示在这里。', 'Once sites are registered, what they run appears here.'],
-});
 
 const colors = {
   'as-planned': 'teal',
@@ -31,20 +18,19 @@ const colors = {
 } as const;
 
 const Cell = ({ of }: { of: FleetVersion | undefined }) => {
-  const w = useWords(said);
-  const states = useWords(versionStateWords);
+  const t = useT();
   if (!of) return '–';
   const { installed, planned, next, state, ticket } = of;
   const isOff = planned !== undefined && state !== 'as-planned';
   return (
     <Stack gap={2} align="flex-start">
-      <Badge size="sm" variant="light" color={colors[state]} tt="none" title={states[state]}>
-        {installed ?? states[state]}
+      <Badge size="sm" variant="light" color={colors[state]} tt="none" title={t(`versionState.${state}`)}>
+        {installed ?? t(`versionState.${state}`)}
       </Badge>
-      {isOff ? <Text size="xs">{w.should(planned.version)}</Text> : null}
+      {isOff ? <Text size="xs">{t('fleet.plannedVersion', { version: planned.version })}</Text> : null}
       {next ? (
         <Text size="xs" c="dimmed">
-          {w.next(next.version, next.on)}
+          {t('fleet.nextVersion', { version: next.version, on: next.on })}
         </Text>
       ) : null}
       {ticket ? <SubjectLink type="ticket" id={ticket} /> : null}
@@ -53,13 +39,12 @@ const Cell = ({ of }: { of: FleetVersion | undefined }) => {
 };
 
 export const Versions = () => {
-  const w = useWords(said);
-  const states = useWords(versionStateWords);
+  const t = useT();
   const nameOf = useNameOf();
   const { data, error, refetch } = useQuery(fleetQuery);
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
-  if (data.length === 0) return <Empty title={w.none}>{w.how}</Empty>;
+  if (data.length === 0) return <Empty title={t('fleet.noVersions')}>{t('fleet.noVersionsHint')}</Empty>;
   const products = [...new Set(data.map(({ product }) => product))].sort();
   const sites = Map.groupBy(data, ({ site }) => site);
   return (
@@ -70,7 +55,7 @@ export const Versions = () => {
           .filter(([, count]) => count > 0)
           .map(([state, count]) => (
             <Badge key={state} variant="light" color={colors[state]} tt="none">
-              {states[state]} {count}
+              {t(`versionState.${state}`)} {count}
             </Badge>
           ))}
       </Group>
@@ -78,8 +63,8 @@ export const Versions = () => {
         <Table fz="sm" verticalSpacing={6}>
           <Table.Thead>
             <Table.Tr>
-              <Table.Th>{w.site}</Table.Th>
-              <Table.Th>{w.customer}</Table.Th>
+              <Table.Th>{t('common.site')}</Table.Th>
+              <Table.Th>{t('common.customer')}</Table.Th>
               {products.map((product) => (
                 <Table.Th key={product} translate="no">
                   {product}

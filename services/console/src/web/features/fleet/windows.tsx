@@ -1,23 +1,14 @@
 /** When a site may be worked on in the weeks to come, and the freezes in between: a line for each day. */
+
 import { Box, Group, Select, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useLocalized, useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { useSay } from '../../words/names.ts';
-import { words } from '../../words/words.ts';
 import { useEntries } from '../register/directory.ts';
 import { type DayLine, dayLines } from './day-lines.ts';
 import { windowsQuery } from './queries.ts';
 import classes from './windows.module.css';
-
-const said = words({
-  site: ['站点', 'Site'],
-  window: ['维护窗口', 'Open for work'],
-  freeze: ['冻结期', 'Frozen'],
-  none: ['没有站点', 'No sites'],
-  zone: [(zone: string) => `按 ${zone} 时间`, (zone: string) => `By the clock of ${zone}`],
-});
 
 const days = 42;
 /** In per cent of a day: what is narrower has room for its hours alone. */
@@ -26,8 +17,8 @@ const shortest = 16;
 const { useSearch, useNavigate } = getRouteApi('/upgrades');
 
 const Line = ({ line: { day, spans } }: { line: DayLine }) => {
-  const w = useWords(said);
-  const say = useSay();
+  const t = useT();
+  const localized = useLocalized();
   return (
     <Group gap="sm" wrap="nowrap" component="li">
       <Text size="xs" w={80} style={{ flexShrink: 0 }}>
@@ -35,7 +26,7 @@ const Line = ({ line: { day, spans } }: { line: DayLine }) => {
       </Text>
       <Box className={classes.day}>
         {spans.map(({ kind, from, to, start, width, name }) => {
-          const text = `${from}–${to} ${kind === 'freeze' && name ? say(name) : w[kind]}`;
+          const text = `${from}–${to} ${kind === 'freeze' && name ? localized(name) : t(`fleet.${kind}`)}`;
           const isShort = width < shortest;
           return (
             <Box
@@ -55,7 +46,7 @@ const Line = ({ line: { day, spans } }: { line: DayLine }) => {
 };
 
 const Calendar = ({ site }: { site: string }) => {
-  const w = useWords(said);
+  const t = useT();
   const { data, error, refetch } = useQuery(windowsQuery(site, days));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
@@ -63,11 +54,11 @@ const Calendar = ({ site }: { site: string }) => {
     <>
       <Group gap="md">
         <Text size="sm" c="dimmed">
-          {w.zone(data.timeZone)}
+          {t('fleet.timeZone', { zone: data.timeZone })}
         </Text>
         {(['window', 'freeze'] as const).map((kind) => (
           <Text key={kind} size="sm" className={classes.key} data-kind={kind}>
-            {w[kind]}
+            {t(`fleet.${kind}`)}
           </Text>
         ))}
       </Group>
@@ -81,18 +72,18 @@ const Calendar = ({ site }: { site: string }) => {
 };
 
 export const Windows = () => {
-  const w = useWords(said);
+  const t = useT();
   const sites = useEntries('sites');
   const { site } = useSearch();
   const navigate = useNavigate();
   const shown = sites.find(({ id }) => id === site) ?? sites[0];
-  if (!shown) return <Empty title={w.none} />;
+  if (!shown) return <Empty title={t('fleet.noSites')} />;
   return (
     <Stack>
       <Select
         size="xs"
         w={240}
-        aria-label={w.site}
+        aria-label={t('common.site')}
         allowDeselect={false}
         value={shown.id}
         data={sites.map(({ id, name }) => ({ value: id, label: name }))}

@@ -1,14 +1,13 @@
 /** The commands this run would take now from this reader; what cannot be taken back stands last. */
+
 import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
+import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { FieldsForm } from '../../parts/form/form.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { migrationCommandWords } from '../../words/migration.ts';
 import { formsOf, type RunCommand } from './forms.ts';
 import { planQuery, type Run, useMigrationCommand } from './queries.ts';
-import { migrationFormWords } from './words.ts';
 
 const order = [
   'start',
@@ -27,14 +26,13 @@ const onward: readonly RunCommand[] = ['start', 'resume', 'cutover', 'finish-hyp
 const undoing: readonly RunCommand[] = ['rollback', 'abort'];
 
 export const Actions = ({ run }: { run: Run }) => {
-  const names = useWords(migrationCommandWords);
-  const say = useWords(migrationFormWords);
+  const t = useT();
   const give = useMigrationCommand(run.no);
   const [open, setOpen] = useState<RunCommand>();
   const { data } = useQuery({ ...planQuery(run.no), enabled: open === 'cutover' || open === 'edit-plan' });
   const forms = useMemo(
-    () => formsOf(say, { text: data?.text ?? '', checklist: data?.plan.cutover?.checklist ?? [] }),
-    [say, data],
+    () => formsOf(t, { text: data?.text ?? '', checklist: data?.plan.cutover?.checklist ?? [] }),
+    [t, data],
   );
   const close = (): void => setOpen(undefined);
   const possible = order.filter((name) => run.next.includes(name));
@@ -51,16 +49,21 @@ export const Actions = ({ run }: { run: Run }) => {
             {...(undoing.includes(name) ? { c: 'red' } : {})}
             onClick={() => setOpen(name)}
           >
-            {names[name]}
+            {t(`migrationCommand.${name}`)}
           </Button>
         ))}
       </Group>
-      <Dialog opened={open !== undefined} onClose={close} title={open && names[open]} size="lg">
+      <Dialog
+        opened={open !== undefined}
+        onClose={close}
+        title={open && t(`migrationCommand.${open}`)}
+        size="lg"
+      >
         {open !== undefined && isReady ? (
           <FieldsForm
             key={open}
             form={forms[open]}
-            button={names[open]}
+            button={t(`migrationCommand.${open}`)}
             send={(body, key) => give(open, body, key)}
             onDone={close}
             onBack={close}

@@ -1,23 +1,18 @@
 /** What stands in the way, and the two ways on: do it again, or accept by signature what was found. */
+
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
+import { useFinding } from '../../i18n/findings.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { Failed } from '../../parts/state.tsx';
-import { useFinding } from '../../words/findings.ts';
-import { useWords } from '../../words/lang.tsx';
-import { migrationCommandWords } from '../../words/migration.ts';
-import { words } from '../../words/words.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../approval/needed.tsx';
 import { type Run, useMigrationCommand } from './queries.ts';
-
-const said = words({
-  title: ['需要处理后才能继续', 'It waits for somebody'],
-});
 
 type Blocker = Run['blockers'][number];
 
 /** Whoever may not sign alone learns what has to be signed. */
 const Accept = ({ run, blocker: { table, finding } }: { run: Run; blocker: Blocker }) => {
-  const names = useWords(migrationCommandWords);
+  const t = useT();
   const give = useMigrationCommand(run.no);
   const { mutate, isPending, error } = useMutation({
     mutationFn: (key: string) =>
@@ -27,7 +22,7 @@ const Accept = ({ run, blocker: { table, finding } }: { run: Run; blocker: Block
   return (
     <>
       <Button size="xs" variant="default" loading={isPending} onClick={() => mutate(crypto.randomUUID())}>
-        {names['accept-risk']}
+        {t('migrationCommand.accept-risk')}
       </Button>
       {needed.length > 0 ? <ApprovalNeeded numbers={needed} /> : error ? <Failed error={error} /> : null}
     </>
@@ -35,7 +30,7 @@ const Accept = ({ run, blocker: { table, finding } }: { run: Run; blocker: Block
 };
 
 const One = ({ run, blocker }: { run: Run; blocker: Blocker }) => {
-  const names = useWords(migrationCommandWords);
+  const t = useT();
   const give = useMigrationCommand(run.no);
   const told = useFinding();
   const { table, finding, step, reason, waivable } = blocker;
@@ -55,7 +50,7 @@ const One = ({ run, blocker }: { run: Run; blocker: Blocker }) => {
             loading={retry.isPending}
             onClick={() => retry.mutate(crypto.randomUUID())}
           >
-            {names.retry}
+            {t('migrationCommand.retry')}
           </Button>
         ) : null}
         {waivable && run.next.includes('accept-risk') ? <Accept run={run} blocker={blocker} /> : null}
@@ -66,10 +61,10 @@ const One = ({ run, blocker }: { run: Run; blocker: Blocker }) => {
 };
 
 export const Blockers = ({ run }: { run: Run }) => {
-  const w = useWords(said);
+  const t = useT();
   if (run.blockers.length === 0) return null;
   return (
-    <Alert color="orange" title={w.title} role="status">
+    <Alert color="orange" title={t('run.actionRequired')} role="status">
       <Stack>
         {run.blockers.map((blocker) => (
           <One key={`${blocker.step} ${blocker.table} ${blocker.finding}`} run={run} blocker={blocker} />

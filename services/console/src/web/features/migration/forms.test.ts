@@ -1,15 +1,14 @@
 /** What the forms send is what intake takes: held against its own schemas. */
 import { migrationBodies } from '@perennial/domain/migration/run/commands/schema';
+import { consoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
-import { inLang } from '../../words/words.ts';
 import { formsOf } from './forms.ts';
-import { migrationFormWords } from './words.ts';
 
 const checklist = [
   { id: 'backup', title: 'A backup of tonight' },
   { id: 'users', title: 'Users know' },
 ];
-const forms = formsOf(inLang(migrationFormWords, 'en'), { text: 'name: plan', checklist });
+const forms = formsOf(consoleMessages('en'), { text: 'name: plan', checklist });
 const typed = {
   reason: 'month end ',
   note: '',

@@ -4,26 +4,23 @@
  */
 
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
+import { type Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
 import { type Form, given } from '../../parts/form/fields.ts';
-import type { Spoken } from '../../words/words.ts';
-import type { migrationFormWords } from './words.ts';
-
-type Say = Spoken<typeof migrationFormWords>;
 
 export type RunCommand = Exclude<MigrationCommandName, 'retry' | 'accept-risk'>;
 
 /** `text`: as its author wrote it. */
 export type PlanFacts = { text: string; checklist: readonly { id: string; title: string }[] };
 
-export const formsOf = (say: Say, { text, checklist }: PlanFacts): Record<RunCommand, Form> => {
+export const formsOf = (t: Translate, { text, checklist }: PlanFacts): Record<RunCommand, Form> => {
   const bare: Form = { fields: [], bodyOf: () => ({}) };
   const reasoned: Form = {
-    fields: [{ kind: 'text', name: 'reason', label: say.reason }],
+    fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
     bodyOf: (values) => given(values, 'reason'),
   };
   const noted: Form = {
-    fields: [{ kind: 'line', name: 'note', label: say.note, optional: true }],
+    fields: [{ kind: 'line', name: 'note', label: t('common.note'), optional: true }],
     bodyOf: (values) => given(values, 'note'),
   };
   return {
@@ -32,9 +29,15 @@ export const formsOf = (say: Say, { text, checklist }: PlanFacts): Record<RunCom
     'resume': noted,
     'throttle': {
       fields: [
-        { kind: 'line', name: 'lanes', label: say.lanes, optional: true, half: true },
-        { kind: 'line', name: 'rowsPerSecond', label: say.rowsPerSecond, optional: true, half: true },
-        { kind: 'line', name: 'note', label: say.note, optional: true },
+        { kind: 'line', name: 'lanes', label: t('migrationForm.lanes'), optional: true, half: true },
+        {
+          kind: 'line',
+          name: 'rowsPerSecond',
+          label: t('migrationForm.rowsPerSecond'),
+          optional: true,
+          half: true,
+        },
+        { kind: 'line', name: 'note', label: t('common.note'), optional: true },
       ],
       bodyOf: (values) => {
         const limits = Object.entries(given(values, 'lanes', 'rowsPerSecond'));
@@ -48,7 +51,7 @@ export const formsOf = (say: Say, { text, checklist }: PlanFacts): Record<RunCom
     },
     'abort': reasoned,
     'rollback': {
-      fields: [...reasoned.fields, causedByField(say)],
+      fields: [...reasoned.fields, causedByField(t)],
       bodyOf: (values) => ({ ...given(values, 'reason'), ...causedByOf(values) }),
     },
     'finish-hypercare': noted,
@@ -57,20 +60,20 @@ export const formsOf = (say: Say, { text, checklist }: PlanFacts): Record<RunCom
         {
           kind: 'checks',
           name: 'checklist',
-          label: say.checklist,
+          label: t('migrationForm.checklist'),
           choices: checklist.map(({ id, title }) => ({ value: id, label: title })),
         },
       ],
       bodyOf: ({ checklist: ticked = '' }) => ({ checklist: ticked.split('\n').filter(Boolean) }),
     },
     'add-issue': {
-      fields: [{ kind: 'line', name: 'ticket', label: say.ticket }],
+      fields: [{ kind: 'line', name: 'ticket', label: t('migrationForm.ticket') }],
       bodyOf: (values) => given(values, 'ticket'),
     },
     'edit-plan': {
       fields: [
-        { kind: 'text', name: 'plan', label: say.plan, initially: text },
-        { kind: 'line', name: 'reason', label: say.reason },
+        { kind: 'text', name: 'plan', label: t('migrationForm.plan'), initially: text },
+        { kind: 'line', name: 'reason', label: t('common.reason') },
       ],
       bodyOf: ({ plan = '', reason = '' }) => ({ plan, reason: reason.trim() }),
     },

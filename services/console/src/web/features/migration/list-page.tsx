@@ -1,38 +1,17 @@
 /** Every run of a migration, the newest first, with how far its tables are. */
+
 import { Anchor, Badge, Group, Select, Stack, Table, Text } from '@mantine/core';
 import { runStates } from '@perennial/domain/migration/run/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
-import { pageNames } from '../../app/pages.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
+import { flowColors } from '../../parts/run-colors.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { phaseWords } from '../../words/migration.ts';
-import { flowColors, runStateWords } from '../../words/run.ts';
-import { words } from '../../words/words.ts';
 import { useNameOf } from '../register/directory.ts';
 import { type Run, runsQuery } from './queries.ts';
-
-const said = words({
-  no: ['编号', 'No.'],
-  title: ['名称', 'Name'],
-  customer: ['客户', 'Customer'],
-  site: ['站点', 'Site'],
-  state: ['状态', 'State'],
-  phase: ['阶段', 'Phase'],
-  tables: ['已验证的表', 'Tables verified'],
-  updated: ['更新时间', 'Changed'],
-  all: ['全部状态', 'Every state'],
-  none: ['没有迁移', 'No migrations'],
-  how: [
-    '工程师用 perennial migrate init 起草方案，再用 perennial migrate start 启动。',
-    'An engineer drafts a plan with perennial migrate init and starts it with perennial migrate start.',
-  ],
-  next: ['更早的', 'Older'],
-  first: ['回到最新', 'Newest'],
-});
 
 const { useSearch, useNavigate } = getRouteApi('/migrations');
 
@@ -42,8 +21,7 @@ const verified = ({ tables }: Run): string =>
     : `${tables.filter(({ state }) => state === 'verified' || state === 'sealed').length} / ${tables.length}`;
 
 const Row = ({ run }: { run: Run }) => {
-  const states = useWords(runStateWords);
-  const phases = useWords(phaseWords);
+  const t = useT();
   const nameOf = useNameOf();
   return (
     <Table.Tr>
@@ -59,10 +37,10 @@ const Row = ({ run }: { run: Run }) => {
       </Table.Td>
       <Table.Td>
         <Badge size="sm" variant="light" color={flowColors[run.state]} tt="none">
-          {states[run.state]}
+          {t(`runState.${run.state}`)}
         </Badge>
       </Table.Td>
-      <Table.Td>{run.outcome === undefined ? phases[run.phase] : '–'}</Table.Td>
+      <Table.Td>{run.outcome === undefined ? t(`migrationPhase.${run.phase}`) : '–'}</Table.Td>
       <Table.Td ta="end">{verified(run)}</Table.Td>
       <Table.Td>{nameOf('customers', run.customer)}</Table.Td>
       <Table.Td>{nameOf('sites', run.site)}</Table.Td>
@@ -74,9 +52,7 @@ const Row = ({ run }: { run: Run }) => {
 };
 
 export const MigrationsPage = () => {
-  const w = useWords(said);
-  const names = useWords(pageNames);
-  const states = useWords(runStateWords);
+  const t = useT();
   const search = useSearch();
   const navigate = useNavigate();
   const { data, error, refetch } = useQuery(runsQuery(search));
@@ -84,15 +60,15 @@ export const MigrationsPage = () => {
   return (
     <Stack>
       <PageTitle
-        title={names.migrations}
+        title={t('page.migrations')}
         actions={
           <Select
-            aria-label={w.state}
-            placeholder={w.all}
+            aria-label={t('common.state')}
+            placeholder={t('common.allStates')}
             size="xs"
             clearable
             value={search.state ?? null}
-            data={runStates.map((state) => ({ value: state, label: states[state] }))}
+            data={runStates.map((state) => ({ value: state, label: t(`runState.${state}`) }))}
             onChange={(state) => {
               const { state: _, ...rest } = filter;
               void navigate({ search: state === null ? rest : { ...rest, state } });
@@ -102,17 +78,19 @@ export const MigrationsPage = () => {
       />
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
       {!data && !error ? <Loading /> : null}
-      {data?.items.length === 0 ? <Empty title={w.none}>{w.how}</Empty> : null}
+      {data?.items.length === 0 ? (
+        <Empty title={t('migrationList.empty')}>{t('migrationList.emptyHint')}</Empty>
+      ) : null}
       {data && data.items.length > 0 ? (
         <Table.ScrollContainer minWidth={720}>
           <Table verticalSpacing={6} fz="sm" highlightOnHover>
             <Table.Thead>
               <Table.Tr>
-                {[w.no, w.title, w.state, w.phase].map((name) => (
+                {[t('common.number'), t('common.name'), t('common.state'), t('common.phase')].map((name) => (
                   <Table.Th key={name}>{name}</Table.Th>
                 ))}
-                <Table.Th ta="end">{w.tables}</Table.Th>
-                {[w.customer, w.site, w.updated].map((name) => (
+                <Table.Th ta="end">{t('migrationList.tables')}</Table.Th>
+                {[t('common.customer'), t('common.site'), t('common.updated')].map((name) => (
                   <Table.Th key={name}>{name}</Table.Th>
                 ))}
               </Table.Tr>
@@ -128,12 +106,12 @@ export const MigrationsPage = () => {
       <Group>
         {cursor === undefined ? null : (
           <TextLink to="/migrations" search={filter} size="sm">
-            {w.first}
+            {t('migrationList.firstPage')}
           </TextLink>
         )}
         {data?.nextCursor === undefined ? null : (
           <TextLink to="/migrations" search={{ ...filter, cursor: data.nextCursor }} size="sm">
-            {w.next}
+            {t('common.nextPage')}
           </TextLink>
         )}
       </Group>

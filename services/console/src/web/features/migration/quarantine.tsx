@@ -1,44 +1,27 @@
 /** Rows that a rule has held back: what they hold, why they stay behind, and their two ends: mended, or left out. */
+
 import { Badge, Button, Card, Group, Select, Stack, Table, Text } from '@mantine/core';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useFinding } from '../../i18n/findings.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useFinding } from '../../words/findings.ts';
-import { useWords } from '../../words/lang.tsx';
-import { useNames } from '../../words/names.ts';
-import { words } from '../../words/words.ts';
 import { useMe } from '../identity/me.ts';
 import { fixForm, textIn } from './fix-form.ts';
 import { type Held, heldQuery, type Progress, useMigrationCommand } from './queries.ts';
-
-const said = words({
-  none: ['没有此类隔离行', 'No such row is held back'],
-  why: [
-    '不符合规则的行不会写入新系统，并在此列出。',
-    'Rows that break a rule are not written, and listed here.',
-  ],
-  fix: ['修正', 'Mend'],
-  waive: ['放弃', 'Leave out'],
-  reason: ['原因', 'Reason'],
-  anyTable: ['全部表', 'Every table'],
-  anyState: ['全部状态', 'Every state'],
-  next: ['更多', 'More'],
-  still: [(rules: string) => `仍不符合：${rules}`, (rules: string) => `Still held back: ${rules}`],
-});
 
 type Fixed = { kind: string; rejections?: { rule: string; message: string }[] };
 
 const nameOfRow = ({ table, chunk, ordinal }: Held) => ({ table, chunk, ordinal });
 
 const HeldRow = ({ no, row }: { no: string; row: Held }) => {
-  const w = useWords(said);
-  const nameOf = useNames();
+  const t = useT();
   const told = useFinding();
   const { can } = useMe();
   const give = useMigrationCommand(no);
@@ -54,19 +37,19 @@ const HeldRow = ({ no, row }: { no: string; row: Held }) => {
             {row.id}
           </Text>
           <Badge size="sm" variant="light" color={row.state === 'open' ? 'orange' : 'gray'} tt="none">
-            {nameOf('held', row.state)}
+            {t(`quarantineState.${row.state}`)}
           </Badge>
         </Group>
         {row.state === 'open' ? (
           <Group gap="xs">
             {can('migration.fix') ? (
               <Button size="xs" variant="default" onClick={() => setOpen('fix')}>
-                {w.fix}
+                {t('quarantine.fix')}
               </Button>
             ) : null}
             {can('migration.waive') ? (
               <Button size="xs" variant="default" onClick={() => setOpen('waive')}>
-                {w.waive}
+                {t('quarantine.waive')}
               </Button>
             ) : null}
           </Group>
@@ -105,18 +88,18 @@ const HeldRow = ({ no, row }: { no: string; row: Held }) => {
       <Dialog
         opened={open !== undefined}
         onClose={close}
-        title={`${open ? w[open] : ''} ${row.id}`}
+        title={`${open ? t(`quarantine.${open}`) : ''} ${row.id}`}
         size="lg"
       >
         {still ? (
           <Text size="sm" c="red" role="alert" mb="sm">
-            {w.still(still)}
+            {t('quarantine.stillInvalid', { rules: still })}
           </Text>
         ) : null}
         {open === 'fix' ? (
           <FieldsForm
-            form={fixForm(row, w.reason)}
-            button={w.fix}
+            form={fixForm(row, t('common.reason'))}
+            button={t('quarantine.fix')}
             send={(body, key) => give<Fixed>('quarantine/fix', { row: nameOfRow(row), ...body }, key)}
             onDone={({ rejections }) =>
               rejections ? setStill(rejections.map(({ message }) => told(message)).join('; ')) : close()
@@ -127,10 +110,10 @@ const HeldRow = ({ no, row }: { no: string; row: Held }) => {
         {open === 'waive' ? (
           <FieldsForm
             form={{
-              fields: [{ kind: 'text', name: 'reason', label: w.reason }],
+              fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
               bodyOf: (values) => given(values, 'reason'),
             }}
-            button={w.waive}
+            button={t('quarantine.waive')}
             send={(body, key) => give<object>('quarantine/waive', { rows: [nameOfRow(row)], ...body }, key)}
             onDone={close}
             onBack={close}
@@ -144,8 +127,7 @@ const HeldRow = ({ no, row }: { no: string; row: Held }) => {
 const { useSearch, useNavigate } = getRouteApi('/migrations/$no');
 
 export const HeldRows = ({ no, tables }: { no: string; tables: Progress['tables'] }) => {
-  const w = useWords(said);
-  const nameOf = useNames();
+  const t = useT();
   const search = useSearch();
   const navigate = useNavigate();
   const { table, held: state, cursor } = search;
@@ -165,8 +147,8 @@ export const HeldRows = ({ no, tables }: { no: string; tables: Progress['tables'
       <Group gap="xs">
         <Select
           size="xs"
-          aria-label={w.anyTable}
-          placeholder={w.anyTable}
+          aria-label={t('common.allTables')}
+          placeholder={t('common.allTables')}
           clearable
           value={table ?? null}
           data={tables.filter(({ quarantined }) => quarantined > 0).map(({ name }) => name)}
@@ -174,17 +156,19 @@ export const HeldRows = ({ no, tables }: { no: string; tables: Progress['tables'
         />
         <Select
           size="xs"
-          aria-label={w.anyState}
-          placeholder={w.anyState}
+          aria-label={t('common.allStates')}
+          placeholder={t('common.allStates')}
           clearable
           value={state ?? null}
-          data={heldRowStates.map((one) => ({ value: one, label: nameOf('held', one) }))}
+          data={heldRowStates.map((one) => ({ value: one, label: t(`quarantineState.${one}`) }))}
           onChange={(value) => choose('held', value)}
         />
       </Group>
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
       {!data && !error ? <Loading /> : null}
-      {data?.items.length === 0 ? <Empty title={w.none}>{w.why}</Empty> : null}
+      {data?.items.length === 0 ? (
+        <Empty title={t('quarantine.empty')}>{t('quarantine.emptyHint')}</Empty>
+      ) : null}
       {data?.items.map((row) => (
         <HeldRow key={row.id} no={no} row={row} />
       ))}
@@ -195,7 +179,7 @@ export const HeldRows = ({ no, tables }: { no: string; tables: Progress['tables'
           search={{ ...search, cursor: data.nextCursor }}
           size="sm"
         >
-          {w.next}
+          {t('common.nextPage')}
         </TextLink>
       ) : null}
     </Stack>

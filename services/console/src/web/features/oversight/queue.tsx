@@ -1,46 +1,39 @@
 /** Tickets drawn for review, until somebody who had no part in them has signed for each. */
+
 import { Badge, Text } from '@mantine/core';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { verdicts } from '@perennial/domain/oversight/rules';
 import { useQuery } from '@tanstack/react-query';
 import { ask } from '../../api/http.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
 import { useReportWord } from '../report/format.ts';
 import { type Oversight, oversightQuery } from '../report/queries.ts';
 import { Rows, Section } from '../report/rows.tsx';
 
-const said = words({
-  sign: ['复核签字', 'Review and sign'],
-  verdict: ['结论', 'Verdict'],
-  note: ['检查了什么、发现了什么', 'What was looked at, and what was found'],
-  none: ['本期没有需要复核的工单。', 'No ticket of the period has to be reviewed.'],
-});
-
 type Drawn = Oversight['tickets'][number];
 
 const Sign = ({ of, ticket }: { of: ReportInput; ticket: string }) => {
-  const w = useWords(said);
+  const t = useT();
   const word = useReportWord();
   return (
     <DialogButton
-      label={w.sign}
+      label={t('oversight.sign')}
       size="compact-xs"
-      aria-label={`${w.sign}: ${ticket}`}
+      aria-label={`${t('oversight.sign')}: ${ticket}`}
       form={{
         fields: [
           {
-            ...{ kind: 'choice', name: 'verdict', label: w.verdict, initially: 'in-order' },
+            ...{ kind: 'choice', name: 'verdict', label: t('common.result'), initially: 'in-order' },
             choices: verdicts.map((value) => ({ value, label: word(`verdict.${value}`) })),
           },
-          { kind: 'text', name: 'note', label: w.note },
+          { kind: 'text', name: 'note', label: t('oversight.note') },
         ],
         bodyOf: (values) => ({ ...of, ticket, ...given(values, 'verdict', 'note') }),
       }}
@@ -72,7 +65,7 @@ const Review = ({ review }: Pick<Drawn, 'review'>) => {
 };
 
 export const OversightQueue = ({ of }: { of: ReportInput }) => {
-  const w = useWords(said);
+  const t = useT();
   const word = useReportWord();
   const { can } = useMe();
   const { data, error, refetch } = useQuery(oversightQuery(of));
@@ -85,7 +78,7 @@ export const OversightQueue = ({ of }: { of: ReportInput }) => {
       </Text>
       <Rows
         headings={[word('ticket'), word('mark'), word('state'), '']}
-        none={w.none}
+        none={t('oversight.empty')}
         rows={data.tickets.map(({ ticket, marks, review }) => ({
           key: ticket,
           cells: [

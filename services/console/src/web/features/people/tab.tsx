@@ -1,49 +1,27 @@
 /** Accounts with the roles of their persons: invited, granted for a time, revoked at once. */
+
 import { Badge, Group, Stack, Text } from '@mantine/core';
 import { customerRoles, roles } from '@perennial/domain/scope/rules';
 import { useQuery } from '@tanstack/react-query';
 import { ask } from '../../api/http.ts';
 import { queries } from '../../api/reporting.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Form, given, instantOf } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { useNames } from '../../words/names.ts';
-import { words } from '../../words/words.ts';
 import { type Account, accountsQuery, type RoleGrant } from '../admin/queries.ts';
-import { adminWords } from '../admin/words.ts';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
-
-const said = words({
-  add: ['新增人员', 'Add a person'],
-  added: ['已新增。请点击“邀请人员”为其开通账户。', 'Added. Use "Invite a person" to give them an account.'],
-  trained: [
-    '已登记。现在可以授予需要签署培训的角色。',
-    'Recorded. Roles that require this training can now be granted.',
-  ],
-  newId: ['人员编号，如 li-wei', 'ID, e.g. li-wei'],
-  fullName: ['姓名', 'Name'],
-  training: ['登记签署培训', 'Record signing training'],
-  passedAt: ['通过时间', 'Passed at'],
-  invite: ['邀请人员', 'Invite a person'],
-  grant: ['授予角色', 'Grant a role'],
-  revoke: ['撤销', 'Revoke'],
-  id: ['人员编号（见人员登记册）', 'Id of the person in the register'],
-  address: ['邮箱；留空则用登记册中的地址', 'E-mail; empty: as in the register'],
-});
 
 const changes = ['admin', 'people'];
 const path = (person: string): string => `/v1/people/${encodeURIComponent(person)}`;
 
 const RoleBadges = ({ account: { person, roles: held } }: { account: Account }) => {
-  const w = useWords(said);
-  const words = useWords(adminWords);
-  const nameOf = useNames();
+  const t = useT();
   const { can } = useMe();
   const revoke: Form = {
-    fields: [{ kind: 'text', name: 'reason', label: words.reason }],
+    fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
     bodyOf: (values) => given(values, 'reason'),
   };
   return (
@@ -51,14 +29,14 @@ const RoleBadges = ({ account: { person, roles: held } }: { account: Account }) 
       {held.map(({ id, role, expiresAt }: RoleGrant) => (
         <Group key={id} gap="xs">
           <Badge size="sm" variant="light" tt="none">
-            {nameOf('role', role)}
+            {t(`role.${role}`)}
           </Badge>
           <Instant at={expiresAt} />
           {can('person.manage') ? (
             <DialogButton
               size="compact-xs"
-              label={w.revoke}
-              aria-label={`${w.revoke}: ${person} ${nameOf('role', role)}`}
+              label={t('people.revoke')}
+              aria-label={`${t('people.revoke')}: ${person} ${t(`role.${role}`)}`}
               form={revoke}
               send={(body, key) => ask('POST', `${path(person)}/roles/${id}/revoke`, { body, key })}
               changes={changes}
@@ -71,26 +49,24 @@ const RoleBadges = ({ account: { person, roles: held } }: { account: Account }) 
 };
 
 const Grant = ({ account: { person, customer } }: { account: Account }) => {
-  const w = useWords(said);
-  const words = useWords(adminWords);
-  const nameOf = useNames();
+  const t = useT();
   const fitting = roles.filter(
     (role) => customerRoles.some((one) => one === role) === (customer !== undefined),
   );
   return (
     <DialogButton
-      label={w.grant}
-      aria-label={`${w.grant}: ${person}`}
+      label={t('people.grant')}
+      aria-label={`${t('people.grant')}: ${person}`}
       form={{
         fields: [
           {
             kind: 'pick',
             name: 'role',
-            label: words.role,
-            choices: fitting.map((role) => ({ value: role, label: nameOf('role', role) })),
+            label: t('common.role'),
+            choices: fitting.map((role) => ({ value: role, label: t(`role.${role}`) })),
           },
-          { kind: 'instant', name: 'expiresAt', label: words.until },
-          { kind: 'text', name: 'reason', label: words.reason },
+          { kind: 'instant', name: 'expiresAt', label: t('common.expires') },
+          { kind: 'text', name: 'reason', label: t('common.reason') },
         ],
         bodyOf: (values) => ({ ...given(values, 'role', 'reason'), expiresAt: instantOf(values.expiresAt) }),
       }}
@@ -102,16 +78,15 @@ const Grant = ({ account: { person, customer } }: { account: Account }) => {
 
 /** The course that the roles lead, engineer, QA and customer owner require. */
 const Training = ({ account: { person } }: { account: Account }) => {
-  const w = useWords(said);
-  const words = useWords(adminWords);
+  const t = useT();
   return (
     <DialogButton
-      label={w.training}
-      aria-label={`${w.training}: ${person}`}
+      label={t('people.training')}
+      aria-label={`${t('people.training')}: ${person}`}
       form={{
         fields: [
-          { kind: 'instant', name: 'date', label: w.passedAt },
-          { kind: 'instant', name: 'expiresAt', label: words.until },
+          { kind: 'instant', name: 'date', label: t('people.passedAt') },
+          { kind: 'instant', name: 'expiresAt', label: t('common.expires') },
         ],
         bodyOf: ({ date, expiresAt }) => ({
           person,
@@ -122,7 +97,7 @@ const Training = ({ account: { person } }: { account: Account }) => {
         }),
       }}
       send={(body, key) => ask('POST', '/v1/training', { body, key })}
-      answer={() => <Text role="status">{w.trained}</Text>}
+      answer={() => <Text role="status">{t('people.trained')}</Text>}
       changes={changes}
     />
   );
@@ -130,32 +105,30 @@ const Training = ({ account: { person } }: { account: Account }) => {
 
 /** Sends no reason, so the API refuses to overwrite an existing person. */
 const AddPerson = () => {
-  const w = useWords(said);
-  const words = useWords(adminWords);
+  const t = useT();
   return (
     <DialogButton
-      label={w.add}
+      label={t('people.add')}
       form={{
         fields: [
-          { kind: 'line', name: 'id', label: w.newId },
-          { kind: 'line', name: 'name', label: w.fullName },
-          { kind: 'line', name: 'email', label: words.email },
-          { kind: 'entry', of: 'customers', name: 'customer', label: words.customer, optional: true },
+          { kind: 'line', name: 'id', label: t('people.newId') },
+          { kind: 'line', name: 'name', label: t('people.fullName') },
+          { kind: 'line', name: 'email', label: t('common.email') },
+          { kind: 'entry', of: 'customers', name: 'customer', label: t('common.customer'), optional: true },
         ],
         bodyOf: (values) => ({
           rows: [{ ...given(values, 'id', 'name', 'customer'), contacts: given(values, 'email') }],
         }),
       }}
       send={(body) => ask('PUT', '/v1/registers/people', { body })}
-      answer={() => <Text role="status">{w.added}</Text>}
+      answer={() => <Text role="status">{t('people.added')}</Text>}
       changes={queries.tickets.directory.pathKey()}
     />
   );
 };
 
 export const People = () => {
-  const w = useWords(said);
-  const words = useWords(adminWords);
+  const t = useT();
   const nameOf = useNameOf();
   const { can } = useMe();
   const query = useQuery(accountsQuery);
@@ -165,13 +138,13 @@ export const People = () => {
         <Group>
           <AddPerson />
           <DialogButton
-            label={w.invite}
+            label={t('people.invite')}
             variant="filled"
             form={{
               fields: [
-                { kind: 'line', name: 'id', label: w.id },
-                { kind: 'line', name: 'email', label: w.address, optional: true },
-                { kind: 'text', name: 'reason', label: words.reason },
+                { kind: 'line', name: 'id', label: t('people.id') },
+                { kind: 'line', name: 'email', label: t('people.inviteEmail'), optional: true },
+                { kind: 'text', name: 'reason', label: t('common.reason') },
               ],
               bodyOf: ({ id = '', ...values }) => ({ id: id.trim(), rest: given(values, 'email', 'reason') }),
             }}
@@ -183,27 +156,27 @@ export const People = () => {
       <DataTable
         query={query}
         keyOf={({ account }) => account}
-        none={words.nobody}
+        none={t('people.empty')}
         columns={[
-          [words.person, ({ person }) => nameOf('people', person)],
-          [words.email, ({ email }) => email],
-          [words.customer, ({ customer }) => nameOf('customers', customer)],
-          [words.roles, (account) => <RoleBadges account={account} />],
+          [t('common.person'), ({ person }) => nameOf('people', person)],
+          [t('common.email'), ({ email }) => email],
+          [t('common.customer'), ({ customer }) => nameOf('customers', customer)],
+          [t('people.roles'), (account) => <RoleBadges account={account} />],
           [
-            words.state,
+            t('common.state'),
             ({ lockedUntil }) =>
               lockedUntil ? (
                 <Badge size="sm" color="red" variant="light" tt="none">
-                  {words.locked}
+                  {t('people.locked')}
                 </Badge>
               ) : (
-                words.active
+                t('common.active')
               ),
           ],
           ...(can('person.manage')
             ? [
                 [
-                  words.actions,
+                  t('common.actions'),
                   (account: Account) => (
                     <Group gap="xs">
                       <Grant account={account} />

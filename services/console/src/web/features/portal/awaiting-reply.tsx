@@ -1,17 +1,11 @@
 /** What the vendor waits for: a solution to be accepted or refused, a question to be answered. */
+
 import { Anchor, Badge, Card, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { queries } from '../../api/reporting.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
-
-const said = words({
-  none: ['没有需要您答复的工单。', 'No ticket waits for your answer.'],
-  resolved: ['请确认解决方案，或说明为何仍未解决', 'Accept the solution, or say why it does not hold'],
-  waiting: ['等待您的答复', 'Waits for your answer'],
-});
 
 type Tickets = NonNullable<ReturnType<typeof useAnswers>['data']>['items'];
 
@@ -24,7 +18,7 @@ const awaited = (tickets: Tickets): Tickets =>
   );
 
 export const Answers = () => {
-  const w = useWords(said);
+  const t = useT();
   const { data, error, refetch } = useAnswers();
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
@@ -32,7 +26,7 @@ export const Answers = () => {
   if (tickets.length === 0)
     return (
       <Text size="sm" c="dimmed">
-        {w.none}
+        {t('portal.nothingToAnswer')}
       </Text>
     );
   return (
@@ -44,7 +38,7 @@ export const Answers = () => {
               {no}
             </Anchor>
             <Badge size="sm" color="orange" variant="light" tt="none">
-              {state === 'resolved' ? w.resolved : w.waiting}
+              {state === 'resolved' ? t('portal.confirmSolution') : t('portal.awaitingReply')}
             </Badge>
           </Group>
           <Text size="sm">{title}</Text>

@@ -1,15 +1,17 @@
 /** Names of customers, sites, modules, people and groups, for ids that records carry. */
+
+import type { Locale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { type Answers, queries } from '../../api/reporting.ts';
-import { useLang } from '../../words/lang.tsx';
-import type { Lang } from '../../words/words.ts';
+import { useLocale } from '../../i18n/hooks.ts';
 
 export type Directory = Answers['tickets']['directory'];
 export type Kind = keyof Directory;
 
 type Entry = { id: string; name: string; nameZh?: string; customer?: string };
-const nameIn = ({ name, nameZh = name }: Entry, lang: Lang): string => (lang === 'zh-CN' ? nameZh : name);
+const nameIn = ({ name, nameZh = name }: Entry, locale: Locale): string =>
+  locale === 'zh-CN' ? nameZh : name;
 
 const none: Directory = { customers: [], sites: [], modules: [], people: [], groups: [] };
 
@@ -21,22 +23,22 @@ export const useDirectory = (): Directory => {
 /** What there is of one kind, by the names the reader knows; of people those of the vendor, who do its work. */
 export const useEntries = (kind: Kind): { id: string; name: string }[] => {
   const entries: readonly Entry[] = useDirectory()[kind];
-  const { lang } = useLang();
+  const locale = useLocale();
   return useMemo(
     () =>
       entries
         .filter(({ customer }) => kind !== 'people' || customer === undefined)
-        .map((entry) => ({ id: entry.id, name: nameIn(entry, lang) })),
-    [entries, kind, lang],
+        .map((entry) => ({ id: entry.id, name: nameIn(entry, locale) })),
+    [entries, kind, locale],
   );
 };
 
 /** An id without an entry keeps itself: people see that something is there. */
 export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | undefined) => {
   const directory = useDirectory();
-  const { lang } = useLang();
+  const locale = useLocale();
   return useMemo(() => {
-    const named = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.id, nameIn(one, lang)]));
+    const named = (entries: readonly Entry[]) => new Map(entries.map((one) => [one.id, nameIn(one, locale)]));
     const names = {
       customers: named(directory.customers),
       sites: named(directory.sites),
@@ -45,5 +47,5 @@ export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | u
       groups: named(directory.groups),
     } satisfies Record<Kind, Map<string, string>>;
     return (kind, id) => (id === undefined ? undefined : (names[kind].get(id) ?? id));
-  }, [directory, lang]);
+  }, [directory, locale]);
 };

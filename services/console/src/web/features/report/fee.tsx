@@ -1,12 +1,13 @@
 /** What the services used were worth, and how next year's fee follows from the figures, step by step. */
+
 import { Grid, Text } from '@mantine/core';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { FeeAdjustment } from '@perennial/domain/fee/rules';
 import { percentOf } from '@perennial/domain/metrics/percent';
 import { type FeeTalk, feeLines, feeSteps } from '@perennial/i18n/quarterly-report/fee';
+import { useLocale } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { useMoney } from '../../parts/money.ts';
-import { useLang } from '../../words/lang.tsx';
 import { percent, useFigureText, useReportWord } from './format.ts';
 import type { Quarterly } from './queries.ts';
 import { Rows, Section } from './rows.tsx';
@@ -14,8 +15,8 @@ import { Rows, Section } from './rows.tsx';
 const useTalk = (): FeeTalk => {
   const word = useReportWord();
   const value = useFigureText();
-  const { lang } = useLang();
-  return { word, value, of: ({ zh, en }) => (lang === 'zh-CN' ? zh : en) };
+  const locale = useLocale();
+  return { word, value, of: ({ zh, en }) => (locale === 'zh-CN' ? zh : en) };
 };
 
 const Steps = ({ of }: { of: FeeAdjustment }) => {

@@ -3,22 +3,15 @@
 import { Paper, SimpleGrid, Stack, Text, UnstyledButton } from '@mantine/core';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { useQuery } from '@tanstack/react-query';
+import { useLocalized, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
-import { durationWords, sayDuration } from '../../parts/duration.ts';
+import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { useNumber } from '../../parts/number.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { useNames, useSay } from '../../words/names.ts';
-import { words } from '../../words/words.ts';
 import { Evidence } from './evidence.tsx';
 import { useFigureText, useReportWord } from './format.ts';
 import { type Figure, type Metric, metricsQuery } from './queries.ts';
-
-const said = words({
-  owner: ['负责人', 'Owner'],
-  records: [(n: string) => `${n} 条记录`, (n: string) => `${n} records`],
-});
 
 const useValue = (): ((figure: Figure, metric: Metric) => string) => {
   const word = useReportWord();
@@ -31,19 +24,19 @@ const useValue = (): ((figure: Figure, metric: Metric) => string) => {
 
 const useBasis = (): ((figure: Figure) => string) => {
   const word = useReportWord();
-  const w = useWords(said);
+  const t = useT();
   const count = useNumber();
-  const time = useWords(durationWords);
+  const duration = useDuration();
   return ({ of, spread, evidence }) => {
     if (of) return `${count(of.part)} / ${count(of.whole)}`;
     if (spread && spread.median !== null && spread.p90 !== null)
-      return `${word('median')} ${sayDuration(spread.median, time)} · ${word('p90')} ${sayDuration(spread.p90, time)}`;
-    return evidence.length === 0 ? '' : w.records(count(evidence.length));
+      return `${word('median')} ${duration(spread.median)} · ${word('p90')} ${duration(spread.p90)}`;
+    return evidence.length === 0 ? '' : t('common.records', { n: evidence.length });
   };
 };
 
 const Card = ({ figure, metric, onOpen }: { figure: Figure; metric: Metric; onOpen: () => void }) => {
-  const say = useSay();
+  const localized = useLocalized();
   const textOf = useValue();
   const basisOf = useBasis();
   const missing = figure.value === null;
@@ -51,7 +44,7 @@ const Card = ({ figure, metric, onOpen }: { figure: Figure; metric: Metric; onOp
     <UnstyledButton onClick={onOpen} data-row>
       <Paper withBorder p="sm" h="100%" component="span" display="block">
         <Text size="sm" span display="block">
-          {say(metric.name)}
+          {localized(metric.name)}
         </Text>
         <Text span display="block" {...(missing ? { c: 'dimmed' } : { size: 'xl', fw: 600 })}>
           {textOf(figure, metric)}
@@ -65,10 +58,9 @@ const Card = ({ figure, metric, onOpen }: { figure: Figure; metric: Metric; onOp
 };
 
 const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: ReportInput }) => {
-  const w = useWords(said);
+  const t = useT();
   const word = useReportWord();
-  const say = useSay();
-  const named = useNames();
+  const localized = useLocalized();
   const textOf = useValue();
   const basisOf = useBasis();
   return (
@@ -81,10 +73,10 @@ const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: R
       </Text>
       <Facts
         rows={[
-          [word('definition'), say(metric.definition)],
-          [word('formula'), say(metric.formula)],
-          [word('source'), say(metric.source)],
-          [w.owner, named('role', metric.owner)],
+          [word('definition'), localized(metric.definition)],
+          [word('formula'), localized(metric.formula)],
+          [word('source'), localized(metric.source)],
+          [t('common.owner'), t(`role.${metric.owner}`)],
         ]}
       />
       <Evidence of={{ ...of, figure: metric.id }} />
@@ -101,7 +93,7 @@ type Props = {
 };
 
 export const Figures = ({ of, figures, open, onOpen }: Props) => {
-  const say = useSay();
+  const localized = useLocalized();
   const { data: dictionary, error, refetch } = useQuery(metricsQuery);
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!dictionary) return <Loading />;
@@ -120,7 +112,7 @@ export const Figures = ({ of, figures, open, onOpen }: Props) => {
       <Dialog
         opened={shown !== undefined}
         onClose={() => onOpen(undefined)}
-        title={shown && say(shown.metric.name)}
+        title={shown && localized(shown.metric.name)}
         size="xl"
       >
         {shown ? <Meaning {...shown} of={of} /> : null}

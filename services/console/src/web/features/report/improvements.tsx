@@ -1,40 +1,29 @@
 /** What is done about the figures: entered here, with who answers for it and by when, and followed until it is done. */
+
 import { Badge, Group, Text } from '@mantine/core';
 import { improvementStates } from '@perennial/domain/improvement/rules';
 import { useQuery } from '@tanstack/react-query';
 import { ask } from '../../api/http.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
 import { useReportWord } from './format.ts';
 import { type Action, actionsQuery } from './queries.ts';
 import { Rows, Section } from './rows.tsx';
 
-const said = words({
-  add: ['登记措施', 'Add an action'],
-  change: ['更新', 'Update'],
-  because: ['针对的问题', 'Finding it answers'],
-  outcome: ['说明（完成情况或变更原因）', 'What came of it, or why it changes'],
-  none: [
-    '还没有改进措施。报告中的问题可在此登记、指定负责人和期限。',
-    'No action yet. Enter here what is done about a finding, by whom and by when.',
-  ],
-});
-
 const Add = ({ contract }: { contract: string }) => {
-  const w = useWords(said);
+  const t = useT();
   const word = useReportWord();
   return (
     <DialogButton
-      label={w.add}
+      label={t('reportImprovement.add')}
       form={{
         fields: [
           { kind: 'text', name: 'what', label: word('action') },
-          { kind: 'line', name: 'because', label: w.because, optional: true },
+          { kind: 'line', name: 'because', label: t('reportImprovement.finding'), optional: true },
           { kind: 'entry', of: 'people', name: 'owner', label: word('owner'), half: true },
           { kind: 'date', name: 'dueOn', label: word('dueOn'), half: true },
         ],
@@ -47,13 +36,13 @@ const Add = ({ contract }: { contract: string }) => {
 };
 
 const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Action }) => {
-  const w = useWords(said);
+  const t = useT();
   const word = useReportWord();
   return (
     <DialogButton
-      label={w.change}
+      label={t('reportImprovement.update')}
       size="compact-xs"
-      aria-label={`${w.change}: ${no}`}
+      aria-label={`${t('reportImprovement.update')}: ${no}`}
       form={{
         fields: [
           {
@@ -62,7 +51,7 @@ const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Act
           },
           { kind: 'entry', of: 'people', name: 'owner', label: word('owner'), initially: owner, half: true },
           { kind: 'date', name: 'dueOn', label: word('dueOn'), initially: dueOn, half: true },
-          { kind: 'text', name: 'reason', label: w.outcome },
+          { kind: 'text', name: 'reason', label: t('reportImprovement.outcome') },
         ],
         bodyOf: (values) => given(values, 'state', 'owner', 'dueOn', 'reason'),
       }}
@@ -90,7 +79,7 @@ const State = ({ action: { state, overdue, outcome } }: { action: Action }) => {
 };
 
 export const Actions = ({ contract }: { contract: string }) => {
-  const w = useWords(said);
+  const t = useT();
   const word = useReportWord();
   const nameOf = useNameOf();
   const { can } = useMe();
@@ -102,7 +91,7 @@ export const Actions = ({ contract }: { contract: string }) => {
     <Section title={word('actions')}>
       <Rows
         headings={[...(['no', 'action', 'owner', 'dueOn', 'state'] as const).map(word), '']}
-        none={w.none}
+        none={t('reportImprovement.empty')}
         rows={data.map((action) => ({
           key: action.no,
           cells: [

@@ -1,14 +1,13 @@
 /** The quarter a contract owes a report for: each figure with its meaning and its records, and the files to send. */
+
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { pageNames } from '../../app/pages.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
-import { useLang, useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import { type Contract, contractsQuery } from '../contract/queries.ts';
 import { useMe } from '../identity/me.ts';
 import { OversightQueue } from '../oversight/queue.tsx';
@@ -21,29 +20,19 @@ import { quartersOf, yearsOf } from './periods.ts';
 import { fileFormats, fileOf, quarterlyQuery, useSeal } from './queries.ts';
 import { Breaches, Faults, Promises } from './tables.tsx';
 
-const said = words({
-  none: ['没有可以报告的合同', 'There is no contract to report on'],
-  how: ['合同录入后，其季度报告会显示在这里。', 'Once a contract is entered, its quarters appear here.'],
-  seal: ['封存报告', 'Seal the report'],
-  sealNote: [
-    '期间已结束。封存后，数据和报告不再变化。',
-    'The period is over. Once sealed, its facts and figures stay as they are.',
-  ],
-});
-
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
 type Of = { contract: string; period: string };
 
 const Seal = ({ of }: { of: Of }) => {
-  const w = useWords(said);
+  const t = useT();
   const { mutate, isPending, error } = useMutation({ mutationFn: useSeal(of) });
   return (
     <Alert color="gray">
       <Group justify="space-between">
-        <Text size="sm">{w.sealNote}</Text>
+        <Text size="sm">{t('reportPage.sealHint')}</Text>
         <Button size="xs" loading={isPending} onClick={() => mutate()}>
-          {w.seal}
+          {t('reportPage.seal')}
         </Button>
       </Group>
       {error ? <Failed error={error} /> : null}
@@ -115,12 +104,12 @@ const Report = ({ of }: { of: Of }) => {
 };
 
 const Files = ({ of }: { of: Of }) => {
-  const { lang } = useLang();
+  const locale = useLocale();
   return fileFormats.map((format) => (
     <Button
       key={format}
       component="a"
-      href={fileOf(of, format, lang === 'zh-CN' ? 'zh-CN' : 'en')}
+      href={fileOf(of, format, locale)}
       size="xs"
       variant="default"
       translate="no"
@@ -131,9 +120,9 @@ const Files = ({ of }: { of: Of }) => {
 };
 
 const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: Contract }) => {
-  const names = useWords(pageNames);
+  const t = useT();
   const word = useReportWord();
-  const { lang } = useLang();
+  const locale = useLocale();
   const { can } = useMe();
   const { contract: asked, period } = useSearch();
   const navigate = useNavigate();
@@ -143,7 +132,7 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
   const of = { contract: contract.id, period: periods.find((one) => one === period) ?? periods[0] ?? '' };
   return (
     <Stack>
-      <PageTitle title={names.reports} actions={can('report.export') ? <Files of={of} /> : null} />
+      <PageTitle title={t('page.reports')} actions={can('report.export') ? <Files of={of} /> : null} />
       <Group gap="xs">
         <Select
           size="xs"
@@ -153,7 +142,7 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
           value={of.contract}
           data={contracts.map(({ id, title, titleZh }) => ({
             value: id,
-            label: (lang === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id,
+            label: (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id,
           }))}
           onChange={(id) => void navigate({ search: { ...of, ...(id ? { contract: id } : {}) } })}
         />
@@ -173,10 +162,14 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
 };
 
 export const ReportsPage = () => {
-  const w = useWords(said);
+  const t = useT();
   const { data, error, refetch } = useQuery(contractsQuery);
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   const [first] = data;
-  return first ? <Chosen contracts={data} first={first} /> : <Empty title={w.none}>{w.how}</Empty>;
+  return first ? (
+    <Chosen contracts={data} first={first} />
+  ) : (
+    <Empty title={t('common.noContracts')}>{t('reportPage.emptyHint')}</Empty>
+  );
 };

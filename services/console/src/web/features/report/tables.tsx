@@ -1,14 +1,12 @@
 /** What was promised and what became of it, and where faults come from. */
+
 import { Progress } from '@mantine/core';
 import type { Share } from '@perennial/domain/metrics/rules';
-import { faultName } from '@perennial/i18n/quarterly-report/names';
-import { durationWords, sayDuration } from '../../parts/duration.ts';
+import { useClockName, useT } from '../../i18n/hooks.ts';
+import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { useNumber } from '../../parts/number.ts';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useClockName } from '../../words/clocks.ts';
-import { useLang, useWords } from '../../words/lang.tsx';
-import { pseudo } from '../../words/words.ts';
 import { useNameOf } from '../register/directory.ts';
 import { LevelBadge } from '../ticket/level-badge.tsx';
 import { percent, useReportWord } from './format.ts';
@@ -44,7 +42,7 @@ export const Promises = ({ report: { attainment } }: { report: Report }) => {
 export const Breaches = ({ report: { breaches } }: { report: Report }) => {
   const word = useReportWord();
   const clockName = useClockName();
-  const time = useWords(durationWords);
+  const duration = useDuration();
   return (
     <Section title={word('breaches')}>
       <Rows
@@ -57,7 +55,7 @@ export const Breaches = ({ report: { breaches } }: { report: Report }) => {
             <LevelBadge key="level" level={level} />,
             clockName(clock),
             dueAt === null ? '–' : <Instant key="due" at={new Date(dueAt).toISOString()} />,
-            sayDuration(overrunMs, time),
+            duration(overrunMs),
           ],
         }))}
       />
@@ -88,13 +86,13 @@ const Pareto = ({ title, shares }: { title: string; shares: { name: string; shar
 export const Faults = ({ report: { faults } }: { report: Report }) => {
   const word = useReportWord();
   const nameOf = useNameOf();
-  const { lang } = useLang();
+  const t = useT();
   return (
     <Section title={word('faults')}>
       <Pareto
         title={word('byClass')}
         shares={faults.byClass.map((share) => ({
-          name: lang === 'pseudo' ? pseudo(faultName('en', share.key)) : faultName(lang, share.key),
+          name: t(`category.${share.key}`),
           share,
         }))}
       />

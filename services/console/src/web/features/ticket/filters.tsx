@@ -1,20 +1,11 @@
 /** Narrows a board or a list; whatever is chosen stands in the address, so that a link shows the same. */
+
 import { Button, Chip, Group, Select } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { useMe } from '../identity/me.ts';
 import { useEntries } from '../register/directory.ts';
 import type { TicketFilter } from './search.ts';
-
-const said = words({
-  level: ['级别', 'Level'],
-  customer: ['客户', 'Customer'],
-  module: ['模块', 'Module'],
-  assignee: ['负责人', 'Assignee'],
-  mine: ['我的', 'Mine'],
-  clear: ['清除筛选', 'Clear the filters'],
-});
 
 type Name = 'customer' | 'module' | 'assignee';
 type Props = { filter: TicketFilter; onChange: (filter: TicketFilter) => void };
@@ -25,7 +16,7 @@ const without = (filter: TicketFilter, name: keyof TicketFilter): TicketFilter =
 };
 
 export const TicketFilters = ({ filter, onChange }: Props) => {
-  const w = useWords(said);
+  const t = useT();
   const me = useMe();
   const customers = useEntries('customers');
   const people = useEntries('people');
@@ -45,7 +36,7 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
           onChange(level.length === 0 ? without(filter, 'level') : { ...filter, level });
         }}
       >
-        <Group gap={4} role="group" aria-label={w.level}>
+        <Group gap={4} role="group" aria-label={t('common.level')}>
           {levels.map((level) => (
             <Chip key={level} value={level} size="xs" variant="outline">
               {level}
@@ -60,8 +51,8 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
             key={name}
             size="xs"
             w={150}
-            aria-label={w[name]}
-            placeholder={w[name]}
+            aria-label={t(`common.${name}`)}
+            placeholder={t(`common.${name}`)}
             searchable
             clearable
             value={filter[name] ?? null}
@@ -76,12 +67,12 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
           checked={isMine}
           onChange={(mine) => onChange(mine ? { ...filter, assignee: me.id } : without(filter, 'assignee'))}
         >
-          {w.mine}
+          {t('common.assignedToMe')}
         </Chip>
       ) : null}
       {Object.keys(filter).length > 0 ? (
         <Button size="compact-xs" variant="subtle" onClick={() => onChange({})}>
-          {w.clear}
+          {t('common.clearFilters')}
         </Button>
       ) : null}
     </Group>

@@ -1,34 +1,22 @@
 /** Tickets in rows, in the order they come. */
+
 import { Anchor, Table, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import type { Answers } from '../../api/reporting.ts';
-import { useWords } from '../../words/lang.tsx';
-import { stateNames } from '../../words/ticket.ts';
-import { words } from '../../words/words.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { useNameOf } from '../register/directory.ts';
 import { ClockChip } from './clock-chip.tsx';
 import { LevelBadge } from './level-badge.tsx';
 
-const said = words({
-  no: ['编号', 'No.'],
-  level: ['级别', 'Level'],
-  title: ['标题', 'Title'],
-  state: ['状态', 'State'],
-  customer: ['客户', 'Customer'],
-  module: ['模块', 'Module'],
-  assignee: ['负责人', 'Assignee'],
-  left: ['时限', 'Time left'],
-});
-
 type Ticket = Answers['tickets']['due']['items'][number];
-const columns = ['no', 'level', 'left', 'title', 'state', 'customer', 'module', 'assignee'] as const;
+const columns = ['number', 'level', 'timeLeft', 'title', 'state', 'customer', 'module', 'assignee'] as const;
 type Column = (typeof columns)[number];
 
 const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
-  const states = useWords(stateNames);
+  const t = useT();
   const nameOf = useNameOf();
   switch (column) {
-    case 'no':
+    case 'number':
       return (
         <Anchor component={Link} to={`/tickets/${ticket.no}`} size="sm" fw={600} data-row>
           {ticket.no}
@@ -42,10 +30,10 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
           {ticket.title}
         </Text>
       );
-    case 'left':
+    case 'timeLeft':
       return <ClockChip ticket={ticket} />;
     case 'state':
-      return states[ticket.state];
+      return t(`ticketState.${ticket.state}`);
     case 'customer':
       return nameOf('customers', ticket.customer);
     case 'module':
@@ -58,7 +46,7 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
 type Props = { tickets: readonly Ticket[]; without?: readonly Column[] };
 
 export const TicketTable = ({ tickets, without = [] }: Props) => {
-  const w = useWords(said);
+  const t = useT();
   const shown = columns.filter((column) => !without.includes(column));
   return (
     <Table.ScrollContainer minWidth={480}>
@@ -66,7 +54,7 @@ export const TicketTable = ({ tickets, without = [] }: Props) => {
         <Table.Thead>
           <Table.Tr>
             {shown.map((column) => (
-              <Table.Th key={column}>{w[column]}</Table.Th>
+              <Table.Th key={column}>{t(`common.${column}`)}</Table.Th>
             ))}
           </Table.Tr>
         </Table.Thead>

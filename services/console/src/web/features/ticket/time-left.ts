@@ -1,20 +1,16 @@
 /** What is left of a promise, or by how much it was broken, in open hours. */
 
-import { durationWords, sayDuration } from '../../parts/duration.ts';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
-
-const said = words({
-  left: [(time: string) => `剩余 ${time}`, (time: string) => `${time} left`],
-  over: [(time: string) => `超时 ${time}`, (time: string) => `over by ${time}`],
-});
+import { useT } from '../../i18n/hooks.ts';
+import { useDuration } from '../../parts/duration.ts';
 
 export const useTimeLeft = (): ((clock: {
   remainingMs: number;
   overrunMs?: number | undefined;
 }) => string) => {
-  const w = useWords(said);
-  const time = useWords(durationWords);
+  const t = useT();
+  const duration = useDuration();
   return ({ remainingMs, overrunMs }) =>
-    overrunMs === undefined ? w.left(sayDuration(remainingMs, time)) : w.over(sayDuration(overrunMs, time));
+    overrunMs === undefined
+      ? t('common.left', { time: duration(remainingMs) })
+      : t('common.overdue', { time: duration(overrunMs) });
 };

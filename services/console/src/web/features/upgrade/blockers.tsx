@@ -1,14 +1,11 @@
 /** What stands in the way, here or at one site; a finding that may pass is let through with a reason. */
-import { Alert, Stack, Text } from '@mantine/core';
-import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { useFinding } from '../../words/findings.ts';
-import { useWords } from '../../words/lang.tsx';
-import { upgradeCommandWords } from '../../words/upgrade.ts';
-import { words } from '../../words/words.ts';
-import { reasoned, upgradeFormWords } from './forms.ts';
-import type { Upgrade } from './queries.ts';
 
-const said = words({ title: ['需要处理后才能继续', 'It waits for somebody'] });
+import { Alert, Stack, Text } from '@mantine/core';
+import { useFinding } from '../../i18n/findings.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { reasoned } from './forms.ts';
+import type { Upgrade } from './queries.ts';
 
 type Props = {
   blockers: Upgrade['blockers'];
@@ -16,13 +13,11 @@ type Props = {
 };
 
 export const Blockers = ({ blockers, accept }: Props) => {
-  const w = useWords(said);
-  const names = useWords(upgradeCommandWords);
-  const say = useWords(upgradeFormWords);
+  const t = useT();
   const told = useFinding();
   if (blockers.length === 0) return null;
   return (
-    <Alert color="orange" title={w.title} role="status">
+    <Alert color="orange" title={t('run.actionRequired')} role="status">
       <Stack gap="xs" align="flex-start">
         {blockers.map(({ step, finding, reason, waivable }) => (
           <Stack key={`${step} ${finding}`} gap={4} align="flex-start">
@@ -31,9 +26,9 @@ export const Blockers = ({ blockers, accept }: Props) => {
             </Text>
             {waivable && finding !== undefined ? (
               <DialogButton
-                label={names.accept}
-                aria-label={`${names.accept}: ${finding}`}
-                form={reasoned(say)}
+                label={t('upgradeCommand.accept')}
+                aria-label={`${t('upgradeCommand.accept')}: ${finding}`}
+                form={reasoned(t)}
                 send={(body, key) => accept({ finding, ...body }, key)}
                 changes={['upgrade']}
               />

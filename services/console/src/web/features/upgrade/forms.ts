@@ -1,44 +1,32 @@
 /** What each command to an upgrade, or to one of its sites, asks for. Pure. */
-import { causedByField, causedByOf, causedByWords } from '../../parts/form/caused-by.ts';
+import { type Translate } from '../../i18n/hooks.ts';
+import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
 import { type Form, given, instantOf } from '../../parts/form/fields.ts';
-import { type Spoken, words } from '../../words/words.ts';
 import type { RunCommand, SiteAction } from './offered.ts';
 
-export const upgradeFormWords = words({
-  ...causedByWords,
-  reason: ['原因', 'Reason'],
-  note: ['备注', 'Note'],
-  when: ['何时回退', 'When'],
-  inWindow: ['在下一个维护窗口', 'In the next window'],
-  atOnce: ['立即', 'At once'],
-  until: ['延长至', 'Open until'],
-});
-
-type Say = Spoken<typeof upgradeFormWords>;
-
 const bare: Form = { fields: [], bodyOf: () => ({}) };
-const noted = (say: Say): Form => ({
-  fields: [{ kind: 'line', name: 'note', label: say.note, optional: true }],
+const noted = (t: Translate): Form => ({
+  fields: [{ kind: 'line', name: 'note', label: t('common.note'), optional: true }],
   bodyOf: (values) => given(values, 'note'),
 });
-export const reasoned = (say: Say): Form => ({
-  fields: [{ kind: 'text', name: 'reason', label: say.reason }],
+export const reasoned = (t: Translate): Form => ({
+  fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
   bodyOf: (values) => given(values, 'reason'),
 });
-const back = (say: Say): Form => ({
+const back = (t: Translate): Form => ({
   fields: [
     {
       kind: 'choice',
       name: 'when',
-      label: say.when,
+      label: t('upgradeForm.when'),
       choices: [
-        { value: 'window', label: say.inWindow },
-        { value: 'now', label: say.atOnce },
+        { value: 'window', label: t('upgradeForm.inWindow') },
+        { value: 'now', label: t('upgradeForm.now') },
       ],
       initially: 'window',
     },
-    causedByField(say),
-    { kind: 'text', name: 'reason', label: say.reason },
+    causedByField(t),
+    { kind: 'text', name: 'reason', label: t('common.reason') },
   ],
   bodyOf: (values) => ({
     ...given(values, 'reason'),
@@ -47,23 +35,23 @@ const back = (say: Say): Form => ({
   }),
 });
 
-export const runForms = (say: Say): Record<RunCommand, Form> => ({
+export const runForms = (t: Translate): Record<RunCommand, Form> => ({
   start: bare,
-  pause: reasoned(say),
-  resume: noted(say),
-  abort: reasoned(say),
-  retry: noted(say),
-  rollback: back(say),
+  pause: reasoned(t),
+  resume: noted(t),
+  abort: reasoned(t),
+  retry: noted(t),
+  rollback: back(t),
 });
 
-export const siteForms = (say: Say): Record<SiteAction, Form> => ({
-  'skip': reasoned(say),
-  'retry': noted(say),
-  'rollback': back(say),
+export const siteForms = (t: Translate): Record<SiteAction, Form> => ({
+  'skip': reasoned(t),
+  'retry': noted(t),
+  'rollback': back(t),
   'extend-window': {
     fields: [
-      { kind: 'instant', name: 'until', label: say.until },
-      { kind: 'text', name: 'reason', label: say.reason },
+      { kind: 'instant', name: 'until', label: t('upgradeForm.until') },
+      { kind: 'text', name: 'reason', label: t('common.reason') },
     ],
     bodyOf: (values) => ({ ...given(values, 'reason'), until: instantOf(values.until) }),
   },

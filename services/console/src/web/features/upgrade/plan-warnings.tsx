@@ -1,26 +1,21 @@
 /** What the check of an upgrade's plan leaves to whoever signs it. */
+
 import { Alert, List, Text } from '@mantine/core';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
-import { useLang, useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import type { Upgrade } from './queries.ts';
 
-const said = words({
-  title: ['方案检查的提示，签署前请阅读', 'Warnings of the plan’s check, to be read before signing'],
-  more: [(count: string) => `另有 ${count} 条未列出`, (count: string) => `and ${count} more`],
-});
-
 export const PlanWarnings = ({ warnings }: Pick<Upgrade, 'warnings'>) => {
-  const w = useWords(said);
-  const { lang } = useLang();
+  const t = useT();
+  const locale = useLocale();
   const digits = useNumber();
   if (!warnings || warnings.total === 0) return null;
   const { items, total } = warnings;
   return (
-    <Alert color="yellow" title={w.title} role="note">
+    <Alert color="yellow" title={t('planWarnings.title')} role="note">
       <List size="sm" spacing={4}>
         {items.map(({ path, code, zh, ...en }) => {
-          const { message, remedy } = lang === 'zh-CN' ? zh : en;
+          const { message, remedy } = locale === 'zh-CN' ? zh : en;
           return (
             <List.Item key={`${path} ${code} ${en.message}`}>
               {message}
@@ -31,7 +26,9 @@ export const PlanWarnings = ({ warnings }: Pick<Upgrade, 'warnings'>) => {
           );
         })}
       </List>
-      {total > items.length ? <Text size="sm">{w.more(digits(total - items.length))}</Text> : null}
+      {total > items.length ? (
+        <Text size="sm">{t('planWarnings.more', { count: digits(total - items.length) })}</Text>
+      ) : null}
     </Alert>
   );
 };

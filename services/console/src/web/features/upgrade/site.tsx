@@ -1,48 +1,25 @@
 /** One site on its way: a card in its wave, and all that was done and measured there when it is opened. */
+
 import { Badge, Card, Group, Progress, Stack, Table, Text, UnstyledButton } from '@mantine/core';
 import { isGoingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
 import { heldUpIn } from '@perennial/i18n/held-up';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { useFinding } from '../../i18n/findings.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
-import { durationWords, sayDuration } from '../../parts/duration.ts';
+import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
+import { flowColors } from '../../parts/run-colors.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useFinding } from '../../words/findings.ts';
-import { useLang, useWords } from '../../words/lang.tsx';
-import { useNames } from '../../words/names.ts';
-import { flowColors } from '../../words/run.ts';
-import { siteCommandWords, siteStageWords, siteStateWords } from '../../words/upgrade.ts';
-import { words } from '../../words/words.ts';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
 import { Blockers } from './blockers.tsx';
-import { siteForms, upgradeFormWords } from './forms.ts';
+import { siteForms } from './forms.ts';
 import { offeredAt } from './offered.ts';
 import { type Site, siteQuery, useSiteCommand } from './queries.ts';
-
-const said = words({
-  gates: [
-    (passed: number, all: number) => `检查通过 ${passed} / ${all}`,
-    (passed: number, all: number) => `${passed} of ${all} checks passed`,
-  ],
-  version: ['版本', 'Version'],
-  stage: ['阶段', 'Stage'],
-  heldUp: ['暂时无法继续', 'Held up'],
-  since: ['自', 'since'],
-  window: ['维护窗口', 'Window'],
-  opens: ['窗口开始', 'Window opens'],
-  down: ['用户停用时长', 'Users were off for'],
-  downSince: ['用户停用始于', 'Users are off since'],
-  back: ['回退原因', 'Rolled back because'],
-  check: ['步骤或检查', 'Step or check'],
-  verdict: ['结论', 'Verdict'],
-  evidence: ['证据', 'Evidence'],
-  rehearsed: ['升级与回退均已演练', 'Upgraded and taken back'],
-  none: ['尚未开始', 'Nothing was done here yet'],
-});
 
 const stageOf = (site: Site): Site['stage'] | 'rollback' | undefined => {
   if (site.outcome !== undefined || site.state === 'planned') return undefined;
@@ -50,18 +27,18 @@ const stageOf = (site: Site): Site['stage'] | 'rollback' | undefined => {
 };
 
 const HeldUp = ({ site: { heldUp } }: { site: Site }) => {
-  const { lang } = useLang();
+  const locale = useLocale();
   if (!heldUp) return null;
   return (
     <Text size="xs" span display="block" mt={4} style={{ overflowWrap: 'anywhere' }}>
-      {heldUpIn(lang === 'zh-CN' ? 'zh-CN' : 'en', heldUp)}
+      {heldUpIn(locale, heldUp)}
     </Text>
   );
 };
 
 /** What a site waits for, where that is no work of its own. */
 const Waiting = ({ site: { state, blockers, window } }: { site: Site }) => {
-  const w = useWords(said);
+  const t = useT();
   const told = useFinding();
   const [blocker] = blockers;
   const isParked = state === 'waiting' || state === 'parked';
@@ -69,33 +46,34 @@ const Waiting = ({ site: { state, blockers, window } }: { site: Site }) => {
   if (!blocker && opensAt === undefined) return null;
   return (
     <Text size="xs" span mt={4} lineClamp={3} style={{ overflowWrap: 'anywhere' }}>
-      {blocker ? told(blocker.reason) : w.opens} {opensAt === undefined ? null : <Instant at={opensAt} />}
+      {blocker ? told(blocker.reason) : t('upgradeSite.windowOpens')}{' '}
+      {opensAt === undefined ? null : <Instant at={opensAt} />}
     </Text>
   );
 };
 
 const Steps = ({ site }: { site: Site }) => {
-  const w = useWords(said);
-  const stages = useWords(siteStageWords);
-  const nameOf = useNames();
+  const t = useT();
   const told = useFinding();
-  if (site.steps.length === 0) return <Text size="sm">{w.none}</Text>;
+  if (site.steps.length === 0) return <Text size="sm">{t('upgradeSite.notStarted')}</Text>;
   return (
     <Table.ScrollContainer minWidth={420} scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}>
       <Table fz="sm" verticalSpacing={4}>
         <Table.Thead>
           <Table.Tr>
-            {[w.stage, w.check, w.verdict, w.evidence].map((name) => (
-              <Table.Th key={name}>{name}</Table.Th>
-            ))}
+            {[t('upgradeSite.stage'), t('upgradeSite.check'), t('common.result'), t('common.evidence')].map(
+              (name) => (
+                <Table.Th key={name}>{name}</Table.Th>
+              ),
+            )}
           </Table.Tr>
         </Table.Thead>
         <Table.Tbody>
           {site.steps.map(({ id, stage, verdict, evidence, at }) => (
             <Table.Tr key={`${stage} ${id} ${at}`}>
-              <Table.Td>{stages[stage]}</Table.Td>
+              <Table.Td>{t(`siteStage.${stage}`)}</Table.Td>
               <Table.Td translate="no">{id}</Table.Td>
-              <Table.Td>{nameOf('verdict', verdict)}</Table.Td>
+              <Table.Td>{t(`verdict.${verdict}`)}</Table.Td>
               <Table.Td style={{ overflowWrap: 'anywhere' }}>{told(evidence)}</Table.Td>
             </Table.Tr>
           ))}
@@ -106,45 +84,42 @@ const Steps = ({ site }: { site: Site }) => {
 };
 
 const Whole = ({ no, id }: { no: string; id: string }) => {
-  const w = useWords(said);
-  const stages = useWords(siteStageWords);
-  const names = useWords(siteCommandWords);
-  const say = useWords(upgradeFormWords);
-  const time = useWords(durationWords);
+  const t = useT();
+  const duration = useDuration();
   const { can } = useMe();
   const give = useSiteCommand(no, id);
   const { data: site, error, refetch } = useQuery(siteQuery(no, id));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!site) return <Loading />;
   const stage = stageOf(site);
-  const forms = siteForms(say);
+  const forms = siteForms(t);
   return (
     <Stack>
       <Blockers blockers={site.blockers} accept={(body, key) => give('accept', body, key)} />
       <Facts
         rows={[
-          [w.version, `${site.from} → ${site.to}`],
-          [w.stage, stage && stages[stage]],
+          [t('common.version'), `${site.from} → ${site.to}`],
+          [t('upgradeSite.stage'), stage && t(`siteStage.${stage}`)],
           [
-            w.heldUp,
+            t('common.stalled'),
             site.heldUp && (
               <>
                 <HeldUp site={site} />
-                {w.since} <Instant at={site.heldUp.since} />
+                {t('upgradeSite.since')} <Instant at={site.heldUp.since} />
               </>
             ),
           ],
           [
-            w.window,
+            t('upgradeSite.window'),
             site.window && (
               <>
                 <Instant at={site.window.from} /> – <Instant at={site.window.to} />
               </>
             ),
           ],
-          [w.down, site.downtimeMs > 0 ? sayDuration(site.downtimeMs, time) : undefined],
-          [w.downSince, site.downSince && <Instant at={site.downSince} />],
-          [w.back, site.rollback?.reason],
+          [t('common.downtime'), site.downtimeMs > 0 ? duration(site.downtimeMs) : undefined],
+          [t('upgradeSite.downSince'), site.downSince && <Instant at={site.downSince} />],
+          [t('upgradeSite.rollbackReason'), site.rollback?.reason],
         ]}
       />
       <Steps site={site} />
@@ -153,7 +128,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
           {offeredAt(site).map((name) => (
             <DialogButton
               key={name}
-              label={names[name]}
+              label={t(`siteCommand.${name}`)}
               form={forms[name]}
               send={(body, key) => give(name, body, key)}
               changes={['upgrade', no]}
@@ -166,9 +141,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
 };
 
 export const SiteCard = ({ site }: { site: Site }) => {
-  const w = useWords(said);
-  const states = useWords(siteStateWords);
-  const stages = useWords(siteStageWords);
+  const t = useT();
   const nameOf = useNameOf();
   const [open, setOpen] = useState(false);
   const stage = stageOf(site);
@@ -194,11 +167,11 @@ export const SiteCard = ({ site }: { site: Site }) => {
             tt="none"
             component="span"
           >
-            {isRehearsed ? w.rehearsed : states[site.state]}
+            {isRehearsed ? t('upgradeSite.rehearsed') : t(`siteState.${site.state}`)}
           </Badge>
           {stage ? (
             <Text size="xs" span display="block" mt={4}>
-              {stages[stage]}
+              {t(`siteStage.${stage}`)}
             </Text>
           ) : null}
           <HeldUp site={site} />
@@ -210,12 +183,12 @@ export const SiteCard = ({ site }: { site: Site }) => {
               mt={4}
               size="sm"
               value={(siteStages.indexOf(stage) * 100) / siteStages.length}
-              aria-label={stages[stage]}
+              aria-label={t(`siteStage.${stage}`)}
             />
           ) : null}
           {gates.length > 0 ? (
             <Text size="xs" c="dimmed" span display="block" mt={4}>
-              {w.gates(passed, gates.length)}
+              {t('upgradeSite.checksPassed', { passed, all: gates.length })}
             </Text>
           ) : null}
         </Card>

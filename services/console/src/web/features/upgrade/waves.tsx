@@ -1,25 +1,13 @@
 /** Waves side by side, the rehearsal first: how each stands, and its sites. */
+
 import { Badge, Group, ScrollArea, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
+import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { flowColors } from '../../parts/run-colors.ts';
 import { Failed } from '../../parts/state.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { flowColors } from '../../words/run.ts';
-import { waveStateWords } from '../../words/upgrade.ts';
-import { words } from '../../words/words.ts';
 import { type Upgrade, waveQuery } from './queries.ts';
 import { SiteCard } from './site.tsx';
-
-const said = words({
-  rehearsal: ['预演', 'Rehearsal'],
-  wave: [(n: number) => `第 ${n} 批`, (n: number) => `Wave ${n}`],
-  done: [
-    (done: number, all: number) => `${done} / ${all} 已升级`,
-    (done: number, all: number) => `${done} of ${all} upgraded`,
-  ],
-  due: ['截止', 'due'],
-  later: ['审批通过后分批', 'Waves are made once it is approved'],
-});
 
 type Wave = Upgrade['waves'][number];
 
@@ -30,11 +18,10 @@ const dueOfWave = (clock: Wave['clock']): number | undefined =>
     : undefined;
 
 const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave }) => {
-  const w = useWords(said);
-  const states = useWords(waveStateWords);
+  const t = useT();
   const { data, error, refetch } = useQuery(waveQuery(no, number));
   const dueAt = dueOfWave(wave?.clock);
-  const title = number === 0 ? w.rehearsal : w.wave(number);
+  const title = number === 0 ? t('upgradePhase.rehearsal') : t('wave.title', { n: number });
   return (
     <Stack component="section" w={232} miw={232} gap="xs" aria-label={title}>
       <Group gap={6}>
@@ -43,18 +30,18 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
         </Title>
         {wave ? (
           <Badge size="sm" variant="light" color={flowColors[wave.state]} tt="none">
-            {states[wave.state]}
+            {t(`waveState.${wave.state}`)}
           </Badge>
         ) : null}
       </Group>
       {wave ? (
         <Text size="xs" c="dimmed">
-          {wave.name} · {w.done(wave.sites.done, wave.sites.total)}
+          {wave.name} · {t('wave.progress', { done: wave.sites.done, all: wave.sites.total })}
         </Text>
       ) : null}
       {dueAt === undefined ? null : (
         <Text size="xs" c="dimmed">
-          {w.due} <Instant at={new Date(dueAt).toISOString()} />
+          {t('common.due')} <Instant at={new Date(dueAt).toISOString()} />
         </Text>
       )}
       {wave?.stopReason ? <Text size="xs">{wave.stopReason}</Text> : null}
@@ -67,7 +54,7 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
 };
 
 export const Waves = ({ run: { no, waves } }: { run: Upgrade }) => {
-  const w = useWords(said);
+  const t = useT();
   return (
     <ScrollArea viewportProps={{ tabIndex: 0 }}>
       <Group align="flex-start" wrap="nowrap" gap="md">
@@ -77,7 +64,7 @@ export const Waves = ({ run: { no, waves } }: { run: Upgrade }) => {
         ))}
         {waves.length === 0 ? (
           <Text size="sm" c="dimmed">
-            {w.later}
+            {t('wave.emptyHint')}
           </Text>
         ) : null}
       </Group>

@@ -1,22 +1,18 @@
 /** Fixes that wait for the reader's word alone; those that need signatures stand among the approvals. */
+
 import { Card, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { queries } from '../../api/reporting.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
 import { pendingQuery } from '../approval/queries.ts';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
 import { ClockChip } from '../ticket/clock-chip.tsx';
 import { clockMs } from '../ticket/live.ts';
 
-const said = words({
-  decide: ['修复方案待您批准或驳回', 'A fix waits for your decision'],
-});
-
 export const ToDecide = () => {
-  const w = useWords(said);
+  const t = useT();
   const { can } = useMe();
   const nameOf = useNameOf();
   const enabled = can('command:approve');
@@ -39,7 +35,7 @@ export const ToDecide = () => {
               {ticket.title}
             </Text>
             <Text size="xs" c="dimmed">
-              {[w.decide, nameOf('customers', ticket.customer)].join(' · ')}
+              {[t('work.fixToApprove'), nameOf('customers', ticket.customer)].join(' · ')}
             </Text>
             <ClockChip ticket={ticket} />
           </Card>

@@ -1,19 +1,14 @@
 /** The field of a rollback form that decides whether the run draws on the contract. */
+import { type Translate } from '../../i18n/hooks.ts';
 import type { Field, Values } from './fields.ts';
 
-export const causedByWords = {
-  causedBy: ['回退责任方', 'Caused by'],
-  byVendor: ['我方（不占用服务额度）', 'The vendor (draws nothing)'],
-  byCustomer: ['客户（占用服务额度）', 'The customer (draws on the contract)'],
-} as const;
-
-export const causedByField = (say: Record<keyof typeof causedByWords, string>): Field => ({
+export const causedByField = (t: Translate): Field => ({
   kind: 'choice',
   name: 'causedBy',
-  label: say.causedBy,
+  label: t('rollback.causedBy'),
   choices: [
-    { value: 'vendor', label: say.byVendor },
-    { value: 'customer', label: say.byCustomer },
+    { value: 'vendor', label: t('rollback.byVendor') },
+    { value: 'customer', label: t('rollback.byCustomer') },
   ],
   initially: 'vendor',
 });

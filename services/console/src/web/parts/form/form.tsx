@@ -1,23 +1,14 @@
 /** A form of fields. What a service refuses is said at the field it is about, and nothing typed is lost. */
+
 import { Alert, Box, Button, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { FieldFault } from '@perennial/domain/errors';
 import { useMutation } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
 import { Problem } from '../../api/http.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../../features/approval/needed.tsx';
-import { useLang, useWords } from '../../words/lang.tsx';
-import { words } from '../../words/words.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { type Field, type Form, isOptional, type Values } from './fields.ts';
 import { FieldInput } from './input.tsx';
-
-const said = words({
-  missing: ['此步骤之前还需要：', 'Needed before this step:'],
-  line: [
-    (line: number, what: string) => `第 ${line} 行：${what}`,
-    (line: number, what: string) => `Line ${line}: ${what}`,
-  ],
-  back: ['返回', 'Back'],
-});
 
 type Props<B extends object, T> = {
   form: Form<B>;
@@ -38,7 +29,7 @@ const faultOf = (faults: readonly FieldFault[], { name }: Field): string | undef
   faults.find(({ path }) => path.split('/').includes(name))?.message;
 
 const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly FieldFault[] }) => {
-  const w = useWords(said);
+  const t = useT();
   const needed = approvalsNeeded(error);
   if (needed.length > 0)
     return (
@@ -51,12 +42,12 @@ const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly Field
       {elsewhere.length === 0
         ? error.message
         : elsewhere.map(({ path, line, message }) => (
-            <div key={`${path} ${message}`}>{line === undefined ? message : w.line(line, message)}</div>
+            <div key={`${path} ${message}`}>
+              {line === undefined ? message : t('form.lineError', { line, what: message })}
+            </div>
           ))}
       {error instanceof Problem && error.body.missing ? (
-        <Text size="sm">
-          {w.missing} {error.body.missing.join(', ')}
-        </Text>
+        <Text size="sm">{t('form.missing', { items: error.body.missing.join(', ') })}</Text>
       ) : null}
     </Alert>
   );
@@ -69,16 +60,16 @@ export const FieldsForm = <B extends object, T>({
   onDone,
   onBack,
 }: Props<B, T>) => {
-  const w = useWords(said);
+  const t = useT();
   const [values, setValues] = useState(() => initial(fields));
   // What is sent again after a failure is the same command; once something else is typed it is another.
   const [key, setKey] = useState(() => crypto.randomUUID());
   const { mutate, isPending, error } = useMutation({ mutationFn: () => send(bodyOf(values), key) });
   const shown = fields.filter(({ when }) => when?.(values) ?? true);
-  const { lang } = useLang();
+  const locale = useLocale();
   const given = error instanceof Problem ? (error.body.errors ?? []) : [];
   const faults = given.map(({ zh, ...fault }) =>
-    zh !== undefined && lang === 'zh-CN' ? { ...fault, message: zh } : fault,
+    zh !== undefined && locale === 'zh-CN' ? { ...fault, message: zh } : fault,
   );
   const elsewhere = faults.filter((fault) => !shown.some((field) => faultOf([fault], field) !== undefined));
   const change = (name: string, value: string): void => {
@@ -111,7 +102,7 @@ export const FieldsForm = <B extends object, T>({
         <Group justify="flex-end">
           {onBack ? (
             <Button variant="default" onClick={onBack}>
-              {w.back}
+              {t('common.back')}
             </Button>
           ) : null}
           <Button type="submit" loading={isPending}>

@@ -1,32 +1,25 @@
 import { Group, Stack, Text, Title } from '@mantine/core';
-import { useWords } from '../../../words/lang.tsx';
-import { stateNames } from '../../../words/ticket.ts';
-import { words } from '../../../words/words.ts';
+import { useT } from '../../../i18n/hooks.ts';
 import { useNameOf } from '../../register/directory.ts';
 import { BoardCard } from './card.tsx';
 import classes from './lane.module.css';
 import type { Column, Lane } from './lanes.ts';
 
-const said = words({
-  more: [(n: number) => `另有 ${n} 个`, (n: number) => `${n} more`],
-});
-
 /** `isAligned`: with those of other lanes, so that each keeps its width. */
 const BoardColumn = ({ column, isAligned }: { column: Column; isAligned: boolean }) => {
   const { state, total, cards } = column;
-  const w = useWords(said);
-  const states = useWords(stateNames);
+  const t = useT();
   return (
     <Stack
       component="section"
       gap="xs"
       className={classes.column}
       data-empty={(total === 0 && !isAligned) || undefined}
-      aria-label={states[state]}
+      aria-label={t(`ticketState.${state}`)}
     >
       <Group gap={6}>
         <Title order={3} size="h5">
-          {states[state]}
+          {t(`ticketState.${state}`)}
         </Title>
         <Text size="sm" c="dimmed">
           {total}
@@ -37,7 +30,7 @@ const BoardColumn = ({ column, isAligned }: { column: Column; isAligned: boolean
       ))}
       {total > cards.length ? (
         <Text size="sm" c="dimmed">
-          {w.more(total - cards.length)}
+          {t('board.more', { n: total - cards.length })}
         </Text>
       ) : null}
     </Stack>

@@ -1,16 +1,15 @@
 /** The open tickets in columns by state, in each the one that breaches next at the top; live. */
+
 import { Badge, Chip, Group, ScrollArea, Stack } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { applyChange } from '../../../api/apply-change.ts';
 import { queries } from '../../../api/reporting.ts';
-import { pageNames } from '../../../app/pages.ts';
+import { useT } from '../../../i18n/hooks.ts';
 import { ButtonLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { SavedViews } from '../../../parts/saved-views.tsx';
 import { Empty, Failed, Loading } from '../../../parts/state.tsx';
-import { useWords } from '../../../words/lang.tsx';
-import { words } from '../../../words/words.ts';
 import { useMe } from '../../identity/me.ts';
 import { TicketFilters } from '../filters.tsx';
 import { clockMs, useTicketChanges } from '../live.ts';
@@ -19,21 +18,10 @@ import { BoardLane } from './lane.tsx';
 import { lanesOf } from './lanes.ts';
 import { withCard } from './with-card.ts';
 
-const said = words({
-  live: ['实时', 'Live'],
-  away: ['连接中断，正在重连', 'Connection lost, trying again'],
-  none: ['没有未关闭的工单', 'No open tickets'],
-  how: ['如有筛选条件，清除后可查看其他工单。', 'Where filters are set, others may lie behind them.'],
-  lanes: ['按客户分行', 'A row per customer'],
-  wall: ['大屏模式', 'Wall screen'],
-  leave: ['退出大屏模式', 'Leave the wall screen'],
-});
-
 const { useSearch, useNavigate } = getRouteApi('/');
 
 export const BoardPage = () => {
-  const w = useWords(said);
-  const names = useWords(pageNames);
+  const t = useT();
   const { lanes, wall, ...filter } = useSearch();
   const navigate = useNavigate();
   const { customer } = useMe();
@@ -50,7 +38,7 @@ export const BoardPage = () => {
   return (
     <Stack>
       <PageTitle
-        title={names.board}
+        title={t('page.board')}
         actions={
           wall ? (
             <ButtonLink
@@ -59,13 +47,13 @@ export const BoardPage = () => {
               size="xs"
               variant="default"
             >
-              {w.leave}
+              {t('board.exitWallboard')}
             </ButtonLink>
           ) : (
             <>
               <SavedViews />
               <ButtonLink to="/" search={{ ...filter, ...kept, wall: true }} size="xs" variant="default">
-                {w.wall}
+                {t('board.wallboard')}
               </ButtonLink>
               <NewTicketButton />
             </>
@@ -73,7 +61,7 @@ export const BoardPage = () => {
         }
       >
         <Badge variant="dot" color={live ? 'teal' : 'orange'} tt="none" role="status">
-          {live ? w.live : w.away}
+          {live ? t('board.live') : t('board.reconnecting')}
         </Badge>
       </PageTitle>
       {wall ? null : (
@@ -91,7 +79,7 @@ export const BoardPage = () => {
                 void navigate({ search: by ? { ...filter, lanes: 'customer' } : filter, replace: true })
               }
             >
-              {w.lanes}
+              {t('board.byCustomer')}
             </Chip>
           ) : null}
         </Group>
@@ -99,7 +87,7 @@ export const BoardPage = () => {
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
       {!data && !error ? <Loading /> : null}
       {data?.columns.every(({ total }) => total === 0) ? (
-        <Empty title={w.none}>{w.how}</Empty>
+        <Empty title={t('common.noOpenTickets')}>{t('board.emptyHint')}</Empty>
       ) : (
         <ScrollArea>
           <Stack gap="lg">

@@ -1,14 +1,13 @@
 /** The steps that are legal now, for this reader; each opens its form. */
+
 import { Button, Group } from '@mantine/core';
 import { type PostedCommand, postedCommands, type TicketStateName } from '@perennial/domain/ticket/rules';
 import { useMemo, useState } from 'react';
+import { useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { FieldsForm } from '../../../parts/form/form.tsx';
-import { commandNames } from '../../../words/commands.ts';
-import { useWords } from '../../../words/lang.tsx';
 import { type Ticket, useTicketCommand } from '../queries.ts';
 import { formsFor } from './forms.ts';
-import { formWords } from './words.ts';
 
 /** What takes a ticket on from where it stands, the usual first. */
 const onward: Record<TicketStateName, readonly PostedCommand[]> = {
@@ -25,9 +24,8 @@ const onward: Record<TicketStateName, readonly PostedCommand[]> = {
 };
 
 export const Actions = ({ ticket }: { ticket: Ticket }) => {
-  const names = useWords(commandNames);
-  const say = useWords(formWords);
-  const forms = useMemo(() => formsFor(say, ticket.type === 'request'), [say, ticket.type]);
+  const t = useT();
+  const forms = useMemo(() => formsFor(t, ticket.type === 'request'), [t, ticket.type]);
   const [open, setOpen] = useState<PostedCommand>();
   // A message by staff is a public update, which has its own button.
   const offered = ticket.next.filter((command) => command !== 'messages' || !ticket.next.includes('updates'));
@@ -47,16 +45,21 @@ export const Actions = ({ ticket }: { ticket: Ticket }) => {
               variant={command === first ? 'filled' : 'default'}
               onClick={() => setOpen(command)}
             >
-              {names[command]}
+              {t(`ticketCommand.${command}`)}
             </Button>
           ))}
       </Group>
-      <Dialog opened={open !== undefined} onClose={close} title={open && names[open]} size="lg">
+      <Dialog
+        opened={open !== undefined}
+        onClose={close}
+        title={open && t(`ticketCommand.${open}`)}
+        size="lg"
+      >
         {open === undefined ? null : (
           <FieldsForm
             key={open}
             form={forms[open]}
-            button={names[open]}
+            button={t(`ticketCommand.${open}`)}
             send={(body, key) => mutateAsync({ command: open, body, key })}
             onDone={close}
             onBack={close}

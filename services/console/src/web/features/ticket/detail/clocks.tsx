@@ -1,19 +1,10 @@
 import { Badge, Button, Card, Collapse, Group, Stack, Text } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
+import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
-import { useClockName } from '../../../words/clocks.ts';
-import { useWords } from '../../../words/lang.tsx';
-import { clockStateNames } from '../../../words/ticket.ts';
-import { words } from '../../../words/words.ts';
 import type { Ticket } from '../queries.ts';
 import { useTimeLeft } from '../time-left.ts';
 import { Explanation } from './explanation.tsx';
-
-const said = words({
-  due: ['到期', 'due'],
-  why: ['时限计算明细', 'Why this due date'],
-  provisional: ['暂定：缺少以下年度的节假日数据：', 'Provisional: no holiday data for '],
-});
 
 const colors = { running: 'teal', paused: 'gray', met: 'teal', breached: 'red', cancelled: 'gray' } as const;
 
@@ -23,8 +14,7 @@ type Clock = Ticket['clocks'][number];
 const isOver = ({ state }: Clock): boolean => state === 'met' || state === 'cancelled';
 
 const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
-  const w = useWords(said);
-  const states = useWords(clockStateNames);
+  const t = useT();
   const timeLeft = useTimeLeft();
   const clockName = useClockName();
   const [open, { toggle }] = useDisclosure();
@@ -35,7 +25,7 @@ const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
           {clockName(clock.name)}
         </Text>
         <Badge size="sm" variant="light" color={colors[clock.state]} tt="none">
-          {states[clock.state]}
+          {t(`clockState.${clock.state}`)}
         </Badge>
       </Group>
       <Group justify="space-between" gap="xs">
@@ -44,18 +34,17 @@ const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
           {isOver(clock) || clock.dueAt === null ? null : ' · '}
           {clock.dueAt === null ? null : (
             <>
-              {w.due} <Instant at={clock.dueAt} />
+              {t('common.due')} <Instant at={clock.dueAt} />
             </>
           )}
         </Text>
         <Button variant="subtle" size="compact-xs" onClick={toggle} aria-expanded={open}>
-          {w.why}
+          {t('sla.breakdown')}
         </Button>
       </Group>
       {clock.provisional ? (
         <Text size="xs" fw={600}>
-          {w.provisional}
-          {clock.missingHolidayYears?.join(', ')}
+          {t('sla.provisional', { years: clock.missingHolidayYears?.join(', ') ?? '' })}
         </Text>
       ) : null}
       <Collapse expanded={open}>{open ? <Explanation no={no} clock={clock.name} /> : null}</Collapse>

@@ -2,13 +2,12 @@
 
 import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
+import { consoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { type Field, instantOf, type Values } from '../../../parts/form/fields.ts';
-import { inLang } from '../../../words/words.ts';
 import { formsFor } from './forms.ts';
-import { formWords } from './words.ts';
 
-const say = inLang(formWords, 'en');
+const t = consoleMessages('en');
 
 const typed = (field: Field): string => {
   if (field.kind === 'choice') return field.initially ?? field.choices[0]?.value ?? '';
@@ -21,7 +20,7 @@ const typed = (field: Field): string => {
 
 /** As somebody fills it in who sees only what is shown. */
 const fill = (command: PostedCommand, isRequest: boolean, first: Values = {}): object => {
-  const { fields, bodyOf } = formsFor(say, isRequest)[command];
+  const { fields, bodyOf } = formsFor(t, isRequest)[command];
   let values: Values = first;
   for (const field of fields)
     if (values[field.name] === undefined && (field.when?.(values) ?? true))

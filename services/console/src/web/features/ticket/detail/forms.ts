@@ -1,5 +1,7 @@
 /** A form for every command a ticket takes; one that is missing is a compile error. */
+
 import {
+  checkKinds,
   faultClasses,
   holdTargets,
   levels,
@@ -7,6 +9,7 @@ import {
   type PostedCommand,
   requestKinds,
 } from '@perennial/domain/ticket/rules';
+import { type Translate } from '../../../i18n/hooks.ts';
 import {
   type Choice,
   type Field,
@@ -15,30 +18,31 @@ import {
   instantOf,
   type Values,
 } from '../../../parts/form/fields.ts';
-import type { Spoken } from '../../../words/words.ts';
-import type { formWords } from './words.ts';
 
-type Say = Spoken<typeof formWords>;
-
-const chooseFrom = (names: readonly (keyof Say)[], say: Say): Choice[] =>
-  names.map((value) => ({ value, label: say[value] }));
+const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) => string): Choice[] =>
+  values.map((value) => ({ value, label: labelOf(value) }));
 const levelChoices = levels.map((value): Choice => ({ value, label: value }));
 
 /** Three ways to speak of a change; `later` leaves it for closing. */
-const changeFields = (say: Say): Field[] => {
+const changeFields = (t: Translate): Field[] => {
   const isChange = ({ changed }: Values): boolean => changed === 'change';
   return [
     {
       kind: 'choice',
       name: 'changed',
-      label: say.changed,
-      choices: chooseFrom(['later', 'change', 'noChange'], say),
+      label: t('ticketForm.changeRecord'),
+      choices: choicesOf(['later', 'change', 'noChange'], (one) => t(`ticketForm.${one}`)),
       initially: 'later',
     },
-    { kind: 'text', name: 'what', label: say.what, when: isChange },
-    { kind: 'text', name: 'impact', label: say.impact, when: isChange },
-    { kind: 'text', name: 'prevention', label: say.prevention, when: isChange },
-    { kind: 'line', name: 'whyNone', label: say.whyNone, when: ({ changed }) => changed === 'noChange' },
+    { kind: 'text', name: 'what', label: t('ticketForm.description'), when: isChange },
+    { kind: 'text', name: 'impact', label: t('ticketForm.impact'), when: isChange },
+    { kind: 'text', name: 'prevention', label: t('ticketForm.prevention'), when: isChange },
+    {
+      kind: 'line',
+      name: 'whyNone',
+      label: t('ticketForm.noChangeReason'),
+      when: ({ changed }) => changed === 'noChange',
+    },
   ];
 };
 
@@ -48,33 +52,33 @@ const changeOf = (values: Values): object => {
 };
 
 const bare: Form = { fields: [], bodyOf: () => ({}) };
-const noted = (say: Say): Form => ({
-  fields: [{ kind: 'line', name: 'note', label: say.note, optional: true }],
+const noted = (t: Translate): Form => ({
+  fields: [{ kind: 'line', name: 'note', label: t('common.note'), optional: true }],
   bodyOf: (values) => given(values, 'note'),
 });
-const reasoned = (say: Say): Form => ({
-  fields: [{ kind: 'line', name: 'reason', label: say.reason }],
+const reasoned = (t: Translate): Form => ({
+  fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
   bodyOf: (values) => given(values, 'reason'),
 });
 
-const respond = (say: Say): Form => ({
+const respond = (t: Translate): Form => ({
   fields: [
-    { kind: 'text', name: 'plan', label: say.plan },
+    { kind: 'text', name: 'plan', label: t('ticketForm.plan') },
     {
       kind: 'choice',
       name: 'way',
-      label: say.way,
+      label: t('ticketForm.interimMeasure'),
       choices: [
-        { value: 'rollback', label: say.rollbackWay },
-        { value: 'replacement', label: say.replacementWay },
-        { value: 'none', label: say.noWay },
+        { value: 'rollback', label: t('ticketForm.rollback') },
+        { value: 'replacement', label: t('ticketForm.replacement') },
+        { value: 'none', label: t('ticketForm.noMeasure') },
       ],
       initially: 'rollback',
     },
-    { kind: 'text', name: 'wayText', label: say.wayText },
-    { kind: 'line', name: 'step', label: say.step },
-    { kind: 'line', name: 'owner', label: say.owner },
-    { kind: 'instant', name: 'by', label: say.by },
+    { kind: 'text', name: 'wayText', label: t('ticketForm.measureDetails') },
+    { kind: 'line', name: 'step', label: t('ticketForm.nextStep') },
+    { kind: 'line', name: 'owner', label: t('common.owner') },
+    { kind: 'instant', name: 'by', label: t('ticketForm.dueAt') },
   ],
   bodyOf: ({ plan, way = 'rollback', wayText, step, owner, by }) => ({
     plan,
@@ -83,23 +87,25 @@ const respond = (say: Say): Form => ({
   }),
 });
 
-const verify = (say: Say): Form => {
-  const kinds = { function: say.function, data: say.dataCheck, regression: say.regression } as const;
+const verify = (t: Translate): Form => {
   return {
     fields: [
-      ...Object.entries(kinds).map(
-        ([name, label]): Field => ({
+      ...checkKinds.map(
+        (name): Field => ({
           kind: 'choice',
           name,
-          label,
-          choices: chooseFrom(['open', 'pass', 'fail'], say),
+          label: t(`checkKind.${name}`),
+          choices: [
+            { value: 'open', label: t('ticketForm.notChecked') },
+            ...choicesOf(['pass', 'fail'], (one) => t(`checkResult.${one}`)),
+          ],
           initially: 'open',
         }),
       ),
-      { kind: 'text', name: 'note', label: say.note, optional: true },
+      { kind: 'text', name: 'note', label: t('common.note'), optional: true },
     ],
     bodyOf: (values) => ({
-      checks: Object.keys(kinds)
+      checks: checkKinds
         .filter((kind) => values[kind] === 'pass' || values[kind] === 'fail')
         .map((kind) => ({ kind, result: values[kind], ...given(values, 'note') })),
     }),
@@ -107,95 +113,105 @@ const verify = (say: Say): Form => {
 };
 
 /** `isRequest`: a service request is sorted by the work it asks for, everything else by the kind of defect. */
-const triage = (say: Say, isRequest: boolean): Form => {
+const triage = (t: Translate, isRequest: boolean): Form => {
   const kind = isRequest ? 'requestKind' : 'class';
   return {
     fields: [
       {
         kind: 'choice',
         name: kind,
-        label: say.kind,
-        choices: chooseFrom(isRequest ? requestKinds : faultClasses, say),
+        label: t('ticketForm.category'),
+        choices: choicesOf(isRequest ? requestKinds : faultClasses, (one) => t(`category.${one}`)),
       },
-      { kind: 'choice', name: 'level', label: say.level, choices: levelChoices, optional: true },
-      { kind: 'line', name: 'levelReason', label: say.reason, when: ({ level = '' }) => level !== '' },
-      { kind: 'entry', of: 'groups', name: 'group', label: say.group, optional: true },
+      { kind: 'choice', name: 'level', label: t('common.level'), choices: levelChoices, optional: true },
+      {
+        kind: 'line',
+        name: 'levelReason',
+        label: t('common.reason'),
+        when: ({ level = '' }) => level !== '',
+      },
+      { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
     ],
     bodyOf: (values) => given(values, kind, 'level', 'levelReason', 'group'),
   };
 };
 
-export const formsFor = (say: Say, isRequest: boolean): Record<PostedCommand, Form> => ({
+export const formsFor = (t: Translate, isRequest: boolean): Record<PostedCommand, Form> => ({
   'acknowledge': bare,
   'start': bare,
-  'triage': triage(say, isRequest),
+  'triage': triage(t, isRequest),
   'assign': {
     fields: [
-      { kind: 'entry', of: 'people', name: 'assignee', label: say.assignee, optional: true },
-      { kind: 'entry', of: 'groups', name: 'group', label: say.group, optional: true },
+      { kind: 'entry', of: 'people', name: 'assignee', label: t('common.assignee'), optional: true },
+      { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
     ],
     bodyOf: (values) => given(values, 'assignee', 'group'),
   },
-  'respond': respond(say),
+  'respond': respond(t),
   'workaround': {
     fields: [
-      { kind: 'text', name: 'what', label: say.what },
-      { kind: 'line', name: 'confirmedBy', label: say.confirmedBy },
+      { kind: 'text', name: 'what', label: t('ticketForm.description') },
+      { kind: 'line', name: 'confirmedBy', label: t('ticketForm.confirmedBy') },
     ],
     bodyOf: (values) => given(values, 'what', 'confirmedBy'),
   },
   'updates': {
     fields: [
-      { kind: 'text', name: 'text', label: say.text },
+      { kind: 'text', name: 'text', label: t('ticketForm.message') },
       {
         kind: 'choice',
         name: 'visibility',
-        label: say.visibility,
-        choices: chooseFrom(['public', 'internal'], say),
+        label: t('ticketForm.visibility'),
+        choices: choicesOf(['public', 'internal'], (one) => t(`ticketForm.${one}`)),
         initially: 'public',
       },
     ],
     bodyOf: (values) => given(values, 'text', 'visibility'),
   },
   'messages': {
-    fields: [{ kind: 'text', name: 'text', label: say.text }],
+    fields: [{ kind: 'text', name: 'text', label: t('ticketForm.message') }],
     bodyOf: (values) => given(values, 'text'),
   },
   'record-customer-message': {
     fields: [
-      { kind: 'text', name: 'text', label: say.customerSaid },
+      { kind: 'text', name: 'text', label: t('ticketForm.customerMessage') },
       {
         kind: 'choice',
         name: 'channel',
-        label: say.channel,
-        choices: chooseFrom(messageChannels, say),
+        label: t('common.channel'),
+        choices: choicesOf(messageChannels, (one) => t(`channel.${one}`)),
         initially: 'phone',
       },
-      { kind: 'line', name: 'from', label: say.saidBy, optional: true },
+      { kind: 'line', name: 'from', label: t('ticketForm.contact'), optional: true },
     ],
     bodyOf: (values) => given(values, 'text', 'channel', 'from'),
   },
   'mark-read': bare,
   'hold': {
     fields: [
-      { kind: 'choice', name: 'on', label: say.on, choices: chooseFrom(holdTargets, say) },
-      { kind: 'line', name: 'reason', label: say.reason },
+      {
+        kind: 'choice',
+        name: 'on',
+        label: t('ticketForm.waitingFor'),
+        choices: choicesOf(holdTargets, (one) => t(`holdTarget.${one}`)),
+      },
+      { kind: 'line', name: 'reason', label: t('common.reason') },
     ],
     bodyOf: (values) => given(values, 'on', 'reason'),
   },
-  'resume': noted(say),
+  'resume': noted(t),
   'priority': {
     fields: [
-      { kind: 'choice', name: 'level', label: say.level, choices: levelChoices },
-      { kind: 'line', name: 'reason', label: say.reason },
+      { kind: 'choice', name: 'level', label: t('common.level'), choices: levelChoices },
+      { kind: 'line', name: 'reason', label: t('common.reason') },
     ],
     bodyOf: (values) => given(values, 'level', 'reason'),
   },
   'propose-fix': {
     fields: [
-      { kind: 'text', name: 'summary', label: say.summary },
-      { kind: 'text', name: 'instructions', label: say.instructions, optional: true },
-      ...changeFields(say),
+      { kind: 'text', name: 'summary', label: t('ticketForm.fixSummary') },
+      { kind: 'text', name: 'instructions', label: t('ticketForm.rollbackPlan'), optional: true },
+      ...changeFields(t),
     ],
     bodyOf: (values) => {
       const rollback = given(values, 'instructions');
@@ -211,16 +227,16 @@ export const formsFor = (say: Say, isRequest: boolean): Record<PostedCommand, Fo
       {
         kind: 'choice',
         name: 'verdict',
-        label: say.verdict,
-        choices: chooseFrom(['approve', 'reject'], say),
+        label: t('common.decision'),
+        choices: choicesOf(['approve', 'reject'], (one) => t(`ticketForm.${one}`)),
       },
-      { kind: 'line', name: 'reason', label: say.reason },
+      { kind: 'line', name: 'reason', label: t('common.reason') },
     ],
     bodyOf: (values) => given(values, 'verdict', 'reason'),
   },
-  'verify': verify(say),
+  'verify': verify(t),
   'rollback': {
-    fields: [{ kind: 'text', name: 'note', label: say.what }],
+    fields: [{ kind: 'text', name: 'note', label: t('ticketForm.description') }],
     bodyOf: (values) => given(values, 'note'),
   },
   'accept': {
@@ -228,11 +244,11 @@ export const formsFor = (say: Say, isRequest: boolean): Record<PostedCommand, Fo
       {
         kind: 'choice',
         name: 'rating',
-        label: say.rating,
+        label: t('ticketForm.rating'),
         choices: ['1', '2', '3', '4', '5'].map((value) => ({ value, label: value })),
         optional: true,
       },
-      { kind: 'text', name: 'note', label: say.note, optional: true },
+      { kind: 'text', name: 'note', label: t('common.note'), optional: true },
     ],
     bodyOf: ({ rating = '', ...values }) => ({
       ...given(values, 'note'),
@@ -240,30 +256,30 @@ export const formsFor = (say: Say, isRequest: boolean): Record<PostedCommand, Fo
     }),
   },
   'close': {
-    fields: [...changeFields(say), { kind: 'line', name: 'note', label: say.note, optional: true }],
+    fields: [...changeFields(t), { kind: 'line', name: 'note', label: t('common.note'), optional: true }],
     bodyOf: (values) => ({ ...changeOf(values), ...given(values, 'note') }),
   },
-  'reopen': reasoned(say),
-  'cancel': reasoned(say),
+  'reopen': reasoned(t),
+  'cancel': reasoned(t),
   'attach-clock': {
     fields: [
-      { kind: 'line', name: 'clock', label: say.clock },
-      { kind: 'line', name: 'reason', label: say.reason },
+      { kind: 'line', name: 'clock', label: t('ticketForm.clock') },
+      { kind: 'line', name: 'reason', label: t('common.reason') },
     ],
     bodyOf: (values) => given(values, 'clock', 'reason'),
   },
   'stop-clock': {
     fields: [
-      { kind: 'line', name: 'clock', label: say.clock },
-      { kind: 'line', name: 'note', label: say.note, optional: true },
+      { kind: 'line', name: 'clock', label: t('ticketForm.clock') },
+      { kind: 'line', name: 'note', label: t('common.note'), optional: true },
     ],
     bodyOf: (values) => given(values, 'clock', 'note'),
   },
   'log-work': {
     fields: [
-      { kind: 'instant', name: 'from', label: say.from },
-      { kind: 'instant', name: 'to', label: say.to },
-      { kind: 'line', name: 'note', label: say.note, optional: true },
+      { kind: 'instant', name: 'from', label: t('common.from') },
+      { kind: 'instant', name: 'to', label: t('common.to') },
+      { kind: 'line', name: 'note', label: t('common.note'), optional: true },
     ],
     bodyOf: (values) => ({
       from: instantOf(values.from),

@@ -1,12 +1,12 @@
 /** One ticket: what happened and what comes next on one side, its promises and facts on the other. */
+
 import { Badge, Grid, Stack } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { readAgain } from '../../../api/refetch.ts';
+import { useT } from '../../../i18n/hooks.ts';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { useWords } from '../../../words/lang.tsx';
-import { stateNames } from '../../../words/ticket.ts';
 import { LevelBadge } from '../level-badge.tsx';
 import { useTicketChanges } from '../live.ts';
 import { ticketQuery } from '../queries.ts';
@@ -22,7 +22,7 @@ const { useParams } = getRouteApi('/tickets/$no');
 
 export const TicketPage = () => {
   const { no } = useParams();
-  const states = useWords(stateNames);
+  const t = useT();
   const client = useQueryClient();
   const { data: ticket, error, refetch } = useQuery(ticketQuery(no));
   useTicketChanges(['ticket', no], (changed) => {
@@ -35,7 +35,7 @@ export const TicketPage = () => {
       <PageTitle own title={`${ticket.no} · ${ticket.title}`}>
         <LevelBadge level={ticket.level} />
         <Badge variant="outline" tt="none">
-          {states[ticket.state]}
+          {t(`ticketState.${ticket.state}`)}
         </Badge>
       </PageTitle>
       <Waits ticket={ticket} />

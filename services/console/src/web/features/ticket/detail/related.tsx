@@ -1,26 +1,16 @@
 /** What goes on around the ticket: other open work at the site, its latest changes, interfaces, and who answers for the module. */
+
 import { Group, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { useT } from '../../../i18n/hooks.ts';
 import { Facts } from '../../../parts/facts.tsx';
 import { Instant } from '../../../parts/instant.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
-import { useWords } from '../../../words/lang.tsx';
-import { words } from '../../../words/words.ts';
 import { siteChangesQuery } from '../../fleet/queries.ts';
 import { useMe } from '../../identity/me.ts';
 import type { Ticket } from '../queries.ts';
 import { useNamesOn } from './names.ts';
-
-const said = words({
-  around: ['相关信息', 'Around it'],
-  open: ['同站点未关闭工单', 'Open tickets of the site then'],
-  running: ['进行中的迁移和升级', 'Migrations and upgrades then'],
-  changes: ['近期变更', 'Latest changes'],
-  interfaces: ['接口', 'Interfaces'],
-  vendor: ['服务方联系人', 'Answers for the vendor'],
-  customer: ['客户联系人', 'Answers for the customer'],
-});
 
 const shownChanges = 5;
 
@@ -47,31 +37,40 @@ const links = (type: 'ticket' | 'migration' | 'upgrade', numbers: readonly strin
   numbers.map((no) => <SubjectLink key={no} type={type} id={no} />);
 
 export const Surroundings = ({ ticket }: { ticket: Ticket }) => {
-  const w = useWords(said);
+  const t = useT();
   const nameOf = useNamesOn(ticket.no);
   const { openTickets, runningWork, interfaces, counterpart, lastChange } = ticket.context;
   const answers = counterpart && 'person' in counterpart.vendor ? counterpart.vendor.person : undefined;
   const others = counterpart?.customer;
   return (
-    <Stack gap="xs" component="section" aria-label={w.around}>
+    <Stack gap="xs" component="section" aria-label={t('related.title')}>
       <Title order={2} size="h6">
-        {w.around}
+        {t('related.title')}
       </Title>
       <Facts
         rows={[
-          [w.changes, lastChange && <Changes key="changes" ticket={ticket} />],
-          [w.open, openTickets.length > 0 && <Group gap="xs">{links('ticket', openTickets)}</Group>],
+          [t('related.changes'), lastChange && <Changes key="changes" ticket={ticket} />],
           [
-            w.running,
+            t('related.openTickets'),
+            openTickets.length > 0 && <Group gap="xs">{links('ticket', openTickets)}</Group>,
+          ],
+          [
+            t('related.runs'),
             runningWork.length > 0 && (
               <Group gap="xs">
                 {runningWork.flatMap((no) => links(no.startsWith('U') ? 'upgrade' : 'migration', [no]))}
               </Group>
             ),
           ],
-          [w.interfaces, interfaces.map(({ id, kind, owner }) => `${kind} ${id} (${owner})`).join(', ')],
-          [w.vendor, answers && nameOf('people', answers)],
-          [w.customer, others && [others.name, others.phone, others.email].filter(Boolean).join(' · ')],
+          [
+            t('related.interfaces'),
+            interfaces.map(({ id, kind, owner }) => `${kind} ${id} (${owner})`).join(', '),
+          ],
+          [t('related.vendorContact'), answers && nameOf('people', answers)],
+          [
+            t('related.customerContact'),
+            others && [others.name, others.phone, others.email].filter(Boolean).join(' · '),
+          ],
         ]}
       />
     </Stack>

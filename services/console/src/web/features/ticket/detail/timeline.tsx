@@ -1,28 +1,21 @@
 /** Everything that happened, the newest first: messages, steps, notices and what clocks did, in one column. */
+
 import { Badge, Box, Group, Paper, Stack, Text } from '@mantine/core';
 import { eventText } from '@perennial/i18n/notice';
 import { useQuery } from '@tanstack/react-query';
+import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { useLang, useWords } from '../../../words/lang.tsx';
-import { words } from '../../../words/words.ts';
 import { type Ticket, type TimelineEvent, timelineQuery } from '../queries.ts';
 import { useNamesOn } from './names.ts';
-
-const said = words({
-  internal: ['内部', 'Internal'],
-  stream: ['经过', 'What happened'],
-  key: ['API', 'API'],
-  system: ['系统', 'The system'],
-});
 
 /** Somebody speaks, or something is noted: the eye should tell the two apart. */
 const speaks = ({ kind }: TimelineEvent): boolean =>
   ['opened', 'responded', 'update-posted', 'message-received', 'note-added'].includes(kind);
 
 export const Stream = ({ ticket }: { ticket: Ticket }) => {
-  const w = useWords(said);
-  const { lang } = useLang();
+  const t = useT();
+  const locale = useLocale();
   const nameOf = useNamesOn(ticket.no);
   const { data, error, refetch } = useQuery(timelineQuery(ticket.no));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
@@ -31,11 +24,11 @@ export const Stream = ({ ticket }: { ticket: Ticket }) => {
     ...event,
     actor: {
       ...actor,
-      name: nameOf('people', actor.id) ?? (actor.kind === 'system' ? w.system : w.key),
+      name: nameOf('people', actor.id) ?? (actor.kind === 'system' ? t('role.system') : t('timeline.api')),
     },
   });
   return (
-    <Stack gap="xs" component="section" aria-label={w.stream}>
+    <Stack gap="xs" component="section" aria-label={t('timeline.title')}>
       {data
         .map(named)
         .reverse()
@@ -47,12 +40,12 @@ export const Stream = ({ ticket }: { ticket: Ticket }) => {
               </Text>
               {event.visibility === 'internal' ? (
                 <Badge size="xs" variant="light" color="gray">
-                  {w.internal}
+                  {t('timeline.internal')}
                 </Badge>
               ) : null}
             </Group>
             <Box fz="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-              {eventText(event, ticket, lang === 'zh-CN' ? 'zh-CN' : 'en', nameOf)}
+              {eventText(event, ticket, locale, nameOf)}
             </Box>
           </Paper>
         ))}

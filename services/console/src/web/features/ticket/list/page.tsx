@@ -6,30 +6,16 @@ import { endedStates } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { queries } from '../../../api/reporting.ts';
-import { pageNames } from '../../../app/pages.ts';
+import { useT } from '../../../i18n/hooks.ts';
 import { TextLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { SavedViews } from '../../../parts/saved-views.tsx';
 import { Empty, Failed, Loading } from '../../../parts/state.tsx';
-import { useWords } from '../../../words/lang.tsx';
-import { clockStateNames } from '../../../words/ticket.ts';
-import { words } from '../../../words/words.ts';
 import { TicketFilters } from '../filters.tsx';
 import { clockMs, useLiveTickets } from '../live.ts';
 import { NewTicketButton } from '../new-button.tsx';
 import { TicketTable } from '../table.tsx';
 import type { TicketsSearch } from './search.ts';
-
-const said = words({
-  which: ['显示哪些工单', 'Which tickets are shown'],
-  open: ['未关闭', 'Open'],
-  closed: ['已关闭', 'Closed'],
-  sla: ['时限状态', 'Promise'],
-  none: ['没有符合条件的工单', 'No ticket fits'],
-  how: ['请清除筛选，或新建工单。', 'Clear the filters, or open a ticket.'],
-  total: [(n: number) => `共 ${n} 个`, (n: number) => `${n} in all`],
-  next: ['下一页', 'Next page'],
-});
 
 const { useSearch, useNavigate } = getRouteApi('/tickets');
 
@@ -54,9 +40,7 @@ const useTickets = ({ closed, cursor, ...filter }: TicketsSearch) => {
 };
 
 export const TicketsPage = () => {
-  const w = useWords(said);
-  const names = useWords(pageNames);
-  const states = useWords(clockStateNames);
+  const t = useT();
   const search = useSearch();
   const navigate = useNavigate();
   useLiveTickets();
@@ -66,7 +50,7 @@ export const TicketsPage = () => {
   return (
     <Stack>
       <PageTitle
-        title={names.tickets}
+        title={t('page.tickets')}
         actions={
           <>
             <SavedViews />
@@ -76,19 +60,19 @@ export const TicketsPage = () => {
       >
         <SegmentedControl
           size="xs"
-          aria-label={w.which}
+          aria-label={t('ticketList.filter')}
           value={closed ? 'closed' : 'open'}
           onChange={(value) =>
             void navigate({ search: value === 'closed' ? { ...filter, closed: true } : { ...filter } })
           }
           data={[
-            { value: 'open', label: w.open },
-            { value: 'closed', label: w.closed },
+            { value: 'open', label: t('ticketList.open') },
+            { value: 'closed', label: t('ticketList.closed') },
           ]}
         />
         {total === undefined ? null : (
           <Text size="sm" c="dimmed">
-            {w.total(total)}
+            {t('ticketList.total', { n: total })}
           </Text>
         )}
       </PageTitle>
@@ -100,11 +84,11 @@ export const TicketsPage = () => {
         <Select
           size="xs"
           w={150}
-          aria-label={w.sla}
-          placeholder={w.sla}
+          aria-label={t('ticketList.sla')}
+          placeholder={t('ticketList.sla')}
           clearable
           value={sla ?? null}
-          data={clockStates.map((state) => ({ value: state, label: states[state] }))}
+          data={clockStates.map((state) => ({ value: state, label: t(`clockState.${state}`) }))}
           onChange={(value) => {
             const chosen = clockStates.find((state) => state === value);
             const { sla: _before, ...rest } = kept;
@@ -117,11 +101,11 @@ export const TicketsPage = () => {
       </Group>
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
       {!items && !error ? <Loading /> : null}
-      {items?.length === 0 ? <Empty title={w.none}>{w.how}</Empty> : null}
+      {items?.length === 0 ? <Empty title={t('ticketList.empty')}>{t('ticketList.emptyHint')}</Empty> : null}
       {items && items.length > 0 ? <TicketTable tickets={items} /> : null}
       {nextCursor === undefined ? null : (
         <TextLink to="/tickets" search={{ ...search, cursor: nextCursor }} size="sm">
-          {w.next}
+          {t('common.nextPage')}
         </TextLink>
       )}
     </Stack>

@@ -1,11 +1,10 @@
 import { openTicket } from '@perennial/domain/ticket/schema';
+import { consoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import type { Values } from '../../../parts/form/fields.ts';
-import { inLang } from '../../../words/words.ts';
 import { newTicketForm } from './form.ts';
-import { newTicketWords } from './words.ts';
 
-const say = inLang(newTicketWords, 'en');
+const t = consoleMessages('en');
 const typed: Values = {
   title: 'Picking list empty ',
   description: 'No orders since 08:40',
@@ -16,7 +15,7 @@ const typed: Values = {
 };
 
 test.each([true, false])('what is filled in is what intake takes (customer: %s)', (isCustomer) => {
-  const { fields, bodyOf } = newTicketForm(say, { name: 'Wang Fang', isCustomer });
+  const { fields, bodyOf } = newTicketForm(t, { name: 'Wang Fang', isCustomer });
   const initial = Object.fromEntries(fields.map(({ name, initially = '' }) => [name, initially]));
   const body = bodyOf({ ...initial, ...typed, ...(isCustomer ? {} : { name: 'Wang Fang' }) });
   const read = openTicket.safeParse(body);
@@ -31,7 +30,7 @@ test.each([true, false])('what is filled in is what intake takes (customer: %s)'
 });
 
 test('only a service request is sent with its kind', () => {
-  const { bodyOf } = newTicketForm(say, { name: 'Wang Fang', isCustomer: true });
+  const { bodyOf } = newTicketForm(t, { name: 'Wang Fang', isCustomer: true });
   expect(bodyOf({ type: 'request', requestKind: 'drill' })).toHaveProperty('requestKind', 'drill');
   expect(bodyOf({ type: 'incident', requestKind: 'drill' })).not.toHaveProperty('requestKind');
 });

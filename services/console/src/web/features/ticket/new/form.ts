@@ -1,78 +1,81 @@
 /** What a ticket has to say so that nobody asks back. The level follows from impact and urgency by the contract. Pure. */
-import { requestKinds } from '@perennial/domain/ticket/rules';
-import { type Choice, type Form, given } from '../../../parts/form/fields.ts';
-import type { Spoken } from '../../../words/words.ts';
-import type { newTicketWords } from './words.ts';
 
-type Say = Spoken<typeof newTicketWords>;
+import { requestKinds } from '@perennial/domain/ticket/rules';
+import { type Translate } from '../../../i18n/hooks.ts';
+import { type Choice, type Form, given } from '../../../parts/form/fields.ts';
+
 type Reporter = { name: string; isCustomer: boolean };
 
 const choices = (...pairs: [value: string, label: string][]): Choice[] =>
   pairs.map(([value, label]) => ({ value, label }));
 
-export const newTicketForm = (say: Say, { name, isCustomer }: Reporter): Form => ({
+export const newTicketForm = (t: Translate, { name, isCustomer }: Reporter): Form => ({
   fields: [
     {
       kind: 'choice',
       name: 'type',
-      label: say.type,
-      choices: choices(['incident', say.incident], ['request', say.request], ['question', say.question]),
+      label: t('newTicket.type'),
+      choices: choices(
+        ['incident', t('ticketType.incident')],
+        ['request', t('ticketType.request')],
+        ['question', t('ticketType.question')],
+      ),
       initially: 'incident',
     },
     {
       kind: 'choice',
       name: 'requestKind',
-      label: say.requestKind,
-      choices: requestKinds.map((value) => ({ value, label: say[value] })),
+      label: t('newTicket.requestKind'),
+      choices: requestKinds.map((value) => ({ value, label: t(`category.${value}`) })),
       optional: true,
       when: ({ type }) => type === 'request',
     },
-    { kind: 'line', name: 'title', label: say.title },
-    { kind: 'text', name: 'description', label: say.description },
-    { kind: 'entry', of: 'sites', name: 'site', label: say.site, half: true },
-    { kind: 'entry', of: 'modules', name: 'module', label: say.module, half: true },
+    { kind: 'line', name: 'title', label: t('common.title') },
+    { kind: 'text', name: 'description', label: t('newTicket.description') },
+    { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), half: true },
+    { kind: 'entry', of: 'modules', name: 'module', label: t('common.module'), half: true },
     {
       kind: 'choice',
       name: 'impact',
-      label: say.impact,
+      label: t('newTicket.impact'),
       choices: choices(
-        ['user', say.user],
-        ['department', say.department],
-        ['module', say.wholeModule],
-        ['site', say.wholeSite],
+        ['user', t('impact.user')],
+        ['department', t('impact.department')],
+        ['module', t('impact.module')],
+        ['site', t('impact.site')],
       ),
       initially: 'user',
     },
     {
       kind: 'choice',
       name: 'urgency',
-      label: say.urgency,
+      label: t('newTicket.urgency'),
       choices: choices(
-        ['low', say.low],
-        ['normal', say.normal],
-        ['high', say.high],
-        ['critical', say.critical],
+        ['low', t('urgency.low')],
+        ['normal', t('urgency.normal')],
+        ['high', t('urgency.high')],
+        ['critical', t('urgency.critical')],
       ),
       initially: 'normal',
     },
-    { kind: 'line', name: 'dataScope', label: say.dataScope, optional: true, half: true },
-    { kind: 'files', name: 'attachments', label: say.attachments, optional: true, half: true },
+    { kind: 'line', name: 'dataScope', label: t('newTicket.dataScope'), optional: true, half: true },
+    { kind: 'files', name: 'attachments', label: t('newTicket.attachments'), optional: true, half: true },
     {
       kind: 'choice',
       name: 'channel',
-      label: say.channel,
+      label: t('newTicket.channel'),
       choices: choices(
-        ['phone', say.byPhone],
-        ['email', say.byEmail],
-        ['wecom', say.byChat],
-        ['portal', say.byPortal],
+        ['phone', t('channel.phone')],
+        ['email', t('channel.email')],
+        ['wecom', t('channel.wecom')],
+        ['portal', t('channel.portal')],
       ),
       initially: isCustomer ? 'portal' : 'phone',
       when: () => !isCustomer,
     },
-    { kind: 'line', name: 'name', label: say.requester, initially: isCustomer ? name : '' },
-    { kind: 'line', name: 'email', label: say.email, optional: true, half: true },
-    { kind: 'line', name: 'phone', label: say.phone, optional: true, half: true },
+    { kind: 'line', name: 'name', label: t('common.requester'), initially: isCustomer ? name : '' },
+    { kind: 'line', name: 'email', label: t('newTicket.email'), optional: true, half: true },
+    { kind: 'line', name: 'phone', label: t('newTicket.phone'), optional: true, half: true },
   ],
   bodyOf: (values) => ({
     ...given(

@@ -4,32 +4,29 @@ import { useNavigate } from '@tanstack/react-router';
 import { useMemo } from 'react';
 import { ask } from '../../../api/http.ts';
 import { queries } from '../../../api/reporting.ts';
-import { pageNames } from '../../../app/pages.ts';
+import { useT } from '../../../i18n/hooks.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
-import { useWords } from '../../../words/lang.tsx';
 import { useMe } from '../../identity/me.ts';
 import type { Ticket } from '../queries.ts';
 import { newTicketForm } from './form.ts';
-import { newTicketWords } from './words.ts';
 
 export const NewTicketPage = () => {
-  const say = useWords(newTicketWords);
-  const names = useWords(pageNames);
+  const t = useT();
   const { name, customer } = useMe();
   const navigate = useNavigate();
   const client = useQueryClient();
   const form = useMemo(
-    () => newTicketForm(say, { name, isCustomer: customer !== undefined }),
-    [say, name, customer],
+    () => newTicketForm(t, { name, isCustomer: customer !== undefined }),
+    [t, name, customer],
   );
   return (
     <Stack maw={720}>
-      <PageTitle title={names.newTicket} />
+      <PageTitle title={t('page.newTicket')} />
       <Paper withBorder p="md">
         <FieldsForm
           form={form}
-          button={say.submit}
+          button={t('newTicket.submit')}
           send={(body, key) => ask<Ticket>('POST', '/v1/tickets', { body, key })}
           onDone={({ no }) => {
             void client.invalidateQueries({ queryKey: queries.tickets.pathKey() });

@@ -1,22 +1,8 @@
-/** What migrations and upgrades have in common: the states they go through, and how they are steered. */
+/** Badge colours for the states of migrations, upgrades, waves and sites. */
 import type { RunState } from '@perennial/domain/migration/run/rules';
 import type { UpgradeState, WaveState } from '@perennial/domain/upgrade/run/rules';
 import type { SiteState } from '@perennial/domain/upgrade/site/rules';
-import { upgradeStateNames } from '@perennial/i18n/upgrade-names';
-import { words } from './words.ts';
 
-type Pair = readonly [string, string];
-
-export const runStateWords = words(upgradeStateNames satisfies Record<RunState, Pair>);
-
-export const steeringWords = {
-  start: ['启动', 'Start'],
-  pause: ['暂停', 'Pause'],
-  resume: ['继续', 'Resume'],
-  retry: ['重试', 'Try again'],
-} as const satisfies Record<string, Pair>;
-
-/** Of whatever has states of this kind. */
 export const flowColors = {
   'planned': 'gray',
   'ready': 'gray',

@@ -1,0 +1,72 @@
+export const upgrade = {
+  'upgradeCommand.start': 'Start',
+  'upgradeCommand.pause': 'Pause',
+  'upgradeCommand.resume': 'Resume',
+  'upgradeCommand.retry': 'Retry',
+  'upgradeCommand.abort': 'Abort',
+  'upgradeCommand.accept': 'Accept risk',
+  'upgradeCommand.rollback': 'Roll back',
+
+  'siteCommand.skip': 'Skip site',
+  'siteCommand.retry': 'Retry',
+  'siteCommand.rollback': 'Roll back site',
+  'siteCommand.accept': 'Accept risk',
+  'siteCommand.extend-window': 'Extend window',
+
+  'planWarnings.title': 'Plan warnings: read before signing',
+  'planWarnings.more': 'and {count} more',
+
+  'upgradeForm.when': 'When',
+  'upgradeForm.inWindow': 'Next maintenance window',
+  'upgradeForm.now': 'Now',
+  'upgradeForm.until': 'Extend until',
+
+  'upgrade.awaitingApproval': 'Awaiting approval:',
+  'upgrade.noticeUntil': 'Notice period ends',
+
+  'upgradeSite.checksPassed': '{passed} of {all} checks passed',
+  'upgradeSite.stage': 'Stage',
+  'upgradeSite.since': 'Since',
+  'upgradeSite.window': 'Maintenance window',
+  'upgradeSite.windowOpens': 'Window opens',
+  'upgradeSite.downSince': 'Down since',
+  'upgradeSite.rollbackReason': 'Rollback reason',
+  'upgradeSite.check': 'Step or check',
+  'upgradeSite.rehearsed': 'Upgrade and rollback rehearsed',
+  'upgradeSite.notStarted': 'Not started',
+
+  'wave.title': 'Wave {n}',
+  'wave.progress': '{done} of {all} upgraded',
+  'wave.emptyHint': 'Waves are created after approval',
+
+  'upgradeList.release': 'Release',
+  'upgradeList.sites': 'Sites upgraded',
+  'upgradeList.empty': 'No upgrades',
+  'upgradeList.emptyHint':
+    'An engineer can draft a plan with perennial upgrade plan and start it with perennial upgrade start.',
+
+  'changeNotice.change': 'Change',
+  'changeNotice.sent': 'Sent',
+  'changeNotice.start': 'Earliest start',
+  'changeNotice.acknowledgement': 'Acknowledgement',
+  'changeNotice.pending': 'Pending',
+  'changeNotice.cancelled': 'Change cancelled',
+  'changeNotice.overdue': 'Overdue',
+  'changeNotice.acknowledge': 'Acknowledge',
+  'changeNotice.empty': 'No change notices',
+  'changeNotice.emptyHint': 'Notices sent to affected customers before a change appear here.',
+
+  'fleetTab.upgrades': 'Upgrades',
+  'fleetTab.versions': 'Versions',
+  'fleetTab.windows': 'Windows and freezes',
+  'fleetTab.notices': 'Change notices',
+
+  'fleet.nextVersion': '{version} from {on}',
+  'fleet.plannedVersion': 'Planned: {version}',
+  'fleet.noVersions': 'No version data',
+  'fleet.noVersionsHint': 'Installed versions appear here once sites are registered.',
+  'fleet.window': 'Maintenance window',
+  'fleet.freeze': 'Change freeze',
+  'fleet.noSites': 'No sites',
+  'fleet.timeZone': 'Time zone: {zone}',
+} as const;

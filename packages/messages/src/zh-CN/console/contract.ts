@@ -1,0 +1,55 @@
+import type { contract as en } from '../../en/console/contract.ts';
+import type { Translation } from '../../translate.ts';
+
+export const contract = {
+  'amount.hours': '{n} 小时',
+  'amount.days': '{n} 天',
+  'amount.count': '{n} 次',
+  'amount.unlimited': '{n} 次',
+
+  'creditCommand.agree': '确认',
+  'creditCommand.apply': '抵扣',
+  'creditCommand.waive': '放弃',
+  'creditCommand.dispute': '提出异议',
+  'creditCommand.propose-again': '重新计算',
+  'creditCommand.choose': '改选服务升级',
+  'creditCommand.reverse': '冲销',
+
+  'contract.unused': '{service}：尚有 {left} 未使用',
+  'contract.phaseBegins': 'SLA 阶段开始：{name}',
+  'contract.ends': '合同到期',
+  'contract.entitlements': '服务额度',
+  'contract.credits': '服务抵扣',
+  'contract.slaTargets': 'SLA 指标',
+  'contract.keyDates': '履约日历',
+  'contract.defaultTargets': '默认指标',
+  'contract.currentPhase': '当前阶段',
+  'contract.allModules': '全部模块',
+  'contract.workingDays': '{n} 个工作日',
+  'contract.emptyHint': '组长可使用 perennial contract apply 导入合同文件。',
+  'contract.annualFee': '年费 {sum}',
+
+  'creditBasis.breach': '{clock}超时 {over}，截止时间：',
+  'creditBasis.withdrawn': '超时记录撤销时间：',
+  'creditBasis.clause': '合同 {contract} 条款 {id}：{amount}。',
+  'creditBasis.perOverrun': '每超时 {every}（不足按整计）另加 {amount}。',
+  'creditBasis.share': '{per, select, year {年度} quarter {季度} other {月度}}服务费的 {percent}%',
+  'creditBasis.fee': '年服务费 {amount}',
+  'creditBasis.cap': '{period} 抵扣上限 {cap}，此前已用 {used}',
+
+  'credit.invoice': '发票号（留空则从下期年费中扣减）',
+  'credit.empty': '暂无服务抵扣',
+  'credit.emptyHint': '尚未发生需要抵扣的 SLA 超时。',
+  'credit.basis': '计算依据',
+  'credit.history': '处理记录',
+
+  'entitlement.service': '服务',
+  'entitlement.period': '期间',
+  'entitlement.usage': '使用情况',
+  'entitlement.remaining': '剩余',
+  'entitlement.unlimited': '不限量',
+  'entitlement.used': '已用 {amount}',
+  'entitlement.reserved': '预留 {amount}',
+  'entitlement.billed': '另计费 {amount}',
+  'entitlement.empty': '此合同未约定服务额度',
+} satisfies Translation<typeof en>;

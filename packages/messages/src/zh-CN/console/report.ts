@@ -1,0 +1,23 @@
+import type { report as en } from '../../en/console/report.ts';
+import type { Translation } from '../../translate.ts';
+
+export const report = {
+  'reportImprovement.add': '新增措施',
+  'reportImprovement.update': '更新',
+  'reportImprovement.finding': '针对的问题',
+  'reportImprovement.outcome': '说明（完成情况或变更原因）',
+  'reportImprovement.empty': '暂无改进措施。可针对报告中的问题新增措施，并指定责任人和期限。',
+
+  'reportEvidence.truncated': '仅显示前 {n} 条，共 {all} 条，完整数据请下载文件',
+  'reportEvidence.empty': '暂无记录',
+  'reportEvidence.yes': '是',
+  'reportEvidence.no': '否',
+
+  'oversight.sign': '复核并签署',
+  'oversight.note': '复核内容与发现',
+  'oversight.empty': '本期没有需要复核的工单。',
+
+  'reportPage.emptyHint': '导入合同后，其季度报告会显示在这里。',
+  'reportPage.seal': '封存报告',
+  'reportPage.sealHint': '期间已结束。封存后，数据和报告不再变化。',
+} satisfies Translation<typeof en>;
