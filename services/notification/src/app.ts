@@ -5,6 +5,7 @@ import { admitAuditors } from '@perennial/service-kit/may-auditor';
 import { requireDeclared } from '@perennial/service-kit/may-declare';
 import { guard } from '@perennial/service-kit/may-guard';
 import type { Metrics } from '@perennial/service-kit/metrics';
+import { serveOpenApi } from '@perennial/service-kit/openapi';
 import { limitCallers } from '@perennial/service-kit/rate-limit';
 import { refusalNotes } from '@perennial/service-kit/refusals';
 import type { Store } from '@perennial/store/ports';
@@ -38,6 +39,7 @@ export const createNotification = ({
   app.use('/v1/*', limitCallers());
   app.use('/v1/*', guard(app, admitAuditors({ grants: store.auditGrants, now })));
   deliveryRoutes(app, store.deliveries);
+  serveOpenApi(app, 'Perennial notification', 'Deliveries of notifications and webhooks.');
   requireDeclared(app);
   return { app, metrics };
 };

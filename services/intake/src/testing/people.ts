@@ -8,6 +8,7 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { type AuthDatabase, openAuthDatabase } from '@perennial/store/identity/auth-database';
 import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
+import { checkResponses } from '@perennial/testkit/api/check-responses';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { Secret, TOTP } from 'otpauth';
 import { createIntake } from '../app.ts';
@@ -99,16 +100,18 @@ export const openPeople = async (
     now,
     linkPage: `${self}/accept`,
   });
-  const app = createIntake({
-    store,
-    identity,
-    command: () => Promise.reject(new Error('nobody gives commands here')),
-    now,
-    logger: createLogger('intake', 'silent'),
-    urls: { self, namespace: 'default', temporalUi },
-    wake: () => {},
-    webhookAllow: allow,
-  });
+  const app = checkResponses(
+    createIntake({
+      store,
+      identity,
+      command: () => Promise.reject(new Error('nobody gives commands here')),
+      now,
+      logger: createLogger('intake', 'silent'),
+      urls: { self, namespace: 'default', temporalUi },
+      wake: () => {},
+      webhookAllow: allow,
+    }),
+  );
   const ask: PeopleWorld['ask'] = async (method, path, { body, token, cookies, origin, namespace } = {}) => {
     const response = await app.request(`${self}${path}`, {
       method,

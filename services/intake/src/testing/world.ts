@@ -8,6 +8,7 @@ import type { App, Check } from '@perennial/service-kit/app';
 import { createLogger } from '@perennial/service-kit/logger';
 import { openStore } from '@perennial/store/open';
 import type { AuditGrantDraft, Store } from '@perennial/store/ports';
+import { checkResponses } from '@perennial/testkit/api/check-responses';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { createIntake } from '../app.ts';
 import type { IntakeDeps } from '../deps.ts';
@@ -129,21 +130,23 @@ export const openWorld = async (
       return found.record;
     },
   };
-  const app = createIntake({
-    store,
-    command: (workflowId, envelope) => {
-      given.push({ workflowId, envelope });
-      return flow.answer({ workflowId, envelope });
-    },
-    now,
-    ...more(store, now),
-    logger: createLogger('intake', 'silent'),
-    urls: { self: 'http://intake', namespace: 'default', temporalUi: 'http://ui' },
-    wake: () => {
-      wakes.count += 1;
-    },
-    softChecks: { temporal: () => temporal.check() },
-  });
+  const app = checkResponses(
+    createIntake({
+      store,
+      command: (workflowId, envelope) => {
+        given.push({ workflowId, envelope });
+        return flow.answer({ workflowId, envelope });
+      },
+      now,
+      ...more(store, now),
+      logger: createLogger('intake', 'silent'),
+      urls: { self: 'http://intake', namespace: 'default', temporalUi: 'http://ui' },
+      wake: () => {
+        wakes.count += 1;
+      },
+      softChecks: { temporal: () => temporal.check() },
+    }),
+  );
   const as: World['as'] = async (caller, method, path, { body, raw, type, key, headers } = {}) => {
     const payload = raw ?? (body === undefined ? undefined : JSON.stringify(body));
     const response = await app.request(path, {

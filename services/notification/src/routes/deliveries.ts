@@ -1,17 +1,21 @@
 import { DomainError } from '@perennial/domain/errors';
-import { rule } from '@perennial/domain/input/rule';
-import { noticeChannels } from '@perennial/domain/notice/rules';
+import { audiences, noticeChannels } from '@perennial/domain/notice/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/schema';
+import { locales } from '@perennial/messages/translate';
+import { rule } from '@perennial/domain/input/rule';
 import { msg } from '@perennial/messages/message';
 import type { App } from '@perennial/service-kit/app';
 import { readBody, readQuery } from '@perennial/service-kit/body';
-import { declareRoute } from '@perennial/service-kit/may-declare';
+import { instant, model, page, present } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Delivery, DeliveryRepository } from '@perennial/store/ports';
 import { z } from 'zod';
 
+const deliveryState = z.enum(['queued', 'sent', 'parked']);
+
 const query = z.strictObject({
-  state: z.enum(['queued', 'sent', 'parked']).optional(),
+  state: deliveryState.optional(),
   ticket: z.string().max(40).optional(),
   webhook: registerId.optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
@@ -20,68 +24,105 @@ const query = z.strictObject({
 
 const replayBody = z.strictObject({ reason: reasonText });
 
-const instant = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
+const time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
 const bulkReplayBody = replayBody
   .extend({
     ...query.pick({ ticket: true, webhook: true }).shape,
     channel: z.enum(noticeChannels).optional(),
-    since: instant.optional(),
-    until: instant.optional(),
+    since: time.optional(),
+    until: time.optional(),
   })
   .refine(({ since, until }) => since === undefined || until === undefined || since < until, {
     path: ['until'],
     ...rule('input.afterFrom', { from: 'since' }),
   });
 
-const iso = (at: number): string => new Date(at).toISOString();
-
-/** A letter's link is its receiver's alone: whoever reads deliveries could act as that person with it. */
-const view = ({
-  tenant: _,
-  letter: _letter,
-  createdAt,
-  sentAt,
-  nextAttemptAt,
-  failingSince,
-  ...delivery
-}: Delivery) => ({
-  ...delivery,
-  createdAt: iso(createdAt),
-  ...(sentAt === undefined ? {} : { sentAt: iso(sentAt) }),
-  ...(failingSince === undefined ? {} : { failingSince: iso(failingSince) }),
-  ...(delivery.state === 'queued' ? { nextAttemptAt: iso(nextAttemptAt) } : {}),
+const deliverySchema = model('Delivery', {
+  id: z.string(),
+  state: deliveryState,
+  customer: z.string(),
+  ticket: z.string(),
+  seq: z.number(),
+  event: z.string(),
+  audience: z.enum([...audiences, 'person']),
+  channel: z.enum(noticeChannels),
+  recipient: z.string(),
+  address: z.string(),
+  locale: z.enum(locales),
+  payload: z.object({
+    subject: z.string(),
+    text: z.string(),
+    html: z.string().optional(),
+    json: z.unknown().optional(),
+  }),
+  attempts: z.number(),
+  lastError: z.string().optional(),
+  createdAt: instant,
+  sentAt: instant.optional(),
+  failingSince: instant.optional(),
+  nextAttemptAt: instant.optional(),
 });
 
-/** `GET /v1/deliveries`, newest first, `GET /v1/dead-letters` (the parked ones), `POST /v1/deliveries/{id}/replay {"reason"}`, and `POST /v1/deliveries/replay` for many. */
+/** Leaves out `letter`: it holds a one-time link with which a reader could act as the recipient. */
+const view = ({ nextAttemptAt, ...delivery }: Delivery): z.input<typeof deliverySchema> =>
+  present(deliverySchema, { ...delivery, ...(delivery.state === 'queued' && { nextAttemptAt }) });
+
+const tag = 'Deliveries';
+
 export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void => {
-  const page = async (scope: Parameters<DeliveryRepository['list']>[0], filter: z.output<typeof query>) => {
-    const { items, nextCursor } = await deliveries.list(scope, filter);
-    return { items: items.map(view), ...(nextCursor ? { nextCursor } : {}) };
-  };
-  declareRoute(app, 'get', '/v1/deliveries', 'delivery.read');
-  app.get('/v1/deliveries', async (c) => c.json(await page(c.var.scope, readQuery(c, query))));
-  declareRoute(app, 'get', '/v1/dead-letters', 'delivery.read');
-  app.get('/v1/dead-letters', async (c) =>
-    c.json(await page(c.var.scope, { ...readQuery(c, query), state: 'parked' })),
-  );
-  declareRoute(app, 'post', '/v1/deliveries/replay', 'delivery.replay');
-  app.post('/v1/deliveries/replay', async (c) => {
-    const { reason, ...filter } = await readBody(c, bulkReplayBody);
-    return c.json({ replayed: await deliveries.replayAll(c.var.scope, filter, reason) }, 202);
+  for (const [path, summary, only] of [
+    ['/v1/deliveries', 'List deliveries, newest first', {}],
+    ['/v1/dead-letters', 'List dead-lettered (parked) deliveries', { state: 'parked' }],
+  ] as const)
+    route(app, {
+      method: 'get',
+      path,
+      permission: 'delivery.read',
+      summary,
+      tag,
+      query,
+      response: page(deliverySchema),
+      handle: async (c) => {
+        const { items, nextCursor } = await deliveries.list(c.var.scope, { ...readQuery(c, query), ...only });
+        return c.json({ items: items.map(view), nextCursor });
+      },
+    });
+  route(app, {
+    method: 'post',
+    path: '/v1/deliveries/replay',
+    permission: 'delivery.replay',
+    summary: 'Replay all dead-lettered deliveries that match a filter',
+    tag,
+    body: bulkReplayBody,
+    response: z.object({ replayed: z.number() }),
+    statuses: { 202: 'Queued' },
+    handle: async (c) => {
+      const { reason, ...filter } = await readBody(c, bulkReplayBody);
+      return c.json({ replayed: await deliveries.replayAll(c.var.scope, filter, reason) }, 202);
+    },
   });
-  declareRoute(app, 'post', '/v1/deliveries/:id/replay', 'delivery.replay');
-  // An id holds slashes: it comes percent-encoded.
-  app.post('/v1/deliveries/:id/replay', async (c) => {
-    const id = c.req.param('id');
-    const { reason } = await readBody(c, replayBody);
-    const queued = await deliveries.replay(c.var.scope, id, reason);
-    if (queued) return c.json(view(queued), 202);
-    const known = (await deliveries.list(c.var.scope, { limit: 200, ...ticketIn(id) })).items.some(
-      (d) => d.id === id,
-    );
-    throw known
+  route(app, {
+    method: 'post',
+    path: '/v1/deliveries/:id/replay',
+    permission: 'delivery.replay',
+    summary: 'Replay a dead-lettered delivery',
+    description: 'The id contains slashes, so percent-encode it.',
+    tag,
+    body: replayBody,
+    response: deliverySchema,
+    statuses: { 202: 'Queued' },
+    handle: async (c) => {
+      const id = c.req.param('id');
+      const { reason } = await readBody(c, replayBody);
+      const queued = await deliveries.replay(c.var.scope, id, reason);
+      if (queued) return c.json(view(queued), 202);
+      const known = (await deliveries.list(c.var.scope, { limit: 200, ...ticketIn(id) })).items.some(
+        (d) => d.id === id,
+      );
+      throw known
       ? new DomainError('delivery.notParked', msg('delivery.notParked'))
       : new DomainError('notFound', msg('delivery.notFound', { id }));
+    },
   });
 };
 

@@ -1,4 +1,5 @@
 /** What agents at sites say: each message is judged by its signature, its age, and whether it was said before. */
+
 import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -9,14 +10,19 @@ import {
   messageAgeMs,
   signatureHeader,
 } from '@perennial/domain/upgrade/agent/rules';
-import { type AgentMessage, type AgentReply, agentMessage } from '@perennial/domain/upgrade/agent/schema';
+import {
+  type AgentMessage,
+  type AgentReply,
+  agentMessage,
+  agentReply,
+} from '@perennial/domain/upgrade/agent/schema';
 import { type ShownPlan, showPlan } from '@perennial/domain/upgrade/plan/hash';
 import type { App } from '@perennial/service-kit/app';
 import { parseJson, readText } from '@perennial/service-kit/body';
 import type { NoteRefusal } from '@perennial/service-kit/refusals';
+import { route } from '@perennial/service-kit/route';
 import type { SiteAgent, Store } from '@perennial/store/ports';
 import type { IntakeDeps } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { tag } from './view.ts';
 
 export type MessageDeps = IntakeDeps & { noteRefusal: NoteRefusal };
@@ -85,10 +91,11 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
     summary: 'An agent tells how its tasks went, and asks for others',
     tag,
     body: agentMessage,
-    answers: {
+    statuses: {
       200: 'Tasks, signed by the vendor',
       401: 'Unsigned, stale, replayed or revoked; it is on record',
     },
+    response: agentReply,
     handle: async (c) => {
       const { tenant, id } = c.req.param();
       const found = await store.agents.find(tenant, id);

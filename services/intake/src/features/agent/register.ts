@@ -1,8 +1,10 @@
 import { type AgentConfig, registerAgentBody } from '@perennial/domain/upgrade/agent/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { agentSchema, registeredAgentSchema } from './responses.ts';
 import { agentView, tag } from './view.ts';
 
 export const registerAgentRoute: Routes = (app, { store, urls }) => {
@@ -12,6 +14,7 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
     permission: 'site-agent.manage',
     summary: 'Agents at sites nobody reaches from outside, and when each was last heard of',
     tag,
+    response: list(agentSchema),
     handle: async (c) => {
       const agents = await store.agents.list(c.var.scope);
       return c.json({ items: agents.map(agentView) });
@@ -24,7 +27,8 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
     summary: 'Register the agent of a site; `config` is what it is started with, and shown this once',
     tag,
     body: registerAgentBody,
-    answers: { 201: 'The agent and its configuration', 409: 'The id is taken' },
+    statuses: { 201: 'The agent and its configuration', 409: 'The id is taken' },
+    response: registeredAgentSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { id, site, folder, facts } = await readBody(c, registerAgentBody);

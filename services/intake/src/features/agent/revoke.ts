@@ -1,8 +1,9 @@
 import { DomainError } from '@perennial/domain/errors';
 import { revokeAgentBody } from '@perennial/domain/upgrade/agent/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { agentSchema } from './responses.ts';
 import { agentView, tag } from './view.ts';
 
 export const revokeAgentRoute: Routes = (app, { store }) => {
@@ -14,6 +15,7 @@ export const revokeAgentRoute: Routes = (app, { store }) => {
     tag,
     body: revokeAgentBody,
     reason: 'always',
+    response: agentSchema,
     handle: async (c) => {
       const id = c.req.param('id');
       const missing = new DomainError('notFound', `there is no agent ${id}`);

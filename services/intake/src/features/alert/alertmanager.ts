@@ -1,10 +1,13 @@
 /** The webhook for Prometheus Alertmanager and Grafana. */
+
 import { alert, alertGroup } from '@perennial/domain/alert/schema';
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { receiveAlerts } from './receive.ts';
 
 export const alertPath = '/v1/hooks/alertmanager';
@@ -18,6 +21,7 @@ export const alertmanagerRoute: Routes = (app, deps) => {
       'Webhook for Alertmanager and Grafana; the labels `site`, `module` and `severity` place the ticket',
     tag: 'Hooks',
     body: alertGroup,
+    response: list(z.object({})),
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const group = await readBody(c, alertGroup);

@@ -1,11 +1,12 @@
 import { beginExecutionBody } from '@perennial/domain/approval/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { giveApproval } from './command.ts';
 import { findApproval, requireNotOwn, requirePerson, tag } from './find.ts';
+import { approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 export const beginExecutionRoute: Routes = (app, deps) => {
@@ -19,6 +20,7 @@ export const beginExecutionRoute: Routes = (app, deps) => {
     tag,
     body: beginExecutionBody,
     keyed: true,
+    response: approvalSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

@@ -5,12 +5,13 @@ import { rolesOf } from '@perennial/domain/scope/rules';
 import { manifestHash } from '@perennial/domain/signature/hash';
 import { challengeTtlMs } from '@perennial/domain/signature/rules';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findApproval, refusedBy, requirePerson, tag } from './find.ts';
 import { asSigned, manifestOf } from './manifest.ts';
 import { passkeyFor } from './passkey.ts';
+import { challengeSchema } from './responses.ts';
 import { iso } from './view.ts';
 
 /** What cannot be signed is refused before anybody is asked for a password. */
@@ -22,10 +23,11 @@ export const challengeRoute: Routes = (app, { store, now, identity }) => {
     summary: 'What would be signed, its statement and a challenge that can be answered once within 120 s',
     tag,
     body: challengeBody,
-    answers: {
+    statuses: {
       200: 'Manifest, statement, hash, challenge, expiresAt; `passkey` where one is to answer: the bytes of the hash are its WebAuthn challenge',
       409: 'The approval would not take it',
     },
+    response: challengeSchema,
     handle: async (c) => {
       const { scope } = c.var;
       requirePerson(scope);

@@ -2,11 +2,12 @@ import { delegateBody } from '@perennial/domain/approval/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { findPerson } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { giveApproval } from './command.ts';
 import { findApproval, requirePerson, tag } from './find.ts';
+import { approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 export const delegateRoute: Routes = (app, deps) => {
@@ -20,6 +21,7 @@ export const delegateRoute: Routes = (app, deps) => {
     tag,
     body: delegateBody,
     keyed: true,
+    response: approvalSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

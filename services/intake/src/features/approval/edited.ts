@@ -1,10 +1,11 @@
 import { editedBody } from '@perennial/domain/approval/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { giveApproval } from './command.ts';
 import { findApproval, requireNotOwn, requirePerson, tag } from './find.ts';
+import { approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 export const editedRoute: Routes = (app, deps) => {
@@ -19,6 +20,7 @@ export const editedRoute: Routes = (app, deps) => {
     body: editedBody,
     reason: 'always',
     keyed: true,
+    response: approvalSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

@@ -2,9 +2,11 @@ import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { approvalsQuery } from '@perennial/domain/approval/schema';
 import { rolesOf } from '@perennial/domain/scope/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findApproval, tag } from './find.ts';
+import { approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 export const readRoutes: Routes = (app, { store, now, urls }) => {
@@ -16,6 +18,7 @@ export const readRoutes: Routes = (app, { store, now, urls }) => {
       'Approvals, oldest first; `waitingFor=me` leaves those the caller could sign now, so a page may hold fewer than `limit`',
     tag,
     query: approvalsQuery,
+    response: page(approvalSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { waitingFor, limit, ...filter } = readQuery(c, approvalsQuery);
@@ -41,6 +44,7 @@ export const readRoutes: Routes = (app, { store, now, urls }) => {
     permission: 'approval.read',
     summary: 'One approval: who has signed, who is missing',
     tag,
+    response: approvalSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findApproval(store, scope, c.req.param('no'));

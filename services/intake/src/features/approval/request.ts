@@ -3,13 +3,14 @@ import { requestBody } from '@perennial/domain/approval/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { requirePerson, tag } from './find.ts';
 import { ownCommand } from './own-gate.ts';
+import { approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 type Asked = Pick<z.output<typeof requestBody>, 'subject' | 'gate'>;
@@ -32,7 +33,8 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
     tag,
     body: requestBody,
     keyed: true,
-    answers: { 201: 'The approval', 409: 'One of this subject and gate is under way' },
+    statuses: { 201: 'The approval', 409: 'One of this subject and gate is under way' },
+    response: approvalSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

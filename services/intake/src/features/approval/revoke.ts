@@ -1,10 +1,11 @@
 import { revokeBody } from '@perennial/domain/approval/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { giveApproval } from './command.ts';
 import { findApproval, requirePerson, tag } from './find.ts';
+import { approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 export const revokeRoute: Routes = (app, deps) => {
@@ -17,6 +18,7 @@ export const revokeRoute: Routes = (app, deps) => {
     tag,
     body: revokeBody,
     keyed: true,
+    response: approvalSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

@@ -9,12 +9,13 @@ import { identityOf } from '@perennial/domain/flow/identity/rules';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import type { Challenge, Signature } from '@perennial/domain/signature/rules';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { updateApproval } from './command.ts';
 import { approvalDeps, findApproval, refusedBy, requirePerson, tag } from './find.ts';
+import { signedApprovalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 type Body = z.output<typeof signBody>;
@@ -120,12 +121,13 @@ const signRoute =
       summary,
       tag,
       body: signBody,
-      answers: {
+      statuses: {
         200: 'The approval',
         202: 'Signed; the workflow takes it up as soon as it answers',
         403: 'The signer is not proven',
         409: 'Refused; `errors` names the rule',
       },
+      response: signedApprovalSchema,
       handle: async (c) => {
         const { scope } = c.var;
         requirePerson(scope);

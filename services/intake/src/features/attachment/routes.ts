@@ -3,12 +3,13 @@ import { DomainError } from '@perennial/domain/errors';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { route } from '@perennial/service-kit/route';
 import { fileTypeFromBuffer } from 'file-type';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findTicket } from '../ticket/find.ts';
+import { attachmentSchema } from './responses.ts';
 
 export const attachmentBytes = 25 * 1024 * 1024;
 
@@ -59,7 +60,8 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     query,
     body: z.string().meta({ format: 'binary' }),
     bodyType: 'application/octet-stream',
-    answers: { 201: 'Its hash, size and type' },
+    statuses: { 201: 'Its hash, size and type' },
+    response: attachmentSchema,
     handle: async (c) => {
       const { name } = readQuery(c, query);
       const bytes = new Uint8Array(await c.req.arrayBuffer());
@@ -97,6 +99,7 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     permission: 'attachment.read',
     summary: 'The file; customers read it through its ticket',
     tag,
+    response: '*/*',
     handle: async (c) => {
       // Files belong to the vendor as a whole: only a ticket says which customer may see one.
       if (c.var.scope.customer !== undefined) throw missing();
@@ -111,6 +114,7 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     permission: 'attachment.read',
     summary: 'A file of a ticket',
     tag,
+    response: '*/*',
     handle: async (c) => {
       const { record } = await findTicket(store, c.var.scope, c.req.param('no'));
       if (!record.attachments.includes(c.req.param('sha256'))) throw missing();

@@ -1,4 +1,5 @@
 /** Who may read as an auditor: given by an administrator to somebody else, for a period and until an instant. */
+
 import { type AuditGrant, grantFaults, isInForce } from '@perennial/domain/access/auditor';
 import { auditGrantBody } from '@perennial/domain/access/schema';
 import { DomainError } from '@perennial/domain/errors';
@@ -6,9 +7,11 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { auditGrantSchema } from './responses.ts';
 
 const tag = 'Auditor access';
 const iso = (at: number): string => new Date(at).toISOString();
@@ -41,6 +44,7 @@ export const auditGrantRoutes: Routes = (app, { store, now }) => {
     permission: 'auditor.grant',
     summary: 'Grants to auditors, also those that have ended; `inForce` says which let somebody in now',
     tag,
+    response: list(auditGrantSchema),
     handle: async (c) =>
       c.json({ items: (await auditGrants.list(c.var.scope)).map((grant) => view(grant, now())) }),
   });
@@ -51,7 +55,8 @@ export const auditGrantRoutes: Routes = (app, { store, now }) => {
     summary: 'Let an auditor read, or read and export, for a time; never oneself',
     tag,
     body: auditGrantBody,
-    answers: { 201: 'The grant' },
+    statuses: { 201: 'The grant' },
+    response: auditGrantSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const draft = await readBody(c, auditGrantBody);
@@ -71,6 +76,7 @@ export const auditGrantRoutes: Routes = (app, { store, now }) => {
     summary: 'End a grant at once',
     tag,
     reason: 'always',
+    response: auditGrantSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const id = c.req.param('id');

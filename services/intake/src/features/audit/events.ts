@@ -1,8 +1,10 @@
 import { narrowedTo } from '@perennial/domain/access/period';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { sealedEventSchema } from './responses.ts';
 
 const instant = z.iso
   .datetime({ offset: true, message: 'use ISO-8601 with an offset, e.g. 2026-01-05T09:00:00+08:00' })
@@ -32,7 +34,8 @@ export const auditEventsRoute: Routes = (app, { store }) => {
       'Sealed audit events in the order of the log, each with its leaf and its hash; `values` are the texts behind its commitments, what is not there was erased',
     tag: 'Audit trail',
     query: question,
-    answers: { 200: 'A page; `nextCursor` where there is more' },
+    statuses: { 200: 'A page; `nextCursor` where there is more' },
+    response: page(sealedEventSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { from, to, ...asked } = readQuery(c, question);

@@ -6,9 +6,9 @@ import { DomainError } from '@perennial/domain/errors';
 import { registerId } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { countEvents } from './bundle/count.ts';
 import { type Period, periodOf, periodPattern } from './bundle/period.ts';
 import { readableFiles } from './bundle/readable.ts';
@@ -58,7 +58,8 @@ export const auditExportRoute: Routes = (app, deps) => {
     summary: 'A bundle that proves by itself which events there were: a .tar.gz with its own verifier',
     tag: 'Audit trail',
     query: question,
-    answers: { 200: 'application/gzip', 404: 'Nothing has been sealed yet', 503: 'Nothing is sealed here' },
+    statuses: { 200: 'application/gzip', 404: 'Nothing has been sealed yet', 503: 'Nothing is sealed here' },
+    response: 'application/gzip',
     handle: async (c) => {
       const { scope } = c.var;
       const asked = readQuery(c, question);

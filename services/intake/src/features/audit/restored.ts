@@ -4,9 +4,10 @@ import { nameRestore, restoreText } from '@perennial/domain/audit/restore';
 import { DomainError } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { recordedRestoreSchema } from './responses.ts';
 import { sealKeyOf, tag } from './routes.ts';
 
 const body = z.strictObject({
@@ -53,11 +54,12 @@ export const auditRestoredRoute: Routes = (app, deps) => {
     tag,
     body,
     reason: 'always',
-    answers: {
+    statuses: {
       201: 'What was lost: places `from` to before `to`, between two instants',
       409: 'Nothing is lost, or its loss is named already',
       503: 'Nothing is sealed here',
     },
+    response: recordedRestoreSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { reason, checkpoint } = await readBody(c, body);

@@ -2,10 +2,11 @@ import { restoreLines } from '@perennial/domain/audit/bundle/verify';
 import { nameRestore } from '@perennial/domain/audit/restore';
 import { DomainError } from '@perennial/domain/errors';
 import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { SealKey } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { auditVerificationSchema } from './responses.ts';
 
 export const tag = 'Audit trail';
 
@@ -57,7 +58,8 @@ export const auditRoutes: Routes = (app, deps) => {
     permission: 'audit.read',
     summary: 'The newest signed checkpoint of the audit log, as a C2SP note; keep it to hold us to it',
     tag,
-    answers: { 200: 'text/plain', 404: 'Nothing has been sealed yet' },
+    statuses: { 200: 'text/plain', 404: 'Nothing has been sealed yet' },
+    response: 'text/plain',
     handle: async (c) => {
       const { scope } = c.var;
       const note = await deps.store.seals.checkpoint(scope.tenant);
@@ -72,7 +74,8 @@ export const auditRoutes: Routes = (app, deps) => {
     summary: 'Recompute one record’s chain, or the whole log; `bad` names the first event that does not fit',
     tag,
     query: question,
-    answers: { 200: 'What was found, good or bad', 503: 'Nothing is sealed here' },
+    statuses: { 200: 'What was found, good or bad', 503: 'Nothing is sealed here' },
+    response: auditVerificationSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { stream, checkpoint } = readQuery(c, question);

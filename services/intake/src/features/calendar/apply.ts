@@ -5,13 +5,14 @@ import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { amendCalendar, planCalendar } from '@perennial/use-cases/calendar/amend-calendar';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { readFileBody } from '../../http/read-file.ts';
-import { route } from '../../route.ts';
 import { appliedView, changeQuery, dryView } from './answer.ts';
+import { calendarResultSchema } from './responses.ts';
 
 const query = z.strictObject({
   ...changeQuery,
@@ -35,7 +36,8 @@ export const applyCalendarRoute: Routes = (app, { store }) => {
     body: calendarFile,
     query,
     reason: 'if changed',
-    answers: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    statuses: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    response: calendarResultSchema,
     handle: async (c) => {
       const { scope, receivedAt: now } = c.var;
       const { dryRun, ...options } = readQuery(c, query);

@@ -7,15 +7,16 @@ import { webUrl } from '@perennial/domain/input/web-url';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { amendCalendar, knownYears, planCalendar } from '@perennial/use-cases/calendar/amend-calendar';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { appliedView, changeQuery, dryView } from './answer.ts';
 import { findCalendar } from './find.ts';
 import { nextYears } from './holidays/next-years.ts';
 import { readHolidayFile } from './holidays/read.ts';
+import { holidayResultSchema } from './responses.ts';
 
 const text = z.string().trim().min(1).max(200);
 const query = z
@@ -61,7 +62,8 @@ export const importHolidaysRoute: Routes = (app, { store }) => {
     bodyType: 'text/csv',
     query,
     reason: 'if changed',
-    answers: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    statuses: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    response: holidayResultSchema,
     handle: async (c) => {
       const { scope, receivedAt: now } = c.var;
       const {

@@ -1,8 +1,9 @@
+import { route } from '@perennial/service-kit/route';
 import { calendarVersions } from '@perennial/use-cases/sla/pinning';
 import { repin } from '@perennial/use-cases/sla/repin';
 import { targetsOf } from '@perennial/use-cases/sla/targets';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { impactSchema } from '../contract/responses.ts';
 import { impactView, runView } from '../run/view.ts';
 import { findCalendar } from './find.ts';
 
@@ -14,6 +15,7 @@ export const calendarImpactRoute: Routes = (app, { store, now }) => {
     summary:
       'What the last change did to open tickets, soonest due first; without one, what moving all contracts to the newest version would do',
     tag: 'Calendars',
+    response: impactSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { id, spec } = await findCalendar(store, scope, c.req.param('id'));

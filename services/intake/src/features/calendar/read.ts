@@ -1,10 +1,12 @@
 import { holidayCoverage } from '@perennial/domain/calendar/coverage';
 import { icalendarOf } from '@perennial/domain/calendar/icalendar';
 import { readQuery } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findCalendar } from './find.ts';
+import { calendarDetailSchema, calendarSchema } from './responses.ts';
 
 const version = z.coerce.number().int().positive();
 const showQuery = z.strictObject({ version: version.optional() });
@@ -22,6 +24,7 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     permission: 'calendar.read',
     summary: 'Business calendars, newest version of each, and when their holiday data ends',
     tag,
+    response: list(calendarSchema),
     handle: async (c) => {
       const calendars = await store.calendars.list(c.var.scope);
       const items = calendars.map((calendar) => {
@@ -38,6 +41,7 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     summary: 'One calendar with its hours and dates: the newest version, or the one asked for',
     tag,
     query: showQuery,
+    response: calendarDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const calendar = await findCalendar(store, scope, c.req.param('id'), readQuery(c, showQuery).version);
@@ -51,7 +55,8 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     summary: 'Closed and special dates of a year as iCalendar; without a year, of this one',
     tag,
     query: icsQuery,
-    answers: { 200: 'text/calendar' },
+    statuses: { 200: 'text/calendar' },
+    response: 'text/calendar',
     handle: async (c) => {
       const { scope } = c.var;
       const { version, locale, year = new Date(now()).getUTCFullYear() } = readQuery(c, icsQuery);

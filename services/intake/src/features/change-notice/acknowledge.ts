@@ -1,8 +1,9 @@
 import { acknowledgeBody } from '@perennial/domain/change-notice/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { foundNotice, tag } from './find.ts';
+import { changeNoticeSchema } from './responses.ts';
 import { noticeView } from './view.ts';
 
 export const acknowledgeNoticeRoute: Routes = (app, { store }) => {
@@ -14,7 +15,8 @@ export const acknowledgeNoticeRoute: Routes = (app, { store }) => {
       'The customer knows of it: said by its own people, or by ours for it; the first answer stays as it is',
     tag,
     body: acknowledgeBody,
-    answers: { 200: 'The notice' },
+    statuses: { 200: 'The notice' },
+    response: changeNoticeSchema,
     handle: async (c) => {
       const no = c.req.param('no');
       const { scope, receivedAt: at } = c.var;

@@ -1,9 +1,11 @@
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { foundNotice, tag } from './find.ts';
+import { changeNoticeSchema } from './responses.ts';
 import { noticeView } from './view.ts';
 
 const query = z.strictObject({
@@ -22,6 +24,7 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
       'What customers were told of changes to come, newest first: since when, and who has acknowledged it',
     tag,
     query,
+    response: page(changeNoticeSchema),
     handle: async (c) => {
       const { customer, silent, limit, cursor } = readQuery(c, query);
       const { items, nextCursor } = await store.changeNotices.list(c.var.scope, {
@@ -39,6 +42,7 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
     permission: 'change.read',
     summary: 'One notice: of what, by when it has to be acknowledged, and when the change may begin',
     tag,
+    response: changeNoticeSchema,
     handle: async (c) => {
       const no = c.req.param('no');
       return c.json(noticeView(foundNotice(no, await store.changeNotices.get(c.var.scope, no))));

@@ -5,9 +5,11 @@ import { noticeKindOf } from '@perennial/domain/change-notice/periods';
 import { announceBody } from '@perennial/domain/change-notice/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { giveNotice } from '@perennial/store/change-notice/give';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { changeNoticeSchema } from '../change-notice/responses.ts';
 import { noticeView } from '../change-notice/view.ts';
 import { findOwnChange, tag } from './find.ts';
 
@@ -20,7 +22,8 @@ export const announceChangeRoute: Routes = (app, { store }) => {
       'Tell the customer of it, as long ahead as the contract says; from then on it cannot begin earlier. Repeating it tells nobody twice',
     tag,
     body: announceBody,
-    answers: { 200: 'The notices that were given', 409: 'It was begun, or given up' },
+    statuses: { 200: 'The notices that were given', 409: 'It was begun, or given up' },
+    response: list(changeNoticeSchema),
     handle: async (c) => {
       const { scope, receivedAt: now } = c.var;
       const record = await findOwnChange(store, scope, c.req.param('no'));

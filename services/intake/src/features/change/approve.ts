@@ -5,11 +5,12 @@ import { changeRefusals } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { requirePerson } from '../approval/find.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
+import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
 export const approveChangeRoute: Routes = (app, { store, wake }) => {
@@ -21,7 +22,8 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
       'Ask for the signatures its risk class wants; repeating it while they are awaited changes nothing',
     tag,
     body: changeStepBodies.approve,
-    answers: { 200: 'The change; `approval` is what is signed', 409: 'Not possible now' },
+    statuses: { 200: 'The change; `approval` is what is signed', 409: 'Not possible now' },
+    response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

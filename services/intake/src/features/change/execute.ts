@@ -2,13 +2,14 @@ import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { giveApproval } from '../approval/command.ts';
 import { findApproval, requirePerson } from '../approval/find.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
 import { requireNoticeOf } from './notice.ts';
+import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
 export const executeChangeRoute: Routes = (app, deps) => {
@@ -21,10 +22,11 @@ export const executeChangeRoute: Routes = (app, deps) => {
     tag,
     body: changeStepBodies.execute,
     keyed: true,
-    answers: {
+    statuses: {
       200: 'The change',
       409: 'Not approved, four eyes are two, or its notice period has not ended',
     },
+    response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

@@ -1,12 +1,13 @@
 import { changeBody } from '@perennial/domain/change/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { requirePerson } from '../approval/find.ts';
 import { customerOf } from './check.ts';
 import { enterChange } from './enter.ts';
 import { tag } from './find.ts';
+import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
 export const openChangeRoute: Routes = (app, { store }) => {
@@ -19,7 +20,8 @@ export const openChangeRoute: Routes = (app, { store }) => {
     tag,
     body: changeBody,
     keyed: true,
-    answers: { 201: 'The change; `next` says what can be done with it' },
+    statuses: { 201: 'The change; `next` says what can be done with it' },
+    response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

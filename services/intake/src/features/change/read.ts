@@ -1,10 +1,12 @@
 import { changeKinds, changeStates } from '@perennial/domain/change/rules';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findChange, tag } from './find.ts';
+import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
 const query = z.strictObject({
@@ -27,6 +29,7 @@ export const readChangeRoutes: Routes = (app, { store }) => {
     summary: 'The change register, newest first',
     tag,
     query,
+    response: page(changeSchema),
     handle: async (c) => {
       const { state, kind, customer, model, limit, cursor } = readQuery(c, query);
       const { items, nextCursor } = await store.changes.list(c.var.scope, {
@@ -46,6 +49,7 @@ export const readChangeRoutes: Routes = (app, { store }) => {
     permission: 'change.read',
     summary: 'One change: why, what if, how back, who approved it, and what came of it',
     tag,
+    response: changeSchema,
     handle: async (c) => c.json(changeView(await findChange(store, c.var.scope, c.req.param('no')))),
   });
 };

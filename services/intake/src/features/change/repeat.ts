@@ -4,13 +4,14 @@ import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
+import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { requirePerson } from '../approval/find.ts';
 import { customerOf } from './check.ts';
 import { enterChange } from './enter.ts';
 import { findOwnChange, tag } from './find.ts';
+import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
 export const repeatChangeRoute: Routes = (app, { store }) => {
@@ -23,7 +24,8 @@ export const repeatChangeRoute: Routes = (app, { store }) => {
     tag,
     body: changeStepBodies.repeat,
     keyed: true,
-    answers: { 201: 'The new change', 409: 'It is no model, or no longer; `errors` says why' },
+    statuses: { 201: 'The new change', 409: 'It is no model, or no longer; `errors` says why' },
+    response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       requirePerson(scope);

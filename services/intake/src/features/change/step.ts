@@ -1,13 +1,15 @@
 /** Steps that the register judges by itself. */
+
 import { randomUUID } from 'node:crypto';
 import type { ChangeStep } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
+import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
 const stepRoute =
@@ -26,7 +28,8 @@ const stepRoute =
       tag,
       body,
       keyed: true,
-      answers: { 200: 'The change', 409: 'Not possible now; `allowed` says what is' },
+      statuses: { 200: 'The change', 409: 'Not possible now; `allowed` says what is' },
+      response: changeSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;
         // What came of it somebody says of an upgrade, too.

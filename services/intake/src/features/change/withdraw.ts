@@ -2,11 +2,12 @@ import { randomUUID } from 'node:crypto';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { giveApproval } from '../approval/command.ts';
 import { findApproval } from '../approval/find.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
+import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
 
 export const withdrawChangeRoute: Routes = (app, deps) => {
@@ -19,7 +20,8 @@ export const withdrawChangeRoute: Routes = (app, deps) => {
     tag,
     body: changeStepBodies.withdraw,
     keyed: true,
-    answers: { 200: 'The change', 409: 'It was begun: roll it back' },
+    statuses: { 200: 'The change', 409: 'It was begun: roll it back' },
+    response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const { no, approval, state } = await findOwnChange(store, scope, c.req.param('no'));

@@ -1,14 +1,16 @@
 /** Temporal UI and the `temporal` command ask here to show payloads in clear and to send encrypted ones. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { guarded } from '@perennial/store/core/outage';
 import { sealPayload } from '@perennial/temporal/codec/seal';
 import { fromWire, toWire } from '@perennial/temporal/codec/wire';
 import { bodyLimit } from 'hono/body-limit';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { codecBody, codecBytes, namespaceOf } from './body.ts';
 import { openAll } from './open.ts';
+import { payloadsSchema } from './responses.ts';
 
 const tag = 'Codec';
 
@@ -31,7 +33,8 @@ export const codecRoutes: Routes = (app, { store }) => {
     summary: 'Payloads in clear; every request is one audit event. Needs the header X-Namespace',
     tag,
     body: codecBody,
-    answers: { 200: 'The payloads, in their order', 404: "A key is not this vendor's; nothing was decoded" },
+    statuses: { 200: 'The payloads, in their order', 404: "A key is not this vendor's; nothing was decoded" },
+    response: payloadsSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const namespace = namespaceOf(c.req.header('X-Namespace'));
@@ -49,7 +52,8 @@ export const codecRoutes: Routes = (app, { store }) => {
     summary: "Payloads encrypted with the vendor's newest key. Needs the header X-Namespace",
     tag,
     body: codecBody,
-    answers: { 200: 'The payloads, in their order' },
+    statuses: { 200: 'The payloads, in their order' },
+    response: payloadsSchema,
     handle: async (c) => {
       const { scope } = c.var;
       namespaceOf(c.req.header('X-Namespace'));

@@ -3,14 +3,15 @@ import { contractFaults } from '@perennial/domain/contract/check';
 import { contractFile } from '@perennial/domain/contract/schema';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { readReason, reasonQuery } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { readFileBody } from '../../http/read-file.ts';
-import { route } from '../../route.ts';
 import { impactView } from '../run/view.ts';
 import { amendContract, type ContractPlan, planContract } from './amend-contract.ts';
 import { checkContractFile } from './check-contract.ts';
+import { contractResultSchema, contractSchema } from './responses.ts';
 
 const applyQuery = z.strictObject({
   dryRun: z.stringbool().default(false),
@@ -41,7 +42,8 @@ export const applyContractRoutes: Routes = (app, { store }) => {
     body: contractFile,
     query: applyQuery,
     reason: 'if changed',
-    answers: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    statuses: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    response: contractResultSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const { dryRun, effectiveFrom, encoding, dateOrder } = readQuery(c, applyQuery);
@@ -70,6 +72,7 @@ export const applyContractRoutes: Routes = (app, { store }) => {
     tag,
     body: contractFile,
     reason: 'if changed',
+    response: contractSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const reason = readReason(c);

@@ -1,8 +1,9 @@
+import { route } from '@perennial/service-kit/route';
 import { targetsOf } from '@perennial/use-cases/sla/targets';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { impactView, runView } from '../run/view.ts';
 import { findContract } from './find.ts';
+import { impactSchema } from './responses.ts';
 
 export const contractImpactRoute: Routes = (app, { store, now }) => {
   route(app, {
@@ -12,6 +13,7 @@ export const contractImpactRoute: Routes = (app, { store, now }) => {
     summary:
       'What the last change did to open tickets, soonest due first; without one, what the newest version would do',
     tag: 'Contracts',
+    response: impactSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const contract = await findContract(store, scope, c.req.param('id'));

@@ -1,10 +1,13 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import { readQuery } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { fieldChangeSchema } from '../../http/schemas.ts';
 import { findContract, version, versionQuery } from './find.ts';
+import { contractDetailSchema, contractSchema, contractVersionSchema } from './responses.ts';
 
 const diffQuery = z.strictObject({ from: version, to: version });
 const tag = 'Contracts';
@@ -16,6 +19,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
     permission: 'contract.read',
     summary: 'The newest version of every contract',
     tag,
+    response: list(contractSchema),
     handle: async (c) => {
       return c.json({ items: await store.contracts.list(c.var.scope) });
     },
@@ -27,6 +31,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
     summary: 'One contract: the newest version, or the one asked for',
     tag,
     query: versionQuery,
+    response: contractDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const contract = await findContract(
@@ -48,6 +53,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
     permission: 'contract.read',
     summary: 'Every version: since when it holds, who made it and why',
     tag,
+    response: list(contractVersionSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { id, timeZone } = await findContract(store, scope, c.req.param('id'));
@@ -69,6 +75,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
     summary: 'What differs between two versions',
     tag,
     query: diffQuery,
+    response: list(fieldChangeSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { from, to } = readQuery(c, diffQuery);

@@ -3,10 +3,12 @@ import { DomainError } from '@perennial/domain/errors';
 import { registerId } from '@perennial/domain/register/schema';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { creditBodies } from './body.ts';
+import { creditDetailSchema, creditSchema } from './responses.ts';
 import { creditDetail, creditView, procedureOf } from './view.ts';
 
 const tag = 'Credits';
@@ -36,6 +38,7 @@ const readRoutes: Routes = (app, { store }) => {
     summary: 'Service credits by due instant, latest first; a period goes by the time zone of the contract',
     tag,
     query,
+    response: page(creditSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.credits.list(scope, readQuery(c, query));
@@ -51,6 +54,7 @@ const readRoutes: Routes = (app, { store }) => {
     permission: 'credit.read',
     summary: 'One credit with its evidence and its history',
     tag,
+    response: creditDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const id = c.req.param('id');
@@ -81,7 +85,8 @@ const commandRoute =
       summary: `${summaries[name]}. An Idempotency-Key makes repeating safe, unless the command is refused.`,
       tag,
       body: creditBodies[name],
-      answers: { 200: 'The credit', 409: 'Not possible now; `allowed` names the commands it takes' },
+      statuses: { 200: 'The credit', 409: 'Not possible now; `allowed` names the commands it takes' },
+      response: creditDetailSchema,
       handle: async (c) => {
         const { scope } = c.var;
         const id = c.req.param('id');

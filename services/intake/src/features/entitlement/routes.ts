@@ -1,8 +1,9 @@
 import { DomainError } from '@perennial/domain/errors';
 import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { entitlementsSchema } from './responses.ts';
 import { entitlementsView } from './view.ts';
 
 const query = z.strictObject({
@@ -21,6 +22,7 @@ export const entitlementRoutes: Routes = (app, { store, now }) => {
       'What is reserved, drawn and left of the twelve services in the period of `at` (default now); hours in ms',
     tag: 'Contracts',
     query,
+    response: entitlementsSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { at = now() } = readQuery(c, query);

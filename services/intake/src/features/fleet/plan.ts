@@ -1,10 +1,12 @@
 import { versionPlan } from '@perennial/domain/fleet/plan';
 import { registerId, type Site, type VersionPlan } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { fleetPlanEntrySchema } from './responses.ts';
 
 const query = z.strictObject({ customer: registerId.optional() });
 
@@ -16,6 +18,7 @@ export const versionPlanRoute: Routes = (app, { store: { registers }, now }) => 
     summary: 'What comes when, of one customer or of all, and which sites have it already',
     tag: 'Fleet',
     query,
+    response: list(fleetPlanEntrySchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { customer } = readQuery(c, query);

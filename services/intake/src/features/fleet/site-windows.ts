@@ -5,10 +5,11 @@ import { frozenSpans } from '@perennial/domain/freeze/frozen';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { openWindows } from '@perennial/domain/freeze/windows';
 import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { siteWindowsSchema } from './responses.ts';
 
 const query = z.strictObject({
   from: z.iso
@@ -27,6 +28,7 @@ export const siteWindowsRoute: Routes = (app, { store, now }) => {
       'When a site may be worked on, and the freezes in between; 60 days from now unless told otherwise',
     tag: 'Fleet',
     query,
+    response: siteWindowsSchema,
     handle: async (c) => {
       const id = c.req.param('id');
       const { from = now(), days } = readQuery(c, query);

@@ -1,10 +1,12 @@
 import { isDrift } from '@perennial/domain/fleet/versions';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { fleetPage } from '@perennial/store/site/fleet';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { fleetSiteSchema } from './responses.ts';
 
 const query = z.strictObject({
   customer: registerId.optional(),
@@ -23,6 +25,7 @@ export const fleetVersionsRoute: Routes = (app, { store, now }) => {
       'What is installed at each site against the version plan; a difference has a ticket. A page may be empty and not the last',
     tag: 'Fleet',
     query,
+    response: page(fleetSiteSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { customer, product, drift, limit, cursor } = readQuery(c, query);

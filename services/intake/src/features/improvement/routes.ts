@@ -3,10 +3,12 @@ import { improvementBody, improvementChange, improvementQuery } from '@perennial
 import type { Scope } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import { findPerson } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { improvementSchema } from './responses.ts';
 import { improvementView } from './view.ts';
 
 const tag = 'Improvements';
@@ -26,6 +28,7 @@ export const improvementRoutes: Routes = (app, { store, now }) => {
       'Improvement actions by their due days; `overdue` says which ones somebody has to be asked about',
     tag,
     query: improvementQuery,
+    response: list(improvementSchema),
     handle: async (c) => {
       const asked = improvementQuery.safeParse(c.req.query());
       if (!asked.success) throw invalid(faultsOf(asked.error));
@@ -41,7 +44,8 @@ export const improvementRoutes: Routes = (app, { store, now }) => {
       'What is done about a finding, by whom and by which day. Repeated while it is open, it is the same action',
     tag,
     body: improvementBody,
-    answers: { 201: 'The action; each report carries it until it is done' },
+    statuses: { 201: 'The action; each report carries it until it is done' },
+    response: improvementSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const body = await readBody(c, improvementBody);
@@ -59,6 +63,7 @@ export const improvementRoutes: Routes = (app, { store, now }) => {
     summary: 'Done, dropped or open again, or another owner or day; the reason says what came of it',
     tag,
     body: improvementChange,
+    response: improvementSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const no = c.req.param('no');

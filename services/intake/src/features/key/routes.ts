@@ -5,10 +5,12 @@ import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { ApiKey } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { apiKeySchema, createdApiKeySchema } from './responses.ts';
 
 const body = z
   .strictObject({
@@ -40,6 +42,7 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     permission: 'key.manage',
     summary: 'Keys, without their secrets',
     tag,
+    response: list(apiKeySchema),
     handle: async (c) => {
       return c.json({ items: (await store.keys.list(c.var.scope)).map(view) });
     },
@@ -51,7 +54,8 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     summary: 'A new key; its secret is shown this once',
     tag,
     body,
-    answers: { 201: 'The key and its secret', 403: 'Another has to make a key of this role' },
+    statuses: { 201: 'The key and its secret', 403: 'Another has to make a key of this role' },
+    response: createdApiKeySchema,
     handle: async (c) => {
       const { customer, person, ...grant } = await readBody(c, body);
       const wanted = { role: grant.role, ...(person === undefined ? {} : { person }) };
@@ -81,6 +85,7 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     summary: 'Revoke a key at once',
     tag,
     reason: 'always',
+    response: apiKeySchema,
     handle: async (c) => {
       const { scope } = c.var;
       const id = c.req.param('id');

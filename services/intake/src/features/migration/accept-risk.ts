@@ -2,13 +2,15 @@ import { riskRecord } from '@perennial/domain/migration/run/risk';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { envelopeOf } from './command.ts';
 import { findRun, refusedBy, requireOpen, tag } from './find.ts';
 import { giveMigration } from './give.ts';
 import { keyed } from './keyed.ts';
+import { migrationSchema } from './responses/run.ts';
 import { signedFor, type ToSign } from './signed.ts';
 import { runView } from './view.ts';
 
@@ -48,10 +50,11 @@ export const acceptRiskRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: {
+    statuses: {
       200: 'The run',
       409: '`approval.needed`, with the approval in `missing`; or there is no such finding, or nobody may accept it',
     },
+    response: migrationSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const record = await findRun(store, scope, c.req.param('no'));
@@ -70,7 +73,7 @@ export const acceptRiskRoute: Routes = (app, deps) => {
         const head = { id, actor: scope.actor, receivedAt, requestId: scope.requestId };
         return giveMigration(deps, scope, record, envelopeOf('accept-risk', head, accepted));
       });
-      return c.json(runView(after, urls, scope));
+      return c.json(presentRun(migrationSchema, runView(after, urls, scope)));
     },
   });
 };

@@ -1,10 +1,11 @@
 import { planSummary } from '@perennial/domain/migration/describe/summary';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { tag } from './find.ts';
 import { inspectPlan, judgeOf } from './inspect.ts';
 import { planBody, readPlanBody } from './plan-body.ts';
+import { migrationCheckSchema } from './responses/plan.ts';
 
 export const checkRoute: Routes = (app, deps) => {
   route(app, {
@@ -15,10 +16,11 @@ export const checkRoute: Routes = (app, deps) => {
     tag,
     body: planBody,
     keyed: true,
-    answers: {
+    statuses: {
       200: 'The plan’s hash, all findings, what would happen, and both schemas',
       422: 'It is no plan',
     },
+    response: migrationCheckSchema,
     handle: async (c) => {
       const key = idempotencyKey(c);
       const { given } = await readPlanBody(c, planBody, judgeOf(deps, c.var.scope));

@@ -1,4 +1,5 @@
 /** One POST per command: the body is checked here, whether it is legal is the workflow's to say. */
+
 import { DomainError } from '@perennial/domain/errors';
 import {
   type MigrationCommand,
@@ -14,13 +15,15 @@ import {
 import type { Scope } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { findRun, requireOpen, tag } from './find.ts';
 import { giveMigration } from './give.ts';
 import { keyed } from './keyed.ts';
 import { requireWindow } from './require-window.ts';
+import { migrationSchema } from './responses/run.ts';
 import { runView } from './view.ts';
 
 const summaries: Record<PostedMigrationCommand, string> = {
@@ -66,7 +69,8 @@ const commandRoute =
       tag,
       body: schema,
       keyed: true,
-      answers: { 200: 'The run', 409: 'Not possible now; `errors[0].code` says why' },
+      statuses: { 200: 'The run', 409: 'Not possible now; `errors[0].code` says why' },
+      response: migrationSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;
         const record = await findRun(store, scope, c.req.param('no'));
@@ -84,7 +88,7 @@ const commandRoute =
             envelopeOf(name, { id, actor, receivedAt, requestId }, body),
           );
         });
-        return c.json(runView(after, urls, scope));
+        return c.json(presentRun(migrationSchema, runView(after, urls, scope)));
       },
     });
   };

@@ -3,11 +3,12 @@ import { mostTables } from '@perennial/domain/migration/plan/rules';
 import { planFile } from '@perennial/domain/migration/plan/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { tag } from './find.ts';
 import { askWorker } from './job.ts';
+import { draftedTargetSchema } from './responses/plan.ts';
 
 const { source, target } = planFile.shape;
 const body = z.strictObject({
@@ -26,10 +27,11 @@ export const draftTargetRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: {
+    statuses: {
       200: 'The DDL, and the schema it would create',
       503: 'No worker, or a database is unavailable',
     },
+    response: draftedTargetSchema,
     handle: async (c) => {
       const key = idempotencyKey(c);
       const question = { kind: 'draft-target', asks: await readBody(c, body) } as const;

@@ -6,9 +6,10 @@ import { requireReason } from '@perennial/domain/reason/wanted';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { envelopeOf } from './command.ts';
 import { rehearsalHolds, relevantFaults, requireSameLoad } from './correction.ts';
 import { authorOf, findRun, refusedBy, requireOpen, tag } from './find.ts';
@@ -16,6 +17,7 @@ import { giveMigration } from './give.ts';
 import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
 import { keyed } from './keyed.ts';
 import { planBody, readPlanBody } from './plan-body.ts';
+import { migrationSchema } from './responses/run.ts';
 import { runView } from './view.ts';
 
 /** Asked for first, so that a plan of thousands of lines is not judged in vain. */
@@ -31,7 +33,8 @@ export const editPlanRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: { 200: 'The run', 409: 'The edit would change a load that has begun, or the plan is the same' },
+    statuses: { 200: 'The run', 409: 'The edit would change a load that has begun, or the plan is the same' },
+    response: migrationSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const record = await findRun(store, scope, c.req.param('no'));
@@ -73,7 +76,7 @@ export const editPlanRoute: Routes = (app, deps) => {
         const head = { id, actor, receivedAt, requestId };
         return giveMigration(deps, scope, record, envelopeOf(name, head, edit));
       });
-      return c.json(runView(after, urls, scope));
+      return c.json(presentRun(migrationSchema, runView(after, urls, scope)));
     },
   });
 };

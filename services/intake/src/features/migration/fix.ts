@@ -2,12 +2,13 @@ import { DomainError } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRun, requireOpen, tag } from './find.ts';
 import { heldRowName, textOfRow } from './held-row.ts';
 import { askWorker } from './job.ts';
+import { fixResultSchema } from './responses/quarantine.ts';
 
 const body = z.strictObject({
   row: heldRowName,
@@ -27,7 +28,8 @@ export const fixRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: { 200: '`fixed`, or `still-rejected` with the rules', 409: 'It was fixed or waived before' },
+    statuses: { 200: '`fixed`, or `still-rejected` with the rules', 409: 'It was fixed or waived before' },
+    response: fixResultSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));

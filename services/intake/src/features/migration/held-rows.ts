@@ -3,13 +3,14 @@ import { heldRowStates } from '@perennial/domain/migration/row/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { route } from '@perennial/service-kit/route';
 import { encodeCursor, textCursor } from '@perennial/store/core/cursor';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRun, tag } from './find.ts';
 import { heldRowView, rowOfText, textOfRow } from './held-row.ts';
 import { askWorker } from './job.ts';
+import { quarantinePageSchema } from './responses/quarantine.ts';
 
 const query = z.strictObject({
   table: z.string().min(1).max(200).optional(),
@@ -53,6 +54,7 @@ export const heldRowsRoute: Routes = (app, deps) => {
     summary: 'Rows that are held back, each with its rules and what the source sent; read by a worker',
     tag,
     query,
+    response: quarantinePageSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));

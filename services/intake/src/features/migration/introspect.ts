@@ -1,11 +1,12 @@
 import { planFile } from '@perennial/domain/migration/plan/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { tag } from './find.ts';
 import { askWorker } from './job.ts';
+import { introspectionSchema } from './responses/plan.ts';
 
 const { source, target } = planFile.shape;
 const body = z
@@ -23,7 +24,8 @@ export const introspectRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: { 200: 'The schema', 503: 'No worker, or the database does not answer' },
+    statuses: { 200: 'The schema', 503: 'No worker, or the database does not answer' },
+    response: introspectionSchema,
     handle: async (c) => {
       const key = idempotencyKey(c);
       const asked = await readBody(c, body);

@@ -2,12 +2,14 @@ import { laterWriteStates } from '@perennial/domain/migration/back/rules';
 import type { LaterWriteName } from '@perennial/domain/migration/job/rules';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { encodeCursor, textCursor } from '@perennial/store/core/cursor';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRun, tag } from './find.ts';
 import { askWorker } from './job.ts';
+import { laterWriteSchema } from './responses/quarantine.ts';
 
 const query = z.strictObject({
   table: z.string().min(1).max(200).optional(),
@@ -42,6 +44,7 @@ export const laterWritesRoute: Routes = (app, deps) => {
       'Rows written in the new system since the flip that are not in the old one: by key, with the reason and the row as it is now; read by a worker',
     tag,
     query,
+    response: page(laterWriteSchema),
     handle: async (c) => {
       const { no, customer, planHash } = await findRun(deps.store, c.var.scope, c.req.param('no'));
       const { table, state, limit, cursor } = readQuery(c, query);

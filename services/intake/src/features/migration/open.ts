@@ -3,14 +3,15 @@ import { DomainError } from '@perennial/domain/errors';
 import { openRun } from '@perennial/domain/migration/run/open';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
+import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { meteringOf, withinContracts } from '../entitlement/metering.ts';
 import { authorOf, tag } from './find.ts';
 import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
 import { planBody, readPlanBody } from './plan-body.ts';
+import { openedMigrationSchema } from './responses/run.ts';
 import { linksOf } from './view.ts';
 
 const body = planBody.extend({ ticket: serviceRequestNo });
@@ -26,11 +27,12 @@ export const openRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: {
+    statuses: {
       201: 'Number, hash of the plan, warnings',
       409: 'A contract has no unit of this service left',
       422: 'Every fault and error, each with its remedy',
     },
+    response: openedMigrationSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const author = await authorOf(store, scope);

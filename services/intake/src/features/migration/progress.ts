@@ -1,11 +1,12 @@
 import { progressOf } from '@perennial/domain/migration/progress/progress';
 import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { route } from '@perennial/service-kit/route';
 import { phaseCalendars } from '@perennial/store/calendar/of-phases';
 import type { Routes } from '../../deps.ts';
 import { answerLive } from '../../http/answer-live.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { findRun, tag } from './find.ts';
-import { withInstants } from './view.ts';
+import { migrationProgressSchema } from './responses/run.ts';
 
 type Seen = MigrationRecord & { heldUp: HoldUp[] };
 
@@ -15,7 +16,10 @@ export const progressRoute: Routes = (app, { store, now, migrations }) => {
     heldUp: (await migrations?.holdUps(record)) ?? [],
   });
   const shown = async ({ heldUp, ...record }: Seen): Promise<unknown> =>
-    withInstants(progressOf(record, now(), await phaseCalendars(store, record), heldUp));
+    presentRun(
+      migrationProgressSchema,
+      progressOf(record, now(), await phaseCalendars(store, record), heldUp),
+    );
   route(app, {
     method: 'get',
     path: '/v1/migrations/:no/progress',
@@ -23,6 +27,7 @@ export const progressRoute: Routes = (app, { store, now, migrations }) => {
     summary:
       'Rows, rate, time left, phase, verdict and what holds copies up; with Accept: text/event-stream an event `progress` at every change, and `end` with the run',
     tag,
+    response: migrationProgressSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findRun(store, scope, c.req.param('no'));

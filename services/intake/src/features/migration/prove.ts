@@ -6,11 +6,12 @@ import { type Verdict, verdictOf } from '@perennial/domain/migration/verdict/rul
 import type { Scope } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRun, tag } from './find.ts';
 import { askWorker } from './job.ts';
+import { proofSchema } from './responses/report.ts';
 
 const body = z.strictObject({
   deep: z.boolean().optional().describe('Also compare every row of the source with the target'),
@@ -97,9 +98,10 @@ export const proveRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: {
+    statuses: {
       200: 'Every check with its evidence, each number of the report that differs, and the verdict: `passed` only where all of it was measured and is as reported; `why` says what cannot be measured any more',
     },
+    response: proofSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));

@@ -2,12 +2,16 @@ import { latestRuleCounts } from '@perennial/domain/migration/report/rule-counts
 import { outcomes, runStates } from '@perennial/domain/migration/run/rules';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
+import { storedPlanSchema } from '../../http/schemas.ts';
 import { runEntitlements } from '../entitlement/view.ts';
 import { findRun, tag } from './find.ts';
-import { runView, withInstants } from './view.ts';
+import { migrationDetailSchema, migrationSchema } from './responses/run.ts';
+import { runView } from './view.ts';
 
 const query = z.strictObject({
   state: z.enum(runStates).optional(),
@@ -30,6 +34,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
     summary: 'Runs, newest first',
     tag,
     query,
+    response: page(migrationSchema),
     handle: async (c) => {
       const { limit, state, site, customer, open, cursor } = readQuery(c, query);
       const { items, nextCursor } = await store.migrations.list(c.var.scope, {
@@ -40,10 +45,12 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
         ...(open === undefined ? {} : { open }),
         ...(cursor === undefined ? {} : { cursor }),
       });
-      return c.json({
-        items: items.map((record) => runView(record, urls, c.var.scope)),
-        ...(nextCursor ? { nextCursor } : {}),
-      });
+      return c.json(
+        presentRun(page(migrationSchema), {
+          items: items.map((record) => runView(record, urls, c.var.scope)),
+          ...(nextCursor ? { nextCursor } : {}),
+        }),
+      );
     },
   });
   route(app, {
@@ -53,6 +60,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
     summary:
       'One run: phases, tables, approvals, what stands in the way and what holds copies up, its tickets (requirements, findings, late phases), and how many values each rule mended, remarked on or refused, in the load or the last rehearsal',
     tag,
+    response: migrationDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findRun(store, scope, c.req.param('no'));
@@ -62,13 +70,15 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
         migrations?.holdUps(record),
       ]);
       const ruleCounts = latestRuleCounts(measured);
-      return c.json({
-        ...runView(record, urls, scope),
-        tickets,
-        heldUp,
-        entitlements: await runEntitlements(store, scope, record.no),
-        ...(ruleCounts ? { ruleCounts } : {}),
-      });
+      return c.json(
+        presentRun(migrationDetailSchema, {
+          ...runView(record, urls, scope),
+          tickets,
+          heldUp,
+          entitlements: await runEntitlements(store, scope, record.no),
+          ...(ruleCounts ? { ruleCounts } : {}),
+        }),
+      );
     },
   });
   route(app, {
@@ -77,11 +87,12 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
     permission: 'migration.read',
     summary: 'The plan the run follows, and its text as its author wrote it',
     tag,
+    response: storedPlanSchema,
     handle: async (c) => {
       const { tenant, planHash, planVersion } = await findRun(store, c.var.scope, c.req.param('no'));
       const stored = await store.migrations.plan(tenant, planHash);
       if (!stored) throw new Error(`the plan ${planHash} is not there`);
-      return c.json({ ...Object(withInstants(stored)), version: planVersion, plan: stored.plan });
+      return c.json(presentRun(storedPlanSchema, { ...stored, version: planVersion }));
     },
   });
 };

@@ -2,11 +2,13 @@ import type { ReadEvent } from '@perennial/domain/audit/rules';
 import { accountsOf } from '@perennial/domain/migration/accounts/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { findRun, tag } from './find.ts';
-import { runView, withInstants } from './view.ts';
+import { migrationReportSchema } from './responses/report.ts';
+import { runView } from './view.ts';
 
 const timelineOf = async (store: Store, scope: Scope, stream: string): Promise<ReadEvent[]> => {
   const events: ReadEvent[] = [];
@@ -32,6 +34,7 @@ export const reportRoute: Routes = (app, { store, urls, now }) => {
     summary:
       'Everything there is to say about a run: plan, accounts of rows, verdicts, approvals, timeline, and whether its trail holds. `document` is what the printed report is made of; reporting makes files of it: GET /exports/migration.pdf?run={no}',
     tag,
+    response: migrationReportSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findRun(store, scope, c.req.param('no'));
@@ -44,21 +47,23 @@ export const reportRoute: Routes = (app, { store, urls, now }) => {
         store.migrationReports.read(scope, record.no),
         store.migrationReports.trail(scope, record.no),
       ]);
-      return c.json({
-        asOf: Object(withInstants({ at: now() })).at,
-        run: runView(record, urls, scope),
-        plan: plan && { hash: plan.hash, version: record.planVersion, plan: plan.plan, text: plan.text },
-        accounts: accountsOf(record.tables),
-        approvals: withInstants(approvals),
-        timeline,
-        trail,
-        document: withInstants({
-          hash: document?.hash,
-          sealedAt: document?.sealedAt,
-          report: document?.report,
-          trail: sealed,
+      return c.json(
+        presentRun(migrationReportSchema, {
+          asOf: now(),
+          run: runView(record, urls, scope),
+          plan: plan && { hash: plan.hash, version: record.planVersion, plan: plan.plan, text: plan.text },
+          accounts: accountsOf(record.tables),
+          approvals,
+          timeline,
+          trail,
+          document: {
+            hash: document?.hash,
+            sealedAt: document?.sealedAt,
+            report: document?.report,
+            trail: sealed,
+          },
         }),
-      });
+      );
     },
   });
 };

@@ -1,11 +1,12 @@
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRun, requireOpen, tag } from './find.ts';
 import { heldRowNames, textOfRow } from './held-row.ts';
 import { askWorker } from './job.ts';
+import { retriedRowsSchema } from './responses/quarantine.ts';
 
 const body = heldRowNames.extend({ reason: reasonText });
 
@@ -19,9 +20,10 @@ export const retryRowsRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: {
+    statuses: {
       200: 'What became of each row: `fixed`, `still-rejected` with the rules, `settled` before, or `unknown`',
     },
+    response: retriedRowsSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));

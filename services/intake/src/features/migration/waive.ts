@@ -4,11 +4,12 @@ import { waiverRecord } from '@perennial/domain/migration/run/waiver';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRun, requireOpen, tag } from './find.ts';
 import { heldRowNames, textOfRow } from './held-row.ts';
 import { askWorker } from './job.ts';
+import { waivedRowsSchema } from './responses/quarantine.ts';
 import { signedFor, type ToSign } from './signed.ts';
 
 const body = heldRowNames.extend({ reason: reasonText });
@@ -37,10 +38,11 @@ export const waiveRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: {
+    statuses: {
       200: 'What became of each row: `waived`, `settled` before, or `unknown`',
       409: '`approval.needed`, with the approval in `missing`; or the plan lets nobody leave rows out',
     },
+    response: waivedRowsSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const record = await findRun(deps.store, scope, c.req.param('no'));

@@ -2,10 +2,11 @@ import { DomainError } from '@perennial/domain/errors';
 import { reviewBody } from '@perennial/domain/oversight/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { route } from '@perennial/service-kit/route';
 import { oversightQueue } from '@perennial/store/oversight/queue';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { requirePerson } from '../approval/find.ts';
+import { ticketReviewSchema } from './responses.ts';
 
 /** The queue itself is reporting's to show. */
 export const oversightRoutes: Routes = (app, { store }) => {
@@ -17,7 +18,8 @@ export const oversightRoutes: Routes = (app, { store }) => {
       'Sign for a ticket that was drawn for review: whether its levels, holds and reopenings were in order. Never by somebody who worked on it',
     tag: 'Reports',
     body: reviewBody,
-    answers: { 200: 'The signature', 409: 'You have worked on the ticket' },
+    statuses: { 200: 'The signature', 409: 'You have worked on the ticket' },
+    response: ticketReviewSchema,
     handle: async (c) => {
       const { scope } = c.var;
       requirePerson(scope);

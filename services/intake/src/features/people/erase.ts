@@ -1,11 +1,13 @@
 /** The erasure of a person: one administrator asks, another confirms, and what came of it can be read at any time. */
+
 import type { Erasure, ErasureStep, Obstacle } from '@perennial/domain/erasure/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findPerson } from './find.ts';
+import { erasurePreviewSchema, erasureSchema } from './responses.ts';
 
 const body = z.strictObject({ reason: reasonText });
 
@@ -35,6 +37,7 @@ export const eraseRoutes: Routes = (app, { store }) => {
     permission: 'person.read',
     summary: 'How far the erasure of a person has come: what is gone, what remains, what stays and why',
     tag,
+    response: erasurePreviewSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
@@ -51,10 +54,11 @@ export const eraseRoutes: Routes = (app, { store }) => {
     tag,
     body,
     reason: 'always',
-    answers: {
+    statuses: {
       201: 'It waits to be confirmed',
       409: '`erasure.handOver` names what somebody else has to take over first',
     },
+    response: erasureSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
@@ -70,7 +74,8 @@ export const eraseRoutes: Routes = (app, { store }) => {
     tag,
     body,
     reason: 'always',
-    answers: { 202: 'It is being carried out' },
+    statuses: { 202: 'It is being carried out' },
+    response: erasureSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
@@ -86,6 +91,7 @@ export const eraseRoutes: Routes = (app, { store }) => {
     tag,
     body,
     reason: 'always',
+    response: erasureSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));

@@ -6,11 +6,13 @@ import { invitationMs } from '@perennial/domain/people/sign-in';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Login } from '@perennial/store/identity/port';
 import { z } from 'zod';
-import { route } from '../../route.ts';
 import type { AuthRoutes } from '../identity/routes/auth-routes.ts';
 import { findPerson, mailTo } from './find.ts';
+import { accountSchema, invitationSchema } from './responses.ts';
 import { viewOfGrant } from './roles.ts';
 
 const body = z.strictObject({
@@ -36,6 +38,7 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
     permission: 'person.read',
     summary: 'Accounts, and the roles of their persons',
     tag,
+    response: list(accountSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const logins = await store.identity.logins.list(scope);
@@ -55,7 +58,8 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
     summary: 'Mail a person the link to an account; nobody else sees it',
     tag,
     body,
-    answers: { 202: 'The letter is on its way' },
+    statuses: { 202: 'The letter is on its way' },
+    response: invitationSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const given = await readBody(c, body);

@@ -7,8 +7,8 @@ import { DomainError } from '@perennial/domain/errors';
 import { resetLinkMs } from '@perennial/domain/people/sign-in';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import { route } from '../../route.ts';
 import { resetSecondFactor } from '../identity/reset-second-factor.ts';
 import type { AuthRoutes } from '../identity/routes/auth-routes.ts';
 import { findLogin, findPerson, mailTo } from './find.ts';
@@ -27,7 +27,8 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
     summary: 'Have a password chosen anew by a mailed link, or a second factor enrolled anew',
     tag,
     body: resetBody,
-    answers: { 202: 'Every session of the account has ended' },
+    statuses: { 202: 'Every session of the account has ended' },
+    response: z.object({ person: z.string(), account: z.string(), what: z.enum(['password', 'totp']) }),
     handle: async (c) => {
       const { scope } = c.var;
       const given = await readBody(c, resetBody);
@@ -73,6 +74,7 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
     summary: 'Let a person sign again whose second factor was reset, having made sure who it is',
     tag,
     body: confirmBody,
+    response: z.object({ person: z.string(), account: z.string() }),
     handle: async (c) => {
       const { scope } = c.var;
       const given = await readBody(c, confirmBody);

@@ -1,4 +1,5 @@
 /** Which roles a person holds: granted for a time, with a reason, and revoked at once. */
+
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import { DomainError } from '@perennial/domain/errors';
 import type { RoleGrant } from '@perennial/domain/people/roles';
@@ -6,10 +7,12 @@ import { reasonText } from '@perennial/domain/reason/schema';
 import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findPerson } from './find.ts';
+import { roleGrantSchema } from './responses.ts';
 
 const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
 const grantBody = z.strictObject({
@@ -38,6 +41,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
     permission: 'person.read',
     summary: 'Roles granted to a person, with those that are over',
     tag,
+    response: list(roleGrantSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { id } = await findPerson(store, scope, c.req.param('id'));
@@ -53,7 +57,8 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
     summary: 'Grant a role; it ends with the training it stands on',
     tag,
     body: grantBody,
-    answers: { 201: 'The grant' },
+    statuses: { 201: 'The grant' },
+    response: roleGrantSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { id, customer } = await findPerson(store, scope, c.req.param('id'));
@@ -91,6 +96,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
     summary: 'Revoke a grant at once',
     tag,
     body: revokeBody,
+    response: roleGrantSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { grant } = c.req.param();

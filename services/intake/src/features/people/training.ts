@@ -1,12 +1,15 @@
 /** The small register of passed courses that roles stand on. */
+
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { registerId } from '@perennial/domain/register/schema';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { trainingRecordSchema } from './responses.ts';
 
 const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
 const body = z
@@ -39,6 +42,7 @@ export const trainingRoutes: Routes = (app, { store, now }) => {
     summary: 'Training records',
     tag,
     query,
+    response: list(trainingRecordSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { person } = readQuery(c, query);
@@ -54,7 +58,8 @@ export const trainingRoutes: Routes = (app, { store, now }) => {
     summary: 'Record a passed course',
     tag,
     body,
-    answers: { 201: 'The record' },
+    statuses: { 201: 'The record' },
+    response: trainingRecordSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await readBody(c, body);

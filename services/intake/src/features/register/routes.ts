@@ -5,18 +5,20 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { parseJson, readQuery, readText } from '@perennial/service-kit/body';
 import { requireAction } from '@perennial/service-kit/may';
 import { needReason, readReason, reasonQuery } from '@perennial/service-kit/reason';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { RemovableRegister } from '@perennial/store/ports';
 import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { isFileBody, readFileBody } from '../../http/read-file.ts';
-import { route } from '../../route.ts';
 import { checkRows } from './check-rows.ts';
 import { resolveCodes } from './codes.ts';
 import { importFile } from './import.ts';
 import type { ImportFile } from './import-file.ts';
 import { inFile, listFaults, rowsOf } from './read-rows.ts';
 import { readSheet } from './read-sheet.ts';
+import { registerImportSchema, registerResultSchema, registerRowSchema } from './responses.ts';
 
 const names = Object.keys(registers).filter((n): n is RegisterName => Object.hasOwn(registers, n));
 
@@ -63,6 +65,7 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     summary: `Rows of a register: ${names.join(', ')}`,
     tag,
     query: listQuery,
+    response: page(registerRowSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const name = nameOf(c.req.param('name'));
@@ -81,6 +84,7 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     permission: 'register.read',
     summary: 'One row',
     tag,
+    response: registerRowSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const name = nameOf(c.req.param('name'));
@@ -99,6 +103,7 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
       rows: z.array(z.looseObject({ id: registerId })).max(maxRows),
       reason: reasonIfChanged,
     }),
+    response: registerResultSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const name = writableName(scope, c.req.param('name'));
@@ -126,6 +131,7 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     reason: 'if changed',
     body: z.string(),
     bodyType: 'text/csv',
+    response: registerImportSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const name = writableName(scope, c.req.param('name'));
@@ -148,7 +154,8 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     summary: `Remove a row of ${removable.join(', ')}; other rows stay, for records name them`,
     tag,
     reason: 'always',
-    answers: { 200: 'The row that was removed' },
+    statuses: { 200: 'The row that was removed' },
+    response: registerRowSchema,
     handle: async (c) => {
       const { name: given, id } = c.req.param();
       const reason = needReason(c, `${given}/${id} goes`);

@@ -7,14 +7,15 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
+import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '@perennial/store/ports';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { requirePerson } from '../approval/find.ts';
 import { withinContracts } from '../entitlement/metering.ts';
 import { runEntitlements } from '../entitlement/view.ts';
+import { addedRegulationSchema } from './responses.ts';
 import { regulationView, tag } from './view.ts';
 
 type Concerned = Map<string, Site[]>;
@@ -80,10 +81,11 @@ export const addRegulationRoute: Routes = (app, deps) => {
       'Enter a change of regulations; it opens a change for each customer, drafts the release, and says who updates and reads what. Repeating it makes nothing twice',
     tag,
     body: regulationBody,
-    answers: {
+    statuses: {
       201: 'The regulation, with the numbers of its changes',
       409: 'A contract has no unit of compliance left',
     },
+    response: addedRegulationSchema,
     handle: async (c) => {
       const { scope, receivedAt: openedAt } = c.var;
       requirePerson(scope);

@@ -1,9 +1,10 @@
 import { DomainError } from '@perennial/domain/errors';
 import { documentDoneBody } from '@perennial/domain/regulation/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRegulation } from './find.ts';
+import { regulationSchema } from './responses.ts';
 import { regulationView, tag } from './view.ts';
 
 export const documentDoneRoute: Routes = (app, { store }) => {
@@ -14,6 +15,7 @@ export const documentDoneRoute: Routes = (app, { store }) => {
     summary: 'A document says what the regulation wants; the first answer stays as it is',
     tag,
     body: documentDoneBody,
+    response: regulationSchema,
     handle: async (c) => {
       const { scope, receivedAt: at } = c.var;
       const { id, document: which } = c.req.param();

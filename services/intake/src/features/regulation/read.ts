@@ -1,8 +1,10 @@
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { regulationTrace } from '@perennial/store/regulation/trace';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { runEntitlements } from '../entitlement/view.ts';
 import { findRegulation } from './find.ts';
+import { regulationDetailSchema, regulationSchema } from './responses.ts';
 import { regulationView, tag, traceView } from './view.ts';
 
 export const readRegulationRoutes: Routes = (app, { store, now }) => {
@@ -12,6 +14,7 @@ export const readRegulationRoutes: Routes = (app, { store, now }) => {
     permission: 'change.read',
     summary: 'Changes of regulations, by the day they take effect',
     tag,
+    response: list(regulationSchema),
     handle: async (c) => c.json({ items: (await store.regulations.list(c.var.scope)).map(regulationView) }),
   });
   route(app, {
@@ -20,6 +23,7 @@ export const readRegulationRoutes: Routes = (app, { store, now }) => {
     permission: 'change.read',
     summary: 'How far each site, document and reader is with it, and what is left until the deadline',
     tag,
+    response: regulationDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const regulation = await findRegulation(store, scope, c.req.param('id'));

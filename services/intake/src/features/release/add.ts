@@ -5,11 +5,12 @@ import { releaseFile } from '@perennial/domain/release/schema';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { readFileBody } from '../../http/read-file.ts';
-import { route } from '../../route.ts';
 import { tag } from './find.ts';
+import { releaseSchema } from './responses.ts';
 import { withSbom } from './sbom.ts';
 
 const query = z.strictObject({
@@ -30,7 +31,8 @@ export const addReleaseRoute: Routes = (app, { store }) => {
     query,
     body: releaseFile,
     reason: 'if changed',
-    answers: { 201: 'The release', 200: 'It was there already, or a draft was replaced' },
+    statuses: { 201: 'The release', 200: 'It was there already, or a draft was replaced' },
+    response: releaseSchema,
     handle: async (c) => {
       const reason = readReason(c);
       const { sbom } = readQuery(c, query);

@@ -2,12 +2,14 @@ import { DomainError } from '@perennial/domain/errors';
 import { registerId } from '@perennial/domain/register/schema';
 import { compatibilityOf } from '@perennial/domain/release/compatibility';
 import { readQuery } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import { siteInventories } from '@perennial/store/site/inventory';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRelease, tag } from './find.ts';
+import { compatibilitySchema } from './responses.ts';
 
 const query = z.strictObject({ site: registerId.optional() });
 
@@ -19,6 +21,7 @@ export const releaseCompatibilityRoute: Routes = (app, { store, now }) => {
     summary: 'Which sites can take a release, and every reason why others cannot; `site` asks for one',
     tag,
     query,
+    response: list(compatibilitySchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { site } = readQuery(c, query);

@@ -1,10 +1,12 @@
 import { registerId } from '@perennial/domain/register/schema';
 import { releaseKinds, releaseStates } from '@perennial/domain/release/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findRelease, tag } from './find.ts';
+import { releaseDetailSchema, releaseSchema } from './responses.ts';
 import { componentsSince } from './sbom.ts';
 
 const query = z.strictObject({
@@ -21,6 +23,7 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
     summary: 'Releases by product, the newest version first',
     tag,
     query,
+    response: list(releaseSchema),
     handle: async (c) => {
       const { product, kind, state } = readQuery(c, query);
       const items = await store.releases.list(c.var.scope, {
@@ -37,6 +40,7 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
     permission: 'release.read',
     summary: 'One release, as erp@1.3.0; `components` says what differs from the release before it',
     tag,
+    response: releaseDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const release = await findRelease(store, scope, c.req.param('id'));

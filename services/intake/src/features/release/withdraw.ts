@@ -1,9 +1,10 @@
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { refOf, releaseMissing, tag } from './find.ts';
+import { releaseSchema } from './responses.ts';
 
 const body = z.strictObject({ reason: reasonText });
 
@@ -15,6 +16,7 @@ export const withdrawReleaseRoute: Routes = (app, { store }) => {
     summary: 'Withdraw a release: it stays on record, and no upgrade to it begins any more',
     tag,
     body,
+    response: releaseSchema,
     handle: async (c) => {
       const id = c.req.param('id');
       const { reason } = await readBody(c, body);

@@ -1,8 +1,9 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { sealedReportSchema } from './responses.ts';
 
 /** Sealing is a write, and on record; the report itself is reporting's to show. */
 export const reportRoutes: Routes = (app, { store }) => {
@@ -14,10 +15,11 @@ export const reportRoutes: Routes = (app, { store }) => {
       'Freeze the facts of a period that is over, and its report. Repeated, it is the same; one that was returned is reviewed again',
     tag: 'Reports',
     body: reportInput,
-    answers: {
+    statuses: {
       200: 'Hash of the report, when it was sealed, and how far its review is',
       409: 'The period goes on',
     },
+    response: sealedReportSchema,
     handle: async (c) => {
       const key = await readBody(c, reportInput);
       const sealed = await store.quarterlyReports.seal(c.var.scope, key);

@@ -1,8 +1,9 @@
 import { DomainError } from '@perennial/domain/errors';
 import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { recalculationSchema } from './responses.ts';
 import { linesView, runView } from './view.ts';
 
 const query = z.strictObject({
@@ -20,6 +21,7 @@ export const runRoutes: Routes = (app, { store }) => {
       'A run that moves open tickets under changed terms, with its items in the order they are done; limit counts tickets',
     tag: 'Contracts',
     query,
+    response: recalculationSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { limit, cursor } = readQuery(c, query);

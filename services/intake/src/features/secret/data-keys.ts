@@ -1,8 +1,8 @@
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 
 const body = z.strictObject({ reason: reasonText });
 
@@ -14,7 +14,8 @@ export const dataKeyRoutes: Routes = (app, { store }) => {
     summary: 'Encrypt new payloads with a new key, everywhere within a minute; older ones stay readable',
     tag: 'Data keys',
     body,
-    answers: { 201: 'The new key, by its id' },
+    statuses: { 201: 'The new key, by its id' },
+    response: z.object({ id: z.string() }),
     handle: async (c) => {
       const { reason } = await readBody(c, body);
       return c.json(await store.dataKeys.rotate(c.var.scope, reason), 201);

@@ -1,12 +1,15 @@
 /** Passwords and addresses that sites, migrations and upgrades name as `secret:NAME`. They go in and never come out. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { needReason } from '@perennial/service-kit/reason';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { NamedSecret } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { secretSchema } from './responses.ts';
 
 const tag = 'Secrets';
 
@@ -32,6 +35,7 @@ export const secretRoutes: Routes = (app, { store }) => {
     permission: 'secret.manage',
     summary: 'Names of secrets, never their values',
     tag,
+    response: list(secretSchema),
     handle: async (c) => {
       return c.json({ items: (await store.secrets.list(c.var.scope)).map(view) });
     },
@@ -43,7 +47,8 @@ export const secretRoutes: Routes = (app, { store }) => {
     summary: 'Put a secret; another value under a name that is taken wants a reason',
     tag,
     body: secretBody,
-    answers: { 201: 'The first value under this name', 200: 'Put in place of another value' },
+    statuses: { 201: 'The first value under this name', 200: 'Put in place of another value' },
+    response: secretSchema,
     handle: async (c) => {
       const { reason, ...secret } = await readBody(c, secretBody);
       const put = await store.secrets.put(c.var.scope, { ...secret, reason });
@@ -57,6 +62,7 @@ export const secretRoutes: Routes = (app, { store }) => {
     summary: 'Delete a secret: steps that name it fail from now on',
     tag,
     reason: 'always',
+    response: secretSchema,
     handle: async (c) => {
       const name = c.req.param('name');
       const reason = needReason(c, `the secret ${name} goes`);

@@ -2,8 +2,10 @@ import { DomainError } from '@perennial/domain/errors';
 import type { SecurityEvent } from '@perennial/domain/security-event/rules';
 import { securityQuery, securityReview } from '@perennial/domain/security-event/schema';
 import { readBody, readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { securityEventSchema } from './responses.ts';
 
 const tag = 'Security events';
 const iso = (at: number): string => new Date(at).toISOString();
@@ -23,6 +25,7 @@ export const securityEventRoutes: Routes = (app, { store }) => {
     summary: 'What a security administrator has to look at, newest first; `state=open` is the queue',
     tag,
     query: securityQuery,
+    response: page(securityEventSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.securityEvents.list(scope, readQuery(c, securityQuery));
@@ -36,7 +39,8 @@ export const securityEventRoutes: Routes = (app, { store }) => {
     summary: 'Close an event with what was found; not by whoever it is about',
     tag,
     body: securityReview,
-    answers: { 200: 'The event', 409: 'Somebody else has reviewed it' },
+    statuses: { 200: 'The event', 409: 'Somebody else has reviewed it' },
+    response: securityEventSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const id = c.req.param('id');

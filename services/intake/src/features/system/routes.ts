@@ -1,7 +1,9 @@
 /** How the parts stand that work where nobody looks: whoever runs Perennial sees here what holds it up. */
+
+import { route } from '@perennial/service-kit/route';
 import type { QueueWorkers } from '@perennial/temporal/workers';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { systemStatusSchema } from './responses.ts';
 
 /** Counting ends here: whoever has this many need not know how many more. */
 const countedAtMost = 200;
@@ -21,6 +23,7 @@ export const systemRoute: Routes = (app, { store, now, workers }) => {
     summary:
       'Starts that wait for Temporal, letters that could not be delivered, lag of the audit seal, workers by queue',
     tag: 'System',
+    response: systemStatusSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const [oldestStartMs, parkedStarts, sealLagMs, deliveries, queues] = await Promise.all([

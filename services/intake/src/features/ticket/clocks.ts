@@ -1,10 +1,11 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { asOfQuery, clocksAt } from './clocks-as-of.ts';
 import { findTicket } from './find.ts';
+import { ticketClocksSchema } from './responses.ts';
 import { clockDetail } from './views/ticket.ts';
 
 const query = z.strictObject({ asOf: asOfQuery });
@@ -17,6 +18,7 @@ export const clocksRoute: Routes = (app, deps) => {
     summary: 'The clocks of a ticket with pauses, warnings and revisions; with asOf as they were known then',
     tag: 'Tickets',
     query,
+    response: ticketClocksSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { record } = await findTicket(deps.store, scope, c.req.param('no'));

@@ -8,14 +8,15 @@ import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rul
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import { envelopeOf } from '@perennial/use-cases/ticket/envelope';
 import { giveCommand } from '@perennial/use-cases/ticket/give-command';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { requirePerson } from '../approval/find.ts';
 import { checkNames } from './check-names.ts';
 import { findTicket } from './find.ts';
+import { ticketSchema } from './responses.ts';
 import { approvalOf } from './views/pending-approval.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
@@ -46,6 +47,7 @@ const commandRoute =
       tag: 'Ticket commands',
       keyed: true,
       body: commandBodies[name],
+      response: ticketSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;
         const { record, archived } = await findTicket(store, scope, c.req.param('no'));

@@ -2,11 +2,12 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { DomainError } from '@perennial/domain/errors';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { asOfQuery, clocksAt } from './clocks-as-of.ts';
 import { findTicket } from './find.ts';
+import { ticketExplanationSchema } from './responses.ts';
 import { explainView } from './views/explain.ts';
 
 const query = z.strictObject({ clock: z.string().max(60).optional(), asOf: asOfQuery });
@@ -30,6 +31,7 @@ export const explainRoute: Routes = (app, deps) => {
     summary: 'Why each clock is due when it is due: every counted, paused and closed stretch of it',
     tag: 'Tickets',
     query,
+    response: ticketExplanationSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { record } = await findTicket(deps.store, scope, c.req.param('no'));

@@ -2,9 +2,11 @@ import { registerId } from '@perennial/domain/register/schema';
 import { clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { ticketSchema } from './responses.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
 
@@ -35,6 +37,7 @@ export const listRoute: Routes = (app, { store, now, urls }) => {
     summary: 'Tickets, newest first',
     tag: 'Tickets',
     query,
+    response: page(ticketSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { items, nextCursor } = await store.tickets.list(scope, readQuery(c, query));

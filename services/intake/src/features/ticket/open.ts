@@ -1,11 +1,12 @@
 import { openTicket as openTicketBody } from '@perennial/domain/ticket/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import { openTicket } from '@perennial/use-cases/ticket/open-ticket';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { ticketEntitlementView } from '../entitlement/view.ts';
+import { ticketDetailSchema } from './responses.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
 
@@ -21,7 +22,8 @@ export const openRoute: Routes = (app, deps) => {
     tag: 'Tickets',
     body: openTicketBody,
     keyed: true,
-    answers: { 201: 'The ticket', 202: 'The ticket; its workflow starts later' },
+    statuses: { 201: 'The ticket', 202: 'The ticket; its workflow starts later' },
+    response: ticketDetailSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const key = idempotencyKey(c);

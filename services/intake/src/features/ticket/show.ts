@@ -1,7 +1,8 @@
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { ticketEntitlementView } from '../entitlement/view.ts';
 import { findTicket } from './find.ts';
+import { ticketDetailSchema } from './responses.ts';
 import { approvalOf } from './views/pending-approval.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
@@ -13,6 +14,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
     permission: 'ticket.read',
     summary: 'One ticket',
     tag: 'Tickets',
+    response: ticketDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));

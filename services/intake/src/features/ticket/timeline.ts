@@ -1,11 +1,13 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 import { findTicket } from './find.ts';
+import { timelineEventSchema } from './responses.ts';
 import { eventView } from './views/ticket.ts';
 
 const query = z.strictObject({
@@ -34,6 +36,7 @@ export const timelineRoute: Routes = (app, { store }) => {
     summary: 'What happened to a ticket, oldest first; customers see its public part',
     tag: 'Tickets',
     query,
+    response: page(timelineEventSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { record } = await findTicket(store, scope, c.req.param('no'));

@@ -1,15 +1,18 @@
 /** One POST per command: the body is checked here, whether it is legal is the workflow's to say. */
+
 import type { Procedure } from '@perennial/domain/access/rules';
 import { type PostedUpgradeCommand, upgradeBodies } from '@perennial/domain/upgrade/run/commands/schema';
 import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { keyed } from '../migration/keyed.ts';
 import { findUpgrade, refusedBy, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { refuseNewerIn } from './newest.ts';
+import { upgradeSchema } from './responses.ts';
 import { takeBack } from './take-back.ts';
 import { upgradeView } from './view.ts';
 
@@ -42,7 +45,8 @@ const commandRoute =
       tag,
       body: schema,
       keyed: true,
-      answers: { 200: 'The upgrade', 409: 'Not possible now; `errors[0].code` says why' },
+      statuses: { 200: 'The upgrade', 409: 'Not possible now; `errors[0].code` says why' },
+      response: upgradeSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;
         const record = await findUpgrade(store, scope, c.req.param('no'));
@@ -61,7 +65,7 @@ const commandRoute =
           await takeBack(deps, record, upgraded, command);
           return findUpgrade(store, scope, record.no);
         });
-        return c.json(upgradeView(after, urls));
+        return c.json(presentRun(upgradeSchema, upgradeView(after, urls)));
       },
     });
   };

@@ -3,16 +3,17 @@ import { DomainError } from '@perennial/domain/errors';
 import { openUpgrade } from '@perennial/domain/upgrade/run/open';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
+import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
 import { upgradeWorkflowId } from '@perennial/temporal/ids';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
-import { route } from '../../route.ts';
 import { meteringOf, withinContracts } from '../entitlement/metering.ts';
 import { authorOf } from '../migration/find.ts';
 import { tag } from './find.ts';
 import { faultsAmong, inspectPlan, othersIn, readPlanBody } from './inspect.ts';
+import { openedUpgradeSchema } from './responses.ts';
 import { linksOf } from './view.ts';
 
 const body = planBody.extend({
@@ -34,11 +35,12 @@ export const openRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: {
+    statuses: {
       201: 'Number, hash of the plan, warnings',
       409: 'A contract has no unit of this service left',
       422: 'Every fault and error, each with its remedy',
     },
+    response: openedUpgradeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const author = await authorOf(store, scope);

@@ -2,12 +2,13 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { upgradeProgress, wavesAtWork } from '@perennial/domain/upgrade/progress/progress';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { route } from '@perennial/service-kit/route';
 import { phaseCalendars } from '@perennial/store/calendar/of-phases';
 import type { Routes } from '../../deps.ts';
 import { answerLive } from '../../http/answer-live.ts';
-import { route } from '../../route.ts';
-import { withInstants } from '../migration/view.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { findUpgrade, tag } from './find.ts';
+import { upgradeProgressSchema } from './responses.ts';
 
 type Seen = { outcome?: string; rev: number; record: UpgradeRecord; sites: SiteUpgrade[] };
 
@@ -28,6 +29,7 @@ export const progressRoute: Routes = (app, { store, now, upgrades }) => {
     summary:
       'Waves, and the sites at work with their stages; with Accept: text/event-stream an event `progress` at every change, and `end` with the upgrade',
     tag,
+    response: upgradeProgressSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
@@ -37,7 +39,8 @@ export const progressRoute: Routes = (app, { store, now, upgrades }) => {
           return next && withSites(scope, next);
         },
         shown: async (seen) =>
-          withInstants(
+          presentRun(
+            upgradeProgressSchema,
             upgradeProgress(seen.record, seen.sites, now(), await phaseCalendars(store, seen.record)),
           ),
         stopping: upgrades?.stopping,

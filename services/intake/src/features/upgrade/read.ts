@@ -1,11 +1,14 @@
 import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
+import { storedPlanSchema } from '../../http/schemas.ts';
 import { runEntitlements } from '../entitlement/view.ts';
-import { withInstants } from '../migration/view.ts';
 import { findUpgrade, tag } from './find.ts';
+import { upgradeDetailSchema, upgradeSchema } from './responses.ts';
 import { upgradeView } from './view.ts';
 
 const query = z.strictObject({
@@ -34,6 +37,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     summary: 'Upgrades, newest first; a customer sees those that concern nobody else',
     tag,
     query,
+    response: page(upgradeSchema),
     handle: async (c) => {
       const { limit, state, open, release, cursor } = readQuery(c, query);
       const { items, nextCursor } = await store.upgrades.list(c.var.scope, {
@@ -43,10 +47,12 @@ export const readRoutes: Routes = (app, { store, urls }) => {
         ...(release === undefined ? {} : { release }),
         ...(cursor === undefined ? {} : { cursor }),
       });
-      return c.json({
-        items: items.map((record) => upgradeView(record, urls)),
-        ...(nextCursor ? { nextCursor } : {}),
-      });
+      return c.json(
+        presentRun(page(upgradeSchema), {
+          items: items.map((record) => upgradeView(record, urls)),
+          ...(nextCursor ? { nextCursor } : {}),
+        }),
+      );
     },
   });
   route(app, {
@@ -56,15 +62,18 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     summary:
       'One upgrade: phases, waves, approvals, what stands in the way, and the warnings its plan is signed with',
     tag,
+    response: upgradeDetailSchema,
     handle: async (c) => {
       const record = await findUpgrade(store, c.var.scope, c.req.param('no'));
       const found = await store.upgrades.warnings(record);
       const warnings = found.find(({ planHash }) => planHash === record.planHash);
-      return c.json({
-        ...upgradeView(record, urls),
-        entitlements: await runEntitlements(store, c.var.scope, record.no),
-        ...(warnings ? { warnings: withInstants(warnings) } : {}),
-      });
+      return c.json(
+        presentRun(upgradeDetailSchema, {
+          ...upgradeView(record, urls),
+          entitlements: await runEntitlements(store, c.var.scope, record.no),
+          ...(warnings ? { warnings } : {}),
+        }),
+      );
     },
   });
   route(app, {
@@ -73,11 +82,12 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     permission: 'upgrade.read',
     summary: 'The plan the upgrade follows, and its text as its author wrote it',
     tag,
+    response: storedPlanSchema,
     handle: async (c) => {
       const { tenant, planHash, planVersion } = await findUpgrade(store, c.var.scope, c.req.param('no'));
       const stored = await store.upgrades.plan(tenant, planHash);
       if (!stored) throw new Error(`the plan ${planHash} is not there`);
-      return c.json({ ...Object(withInstants(stored)), version: planVersion, plan: stored.plan });
+      return c.json(presentRun(storedPlanSchema, { ...stored, version: planVersion }));
     },
   });
 };

@@ -5,16 +5,18 @@ import { upgradeTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { authorOf } from '../migration/find.ts';
 import { keyed } from '../migration/keyed.ts';
 import { findUpgrade, refusedBy, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { faultsAmong, inspectPlan, othersIn, readPlanBody } from './inspect.ts';
+import { upgradeSchema } from './responses.ts';
 import { upgradeView } from './view.ts';
 
 const body = planBody.extend({ reason: reasonText.optional() });
@@ -29,7 +31,8 @@ export const replanRoute: Routes = (app, deps) => {
     tag,
     body,
     keyed: true,
-    answers: { 200: 'The upgrade', 409: 'A wave is under way, or the plan is the same' },
+    statuses: { 200: 'The upgrade', 409: 'A wave is under way, or the plan is the same' },
+    response: upgradeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
@@ -63,7 +66,7 @@ export const replanRoute: Routes = (app, deps) => {
         const { actor, requestId } = scope;
         return giveUpgrade(deps, scope, record, envelopeOf(name, { id, actor, receivedAt, requestId }, edit));
       });
-      return c.json(upgradeView(after, urls));
+      return c.json(presentRun(upgradeSchema, upgradeView(after, urls)));
     },
   });
 };

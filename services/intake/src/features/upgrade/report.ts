@@ -1,9 +1,10 @@
 import { upgradeReport } from '@perennial/domain/upgrade/report/report';
+import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
-import { withInstants } from '../migration/view.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { findUpgrade, tag } from './find.ts';
+import { upgradeReportSchema } from './responses.ts';
 
 export const reportRoute: Routes = (app, { store }) => {
   route(app, {
@@ -13,6 +14,7 @@ export const reportRoute: Routes = (app, { store }) => {
     summary:
       'What is filed: signatures, the warnings they were given with, what became of each site, rollbacks and whether they were proven',
     tag,
+    response: upgradeReportSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
@@ -27,7 +29,7 @@ export const reportRoute: Routes = (app, { store }) => {
         signed.flatMap((one) => one ?? []),
         warnings,
       );
-      return c.json(withInstants(report));
+      return c.json(presentRun(upgradeReportSchema, report));
     },
   });
 };

@@ -13,11 +13,13 @@ import {
 import { siteBodies } from '@perennial/domain/upgrade/site/commands/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { keyed } from '../migration/keyed.ts';
 import { findSite, findUpgrade, tag, upgradeDeps } from './find.ts';
 import { refuseNewerAt } from './newest.ts';
+import { siteUpgradeSchema } from './responses.ts';
 import { siteView } from './view.ts';
 
 const summaries: Record<SiteCommandName, string> = {
@@ -50,7 +52,8 @@ const siteCommandRoute =
       tag,
       body: schema,
       keyed: true,
-      answers: { 200: 'The site', 409: 'Not possible now; `errors[0].code` says why' },
+      statuses: { 200: 'The site', 409: 'Not possible now; `errors[0].code` says why' },
+      response: siteUpgradeSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;
         const run = await findUpgrade(store, scope, c.req.param('no'));
@@ -66,7 +69,9 @@ const siteCommandRoute =
             envelopeOf(name, { id, actor, receivedAt, requestId, target: identityOf(record) }, body),
           ),
         );
-        return c.json(siteView(await findSite(store, scope, run.no, record.site), urls));
+        return c.json(
+          presentRun(siteUpgradeSchema, siteView(await findSite(store, scope, run.no, record.site), urls)),
+        );
       },
     });
   };

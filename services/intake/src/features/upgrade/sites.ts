@@ -1,11 +1,13 @@
 import { registerId } from '@perennial/domain/register/schema';
 import { siteStates } from '@perennial/domain/upgrade/site/rules';
 import { readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
-import { withInstants } from '../migration/view.ts';
+import { presentRun } from '../../http/present-run.ts';
 import { findSite, findUpgrade, tag } from './find.ts';
+import { siteUpgradeDetailSchema, siteUpgradeSchema } from './responses.ts';
 import { siteView } from './view.ts';
 
 const query = z.strictObject({
@@ -23,6 +25,7 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
     summary: 'Its sites by wave: stage, steps, window, what stands in the way',
     tag,
     query,
+    response: page(siteUpgradeSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { limit, wave, state, cursor } = readQuery(c, query);
@@ -33,10 +36,12 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
         ...(state === undefined ? {} : { state }),
         ...(cursor === undefined ? {} : { cursor }),
       });
-      return c.json({
-        items: items.map((record) => siteView(record, urls)),
-        ...(nextCursor ? { nextCursor } : {}),
-      });
+      return c.json(
+        presentRun(page(siteUpgradeSchema), {
+          items: items.map((record) => siteView(record, urls)),
+          ...(nextCursor ? { nextCursor } : {}),
+        }),
+      );
     },
   });
   route(app, {
@@ -45,10 +50,11 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
     permission: 'upgrade.read',
     summary: 'One site with the whole output of each step and check',
     tag,
+    response: siteUpgradeDetailSchema,
     handle: async (c) => {
       const record = await findSite(store, c.var.scope, c.req.param('no'), c.req.param('site'));
       const evidence = await store.siteUpgrades.evidence(record);
-      return c.json({ ...siteView(record, urls), evidence: withInstants(evidence) });
+      return c.json(presentRun(siteUpgradeDetailSchema, { ...siteView(record, urls), evidence }));
     },
   });
 };

@@ -2,7 +2,6 @@
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { Urls } from '../../deps.ts';
-import { withInstants } from '../migration/view.ts';
 
 const temporalLink = (workflowId: string, { temporalUi, namespace }: Urls) =>
   temporalUi
@@ -17,16 +16,16 @@ export const linksOf = ({ no, workflow }: UpgradeRecord, urls: Urls) => {
   };
 };
 
-export const upgradeView = (record: UpgradeRecord, urls: Urls) => {
-  const { workflow: _, tenant: __, ...shown } = record;
-  return { ...Object(withInstants(shown)), links: linksOf(record, urls) };
-};
+export const upgradeView = (record: UpgradeRecord, urls: Urls) => ({
+  ...record,
+  links: linksOf(record, urls),
+});
 
 export const siteView = (record: SiteUpgrade, urls: Urls) => {
-  const { workflow, tenant: _, upgrade, site, ...rest } = record;
+  const { workflow, upgrade, site } = record;
   const links = {
     self: `${urls.self}/v1/upgrades/${upgrade}/sites/${site}`,
     ...temporalLink(workflow.id, urls),
   };
-  return { upgrade, site, ...Object(withInstants(rest)), links };
+  return { ...record, links };
 };

@@ -1,9 +1,10 @@
 import { DomainError } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
+import { instant } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { route } from '../../route.ts';
 
 const hour = 3_600_000;
 
@@ -26,6 +27,7 @@ export const webhookSecretRoutes: Routes = (app, { store }) => {
     tag: 'Registers',
     body: rotation,
     reason: 'always',
+    response: z.object({ earlierUntil: instant.optional(), secret: z.string() }),
     handle: async (c) => {
       const id = c.req.param('id');
       const gone = new DomainError('notFound', `there is no ${id} in the register webhooks`);

@@ -1,10 +1,10 @@
 /** What the person behind a mailed link does with it: choose the password of a new account, or a new one. */
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { Link } from '@perennial/store/identity/link';
 import type { Cause } from '@perennial/store/identity/port';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
 import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
 
 const body = z.strictObject({
@@ -79,6 +79,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
     summary: 'Choose a password behind a mailed link; then sign in and set up the second factor',
     tag: 'Sign-in',
     body,
+    response: z.object({ person: z.string(), account: z.string(), email: z.string() }),
     handle: async (c) => {
       const given = await readBody(c, body);
       const link = await store.identity.links.find(given.token);

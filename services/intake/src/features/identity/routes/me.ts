@@ -3,8 +3,9 @@
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import { may } from '@perennial/domain/access/policy';
 import { rolesOf } from '@perennial/domain/scope/rules';
+import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../../deps.ts';
-import { route } from '../../../route.ts';
+import { meSchema } from '../responses.ts';
 
 export const meRoute: Routes = (app, { store }) => {
   route(app, {
@@ -13,6 +14,7 @@ export const meRoute: Routes = (app, { store }) => {
     permission: 'session.own',
     summary: 'The caller: name, roles in force, customer, and every action open to them',
     tag: 'Sessions',
+    response: meSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { actor, tenant, customer } = scope;

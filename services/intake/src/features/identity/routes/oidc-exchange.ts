@@ -1,11 +1,13 @@
 /** A program on the user's machine comes for the session that its browser has signed in for. */
+
 import { createHash } from 'node:crypto';
 import type { IdentityProvider } from '@perennial/domain/people/provider';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
 import { requireFit } from '../oidc/find-account.ts';
 import { SignInRefused } from '../oidc/refusal.ts';
+import { signInSchema } from '../responses.ts';
 import type { AuthRoutes } from './auth-routes.ts';
 import { noteRefused, openSession } from './oidc-session.ts';
 
@@ -36,6 +38,7 @@ export const oidcExchangeRoute: AuthRoutes = (app, deps) => {
     summary: 'Session for a code that came by the loopback; with a second factor go on as after a password',
     tag: 'Sign-in',
     body,
+    response: signInSchema,
     handle: async (c) => {
       const { code, verifier } = await readBody(c, body);
       const opened = await identity.oidc.exchange.open(code);

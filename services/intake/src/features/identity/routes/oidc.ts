@@ -4,10 +4,10 @@ import type { IdentityProvider } from '@perennial/domain/people/provider';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { readQuery } from '@perennial/service-kit/body';
 import { cookiePrefix } from '@perennial/service-kit/credential';
+import { route } from '@perennial/service-kit/route';
 import type { Context } from 'hono';
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
 import { type Begun, begunMs, type Loopback } from '../oidc/begun.ts';
 import { findAccount } from '../oidc/find-account.ts';
 import { SignInRefused } from '../oidc/refusal.ts';
@@ -65,7 +65,8 @@ export const oidcRoutes: AuthRoutes = (app, deps) => {
     summary: 'Sign in by an identity provider; `loopback` and `challenge` are for programs (RFC 8252)',
     tag,
     query: startQuery,
-    answers: { 302: 'To the provider' },
+    statuses: { 302: 'To the provider' },
+    response: null,
     handle: async (c) => {
       const { loopback: port, challenge } = readQuery(c, startQuery);
       const loopback = port === undefined || challenge === undefined ? undefined : { port, challenge };
@@ -120,7 +121,8 @@ export const oidcRoutes: AuthRoutes = (app, deps) => {
     permission: { public: 'the answer of the provider says who signs in' },
     summary: 'Where the identity provider sends the browser back to',
     tag,
-    answers: { 302: 'To the console, or to the program that waits' },
+    statuses: { 302: 'To the console, or to the program that waits' },
+    response: null,
     handle: async (c) => {
       const provider = await requireProvider(c, deps);
       const cookie = getCookie(c, cookieName);

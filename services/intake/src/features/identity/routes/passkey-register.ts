@@ -1,14 +1,16 @@
 /** A new passkey: password and code first, so that a session left open adds none. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
 import {
   challengeIn,
   registrationOptions,
   registrationShape,
   verifyRegistration,
 } from '../passkeys/registration.ts';
+import { passkeySchema } from '../responses.ts';
 import type { StepUpResult } from '../step-up.ts';
 import type { AuthRoutes } from './auth-routes.ts';
 import { mailOf, passkeyOwner } from './passkey-owner.ts';
@@ -62,6 +64,7 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
       'Begin to register a passkey: password and code first; answers what navigator.credentials.create wants',
     tag,
     body: optionsBody,
+    response: z.object({ challenge: z.string() }).loose(),
     handle: async (c) => {
       const owner = await passkeyOwner(c, deps);
       const { password, totp } = await readBody(c, optionsBody);
@@ -92,7 +95,8 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
     summary: 'Register the passkey that the device has made',
     tag,
     body: registerBody,
-    answers: { 201: 'The passkey; its owner is told by e-mail' },
+    statuses: { 201: 'The passkey; its owner is told by e-mail' },
+    response: passkeySchema,
     handle: async (c) => {
       const owner = await passkeyOwner(c, deps);
       const { name, credential } = await readBody(c, registerBody);

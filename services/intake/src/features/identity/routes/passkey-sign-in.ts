@@ -1,12 +1,14 @@
 /** Signing in with a passkey alone: holding the device and its own check of the holder are two factors. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
 import { answerWith, forward, openedToken } from '../forward.ts';
 import { assertionShape, clientDataOf } from '../passkeys/assertion.ts';
 import { provePasskey } from '../passkeys/prove.ts';
 import { refuseLocked } from '../refuse-locked.ts';
+import { passkeyChallengeSchema, sessionTokenSchema } from '../responses.ts';
 import type { AuthRoutes } from './auth-routes.ts';
 
 const body = z.strictObject({ assertion: assertionShape });
@@ -27,6 +29,7 @@ export const passkeySignInRoutes: AuthRoutes = (app, deps) => {
     permission,
     summary: 'Begin to sign in with a passkey; answers what navigator.credentials.get wants',
     tag,
+    response: passkeyChallengeSchema,
     handle: async (c) =>
       c.json({
         challenge: await ceremonies.begin('sign-in'),
@@ -42,6 +45,7 @@ export const passkeySignInRoutes: AuthRoutes = (app, deps) => {
     summary: 'Sign in with what the passkey answered; answers the session token',
     tag,
     body,
+    response: sessionTokenSchema,
     handle: async (c) => {
       const { assertion } = await readBody(c, body);
       const challenge = clientDataOf(assertion)?.challenge ?? '';

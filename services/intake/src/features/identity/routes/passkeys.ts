@@ -1,10 +1,13 @@
 /** The own passkeys: which there are, what they are called, and their end. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { needReason } from '@perennial/service-kit/reason';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
+import { passkeySchema } from '../responses.ts';
 import type { AuthRoutes } from './auth-routes.ts';
 import { mailOf, passkeyOwner } from './passkey-owner.ts';
 import { passkeyName } from './passkey-register.ts';
@@ -25,6 +28,7 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
     permission,
     summary: 'The own passkeys',
     tag,
+    response: list(passkeySchema),
     handle: async (c) => {
       const { tenant, person, account } = (await passkeyOwner(c, deps)).session;
       const all = await passkeys.ofPerson(tenant, person);
@@ -39,6 +43,7 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
     tag,
     body: renameBody,
     reason: 'always',
+    response: passkeySchema,
     handle: async (c) => {
       const { session, cause } = await passkeyOwner(c, deps);
       const { name, reason } = await readBody(c, renameBody);
@@ -55,6 +60,7 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
     summary: 'Remove an own passkey; it is not taken from then on. The last second factor stays',
     tag,
     reason: 'always',
+    response: passkeySchema,
     handle: async (c) => {
       const owner = await passkeyOwner(c, deps);
       const { account } = owner.session;

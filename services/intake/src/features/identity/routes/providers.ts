@@ -1,4 +1,5 @@
 /** Who signs in by a provider of its own organisation: which providers there are. What anybody may do is granted here. */
+
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { destinationOf } from '@perennial/domain/net/destination';
 import {
@@ -12,8 +13,10 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { IntakeDeps, Routes } from '../../../deps.ts';
-import { route } from '../../../route.ts';
+import { identityProviderSchema } from '../responses.ts';
 
 const tag = 'Identity providers';
 const body = providerBody.extend({ reason: reasonText });
@@ -63,6 +66,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     permission,
     summary: 'Identity providers, with the addresses of sign-in',
     tag,
+    response: list(identityProviderSchema),
     handle: async (c) =>
       c.json({ items: (await providers.list(c.var.scope)).map((one) => view(urls.self, one)) }),
   });
@@ -74,6 +78,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     tag,
     body,
     reason: 'always',
+    response: identityProviderSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { reason: why, ...draft } = await readBody(c, body);
@@ -94,6 +99,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
       'Take a provider away; nobody signs in by it any more. Sessions it has opened go on; needs a reason',
     tag,
     reason: 'always',
+    response: identityProviderSchema,
     handle: async (c) => {
       const name = c.req.param('name');
       const reason = needReason(c, `the identity provider ${name} goes`);

@@ -1,10 +1,13 @@
 /** The caller's own sessions, of all accounts of the person. */
+
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { needReason } from '@perennial/service-kit/reason';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
 import type { KnownSession } from '@perennial/store/identity/port';
 import type { Routes } from '../../../deps.ts';
-import { route } from '../../../route.ts';
+import { sessionSchema } from '../responses.ts';
 
 const view = ({ id, createdAt, seenAt, endsAt, userAgent }: Omit<KnownSession, 'roles'>) => ({
   id,
@@ -28,6 +31,7 @@ export const sessionRoutes: Routes = (app, { store }) => {
     permission: 'session.own',
     summary: 'Own sessions that have not ended',
     tag,
+    response: list(sessionSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const found = await store.identity.sessions.list(scope, requirePerson(scope));
@@ -41,7 +45,8 @@ export const sessionRoutes: Routes = (app, { store }) => {
     summary: 'End an own session at once',
     tag,
     reason: 'always',
-    answers: { 204: 'Ended' },
+    statuses: { 204: 'Ended' },
+    response: null,
     handle: async (c) => {
       const { scope } = c.var;
       const id = c.req.param('id');

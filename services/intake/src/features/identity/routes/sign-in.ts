@@ -1,10 +1,12 @@
 /** The first factor. Without a second one the session it opens may only enrol one; with one, the answer asks for it. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
 import { forward } from '../forward.ts';
 import { refuseLocked } from '../refuse-locked.ts';
+import { signInSchema } from '../responses.ts';
 import type { AuthRoutes } from './auth-routes.ts';
 
 const body = z.strictObject({ email: z.email().max(254), password: z.string().min(1).max(128) });
@@ -20,6 +22,7 @@ export const signInRoute: AuthRoutes = (app, { store, now, identity: { auth, ser
     summary: 'Sign in: password. With a second factor go on with /auth/two-factor/verify-totp',
     tag: 'Sign-in',
     body,
+    response: signInSchema,
     handle: async (c) => {
       const given = await readBody(c, body);
       const known = await logins.byEmail(given.email);

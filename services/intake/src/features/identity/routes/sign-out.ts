@@ -1,6 +1,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import { credentialOf, requireOwnOrigin } from '@perennial/service-kit/credential';
-import { route } from '../../../route.ts';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
 import { forward } from '../forward.ts';
 import type { AuthRoutes } from './auth-routes.ts';
 
@@ -11,6 +12,7 @@ export const signOutRoute: AuthRoutes = (app, { store, identity: { auth, origins
     permission: { public: 'its own token says whose session ends' },
     summary: 'End the own session',
     tag: 'Sign-in',
+    response: z.object({ success: z.boolean() }),
     handle: async (c) => {
       const credential = credentialOf(c);
       if (!credential) throw new DomainError('auth.missing', 'there is no session to end');

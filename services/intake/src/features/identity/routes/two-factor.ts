@@ -1,13 +1,15 @@
 /** The second factor: enrolling an authenticator app, and its codes at sign-in. */
+
 import { DomainError } from '@perennial/domain/errors';
 import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
 import type { Login } from '@perennial/store/identity/port';
 import { z } from 'zod';
-import { route } from '../../../route.ts';
 import { totpFault } from '../check-totp.ts';
 import { answerWith, forward, openedToken } from '../forward.ts';
 import { qrOf } from '../qr.ts';
 import { refuseLocked } from '../refuse-locked.ts';
+import { sessionTokenSchema, totpSetupSchema } from '../responses.ts';
 import { totpCode } from '../totp.ts';
 import { askingSession, secondFactorAsker } from './asker.ts';
 import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
@@ -50,6 +52,7 @@ export const twoFactorRoutes: AuthRoutes = (app, deps) => {
     summary: 'A new TOTP secret for the own account, also as a QR code; in force with its first code',
     tag,
     body: enableBody,
+    response: totpSetupSchema,
     handle: async (c) => {
       const given = await readBody(c, enableBody);
       const { session } = await askingSession(c, deps);
@@ -79,6 +82,7 @@ export const twoFactorRoutes: AuthRoutes = (app, deps) => {
       'The code of the authenticator app: ends the enrolment, or the sign-in, and answers the session token',
     tag,
     body: codeBody,
+    response: sessionTokenSchema,
     handle: async (c) => {
       const given = await readBody(c, codeBody);
       const { account, shown, enrolling } = await secondFactorAsker(c, deps);

@@ -1,0 +1,131 @@
+/** Defines a route once: its permission, its request and response schemas, its OpenAPI operation and its handler. */
+import type { Context } from 'hono';
+import { z } from 'zod';
+import type { App } from './app.ts';
+import type { AppEnv } from './app-env.ts';
+import { declareRoute, type Method, type Permission } from './may-declare.ts';
+import { reasonHeader, reasonQuery } from './reason.ts';
+import { type Frozen, model } from './response.ts';
+
+export const fieldErrorSchema = model('FieldError', {
+  path: z.string().describe('A JSON pointer into the request'),
+  code: z.string(),
+  message: z.string(),
+  line: z.number().optional().describe('The line in a file, from 1'),
+  zh: z.string().optional(),
+});
+
+const problemSchema = z
+  .looseObject({
+    type: z.string(),
+    title: z.string(),
+    status: z.int(),
+    code: z.string(),
+    detail: z.string(),
+    requestId: z.string(),
+    errors: z.array(fieldErrorSchema).optional(),
+    allowed: z.array(z.string()).optional().describe('The commands that the record accepts now'),
+    missing: z.array(z.string()).optional().describe('What the record needs before it accepts the command'),
+  })
+  .meta({ id: 'Problem' });
+
+/** The schema of a JSON body, the media type of any other body, or null for no body. */
+type ResponseBody = z.ZodType | `${string}/${string}` | null;
+
+/** `c.json()` returns its argument's type as `_data`, so the compiler checks it against the schema. */
+type Reply<Body> = Response &
+  (Body extends z.ZodType ? { _data?: Frozen<z.input<Body>> } | { _format: 'body' } : unknown);
+
+type Route<Path extends string, Body extends ResponseBody> = {
+  method: Method;
+  /** With parameters as Hono writes them: `/v1/tickets/:no`. */
+  path: Path;
+  /** Checked before the handler runs. */
+  permission: Permission;
+  summary: string;
+  description?: string;
+  tag: string;
+  body?: z.ZodType;
+  bodyType?: string;
+  query?: z.ZodObject;
+  /** The body of every successful response. */
+  response: Body;
+  /** Descriptions of the responses, by status. Default: `{ 200: 'OK' }`. */
+  statuses?: Record<number, string>;
+  /** Takes an Idempotency-Key. */
+  keyed?: boolean;
+  /** Takes the audit reason from a header or the query, through `readReason` or `needReason`. */
+  reason?: keyof typeof reasonNeeded;
+  handle: (c: Context<AppEnv, Path>) => Promise<Reply<NoInfer<Body>>> | Reply<NoInfer<Body>>;
+};
+
+const idempotencyKey = z
+  .string()
+  .max(200)
+  .optional()
+  .describe('Repeating a request with the same key returns the first response. Another body gives 409.');
+
+const reasonNeeded = { 'always': 'Required', 'if changed': 'Required when an existing record changes' };
+
+const reasonOf = (needed: string): z.ZodType =>
+  z
+    .string()
+    .optional()
+    .describe(
+      `The reason for the audit trail: percent-encoded UTF-8, at most 500 characters. ${needed}, here or as ?reason=.`,
+    );
+
+const parameter = /:(\w+)/g;
+
+const problem = { 'application/problem+json': { schema: problemSchema } };
+
+const contentOf = (body: ResponseBody): object =>
+  body === null
+    ? {}
+    : {
+        content:
+          typeof body === 'string'
+            ? { [body]: { schema: { type: 'string', format: 'binary' } } }
+            : { 'application/json': { schema: body } },
+      };
+
+export const route = <Path extends string, Body extends ResponseBody>(
+  app: App,
+  definition: Route<Path, Body>,
+): void => {
+  const { method, path, permission, summary, description, tag, body, keyed, reason, response } = definition;
+  const {
+    bodyType = 'application/json',
+    query = reason && z.object(reasonQuery),
+    statuses = { 200: 'OK' },
+  } = definition;
+  const headers = {
+    ...(keyed && { 'Idempotency-Key': idempotencyKey }),
+    ...(reason && { [reasonHeader]: reasonOf(reasonNeeded[reason]) }),
+  };
+  const params = [...path.matchAll(parameter)].map(([, name]) => [name, z.string()]);
+  const responses = Object.entries(statuses).map(([status, text]) => [
+    status,
+    { description: text, ...(Number(status) < 400 ? contentOf(response) : { content: problem }) },
+  ]);
+  declareRoute(app, method, path, permission);
+  app.on(method, path, definition.handle);
+  app.openAPIRegistry.registerPath({
+    method,
+    path: path.replaceAll(parameter, '{$1}'),
+    summary,
+    description,
+    tags: [tag],
+    security: [{ key: [] }],
+    request: {
+      ...(body && { body: { content: { [bodyType]: { schema: body } }, required: true } }),
+      query,
+      headers: z.object(headers),
+      params: z.object(Object.fromEntries(params)),
+    },
+    responses: {
+      ...Object.fromEntries(responses),
+      default: { description: 'A problem document (RFC 9457)', content: problem },
+    },
+  });
+};

@@ -1,0 +1,84 @@
+import { creditCommands, creditStates } from '@perennial/domain/credit/rules';
+import { roles } from '@perennial/domain/scope/rules';
+import { levels } from '@perennial/domain/ticket/rules';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+import { versionRefSchema } from '../../http/schemas.ts';
+import { creditClauseSchema } from '../contract/responses.ts';
+
+export const creditSchema = model('Credit', {
+  id: z.string(),
+  state: z.enum(creditStates),
+  level: z.enum(levels),
+  customer: z.string(),
+  contract: versionRefSchema,
+  clause: z.string(),
+  ticket: z.string(),
+  clock: z.string(),
+  module: z.string(),
+  dueAt: instant,
+  overrunMs: z.number(),
+  month: z.string(),
+  amount: z.number(),
+  uncapped: z.number(),
+  capped: z.enum(['year', 'month']).optional(),
+  currency: z.string(),
+  alternative: z.object({ kind: z.literal('upgrade-guarantee'), note: z.string() }).optional(),
+  guarantee: z.string().optional(),
+  next: z.array(z.enum(creditCommands)),
+});
+
+export const creditEvidenceSchema = model('CreditEvidence', {
+  kind: z.enum(['clause', 'fee', 'cap', 'breach']),
+  level: z.enum(levels).optional(),
+  contract: z.string().optional(),
+  version: z.number().optional(),
+  clause: creditClauseSchema.optional(),
+  annual: z.number().optional(),
+  currency: z.string().optional(),
+  per: z.enum(['year', 'month']).optional(),
+  period: z.string().optional(),
+  cap: z.number().optional(),
+  usedBefore: z.number().optional(),
+  withdrawnAt: instant.optional(),
+  event: z.string().optional(),
+  dueAt: instant.optional(),
+  notedAt: instant.optional(),
+  ticket: z.string().optional(),
+  clock: z.string().optional(),
+  module: z.string().optional(),
+  overrunMs: z.number().optional(),
+});
+
+export const creditDetailSchema = model('CreditDetail', {
+  ...creditSchema.shape,
+  evidence: z.array(creditEvidenceSchema),
+  history: z.array(
+    z.object({
+      at: instant,
+      actor: z.object({
+        id: z.string(),
+        name: z.string().optional(),
+        kind: z.enum(['key', 'person', 'customer', 'system', 'alert']),
+        role: z.enum([
+          'customer',
+          'lead',
+          'agent',
+          'engineer',
+          'qa',
+          'project-manager',
+          'customer-owner',
+          'administrator',
+          'security-administrator',
+          'auditor',
+          'system',
+        ]),
+        roles: z.array(z.enum(roles)).optional(),
+      }),
+      from: z.enum(creditStates),
+      to: z.enum(creditStates),
+      reason: z.string().optional(),
+      settlement: z.union([z.literal('next-fee'), z.object({ invoice: z.string() })]).optional(),
+    }),
+  ),
+});

@@ -1,0 +1,72 @@
+import { roles } from '@perennial/domain/scope/rules';
+import { instant, jsonObject, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const passkeyChallengeSchema = model('PasskeyChallenge', {
+  challenge: z.string(),
+  rpId: z.string(),
+  userVerification: z.string(),
+  timeout: z.number(),
+});
+
+export const sessionSchema = model('Session', {
+  id: z.string(),
+  userAgent: z.string().optional(),
+  createdAt: instant,
+  seenAt: instant,
+  endsAt: instant,
+});
+
+export const passkeySchema = model('Passkey', {
+  id: z.string(),
+  name: z.string(),
+  lastUsedAt: instant.optional(),
+  aaguid: z.string(),
+  transports: z.array(z.string()),
+  backedUp: z.boolean(),
+  createdAt: instant,
+});
+
+export const meSchema = model('Me', {
+  id: z.string(),
+  tenant: z.string(),
+  name: z.string(),
+  customer: z.string().optional(),
+  timeZone: z.string(),
+  may: z.array(z.string()),
+  vendorName: z.string().optional(),
+  roles: z.array(z.enum(roles)),
+});
+
+export const identityProviderSchema = model('IdentityProvider', {
+  id: z.string(),
+  name: z.string(),
+  customer: z.string().optional(),
+  changedAt: instant,
+  issuer: z.string(),
+  clientId: z.string(),
+  clientSecret: z.string(),
+  emailDomains: z.array(z.string()),
+  trustsMfa: z.boolean(),
+  active: z.boolean(),
+  by: z.string(),
+  rev: z.number(),
+  links: z.object({ signIn: z.string(), redirectUri: z.string() }),
+});
+
+export const sessionTokenSchema = model('SessionToken', { token: z.string() });
+
+/** Has `token`, or `twoFactorRedirect` if the account needs a one-time code next. */
+export const signInSchema = model('SignIn', {
+  token: z.string().optional(),
+  redirect: z.boolean().optional(),
+  user: jsonObject.optional(),
+  twoFactorRedirect: z.boolean().optional(),
+  twoFactorMethods: z.array(z.string()).optional(),
+});
+
+export const totpSetupSchema = model('TotpSetup', {
+  totpURI: z.string(),
+  backupCodes: z.array(z.string()),
+  qr: z.string(),
+});

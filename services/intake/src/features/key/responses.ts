@@ -1,0 +1,18 @@
+import { roles } from '@perennial/domain/scope/rules';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const apiKeySchema = model('ApiKey', {
+  id: z.string(),
+  name: z.string(),
+  customer: z.string().optional(),
+  revokedAt: instant.optional(),
+  createdAt: instant,
+  expiresAt: instant,
+  role: z.enum(roles),
+  person: z.string().optional(),
+  setup: z.literal(true).optional(),
+  prefix: z.string(),
+});
+
+export const createdApiKeySchema = model('CreatedApiKey', { ...apiKeySchema.shape, secret: z.string() });

@@ -1,0 +1,72 @@
+import { laterWriteStates } from '@perennial/domain/migration/back/rules';
+import { heldRowStates } from '@perennial/domain/migration/row/rules';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const waivedRowsSchema = model('WaivedRows', {
+  id: z.string(),
+  items: z.array(
+    z.object({
+      id: z.string(),
+      kind: z.enum(['unknown', 'settled', 'waived']),
+      table: z.string(),
+      chunk: z.number(),
+      ordinal: z.number(),
+    }),
+  ),
+});
+
+export const rejectionSchema = model('Rejection', {
+  rule: z.string(),
+  column: z.string().optional(),
+  value: z.string().optional(),
+  message: z.string(),
+});
+
+export const fixResultSchema = model('FixResult', {
+  id: z.string(),
+  kind: z.enum(['unknown', 'fixed', 'settled', 'still-rejected']),
+  row: z.string(),
+  rejections: z.array(rejectionSchema).optional(),
+});
+
+export const retriedRowsSchema = model('RetriedRows', {
+  id: z.string(),
+  items: z.array(
+    z.object({
+      id: z.string(),
+      kind: z.enum(['unknown', 'fixed', 'settled', 'still-rejected']),
+      table: z.string(),
+      chunk: z.number(),
+      ordinal: z.number(),
+      rejections: z.array(rejectionSchema).optional(),
+    }),
+  ),
+});
+
+export const laterWriteSchema = model('LaterWrite', {
+  state: z.enum(laterWriteStates),
+  table: z.string(),
+  key: z.record(z.string(), z.string().nullable()),
+  reasons: z.array(rejectionSchema),
+  notedAt: instant,
+  row: z.record(z.string(), z.string().nullable()).nullable(),
+});
+
+export const quarantinedRowSchema = model('QuarantinedRow', {
+  id: z.string(),
+  state: z.enum(heldRowStates),
+  table: z.string(),
+  chunk: z.number(),
+  ordinal: z.number(),
+  decoded: z.record(z.string(), z.union([z.string(), z.object({ hex: z.string() })]).nullable()),
+  rawHex: z.string(),
+  reasons: z.array(rejectionSchema),
+  settled: z.object({ by: z.string(), why: z.string(), at: instant }).optional(),
+});
+
+export const quarantinePageSchema = model('QuarantinePage', {
+  nextCursor: z.string().optional(),
+  load: z.string(),
+  items: z.array(quarantinedRowSchema),
+});

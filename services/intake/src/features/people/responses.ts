@@ -1,0 +1,105 @@
+import { erasureStates } from '@perennial/domain/erasure/rules';
+import { roles } from '@perennial/domain/scope/rules';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+import { statementSchema } from '../../http/schemas.ts';
+
+export const invitationSchema = model('Invitation', {
+  id: z.string(),
+  person: z.string(),
+  email: z.string(),
+  expiresAt: instant,
+});
+
+export const trainingRecordSchema = model('TrainingRecord', {
+  id: z.string(),
+  date: z.string(),
+  expiresAt: instant,
+  person: z.string(),
+  course: z.string(),
+  version: z.string(),
+});
+
+export const roleGrantSchema = model('RoleGrant', {
+  id: z.string(),
+  customer: z.string().optional(),
+  revokedAt: instant.optional(),
+  from: z.string(),
+  expiresAt: instant,
+  person: z.string(),
+  role: z.enum(roles),
+  grantedBy: z.string(),
+  reason: z.string(),
+});
+
+export const accountSchema = model('Account', {
+  customer: z.string().optional(),
+  roles: z.array(roleGrantSchema),
+  signingSuspended: z.object({ since: instant, by: z.string(), reason: z.string() }).optional(),
+  lockedUntil: instant.optional(),
+  account: z.string(),
+  person: z.string(),
+  email: z.string(),
+});
+
+export const erasureDecisionSchema = model('ErasureDecision', {
+  at: instant,
+  by: z.string(),
+  reason: z.string().optional(),
+});
+
+export const retainedDataSchema = model('RetainedData', {
+  what: z.enum([
+    'signatures',
+    'signature-challenges',
+    'audit-events',
+    'roles-and-training',
+    'attachment-bytes',
+    'workflow-histories',
+    'search-terms',
+  ]),
+  count: z.number().optional(),
+  why: statementSchema,
+});
+
+export const erasureSchema = model('Erasure', {
+  state: z.enum(erasureStates),
+  doneAt: instant.optional(),
+  cancelled: erasureDecisionSchema.optional(),
+  confirmed: erasureDecisionSchema.optional(),
+  asked: erasureDecisionSchema,
+  person: z.string(),
+  counts: z.record(z.string(), z.number()),
+  remaining: z.array(z.string()),
+  retained: z.array(retainedDataSchema),
+  error: z.string().optional(),
+});
+
+export const erasurePreviewSchema = model('ErasurePreview', {
+  state: z.string(),
+  doneAt: instant.optional(),
+  cancelled: erasureDecisionSchema.optional(),
+  confirmed: erasureDecisionSchema.optional(),
+  asked: erasureDecisionSchema.optional(),
+  person: z.string(),
+  counts: z.record(z.string(), z.number()).optional(),
+  remaining: z.array(z.string()).optional(),
+  retained: z.array(retainedDataSchema).optional(),
+  error: z.string().optional(),
+  obstacles: z
+    .array(
+      z.object({
+        code: z.enum([
+          'ticket.assigned',
+          'approval.open',
+          'group.lead',
+          'person.manager',
+          'rota.only',
+          'contract.names',
+        ]),
+        subject: z.string(),
+        message: z.string(),
+      }),
+    )
+    .optional(),
+});

@@ -1,0 +1,34 @@
+import { registers } from '@perennial/domain/register/schema';
+import { model } from '@perennial/service-kit/response';
+import { fieldErrorSchema } from '@perennial/service-kit/route';
+import { z } from 'zod';
+
+export const registerResultSchema = model('RegisterResult', {
+  warnings: z.array(fieldErrorSchema).optional(),
+  created: z.number(),
+  updated: z.number(),
+  unchanged: z.number(),
+  secrets: z.record(z.string(), z.string()).optional(),
+  older: z.array(z.string()).optional(),
+});
+
+export const registerImportSchema = model('RegisterImport', {
+  ...registerResultSchema.shape,
+  dryRun: z.literal(true).optional(),
+  ignored: z
+    .array(z.object({ message: z.string(), zh: z.string(), code: z.enum(['sheet', 'column', 'row']) }))
+    .optional(),
+  changes: z
+    .array(
+      z.object({
+        id: z.string(),
+        field: z.string(),
+        old: z.unknown().optional(),
+        new: z.unknown().optional(),
+      }),
+    )
+    .optional(),
+});
+
+/** A row is returned in the form in which it is sent. */
+export const registerRowSchema = z.union(Object.values(registers)).meta({ id: 'RegisterRow' });

@@ -1,0 +1,60 @@
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+import {
+  completionSchema,
+  customerDrawSchema,
+  customerRecordSchema,
+  localizedTextSchema,
+  personRefSchema,
+  productVersionSchema,
+} from '../../http/schemas.ts';
+
+export const regulationSchema = model('Regulation', {
+  id: z.string(),
+  title: localizedTextSchema,
+  completedAt: instant.optional(),
+  documents: z.array(
+    z.object({ id: z.string(), title: z.string(), done: completionSchema.optional(), owner: z.string() }),
+  ),
+  dueAt: instant,
+  openedAt: instant,
+  source: z.string(),
+  effectiveOn: z.string(),
+  release: productVersionSchema.optional(),
+  changes: z.array(customerRecordSchema),
+  reading: z.object({ course: z.string(), people: z.array(z.string()) }),
+  author: personRefSchema,
+  rev: z.number(),
+});
+
+export const addedRegulationSchema = model('AddedRegulation', {
+  ...regulationSchema.shape,
+  entitlements: z.array(customerDrawSchema).optional(),
+});
+
+export const regulationDetailSchema = model('RegulationDetail', {
+  ...addedRegulationSchema.shape,
+  readers: z.array(z.object({ person: z.string(), read: z.boolean() })),
+  clock: z.object({ state: z.enum(['running', 'met', 'breached']), dueAt: instant, remainingMs: z.number() }),
+  sites: z.array(
+    z.object({
+      site: z.string(),
+      customer: z.string(),
+      release: z.enum(['installed', 'missing']).optional(),
+      change: z.enum([
+        'open',
+        'approving',
+        'verifying',
+        'approved',
+        'rejected',
+        'rolled-back',
+        'closed',
+        'missing',
+        'executing',
+        'withdrawn',
+      ]),
+      adopted: z.boolean(),
+    }),
+  ),
+  open: z.number(),
+});

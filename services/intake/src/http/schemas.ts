@@ -1,0 +1,173 @@
+/** Response schemas that several features share. */
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { roles } from '@perennial/domain/scope/rules';
+import { verdicts } from '@perennial/domain/signature/rules';
+import { clockKinds } from '@perennial/domain/sla/policy/rules';
+import { levels } from '@perennial/domain/ticket/rules';
+import { instant, jsonObject, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const deadlineChangeSchema = model('DeadlineChange', {
+  kind: z.enum(clockKinds),
+  state: z.enum(['planned', 'done', 'failed']),
+  level: z.enum(levels),
+  customer: z.string(),
+  oldDueAt: instant.nullable(),
+  newDueAt: instant.nullable(),
+  clock: z.string(),
+  ticket: z.string(),
+  error: z.string().optional(),
+  note: z.string().optional(),
+});
+
+export const versionRefSchema = model('VersionRef', { id: z.string(), version: z.number() });
+
+export const fieldChangeSchema = model('FieldChange', {
+  path: z.string(),
+  old: z.unknown().optional(),
+  new: z.unknown().optional(),
+});
+
+export const impactTotalsSchema = model('ImpactTotals', {
+  tickets: z.number(),
+  clocks: z.number(),
+  later: z.number(),
+  earlier: z.number(),
+});
+
+export const serviceHoursSchema = model('ServiceHours', {
+  id: z.string().optional(),
+  kind: z.enum(['24x7', 'weekdays', 'calendar']),
+  tz: z.string().optional(),
+  from: z.string().optional(),
+  to: z.string().optional(),
+  version: z.number().optional(),
+});
+
+export const contactSchema = model('Contact', {
+  name: z.string(),
+  email: z.string().optional(),
+  phone: z.string().optional(),
+});
+
+export const personRefSchema = model('PersonRef', { id: z.string(), name: z.string() });
+
+export const statementSchema = model('Statement', { 'zh-CN': z.string(), en: z.string() });
+
+export const recordRefSchema = model('RecordRef', {
+  id: z.string(),
+  type: z.string(),
+  version: z.number(),
+  hash: z.string(),
+});
+
+export const seatSchema = model('Seat', {
+  role: z.enum(roles),
+  count: z.number(),
+  required: z.boolean().optional(),
+});
+
+export const signatureSummarySchema = model('SignatureSummary', {
+  by: personRefSchema,
+  role: z.enum(roles),
+  verdict: z.enum(verdicts),
+  at: instant,
+});
+
+export const entitlementDrawSchema = model('EntitlementDraw', {
+  uncovered: z.number().optional(),
+  billed: z
+    .object({
+      units: z.number(),
+      rate: z.number().optional(),
+      amount: z.number().optional(),
+      currency: z.string().optional(),
+    })
+    .optional(),
+  drawn: z.number().optional(),
+  service: z.enum(serviceKeys),
+  unit: z.enum(['count', 'days', 'hours', 'unlimited']),
+  period: z.string(),
+  reserved: z.number(),
+});
+
+export const localizedTextSchema = model('LocalizedText', { zh: z.string(), en: z.string() });
+
+export const componentChangesSchema = model('ComponentChanges', {
+  since: z.string(),
+  added: z.array(z.object({ name: z.string(), version: z.string() })),
+  removed: z.array(z.object({ name: z.string(), version: z.string() })),
+  updated: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })),
+});
+
+export const completionSchema = model('Completion', { at: instant, by: z.string(), note: z.string() });
+
+export const productVersionSchema = model('ProductVersion', { product: z.string(), version: z.string() });
+
+export const customerRecordSchema = model('CustomerRecord', { no: z.string(), customer: z.string() });
+
+export const customerDrawSchema = model('CustomerDraw', {
+  ...entitlementDrawSchema.shape,
+  customer: z.string(),
+});
+
+export const actorRefSchema = model('ActorRef', { id: z.string(), kind: z.string() });
+
+export const auditRecordRefSchema = model('AuditRecordRef', {
+  id: z.string(),
+  type: z.string(),
+  hash: z.string(),
+  rev: z.number(),
+});
+
+export const auditCauseSchema = model('AuditCause', {
+  workflowId: z.string().optional(),
+  runId: z.string().optional(),
+  activityId: z.string().optional(),
+  requestId: z.string().optional(),
+});
+
+export const storedPlanSchema = model('StoredPlan', {
+  version: z.number(),
+  plan: jsonObject,
+  hash: z.string(),
+  text: z.string(),
+  createdAt: instant,
+  by: z.string(),
+});
+
+export const actorSchema = model('Actor', {
+  id: z.string(),
+  kind: z.enum(['key', 'person', 'customer', 'system', 'alert']),
+});
+
+export const decisionSchema = model('Decision', { at: instant, by: actorSchema, reason: z.string() });
+
+export const intervalSchema = model('Interval', { from: instant, to: instant });
+
+export const phaseDueSchema = model('PhaseDue', { warningAt: instant, dueAt: instant, escalatesAt: instant });
+
+export const phaseHoursSchema = model('PhaseHours', {
+  hours: serviceHoursSchema,
+  workingDays: z.number().optional(),
+});
+
+export const phaseClockSchema = model('PhaseClock', {
+  hours: serviceHoursSchema.optional(),
+  workingDays: z.number().optional(),
+  plannedMs: z.number(),
+  startedAt: instant,
+  pausedMs: z.number(),
+  pauses: z.array(intervalSchema).optional(),
+  due: phaseDueSchema.optional(),
+  endedAt: instant.optional(),
+  warnedAt: instant.optional(),
+  lateAt: instant.optional(),
+  escalatedAt: instant.optional(),
+});
+
+/** A text by its code in the message catalogue. */
+export const messageSchema = model('Message', {
+  code: z.string(),
+  params: z.record(z.string(), z.union([z.string(), z.number()])),
+});
