@@ -14,6 +14,9 @@ export const jsonObject = z.record(z.string(), z.unknown());
 export const model = <Shape extends z.ZodRawShape>(id: string, shape: Shape): z.ZodObject<Shape> =>
   z.object(shape).meta({ id });
 
+/** Identify a text in any language: its code in the message catalogue, and its parameters. */
+export const messageFields = { messageCode: z.string().optional(), messageParams: jsonObject.optional() };
+
 export const list = <Item extends z.ZodType>(item: Item) => z.object({ items: z.array(item) });
 
 /** `nextCursor` is absent on the last page. */

@@ -5,12 +5,13 @@ import type { App } from './app.ts';
 import type { AppEnv } from './app-env.ts';
 import { declareRoute, type Method, type Permission } from './may-declare.ts';
 import { reasonHeader, reasonQuery } from './reason.ts';
-import { type Frozen, model } from './response.ts';
+import { type Frozen, messageFields, model } from './response.ts';
 
 export const fieldErrorSchema = model('FieldError', {
   path: z.string().describe('A JSON pointer into the request'),
   code: z.string(),
   message: z.string(),
+  ...messageFields,
   line: z.number().optional().describe('The line in a file, from 1'),
   zh: z.string().optional(),
 });
@@ -22,6 +23,7 @@ const problemSchema = z
     status: z.int(),
     code: z.string(),
     detail: z.string(),
+    ...messageFields,
     requestId: z.string(),
     errors: z.array(fieldErrorSchema).optional(),
     allowed: z.array(z.string()).optional().describe('The commands that the record accepts now'),

@@ -61,7 +61,9 @@ const typeOf = (schema: Schema = {}): string => {
 };
 
 const bodyOf = ({ content = {} }: Content): string | undefined =>
-  Object.entries(content).map(([type, { schema }]) => (type === 'application/json' ? typeOf(schema) : 'Blob'))[0];
+  Object.entries(content).map(([type, { schema }]) =>
+    type === 'application/json' ? typeOf(schema) : 'Blob',
+  )[0];
 
 const operationOf = ({ parameters = [], requestBody, responses }: Operation): string => {
   const inQuery = parameters.filter((one) => one.in === 'query');

@@ -16,6 +16,8 @@ export type Workspace = {
 export type Violation = { where: string; what: string; rule: string };
 
 const scope = '@perennial/';
+/** Builds messages without the ICU formatter, which must stay out of the workflow sandbox. */
+const plainMessages = '@perennial/messages/plain';
 
 /** Tests build their own world; what runs in production may not lean on it. */
 export const isTest = (path: string): boolean =>
@@ -48,6 +50,13 @@ const ownRule = (ws: Workspace, one: Import): string | undefined => {
     ].join(', and ');
   if (contractOnly.includes(ws.name) && target === 'definitions' && !module.endsWith('/contract'))
     return 'a service sees a flow through its contract.ts only';
+  if (
+    ws.name === 'definitions' &&
+    target === 'messages' &&
+    !one.typeOnly &&
+    /^(message|localize)$/.test(module)
+  )
+    return `workflow code builds messages with ${plainMessages}`;
   if (ws.name === 'definitions' && target === 'domain' && !one.typeOnly && !/(^|\/)rules$/.test(module))
     return 'workflow code takes rules modules of domain only; types may come from any';
   return undefined;
@@ -83,8 +92,11 @@ const checkRelative = (ws: Workspace, path: string, one: Import, complain: Compl
 const checkRules = (path: string, module: Module, complain: Complain): void => {
   if (!path.endsWith('/rules.ts')) return;
   for (const one of module.imports)
-    if (!one.typeOnly || !/(^|\/)rules(\.ts)?$/.test(one.from))
-      complain(`imports ${one.from}`, 'rules.ts imports nothing but types of other rules.ts');
+    if (one.from !== plainMessages && (!one.typeOnly || !/(^|\/)rules(\.ts)?$/.test(one.from)))
+      complain(
+        `imports ${one.from}`,
+        `rules.ts imports nothing but types of other rules.ts, and ${plainMessages}`,
+      );
 };
 
 const checkReducer = (ws: Workspace, path: string, module: Module, complain: Complain): void => {

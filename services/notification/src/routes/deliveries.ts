@@ -1,10 +1,10 @@
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { audiences, noticeChannels } from '@perennial/domain/notice/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/schema';
-import { locales } from '@perennial/messages/translate';
-import { rule } from '@perennial/domain/input/rule';
 import { msg } from '@perennial/messages/message';
+import { locales } from '@perennial/messages/translate';
 import type { App } from '@perennial/service-kit/app';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { instant, model, page, present } from '@perennial/service-kit/response';
@@ -120,8 +120,8 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
         (d) => d.id === id,
       );
       throw known
-      ? new DomainError('delivery.notParked', msg('delivery.notParked'))
-      : new DomainError('notFound', msg('delivery.notFound', { id }));
+        ? new DomainError('delivery.notParked', msg('delivery.notParked'))
+        : new DomainError('notFound', msg('delivery.notFound', { id }));
     },
   });
 };

@@ -8,6 +8,7 @@ import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
+import { type Outcome, outcomeSchema } from './batch.ts';
 import { receiveAlerts } from './receive.ts';
 
 export const alertPath = '/v1/hooks/alertmanager';
@@ -21,7 +22,7 @@ export const alertmanagerRoute: Routes = (app, deps) => {
       'Webhook for Alertmanager and Grafana; the labels `site`, `module` and `severity` place the ticket',
     tag: 'Hooks',
     body: alertGroup,
-    response: list(z.object({})),
+    response: list(outcomeSchema.extend({ fingerprint: z.string().optional() })),
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const group = await readBody(c, alertGroup);
@@ -36,10 +37,11 @@ export const alertmanagerRoute: Routes = (app, deps) => {
         },
         parsed.flatMap(({ data }) => data ?? []),
       );
-      const items: object[] = [];
+      const items: (Outcome & { fingerprint?: string })[] = [];
       const errors: FieldFault[] = [];
       for (const [at, result] of parsed.entries()) {
         const outcome = result.success ? outcomes.get(result.data) : invalid(faultsOf(result.error));
+        if (!outcome) throw new Error(`alert ${at} has no outcome`);
         if (outcome instanceof DomainError)
           for (const fault of outcome.details.errors ?? [
             { path: '', code: outcome.code, message: outcome.message },

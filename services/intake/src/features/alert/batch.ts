@@ -7,14 +7,15 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isWorkflowMissing } from '@perennial/use-cases/once-started';
 import { isOver } from '@perennial/use-cases/ticket/end-system-ticket';
 import { giveCommand } from '@perennial/use-cases/ticket/give-command';
+import { z } from 'zod';
 import type { IntakeDeps } from '../../deps.ts';
 
-export type Outcome = {
-  no?: string;
-  outcome: 'opened' | 'known' | 'folded' | 'ended' | 'over' | 'no-workflow' | 'unknown';
-  /** The ticket of the alert's last episode. */
-  previous?: string;
-};
+export const outcomeSchema = z.object({
+  no: z.string().optional(),
+  outcome: z.enum(['opened', 'known', 'folded', 'ended', 'over', 'no-workflow', 'unknown']),
+  previous: z.string().optional().describe("The ticket of the alert's last episode"),
+});
+export type Outcome = z.infer<typeof outcomeSchema>;
 
 export type Batch = {
   deps: IntakeDeps;

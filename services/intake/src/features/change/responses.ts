@@ -17,7 +17,7 @@ export const changeSchema = model('Change', {
       result: z.enum(['effective', 'not-effective']).optional(),
       note: z.string().optional(),
       by: z.string().optional(),
-      at: z.number().optional(),
+      at: instant.optional(),
     })
     .optional(),
   rollback: z
@@ -25,6 +25,8 @@ export const changeSchema = model('Change', {
     .optional(),
   openedAt: instant,
   updatedAt: instant,
+  executedAt: instant.optional(),
+  endedAt: instant.optional(),
   risk: z.enum(riskClasses),
   reason: z.string(),
   sites: z.array(z.string()),

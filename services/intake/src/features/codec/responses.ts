@@ -3,6 +3,6 @@ import { z } from 'zod';
 
 export const payloadsSchema = model('Payloads', {
   payloads: z.array(
-    z.object({ metadata: z.record(z.string(), z.string()).optional(), data: z.string().optional() }),
+    z.looseObject({ metadata: z.record(z.string(), z.string()).optional(), data: z.string().optional() }),
   ),
 });

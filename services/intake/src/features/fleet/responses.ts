@@ -1,13 +1,13 @@
 import { planStates, versionStates } from '@perennial/domain/fleet/rules';
 import { model } from '@perennial/service-kit/response';
 import { z } from 'zod';
-import { localizedTextSchema } from '../../http/schemas.ts';
+import { intervalSchema, localizedTextSchema } from '../../http/schemas.ts';
 
 export const siteWindowsSchema = model('SiteWindows', {
   site: z.string(),
   timeZone: z.string(),
-  windows: z.array(z.object({ endsWith: z.enum(['window', 'freeze']) })),
-  freezes: z.array(z.object({ name: localizedTextSchema.optional(), freeze: z.string() })),
+  windows: z.array(intervalSchema.extend({ endsWith: z.enum(['window', 'freeze']) })),
+  freezes: z.array(intervalSchema.extend({ name: localizedTextSchema.optional(), freeze: z.string() })),
 });
 
 export const fleetPlanEntrySchema = model('FleetPlanEntry', {

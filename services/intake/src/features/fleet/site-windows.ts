@@ -2,9 +2,9 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { DomainError } from '@perennial/domain/errors';
 import { frozenSpans } from '@perennial/domain/freeze/frozen';
-import type { Span } from '@perennial/domain/freeze/rules';
 import { openWindows } from '@perennial/domain/freeze/windows';
 import { readQuery } from '@perennial/service-kit/body';
+import { present } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { z } from 'zod';
@@ -35,19 +35,23 @@ export const siteWindowsRoute: Routes = (app, { store, now }) => {
       const schedule = await siteSchedule(store, c.var.scope, id);
       if (!schedule) throw new DomainError('notFound', `there is no site ${id}`);
       const { timeZone } = schedule.windows;
-      const iso = isoIn(timeZone);
-      const shown = <T extends Span>(span: T) => ({ ...span, from: iso(span.from), to: iso(span.to) });
       const to = from + days * dayMs;
       const names = new Map(schedule.freezes.map((freeze) => [freeze.id, freeze.name]));
-      return c.json({
-        site: id,
-        timeZone,
-        windows: openWindows(schedule, from, to).map(shown),
-        freezes: frozenSpans(schedule, from, to).map((span) => ({
-          ...shown(span),
-          name: names.get(span.freeze),
-        })),
-      });
+      return c.json(
+        present(
+          siteWindowsSchema,
+          {
+            site: id,
+            timeZone,
+            windows: openWindows(schedule, from, to),
+            freezes: frozenSpans(schedule, from, to).map((span) => ({
+              ...span,
+              name: names.get(span.freeze),
+            })),
+          },
+          isoIn(timeZone),
+        ),
+      );
     },
   });
 };

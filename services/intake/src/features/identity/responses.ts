@@ -68,5 +68,5 @@ export const signInSchema = model('SignIn', {
 export const totpSetupSchema = model('TotpSetup', {
   totpURI: z.string(),
   backupCodes: z.array(z.string()),
-  qr: z.string(),
+  qr: z.object({ size: z.number(), path: z.string() }).describe('A QR code as an SVG path'),
 });

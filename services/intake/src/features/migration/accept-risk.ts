@@ -5,7 +5,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { envelopeOf } from './command.ts';
 import { findRun, refusedBy, requireOpen, tag } from './find.ts';
 import { giveMigration } from './give.ts';
@@ -73,7 +73,7 @@ export const acceptRiskRoute: Routes = (app, deps) => {
         const head = { id, actor: scope.actor, receivedAt, requestId: scope.requestId };
         return giveMigration(deps, scope, record, envelopeOf('accept-risk', head, accepted));
       });
-      return c.json(presentRun(migrationSchema, runView(after, urls, scope)));
+      return c.json(toResponse(migrationSchema, runView(after, urls, scope)));
     },
   });
 };

@@ -18,7 +18,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { findRun, requireOpen, tag } from './find.ts';
 import { giveMigration } from './give.ts';
 import { keyed } from './keyed.ts';
@@ -88,7 +88,7 @@ const commandRoute =
             envelopeOf(name, { id, actor, receivedAt, requestId }, body),
           );
         });
-        return c.json(presentRun(migrationSchema, runView(after, urls, scope)));
+        return c.json(toResponse(migrationSchema, runView(after, urls, scope)));
       },
     });
   };

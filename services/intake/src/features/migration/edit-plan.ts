@@ -9,7 +9,7 @@ import { readReason } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { envelopeOf } from './command.ts';
 import { rehearsalHolds, relevantFaults, requireSameLoad } from './correction.ts';
 import { authorOf, findRun, refusedBy, requireOpen, tag } from './find.ts';
@@ -76,7 +76,7 @@ export const editPlanRoute: Routes = (app, deps) => {
         const head = { id, actor, receivedAt, requestId };
         return giveMigration(deps, scope, record, envelopeOf(name, head, edit));
       });
-      return c.json(presentRun(migrationSchema, runView(after, urls, scope)));
+      return c.json(toResponse(migrationSchema, runView(after, urls, scope)));
     },
   });
 };

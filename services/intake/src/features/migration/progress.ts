@@ -4,7 +4,7 @@ import { route } from '@perennial/service-kit/route';
 import { phaseCalendars } from '@perennial/store/calendar/of-phases';
 import type { Routes } from '../../deps.ts';
 import { answerLive } from '../../http/answer-live.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { findRun, tag } from './find.ts';
 import { migrationProgressSchema } from './responses/run.ts';
 
@@ -16,7 +16,7 @@ export const progressRoute: Routes = (app, { store, now, migrations }) => {
     heldUp: (await migrations?.holdUps(record)) ?? [],
   });
   const shown = async ({ heldUp, ...record }: Seen): Promise<unknown> =>
-    presentRun(
+    toResponse(
       migrationProgressSchema,
       progressOf(record, now(), await phaseCalendars(store, record), heldUp),
     );

@@ -6,8 +6,8 @@ import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
 import { storedPlanSchema } from '../../http/schemas.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { runEntitlements } from '../entitlement/view.ts';
 import { findRun, tag } from './find.ts';
 import { migrationDetailSchema, migrationSchema } from './responses/run.ts';
@@ -46,7 +46,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
         ...(cursor === undefined ? {} : { cursor }),
       });
       return c.json(
-        presentRun(page(migrationSchema), {
+        toResponse(page(migrationSchema), {
           items: items.map((record) => runView(record, urls, c.var.scope)),
           ...(nextCursor ? { nextCursor } : {}),
         }),
@@ -71,7 +71,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
       ]);
       const ruleCounts = latestRuleCounts(measured);
       return c.json(
-        presentRun(migrationDetailSchema, {
+        toResponse(migrationDetailSchema, {
           ...runView(record, urls, scope),
           tickets,
           heldUp,
@@ -92,7 +92,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
       const { tenant, planHash, planVersion } = await findRun(store, c.var.scope, c.req.param('no'));
       const stored = await store.migrations.plan(tenant, planHash);
       if (!stored) throw new Error(`the plan ${planHash} is not there`);
-      return c.json(presentRun(storedPlanSchema, { ...stored, version: planVersion }));
+      return c.json(toResponse(storedPlanSchema, { ...stored, version: planVersion }));
     },
   });
 };

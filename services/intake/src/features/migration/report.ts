@@ -5,7 +5,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { findRun, tag } from './find.ts';
 import { migrationReportSchema } from './responses/report.ts';
 import { runView } from './view.ts';
@@ -48,7 +48,7 @@ export const reportRoute: Routes = (app, { store, urls, now }) => {
         store.migrationReports.trail(scope, record.no),
       ]);
       return c.json(
-        presentRun(migrationReportSchema, {
+        toResponse(migrationReportSchema, {
           asOf: now(),
           run: runView(record, urls, scope),
           plan: plan && { hash: plan.hash, version: record.planVersion, plan: plan.plan, text: plan.text },

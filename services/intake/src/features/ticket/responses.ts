@@ -133,7 +133,7 @@ export const clockEntrySchema = model('ClockEntry', {
       kind: z.enum(['outside', 'weekly', 'holiday', 'annual-holiday', 'break']),
       nameZh: z.string().optional(),
       date: z.string().optional(),
-      until: instant.optional(),
+      until: z.string().optional(),
     })
     .optional(),
   from: z.string(),

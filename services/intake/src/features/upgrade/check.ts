@@ -3,7 +3,7 @@ import { divide } from '@perennial/domain/upgrade/waves/rules';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { componentsSince } from '../release/sbom.ts';
 import { tag } from './find.ts';
 import { inspectPlan, othersIn, readPlanBody } from './inspect.ts';
@@ -30,7 +30,7 @@ export const checkRoute: Routes = (app, deps) => {
       const release = await deps.store.releases.get(scope, given.plan.release);
       const components = release && (await componentsSince(deps.store, scope, release));
       return c.json(
-        presentRun(upgradeCheckSchema, {
+        toResponse(upgradeCheckSchema, {
           ...{ planHash: given.hash, findings },
           waves,
           ...(components ? { components } : {}),

@@ -7,7 +7,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { keyed } from '../migration/keyed.ts';
 import { findUpgrade, refusedBy, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
@@ -65,7 +65,7 @@ const commandRoute =
           await takeBack(deps, record, upgraded, command);
           return findUpgrade(store, scope, record.no);
         });
-        return c.json(presentRun(upgradeSchema, upgradeView(after, urls)));
+        return c.json(toResponse(upgradeSchema, upgradeView(after, urls)));
       },
     });
   };

@@ -6,7 +6,7 @@ import { route } from '@perennial/service-kit/route';
 import { phaseCalendars } from '@perennial/store/calendar/of-phases';
 import type { Routes } from '../../deps.ts';
 import { answerLive } from '../../http/answer-live.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { findUpgrade, tag } from './find.ts';
 import { upgradeProgressSchema } from './responses.ts';
 
@@ -39,7 +39,7 @@ export const progressRoute: Routes = (app, { store, now, upgrades }) => {
           return next && withSites(scope, next);
         },
         shown: async (seen) =>
-          presentRun(
+          toResponse(
             upgradeProgressSchema,
             upgradeProgress(seen.record, seen.sites, now(), await phaseCalendars(store, seen.record)),
           ),

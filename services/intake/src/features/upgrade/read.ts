@@ -4,8 +4,8 @@ import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
 import { storedPlanSchema } from '../../http/schemas.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { runEntitlements } from '../entitlement/view.ts';
 import { findUpgrade, tag } from './find.ts';
 import { upgradeDetailSchema, upgradeSchema } from './responses.ts';
@@ -48,7 +48,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
         ...(cursor === undefined ? {} : { cursor }),
       });
       return c.json(
-        presentRun(page(upgradeSchema), {
+        toResponse(page(upgradeSchema), {
           items: items.map((record) => upgradeView(record, urls)),
           ...(nextCursor ? { nextCursor } : {}),
         }),
@@ -68,7 +68,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
       const found = await store.upgrades.warnings(record);
       const warnings = found.find(({ planHash }) => planHash === record.planHash);
       return c.json(
-        presentRun(upgradeDetailSchema, {
+        toResponse(upgradeDetailSchema, {
           ...upgradeView(record, urls),
           entitlements: await runEntitlements(store, c.var.scope, record.no),
           ...(warnings ? { warnings } : {}),
@@ -87,7 +87,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
       const { tenant, planHash, planVersion } = await findUpgrade(store, c.var.scope, c.req.param('no'));
       const stored = await store.upgrades.plan(tenant, planHash);
       if (!stored) throw new Error(`the plan ${planHash} is not there`);
-      return c.json(presentRun(storedPlanSchema, { ...stored, version: planVersion }));
+      return c.json(toResponse(storedPlanSchema, { ...stored, version: planVersion }));
     },
   });
 };

@@ -10,7 +10,7 @@ import { knownHours } from '@perennial/store/contract/known-hours';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { authorOf } from '../migration/find.ts';
 import { keyed } from '../migration/keyed.ts';
 import { findUpgrade, refusedBy, tag } from './find.ts';
@@ -66,7 +66,7 @@ export const replanRoute: Routes = (app, deps) => {
         const { actor, requestId } = scope;
         return giveUpgrade(deps, scope, record, envelopeOf(name, { id, actor, receivedAt, requestId }, edit));
       });
-      return c.json(presentRun(upgradeSchema, upgradeView(after, urls)));
+      return c.json(toResponse(upgradeSchema, upgradeView(after, urls)));
     },
   });
 };

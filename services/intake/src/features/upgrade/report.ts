@@ -2,7 +2,7 @@ import { upgradeReport } from '@perennial/domain/upgrade/report/report';
 import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { findUpgrade, tag } from './find.ts';
 import { upgradeReportSchema } from './responses.ts';
 
@@ -29,7 +29,7 @@ export const reportRoute: Routes = (app, { store }) => {
         signed.flatMap((one) => one ?? []),
         warnings,
       );
-      return c.json(presentRun(upgradeReportSchema, report));
+      return c.json(toResponse(upgradeReportSchema, report));
     },
   });
 };

@@ -15,7 +15,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { keyed } from '../migration/keyed.ts';
 import { findSite, findUpgrade, tag, upgradeDeps } from './find.ts';
 import { refuseNewerAt } from './newest.ts';
@@ -70,7 +70,7 @@ const siteCommandRoute =
           ),
         );
         return c.json(
-          presentRun(siteUpgradeSchema, siteView(await findSite(store, scope, run.no, record.site), urls)),
+          toResponse(siteUpgradeSchema, siteView(await findSite(store, scope, run.no, record.site), urls)),
         );
       },
     });

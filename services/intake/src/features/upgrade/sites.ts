@@ -5,7 +5,7 @@ import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { presentRun } from '../../http/present-run.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { findSite, findUpgrade, tag } from './find.ts';
 import { siteUpgradeDetailSchema, siteUpgradeSchema } from './responses.ts';
 import { siteView } from './view.ts';
@@ -37,7 +37,7 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
         ...(cursor === undefined ? {} : { cursor }),
       });
       return c.json(
-        presentRun(page(siteUpgradeSchema), {
+        toResponse(page(siteUpgradeSchema), {
           items: items.map((record) => siteView(record, urls)),
           ...(nextCursor ? { nextCursor } : {}),
         }),
@@ -54,7 +54,7 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
     handle: async (c) => {
       const record = await findSite(store, c.var.scope, c.req.param('no'), c.req.param('site'));
       const evidence = await store.siteUpgrades.evidence(record);
-      return c.json(presentRun(siteUpgradeDetailSchema, { ...siteView(record, urls), evidence }));
+      return c.json(toResponse(siteUpgradeDetailSchema, { ...siteView(record, urls), evidence }));
     },
   });
 };

@@ -31,6 +31,12 @@ export const databaseColumnSchema = model('DatabaseColumn', {
   numbered: z.boolean().optional(),
 });
 
+const foreignKeySchema = z.object({
+  columns: z.array(z.string()),
+  table: z.string(),
+  references: z.array(z.string()),
+});
+
 export const databaseTableSchema = model('DatabaseTable', {
   name: z.string(),
   view: z.literal(true).optional(),
@@ -38,9 +44,7 @@ export const databaseTableSchema = model('DatabaseTable', {
   primaryKey: z.array(z.string()),
   uniques: z.array(z.array(z.string())),
   deferrable: z.array(z.array(z.string())).optional(),
-  foreignKeys: z.array(
-    z.object({ columns: z.array(z.string()), table: z.string(), references: z.array(z.string()) }),
-  ),
+  foreignKeys: z.array(foreignKeySchema),
   children: z.array(z.string()).optional(),
   rewrites: z.array(z.string()).optional(),
   lateTriggers: z.array(z.string()).optional(),
@@ -125,6 +129,7 @@ export const migrationCheckSchema = model('MigrationCheck', {
     tables: z.array(tableSummarySchema),
     waves: z.array(z.array(z.string())),
     cycle: z.array(z.string()).optional(),
+    suspended: z.array(foreignKeySchema.extend({ of: z.string() })).optional(),
     totalMs: z.number(),
     unknown: z.array(z.string()),
     downtime: z

@@ -1,0 +1,7 @@
+import { isoIn } from '@perennial/domain/calendar/iso';
+import { present } from '@perennial/service-kit/response';
+
+export const chinaTime = isoIn('Asia/Shanghai');
+
+/** `present` with the offset +08:00, for records that have no time zone of their own. */
+export const toResponse: typeof present = (schema, record) => present(schema, record, chinaTime);
