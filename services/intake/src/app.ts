@@ -28,29 +28,14 @@ import { docsRoutes } from './features/docs/routes.ts';
 import { entitlementRoutes } from './features/entitlement/routes.ts';
 import { fleetRoutes } from './features/fleet/routes.ts';
 import { siteWindowsRoute } from './features/fleet/site-windows.ts';
-import { acceptLinkRoute } from './features/identity/routes/accept-link.ts';
 import type { AuthRoutes } from './features/identity/routes/auth-routes.ts';
-import { meRoute } from './features/identity/routes/me.ts';
-import { oidcRoutes } from './features/identity/routes/oidc.ts';
-import { oidcExchangeRoute } from './features/identity/routes/oidc-exchange.ts';
-import { passkeyRegisterRoutes } from './features/identity/routes/passkey-register.ts';
-import { passkeySignInRoutes } from './features/identity/routes/passkey-sign-in.ts';
-import { passkeyRoutes } from './features/identity/routes/passkeys.ts';
-import { identityProviderRoutes } from './features/identity/routes/providers.ts';
-import { sessionRoutes } from './features/identity/routes/sessions.ts';
-import { signInRoute } from './features/identity/routes/sign-in.ts';
-import { signOutRoute } from './features/identity/routes/sign-out.ts';
-import { twoFactorRoutes } from './features/identity/routes/two-factor.ts';
+import { identityRoutes, signInRoutes } from './features/identity/routes.ts';
 import { improvementRoutes } from './features/improvement/routes.ts';
 import { noticingBadKeys } from './features/key/refused-key.ts';
 import { keyRoutes } from './features/key/routes.ts';
 import { migrationRoutes } from './features/migration/routes.ts';
 import { oversightRoutes } from './features/oversight/routes.ts';
-import { eraseRoutes } from './features/people/erase.ts';
-import { peopleRoutes } from './features/people/invite.ts';
-import { resetRoutes } from './features/people/reset.ts';
-import { peopleRoleRoutes } from './features/people/roles.ts';
-import { trainingRoutes } from './features/people/training.ts';
+import { accountRoutes, personRoutes } from './features/people/routes.ts';
 import { registerRoutes } from './features/register/routes.ts';
 import { regulationRoutes } from './features/regulation/routes.ts';
 import { releaseRoutes } from './features/release/routes.ts';
@@ -60,41 +45,16 @@ import { dataKeyRoutes } from './features/secret/data-keys.ts';
 import { secretRoutes } from './features/secret/routes.ts';
 import { securityEventRoutes } from './features/security-event/routes.ts';
 import { systemRoute } from './features/system/routes.ts';
-import { clocksRoute } from './features/ticket/clocks.ts';
-import { commandRoutes } from './features/ticket/command.ts';
-import { explainRoute } from './features/ticket/explain.ts';
-import { listRoute } from './features/ticket/list.ts';
-import { openRoute } from './features/ticket/open.ts';
-import { showRoute } from './features/ticket/show.ts';
-import { timelineRoute } from './features/ticket/timeline.ts';
+import { ticketRoutes } from './features/ticket/routes.ts';
 import { upgradeRoutes } from './features/upgrade/routes.ts';
 import { webhookSecretRoutes } from './features/webhook/routes.ts';
 import { pageRoutes } from './pages/routes.ts';
 import { addOutboxMetrics } from './relay/metrics.ts';
 
-const authRoutes: AuthRoutes[] = [
-  acceptLinkRoute,
-  peopleRoutes,
-  resetRoutes,
-  signInRoute,
-  twoFactorRoutes,
-  signOutRoute,
-  oidcRoutes,
-  oidcExchangeRoute,
-  passkeySignInRoutes,
-  passkeyRegisterRoutes,
-  passkeyRoutes,
-  pageRoutes,
-];
+const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, pageRoutes];
 
 const routes: Routes[] = [
-  openRoute,
-  listRoute,
-  showRoute,
-  timelineRoute,
-  clocksRoute,
-  explainRoute,
-  commandRoutes,
+  ...ticketRoutes,
   attachmentRoutes,
   registerRoutes,
   webhookSecretRoutes,
@@ -122,17 +82,13 @@ const routes: Routes[] = [
   secretRoutes,
   dataKeyRoutes,
   codecRoutes,
-  sessionRoutes,
-  meRoute,
+  ...identityRoutes,
   auditEventsRoute,
   auditExportRoute,
   auditRestoredRoute,
-  peopleRoleRoutes,
-  eraseRoutes,
+  ...personRoutes,
   systemRoute,
-  trainingRoutes,
   auditGrantRoutes,
-  identityProviderRoutes,
   alertmanagerRoute,
   docsRoutes,
 ];

@@ -100,5 +100,5 @@ test('what the service answers to those who may, and what it is open with', () =
     'POST /v1/deliveries/:id/replay',
   ]);
   const open = declaredIn(app).filter(({ permission }) => typeof permission !== 'string');
-  expect(open.map(({ path }) => path)).toEqual(['/healthz', '/readyz', '/metrics']);
+  expect(open.map(({ path }) => path)).toEqual(['/healthz', '/readyz', '/metrics', '/openapi.json']);
 });

@@ -1,6 +1,6 @@
 import type { Context } from 'hono';
 import { streamSSE } from 'hono/streaming';
-import { runChanges, type Watchable } from '../features/migration/changes.ts';
+import { runChanges, type Watchable } from './run-changes.ts';
 
 /** Below the idle limits of usual proxies. */
 const heartbeatMs = 15_000;

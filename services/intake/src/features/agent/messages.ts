@@ -88,12 +88,12 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
     method: 'post',
     path: '/agents/:tenant/:id/messages',
     permission: { public: 'each message is signed by the agent it comes from' },
-    summary: 'An agent tells how its tasks went, and asks for others',
+    summary: 'Report task results and fetch new tasks (site agents)',
     tag,
     body: agentMessage,
     statuses: {
       200: 'Tasks, signed by the vendor',
-      401: 'Unsigned, stale, replayed or revoked; it is on record',
+      401: 'The message is unsigned, stale or replayed, or the agent was revoked. A security event is recorded',
     },
     response: agentReply,
     handle: async (c) => {

@@ -12,7 +12,7 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
     method: 'get',
     path: '/v1/agents',
     permission: 'site-agent.manage',
-    summary: 'Agents at sites nobody reaches from outside, and when each was last heard of',
+    summary: 'List site agents and when each was last seen',
     tag,
     response: list(agentSchema),
     handle: async (c) => {
@@ -24,10 +24,11 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
     method: 'post',
     path: '/v1/agents',
     permission: 'site-agent.manage',
-    summary: 'Register the agent of a site; `config` is what it is started with, and shown this once',
+    summary: 'Register a site agent',
+    description: '`config` is the agent’s configuration. It is returned only once.',
     tag,
     body: registerAgentBody,
-    statuses: { 201: 'The agent and its configuration', 409: 'The id is taken' },
+    statuses: { 201: 'The agent and its configuration', 409: 'The id is in use' },
     response: registeredAgentSchema,
     handle: async (c) => {
       const { scope } = c.var;

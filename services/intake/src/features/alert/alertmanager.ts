@@ -18,8 +18,8 @@ export const alertmanagerRoute: Routes = (app, deps) => {
     method: 'post',
     path: alertPath,
     permission: 'hook.alert',
-    summary:
-      'Webhook for Alertmanager and Grafana; the labels `site`, `module` and `severity` place the ticket',
+    summary: 'Receive alerts from Alertmanager or Grafana',
+    description: 'The labels `site`, `module` and `severity` route the ticket.',
     tag: 'Hooks',
     body: alertGroup,
     response: list(outcomeSchema.extend({ fingerprint: z.string().optional() })),

@@ -15,8 +15,9 @@ export const beginExecutionRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/approvals/:no/begin-execution',
     permission: 'approval.execute',
-    summary:
-      'The caller carries out what is approved, being neither its author nor among those who signed; from then on nothing is taken back',
+    summary: 'Begin executing what was approved',
+    description:
+      'The caller must be neither the author nor a signer. Signatures cannot be revoked afterwards.',
     tag,
     body: beginExecutionBody,
     keyed: true,

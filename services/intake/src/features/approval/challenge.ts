@@ -20,12 +20,13 @@ export const challengeRoute: Routes = (app, { store, now, identity }) => {
     method: 'post',
     path: '/v1/approvals/:no/challenge',
     permission: 'approval.sign',
-    summary: 'What would be signed, its statement and a challenge that can be answered once within 120 s',
+    summary: 'Get a signing challenge',
+    description: 'Returns the manifest and statement to sign. The challenge is valid once, for 120 s.',
     tag,
     body: challengeBody,
     statuses: {
-      200: 'Manifest, statement, hash, challenge, expiresAt; `passkey` where one is to answer: the bytes of the hash are its WebAuthn challenge',
-      409: 'The approval would not take it',
+      200: 'The challenge. With `passkey`, the bytes of `hash` are the WebAuthn challenge',
+      409: 'The approval would refuse this signature',
     },
     response: challengeSchema,
     handle: async (c) => {

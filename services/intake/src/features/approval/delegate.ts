@@ -16,8 +16,8 @@ export const delegateRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/approvals/:no/delegate',
     permission: 'approval.sign',
-    summary:
-      'Hand a seat of this approval on to another person for a time; they sign on behalf, and cannot hand it on',
+    summary: 'Delegate a signing role for a period',
+    description: 'The delegate signs on the caller’s behalf and cannot delegate further.',
     tag,
     body: delegateBody,
     keyed: true,

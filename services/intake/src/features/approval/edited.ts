@@ -14,8 +14,8 @@ export const editedRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/approvals/:no/edited',
     permission: 'approval.request',
-    summary:
-      'The record has a new version, says its author: what was signed is void, and whoever signed is told',
+    summary: 'Report a new version of the record',
+    description: 'Only the author may. Existing signatures become void and their signers are notified.',
     tag,
     body: editedBody,
     reason: 'always',

@@ -14,8 +14,9 @@ export const readRoutes: Routes = (app, { store, now, urls }) => {
     method: 'get',
     path: '/v1/approvals',
     permission: 'approval.read',
-    summary:
-      'Approvals, oldest first; `waitingFor=me` leaves those the caller could sign now, so a page may hold fewer than `limit`',
+    summary: 'List approvals, oldest first',
+    description:
+      '`waitingFor=me` keeps those that the caller can sign now, so a page may have fewer than `limit` items.',
     tag,
     query: approvalsQuery,
     response: page(approvalSchema),
@@ -42,7 +43,7 @@ export const readRoutes: Routes = (app, { store, now, urls }) => {
     method: 'get',
     path: '/v1/approvals/:no',
     permission: 'approval.read',
-    summary: 'One approval: who has signed, who is missing',
+    summary: 'Get an approval with its given and missing signatures',
     tag,
     response: approvalSchema,
     handle: async (c) => {

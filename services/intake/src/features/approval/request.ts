@@ -29,11 +29,12 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
     method: 'post',
     path: '/v1/approvals',
     permission: 'approval.request',
-    summary: 'Ask for an approval of a version of a record by a named policy; whoever asks is its author',
+    summary: 'Request approval of a record version',
+    description: 'The policy is given by name. The caller becomes the author.',
     tag,
     body: requestBody,
     keyed: true,
-    statuses: { 201: 'The approval', 409: 'One of this subject and gate is under way' },
+    statuses: { 201: 'The approval', 409: 'An approval for this subject and gate is already open' },
     response: approvalSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

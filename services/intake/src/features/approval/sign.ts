@@ -123,8 +123,8 @@ const signRoute =
       body: signBody,
       statuses: {
         200: 'The approval',
-        202: 'Signed; the workflow takes it up as soon as it answers',
-        403: 'The signer is not proven',
+        202: 'Signed. The workflow applies the signature when it is available again',
+        403: 'Re-authentication failed',
         409: 'Refused; `errors` names the rule',
       },
       response: signedApprovalSchema,
@@ -161,8 +161,8 @@ const signRoute =
   };
 
 export const signRoutes: Routes = (app, deps) => {
-  signRoute('sign', 'Sign or reject: the challenge with password and code, or with a passkey')(app, deps);
-  signRoute('break-glass', 'Approve alone in an emergency; needs a reason and a review within 24 h')(
+  signRoute('sign', 'Sign or reject, with a password and one-time code or with a passkey')(app, deps);
+  signRoute('break-glass', 'Approve alone in an emergency. Needs a reason, and a review within 24 h')(
     app,
     deps,
   );

@@ -8,7 +8,7 @@ import { fileTypeFromBuffer } from 'file-type';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { findTicket } from '../ticket/find.ts';
+import { findTicket } from '../ticket/index.ts';
 import { attachmentSchema } from './responses.ts';
 
 export const attachmentBytes = 25 * 1024 * 1024;
@@ -54,13 +54,14 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/attachments',
     permission: 'attachment.write',
-    summary:
-      'Store a file (25 MB at most) by its SHA-256; name the hash when opening a ticket. Customers name what they stored themselves',
+    summary: 'Upload an attachment',
+    description:
+      'At most 25 MB. Refer to it by its SHA-256 hash when opening a ticket. Customers can refer only to their own uploads.',
     tag,
     query,
     body: z.string().meta({ format: 'binary' }),
     bodyType: 'application/octet-stream',
-    statuses: { 201: 'Its hash, size and type' },
+    statuses: { 201: 'The hash, size and media type' },
     response: attachmentSchema,
     handle: async (c) => {
       const { name } = readQuery(c, query);
@@ -97,7 +98,8 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/attachments/:sha256',
     permission: 'attachment.read',
-    summary: 'The file; customers read it through its ticket',
+    summary: 'Download an attachment',
+    description: 'Customers download through the ticket.',
     tag,
     response: '*/*',
     handle: async (c) => {
@@ -112,7 +114,7 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/tickets/:no/attachments/:sha256',
     permission: 'attachment.read',
-    summary: 'A file of a ticket',
+    summary: 'Download a ticket’s attachment',
     tag,
     response: '*/*',
     handle: async (c) => {

@@ -13,10 +13,10 @@ const instant = z.iso
 const question = z
   .strictObject({
     stream: z.string().max(200).optional().describe('One record, such as `ticket/T-1001`'),
-    actor: z.string().max(200).optional().describe('Id of who caused the event'),
+    actor: z.string().max(200).optional().describe('The actor’s id'),
     action: z.string().max(200).optional().describe('Such as `ticket.acknowledged`'),
-    from: instant.optional().describe('Events of this instant or later'),
-    to: instant.optional().describe('Events before this instant'),
+    from: instant.optional().describe('Events at or after this time'),
+    to: instant.optional().describe('Events before this time'),
     limit: z.coerce.number().int().min(1).max(500).default(100),
     cursor: z.string().max(200).optional(),
   })
@@ -30,11 +30,12 @@ export const auditEventsRoute: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/audit/events',
     permission: 'audit.read',
-    summary:
-      'Sealed audit events in the order of the log, each with its leaf and its hash; `values` are the texts behind its commitments, what is not there was erased',
+    summary: 'List sealed audit events in log order',
+    description:
+      'Each has its leaf index and hash. `values` holds the texts behind its commitments, except erased ones.',
     tag: 'Audit trail',
     query: question,
-    statuses: { 200: 'A page; `nextCursor` where there is more' },
+    statuses: { 200: 'A page of events' },
     response: page(sealedEventSchema),
     handle: async (c) => {
       const { scope } = c.var;

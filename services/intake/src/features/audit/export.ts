@@ -23,7 +23,9 @@ const question = z.strictObject({
     .describe('A year, quarter or month, such as 2026-Q3'),
   customer: registerId
     .optional()
-    .describe('Only this customer’s events; a customer’s owner gets its own without asking'),
+    .describe(
+      'Only this customer’s events. A customer owner always gets only those of their own organisation',
+    ),
 });
 
 /** Whose events: a customer's owner reads its own only, and another's name is nobody's business. */
@@ -55,10 +57,11 @@ export const auditExportRoute: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/audit/export',
     permission: 'audit.export',
-    summary: 'A bundle that proves by itself which events there were: a .tar.gz with its own verifier',
+    summary: 'Export an audit bundle',
+    description: 'A .tar.gz that includes its own verifier.',
     tag: 'Audit trail',
     query: question,
-    statuses: { 200: 'application/gzip', 404: 'Nothing has been sealed yet', 503: 'Nothing is sealed here' },
+    statuses: { 200: 'The bundle', 404: 'Nothing has been sealed yet', 503: 'Sealing is not configured' },
     response: 'application/gzip',
     handle: async (c) => {
       const { scope } = c.var;

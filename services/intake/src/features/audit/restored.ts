@@ -17,7 +17,7 @@ const body = z.strictObject({
     .max(2_000)
     .optional()
     .describe(
-      'The newest signed checkpoint that is known outside the store, as text or as one line of base64: from a digest, a report or a bundle; by default the one intake kept',
+      'The newest signed checkpoint kept outside the store (from a digest, report or bundle), as text or one line of base64. Default: the one that intake kept',
     ),
 });
 
@@ -49,15 +49,16 @@ export const auditRestoredRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/audit/restored',
     permission: 'audit.restore',
-    summary:
-      'The store was restored from an older backup: writes into the audit log which places of it were lost, proven by a checkpoint kept outside, and sealing goes on',
+    summary: 'Record a restore from an older backup',
+    description:
+      'Writes the range of lost events to the audit log, proven by a checkpoint kept outside the store. Sealing then resumes.',
     tag,
     body,
     reason: 'always',
     statuses: {
-      201: 'What was lost: places `from` to before `to`, between two instants',
-      409: 'Nothing is lost, or its loss is named already',
-      503: 'Nothing is sealed here',
+      201: 'The lost range: from leaf `from` up to, but not including, `to`',
+      409: 'No events were lost, or the loss is already recorded',
+      503: 'Sealing is not configured',
     },
     response: recordedRestoreSchema,
     handle: async (c) => {

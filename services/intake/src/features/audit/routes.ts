@@ -15,12 +15,12 @@ const question = z.strictObject({
     .string()
     .max(200)
     .optional()
-    .describe('One record, such as `ticket/T-1001`; without it the whole sealed log'),
+    .describe('One record, such as `ticket/T-1001`. Default: the whole sealed log'),
   checkpoint: z
     .string()
     .max(2_000)
     .optional()
-    .describe('A signed checkpoint kept from before: the log has to continue it'),
+    .describe('An earlier signed checkpoint that the log must be consistent with'),
 });
 
 /** @throws DomainError where nothing is sealed. */
@@ -56,9 +56,10 @@ export const auditRoutes: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/audit/checkpoint',
     permission: 'audit.read',
-    summary: 'The newest signed checkpoint of the audit log, as a C2SP note; keep it to hold us to it',
+    summary: 'Get the newest signed audit checkpoint',
+    description: 'A C2SP note. Keep it to verify later that the log was only appended to.',
     tag,
-    statuses: { 200: 'text/plain', 404: 'Nothing has been sealed yet' },
+    statuses: { 200: 'The checkpoint', 404: 'Nothing has been sealed yet' },
     response: 'text/plain',
     handle: async (c) => {
       const { scope } = c.var;
@@ -71,10 +72,11 @@ export const auditRoutes: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/audit/verify',
     permission: 'audit.read',
-    summary: 'Recompute one record’s chain, or the whole log; `bad` names the first event that does not fit',
+    summary: 'Verify one record’s hash chain, or the whole log',
+    description: '`bad` names the first event that fails.',
     tag,
     query: question,
-    statuses: { 200: 'What was found, good or bad', 503: 'Nothing is sealed here' },
+    statuses: { 200: 'The result, whether it passed or failed', 503: 'Sealing is not configured' },
     response: auditVerificationSchema,
     handle: async (c) => {
       const { scope } = c.var;

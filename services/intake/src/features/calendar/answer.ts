@@ -2,7 +2,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { reasonQuery } from '@perennial/service-kit/reason';
 import type { AppliedCalendar, CalendarPlan } from '@perennial/use-cases/calendar/amend-calendar';
 import { z } from 'zod';
-import { impactView } from '../run/view.ts';
+import { impactView } from '../run/index.ts';
 
 export const changeQuery = {
   dryRun: z.stringbool().default(false),

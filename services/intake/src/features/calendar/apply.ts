@@ -30,13 +30,14 @@ export const applyCalendarRoute: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/calendars',
     permission: 'calendar.write',
-    summary:
-      'Apply a calendar from JSON or YAML: a new version where anything differs; contracts that follow it and their open tickets move with it. dryRun=true only shows what would change.',
+    summary: 'Apply a calendar (JSON or YAML)',
+    description:
+      'Creates a version if anything differs, and recalculates the open tickets of the contracts that use it. `dryRun=true` only shows the changes.',
     tag: 'Calendars',
     body: calendarFile,
     query,
     reason: 'if changed',
-    statuses: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    statuses: { 201: 'A new version', 200: 'No changes, or a dry run' },
     response: calendarResultSchema,
     handle: async (c) => {
       const { scope, receivedAt: now } = c.var;

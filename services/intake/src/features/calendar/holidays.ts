@@ -55,14 +55,15 @@ export const importHolidaysRoute: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/calendars/:id/holidays',
     permission: 'calendar.write',
-    summary:
-      "Import a year's holidays from CSV, Excel, JSON or iCalendar. Responds as POST /v1/calendars does, and lists what was `ignored`.",
+    summary: 'Import a year’s holidays',
+    description:
+      'From CSV, Excel, JSON or iCalendar. Responds like POST /v1/calendars, and lists `ignored` entries.',
     tag: 'Calendars',
     body: z.string(),
     bodyType: 'text/csv',
     query,
     reason: 'if changed',
-    statuses: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    statuses: { 201: 'A new version', 200: 'No changes, or a dry run' },
     response: holidayResultSchema,
     handle: async (c) => {
       const { scope, receivedAt: now } = c.var;

@@ -3,8 +3,8 @@ import { calendarVersions } from '@perennial/use-cases/sla/pinning';
 import { repin } from '@perennial/use-cases/sla/repin';
 import { targetsOf } from '@perennial/use-cases/sla/targets';
 import type { Routes } from '../../deps.ts';
-import { impactSchema } from '../contract/responses.ts';
-import { impactView, runView } from '../run/view.ts';
+import { impactSchema } from '../contract/index.ts';
+import { impactView, runView } from '../run/index.ts';
 import { findCalendar } from './find.ts';
 
 export const calendarImpactRoute: Routes = (app, { store, now }) => {
@@ -12,8 +12,9 @@ export const calendarImpactRoute: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/calendars/:id/impact',
     permission: 'calendar.read',
-    summary:
-      'What the last change did to open tickets, soonest due first; without one, what moving all contracts to the newest version would do',
+    summary: 'Get the effect of a calendar change on open tickets',
+    description:
+      'Earliest deadline first. If there was no change yet, shows the effect of moving all contracts to the newest version.',
     tag: 'Calendars',
     response: impactSchema,
     handle: async (c) => {

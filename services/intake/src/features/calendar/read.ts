@@ -22,7 +22,8 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/calendars',
     permission: 'calendar.read',
-    summary: 'Business calendars, newest version of each, and when their holiday data ends',
+    summary: 'List business calendars',
+    description: 'The newest version of each, and when its holiday data ends.',
     tag,
     response: list(calendarSchema),
     handle: async (c) => {
@@ -38,7 +39,7 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/calendars/:id',
     permission: 'calendar.read',
-    summary: 'One calendar with its hours and dates: the newest version, or the one asked for',
+    summary: 'Get a calendar with its hours and dates',
     tag,
     query: showQuery,
     response: calendarDetailSchema,
@@ -52,10 +53,11 @@ export const readCalendarRoutes: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/calendars/:id/ics',
     permission: 'calendar.read',
-    summary: 'Closed and special dates of a year as iCalendar; without a year, of this one',
+    summary: 'Export a year’s holidays and special dates as iCalendar',
+    description: 'Default: the current year.',
     tag,
     query: icsQuery,
-    statuses: { 200: 'text/calendar' },
+    statuses: { 200: 'The iCalendar file' },
     response: 'text/calendar',
     handle: async (c) => {
       const { scope } = c.var;

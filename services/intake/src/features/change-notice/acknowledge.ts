@@ -11,8 +11,8 @@ export const acknowledgeNoticeRoute: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/change-notices/:no/acknowledge',
     permission: 'notice.acknowledge',
-    summary:
-      'The customer knows of it: said by its own people, or by ours for it; the first answer stays as it is',
+    summary: 'Acknowledge a change notice',
+    description: 'By the customer, or by the vendor on its behalf. Only the first acknowledgement is stored.',
     tag,
     body: acknowledgeBody,
     statuses: { 200: 'The notice' },

@@ -20,8 +20,7 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/change-notices',
     permission: 'change.read',
-    summary:
-      'What customers were told of changes to come, newest first: since when, and who has acknowledged it',
+    summary: 'List change notices, newest first',
     tag,
     query,
     response: page(changeNoticeSchema),
@@ -40,7 +39,8 @@ export const readNoticeRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/change-notices/:no',
     permission: 'change.read',
-    summary: 'One notice: of what, by when it has to be acknowledged, and when the change may begin',
+    summary: 'Get a change notice',
+    description: 'Includes the acknowledgement deadline and the earliest start of the change.',
     tag,
     response: changeNoticeSchema,
     handle: async (c) => {

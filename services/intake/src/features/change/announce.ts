@@ -9,8 +9,7 @@ import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { giveNotice } from '@perennial/store/change-notice/give';
 import type { Routes } from '../../deps.ts';
-import { changeNoticeSchema } from '../change-notice/responses.ts';
-import { noticeView } from '../change-notice/view.ts';
+import { changeNoticeSchema, noticeView } from '../change-notice/index.ts';
 import { findOwnChange, tag } from './find.ts';
 
 export const announceChangeRoute: Routes = (app, { store }) => {
@@ -18,11 +17,12 @@ export const announceChangeRoute: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/changes/:no/announce',
     permission: 'change.write',
-    summary:
-      'Tell the customer of it, as long ahead as the contract says; from then on it cannot begin earlier. Repeating it tells nobody twice',
+    summary: 'Announce a change to the customer',
+    description:
+      'Starts the contract’s notice period, before whose end the change cannot begin. Repeating the request notifies nobody twice.',
     tag,
     body: announceBody,
-    statuses: { 200: 'The notices that were given', 409: 'It was begun, or given up' },
+    statuses: { 200: 'The notices', 409: 'The change has begun or was withdrawn' },
     response: list(changeNoticeSchema),
     handle: async (c) => {
       const { scope, receivedAt: now } = c.var;

@@ -8,7 +8,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { Routes } from '../../deps.ts';
-import { requirePerson } from '../approval/find.ts';
+import { requirePerson } from '../approval/index.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
 import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
@@ -18,11 +18,14 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
     method: 'post',
     path: '/v1/changes/:no/approve',
     permission: 'change.write',
-    summary:
-      'Ask for the signatures its risk class wants; repeating it while they are awaited changes nothing',
+    summary: 'Request the approval that the change’s risk class needs',
+    description: 'Repeating the request while the approval is pending changes nothing.',
     tag,
     body: changeStepBodies.approve,
-    statuses: { 200: 'The change; `approval` is what is signed', 409: 'Not possible now' },
+    statuses: {
+      200: 'The change. `approval` is the approval’s number',
+      409: 'Not allowed in the current state',
+    },
     response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

@@ -5,8 +5,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { giveApproval } from '../approval/command.ts';
-import { findApproval, requirePerson } from '../approval/find.ts';
+import { findApproval, giveApproval, requirePerson } from '../approval/index.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
 import { requireNoticeOf } from './notice.ts';
 import { changeSchema } from './responses.ts';
@@ -18,13 +17,14 @@ export const executeChangeRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/changes/:no/execute',
     permission: 'change.write',
-    summary: 'The caller carries the change out, being neither its author nor among those who signed',
+    summary: 'Execute a change',
+    description: 'The caller must be neither the author nor a signer.',
     tag,
     body: changeStepBodies.execute,
     keyed: true,
     statuses: {
       200: 'The change',
-      409: 'Not approved, four eyes are two, or its notice period has not ended',
+      409: 'The change is not approved, the caller wrote or signed it, or its notice period has not ended',
     },
     response: changeSchema,
     handle: async (c) => {

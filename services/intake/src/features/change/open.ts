@@ -3,7 +3,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { requirePerson } from '../approval/find.ts';
+import { requirePerson } from '../approval/index.ts';
 import { customerOf } from './check.ts';
 import { enterChange } from './enter.ts';
 import { tag } from './find.ts';
@@ -15,12 +15,13 @@ export const openChangeRoute: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/changes',
     permission: 'change.write',
-    summary:
-      'Enter a change of configuration, an interface or data, before it is made; whoever does is its author',
+    summary: 'Open a change request',
+    description:
+      'For a planned change of configuration, an interface or data. The caller becomes the author.',
     tag,
     body: changeBody,
     keyed: true,
-    statuses: { 201: 'The change; `next` says what can be done with it' },
+    statuses: { 201: 'The change. `next` lists the available steps' },
     response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

@@ -7,7 +7,7 @@ import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
-import { requirePerson } from '../approval/find.ts';
+import { requirePerson } from '../approval/index.ts';
 import { customerOf } from './check.ts';
 import { enterChange } from './enter.ts';
 import { findOwnChange, tag } from './find.ts';
@@ -19,12 +19,12 @@ export const repeatChangeRoute: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/changes/:no/repeat',
     permission: 'change.write',
-    summary:
-      'Enter a standard change: made as this one was, whose signers have agreed to that, it needs the signature of a lead alone',
+    summary: 'Open a standard change from this one',
+    description: 'If the signers agreed to repeats, a repeat needs only a lead’s signature.',
     tag,
     body: changeStepBodies.repeat,
     keyed: true,
-    statuses: { 201: 'The new change', 409: 'It is no model, or no longer; `errors` says why' },
+    statuses: { 201: 'The new change', 409: 'This change cannot be repeated. `errors` says why' },
     response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

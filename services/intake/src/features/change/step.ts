@@ -28,7 +28,10 @@ const stepRoute =
       tag,
       body,
       keyed: true,
-      statuses: { 200: 'The change', 409: 'Not possible now; `allowed` says what is' },
+      statuses: {
+        200: 'The change',
+        409: 'Not allowed in the current state. `allowed` lists the available steps',
+      },
       response: changeSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;
@@ -47,7 +50,7 @@ const stepRoute =
 const steps: Routes[] = [
   stepRoute(
     'verify',
-    'Record checks; whoever carried the change out leaves that to another',
+    'Record verification results. The executor cannot verify',
     changeStepBodies.verify,
     ({ checks }) => ({
       name: 'verify',
@@ -56,19 +59,17 @@ const steps: Routes[] = [
   ),
   stepRoute(
     'rollback',
-    'The change was taken back; `result` says whether everything measured before is as it was',
+    'Record a rollback and its verification result',
     changeStepBodies.rollback,
     (given) => ({ name: 'rollback', ...given }),
   ),
-  stepRoute('close', 'End a change whose checks have all passed', changeStepBodies.close, () => ({
+  stepRoute('close', 'Close a change whose checks have all passed', changeStepBodies.close, () => ({
     name: 'close',
   })),
-  stepRoute(
-    'assess',
-    'Some time after it: whether the change did what it was for',
-    changeStepBodies.assess,
-    (given) => ({ name: 'assess', ...given }),
-  ),
+  stepRoute('assess', 'Record whether a change was effective', changeStepBodies.assess, (given) => ({
+    name: 'assess',
+    ...given,
+  })),
 ];
 
 export const changeStepRoutes: Routes = (app, deps) => {

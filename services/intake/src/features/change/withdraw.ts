@@ -4,8 +4,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { giveApproval } from '../approval/command.ts';
-import { findApproval } from '../approval/find.ts';
+import { findApproval, giveApproval } from '../approval/index.ts';
 import { findChange, findOwnChange, tag } from './find.ts';
 import { changeSchema } from './responses.ts';
 import { changeView } from './view.ts';
@@ -16,11 +15,12 @@ export const withdrawChangeRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/changes/:no/withdraw',
     permission: 'change.write',
-    summary: 'Give up a change that was not begun; nobody is asked to sign it any more',
+    summary: 'Withdraw a change that has not begun',
+    description: 'Its pending approval is withdrawn too.',
     tag,
     body: changeStepBodies.withdraw,
     keyed: true,
-    statuses: { 200: 'The change', 409: 'It was begun: roll it back' },
+    statuses: { 200: 'The change', 409: 'The change has begun. Roll it back instead' },
     response: changeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

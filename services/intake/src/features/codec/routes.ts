@@ -30,10 +30,14 @@ export const codecRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/codec/decode',
     permission: 'codec.decode',
-    summary: 'Payloads in clear; every request is one audit event. Needs the header X-Namespace',
+    summary: 'Decrypt workflow payloads',
+    description: 'Needs the header X-Namespace. Each request writes an audit event.',
     tag,
     body: codecBody,
-    statuses: { 200: 'The payloads, in their order', 404: "A key is not this vendor's; nothing was decoded" },
+    statuses: {
+      200: 'The payloads, in request order',
+      404: 'A key belongs to another vendor. Nothing was decrypted',
+    },
     response: payloadsSchema,
     handle: async (c) => {
       const { scope } = c.var;
@@ -49,10 +53,11 @@ export const codecRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/codec/encode',
     permission: 'codec.encode',
-    summary: "Payloads encrypted with the vendor's newest key. Needs the header X-Namespace",
+    summary: 'Encrypt workflow payloads',
+    description: 'Uses the vendor’s newest key. Needs the header X-Namespace.',
     tag,
     body: codecBody,
-    statuses: { 200: 'The payloads, in their order' },
+    statuses: { 200: 'The payloads, in request order' },
     response: payloadsSchema,
     handle: async (c) => {
       const { scope } = c.var;

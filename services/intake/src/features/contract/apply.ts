@@ -8,7 +8,7 @@ import { fileOptions } from '@perennial/tabular/read-table';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { readFileBody } from '../../http/read-file.ts';
-import { impactView } from '../run/view.ts';
+import { impactView } from '../run/index.ts';
 import { amendContract, type ContractPlan, planContract } from './amend-contract.ts';
 import { checkContractFile } from './check-contract.ts';
 import { contractResultSchema, contractSchema } from './responses.ts';
@@ -36,13 +36,14 @@ export const applyContractRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/contracts',
     permission: 'contract.write',
-    summary:
-      'Apply a contract from JSON or YAML: a new version where anything differs, and the open tickets under it are recomputed. dryRun=true only shows what would change.',
+    summary: 'Apply a contract (JSON or YAML)',
+    description:
+      'Creates a version if anything differs, and recalculates its open tickets. `dryRun=true` only shows the changes.',
     tag,
     body: contractFile,
     query: applyQuery,
     reason: 'if changed',
-    statuses: { 201: 'A new version', 200: 'Nothing differs, or a dry run' },
+    statuses: { 201: 'A new version', 200: 'No changes, or a dry run' },
     response: contractResultSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
@@ -68,7 +69,7 @@ export const applyContractRoutes: Routes = (app, { store }) => {
     method: 'put',
     path: '/v1/contracts',
     permission: 'contract.write',
-    summary: 'The same as POST from JSON, answered with the contract itself',
+    summary: 'Apply a contract (JSON) and return it',
     tag,
     body: contractFile,
     reason: 'if changed',

@@ -1,7 +1,7 @@
 import { route } from '@perennial/service-kit/route';
 import { targetsOf } from '@perennial/use-cases/sla/targets';
 import type { Routes } from '../../deps.ts';
-import { impactView, runView } from '../run/view.ts';
+import { impactView, runView } from '../run/index.ts';
 import { findContract } from './find.ts';
 import { impactSchema } from './responses.ts';
 
@@ -10,8 +10,9 @@ export const contractImpactRoute: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/contracts/:id/impact',
     permission: 'contract.read',
-    summary:
-      'What the last change did to open tickets, soonest due first; without one, what the newest version would do',
+    summary: 'Get the effect of a contract change on open tickets',
+    description:
+      'Earliest deadline first. If there was no change yet, shows the effect of the newest version.',
     tag: 'Contracts',
     response: impactSchema,
     handle: async (c) => {

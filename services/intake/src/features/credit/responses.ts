@@ -4,7 +4,7 @@ import { levels } from '@perennial/domain/ticket/rules';
 import { instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { versionRefSchema } from '../../http/schemas.ts';
-import { creditClauseSchema } from '../contract/responses.ts';
+import { creditClauseSchema } from '../contract/index.ts';
 
 export const creditSchema = model('Credit', {
   id: z.string(),

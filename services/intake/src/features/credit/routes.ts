@@ -35,7 +35,8 @@ const readRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/credits',
     permission: 'credit.read',
-    summary: 'Service credits by due instant, latest first; a period goes by the time zone of the contract',
+    summary: 'List service credits, latest deadline first',
+    description: 'Periods use the contract’s time zone.',
     tag,
     query,
     response: page(creditSchema),
@@ -52,7 +53,7 @@ const readRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/credits/:id',
     permission: 'credit.read',
-    summary: 'One credit with its evidence and its history',
+    summary: 'Get a credit with its evidence and history',
     tag,
     response: creditDetailSchema,
     handle: async (c) => {
@@ -67,12 +68,12 @@ const readRoutes: Routes = (app, { store }) => {
 
 const summaries: Record<CreditCommandName, string> = {
   'agree': 'Agree to a proposed or disputed credit',
-  'apply': 'Say which invoice an agreed credit was set off against, or that the next fee is lowered by it',
-  'waive': 'Give a credit up',
-  'dispute': 'Contest a credit',
-  'propose-again': 'End a dispute: the credit is computed anew',
-  'choose': 'Take the better level in place of the money, where the clause offers it',
-  'reverse': 'Say how a credit was taken back whose breach was withdrawn after it had been agreed',
+  'apply': 'Apply an agreed credit to an invoice or to the next fee',
+  'waive': 'Waive a credit',
+  'dispute': 'Dispute a credit',
+  'propose-again': 'End a dispute and recalculate the credit',
+  'choose': 'Choose a higher service level instead of money, if the clause offers it',
+  'reverse': 'Record the reversal of an agreed credit whose breach was withdrawn',
 };
 
 const commandRoute =
@@ -82,10 +83,14 @@ const commandRoute =
       method: 'post',
       path: `/v1/credits/:id/${name}`,
       permission: procedureOf[name],
-      summary: `${summaries[name]}. An Idempotency-Key makes repeating safe, unless the command is refused.`,
+      summary: `${summaries[name]}`,
+      description: 'An Idempotency-Key makes a retry safe, unless the command was refused.',
       tag,
       body: creditBodies[name],
-      statuses: { 200: 'The credit', 409: 'Not possible now; `allowed` names the commands it takes' },
+      statuses: {
+        200: 'The credit',
+        409: 'Not allowed in the current state. `allowed` lists the available commands',
+      },
       response: creditDetailSchema,
       handle: async (c) => {
         const { scope } = c.var;

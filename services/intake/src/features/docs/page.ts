@@ -1,16 +1,16 @@
-/** Renders an OpenAPI document as one page: routes by tag, each with its body's schema to unfold. */
+/** Renders an OpenAPI document as one page: routes by tag, then the named schemas that they refer to. */
 import { html, raw } from 'hono/html';
 import { z } from 'zod';
 
 const operation = z.looseObject({
   summary: z.string().default(''),
+  description: z.string().default(''),
   tags: z.array(z.string()).default([]),
-  requestBody: z
-    .looseObject({ content: z.record(z.string(), z.looseObject({ schema: z.unknown() })) })
-    .optional(),
-  parameters: z.array(z.looseObject({ name: z.string(), in: z.string(), schema: z.unknown() })).default([]),
 });
-const shape = z.looseObject({ paths: z.record(z.string(), z.record(z.string(), operation)) });
+const shape = z.looseObject({
+  paths: z.record(z.string(), z.record(z.string(), operation)),
+  components: z.looseObject({ schemas: z.record(z.string(), z.unknown()) }),
+});
 
 const style = `
   body { font: 15px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem; color: #1c2430; }
@@ -23,34 +23,23 @@ const style = `
 
 type Route = { method: string; path: string } & z.output<typeof operation>;
 
-const details = ({ parameters, requestBody }: Route): string =>
-  JSON.stringify(
-    {
-      ...(parameters.length > 0
-        ? { parameters: Object.fromEntries(parameters.map((p) => [`${p.in} ${p.name}`, p.schema])) }
-        : {}),
-      ...(requestBody
-        ? {
-            body: Object.fromEntries(
-              Object.entries(requestBody.content).map(([type, c]) => [type, c.schema]),
-            ),
-          }
-        : {}),
-    },
-    null,
-    2,
-  );
+/** Splitting by a group leaves the schemas' names at the odd positions. */
+const code = (value: unknown) =>
+  html`<pre>${JSON.stringify(value, null, 2)
+    .split(/#\/components\/schemas\/(\w+)/)
+    .map((part, i) => (i % 2 === 0 ? part : html`<a href="#${part}">${part}</a>`))}</pre>`;
 
-const section = (tag: string, routes: Route[]) => html`<section><h2>${tag}</h2>
-  ${routes.map(
-    (
-      r,
-    ) => html`<details><summary><b>${r.method.toUpperCase()}</b> <code>${r.path}</code> <span>${r.summary}</span></summary>
-    <pre>${details(r)}</pre></details>`,
-  )}</section>`;
+const routeOf = ({ method, path, summary, description, parameters, requestBody, responses }: Route) =>
+  html`<details><summary><b>${method.toUpperCase()}</b> <code>${path}</code> <span>${summary}</span></summary>
+    <p>${description}</p>${code({ parameters, requestBody, responses })}</details>`;
+
+// A link to an element inside `details` unfolds it.
+const schemaOf = ([name, schema]: [string, unknown]) =>
+  html`<details><summary><code>${name}</code></summary><div id="${name}">${code(schema)}</div></details>`;
 
 export const docsPage = (document: unknown, self: string): string => {
-  const routes = Object.entries(shape.parse(document).paths).flatMap(([path, operations]) =>
+  const { paths, components } = shape.parse(document);
+  const routes = Object.entries(paths).flatMap(([path, operations]) =>
     Object.entries(operations).map(([method, o]): Route => ({ method, path, ...o })),
   );
   const tags = [...new Set(routes.flatMap((r) => r.tags))];
@@ -59,12 +48,8 @@ export const docsPage = (document: unknown, self: string): string => {
        "impact":"site","urgency":"critical","requester":{"name":"Wang Fang"}}'`;
   return `${html`<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Perennial API</title>
     <meta name="viewport" content="width=device-width"><style>${raw(style)}</style></head><body>
-    <h1>Perennial intake API</h1><p>Every request carries an API key. Open a ticket:</p><pre>${example}</pre>
-    <p>The same for programs: <a href="/openapi.json">/openapi.json</a></p>
-    ${tags.map((tag) =>
-      section(
-        tag,
-        routes.filter((r) => r.tags.includes(tag)),
-      ),
-    )}</body></html>`}`;
+    <h1>Perennial intake API</h1><p>Every request needs an API key. For example, to open a ticket:</p><pre>${example}</pre>
+    <p>OpenAPI document: <a href="/openapi.json">/openapi.json</a></p>
+    ${tags.map((tag) => html`<section><h2>${tag}</h2>${routes.filter((r) => r.tags.includes(tag)).map(routeOf)}</section>`)}
+    <section><h2>Schemas</h2>${Object.entries(components.schemas).map(schemaOf)}</section></body></html>`}`;
 };

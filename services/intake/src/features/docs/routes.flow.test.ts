@@ -36,7 +36,9 @@ test('whatever takes an Idempotency-Key says how long it is remembered', async (
   const keyed = Object.entries(json.paths).filter(([path]) =>
     /^\/v1\/tickets(\/\{no\}\/\w[\w-]*)?$/.test(path),
   );
-  const summaries = keyed.flatMap(([, { post }]) => (post && 'summary' in post ? [post.summary] : []));
-  expect(summaries.length).toBeGreaterThan(10);
-  for (const summary of summaries) expect(summary).toMatch(/Idempotency-Key.*remembered for 30 days/);
+  const descriptions = keyed.flatMap(([, { post }]) =>
+    post && 'description' in post ? [post.description] : [],
+  );
+  expect(descriptions.length).toBeGreaterThan(10);
+  for (const description of descriptions) expect(description).toMatch(/Idempotency-Key.*safe for 30 days/);
 });

@@ -18,8 +18,9 @@ export const entitlementRoutes: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/contracts/:id/entitlements',
     permission: 'entitlement.read',
-    summary:
-      'What is reserved, drawn and left of the twelve services in the period of `at` (default now); hours in ms',
+    summary: 'Get a contract’s entitlements',
+    description:
+      'Reserved, used and remaining units of the twelve services in the period that contains `at` (default: now). Hours are in milliseconds.',
     tag: 'Contracts',
     query,
     response: entitlementsSchema,

@@ -24,8 +24,8 @@ export const siteWindowsRoute: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/sites/:id/windows',
     permission: 'fleet.read',
-    summary:
-      'When a site may be worked on, and the freezes in between; 60 days from now unless told otherwise',
+    summary: 'List a site’s maintenance windows and freezes',
+    description: 'Default: the next 60 days.',
     tag: 'Fleet',
     query,
     response: siteWindowsSchema,

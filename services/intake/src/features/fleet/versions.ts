@@ -12,7 +12,7 @@ const query = z.strictObject({
   customer: registerId.optional(),
   product: registerId.optional(),
   drift: z.enum(['true', 'false'], 'use true for what is not as planned').default('false'),
-  limit: z.coerce.number().int().min(1).max(500).default(200).describe('Sites a page'),
+  limit: z.coerce.number().int().min(1).max(500).default(200).describe('Sites per page'),
   cursor: z.string().max(300).optional(),
 });
 
@@ -21,8 +21,8 @@ export const fleetVersionsRoute: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/fleet',
     permission: 'fleet.read',
-    summary:
-      'What is installed at each site against the version plan; a difference has a ticket. A page may be empty and not the last',
+    summary: 'Compare installed versions with the version plan',
+    description: 'Each difference has a ticket. A page may be empty even if more follow.',
     tag: 'Fleet',
     query,
     response: page(fleetSiteSchema),

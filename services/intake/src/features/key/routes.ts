@@ -40,7 +40,7 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     method: 'get',
     path: '/v1/keys',
     permission: 'key.manage',
-    summary: 'Keys, without their secrets',
+    summary: 'List API keys, without their secrets',
     tag,
     response: list(apiKeySchema),
     handle: async (c) => {
@@ -51,10 +51,11 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     method: 'post',
     path: '/v1/keys',
     permission: 'key.manage',
-    summary: 'A new key; its secret is shown this once',
+    summary: 'Create an API key',
+    description: 'The secret is returned only once.',
     tag,
     body,
-    statuses: { 201: 'The key and its secret', 403: 'Another has to make a key of this role' },
+    statuses: { 201: 'The key and its secret', 403: 'The caller may not create a key with this role' },
     response: createdApiKeySchema,
     handle: async (c) => {
       const { customer, person, ...grant } = await readBody(c, body);
@@ -82,7 +83,7 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     method: 'delete',
     path: '/v1/keys/:id',
     permission: 'key.manage',
-    summary: 'Revoke a key at once',
+    summary: 'Revoke an API key',
     tag,
     reason: 'always',
     response: apiKeySchema,

@@ -17,10 +17,10 @@ import { runView } from './view.ts';
 const text = z.string().trim().min(1).max(200);
 const body = z.strictObject({
   table: text.optional(),
-  finding: text.describe('As `blockers` of the run name it'),
+  finding: text.describe('As named in the migration’s `blockers`'),
   approval: text
     .optional()
-    .describe('One that binds exactly this finding; unless given, the one that was asked for here'),
+    .describe('An approval for exactly this finding. Default: the one that this route requested'),
 });
 
 /** @throws DomainError where there is nothing of the kind to accept. */
@@ -45,14 +45,15 @@ export const acceptRiskRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/:no/accept-risk',
     permission: 'migration.accept-risk',
-    summary:
-      'Accept exactly this finding, signed as the plan’s `approvals.waive` says: the first time it is asked for, once it is signed the same request takes effect',
+    summary: 'Accept a finding as a risk',
+    description:
+      'The first request opens the approval that the plan’s `approvals.waive` names. Repeat the request once it is signed.',
     tag,
     body,
     keyed: true,
     statuses: {
-      200: 'The run',
-      409: '`approval.needed`, with the approval in `missing`; or there is no such finding, or nobody may accept it',
+      200: 'The migration',
+      409: '`approval.needed`, with the approval in `missing`; or the finding does not exist, or the plan allows no waivers',
     },
     response: migrationSchema,
     handle: async (c) => {

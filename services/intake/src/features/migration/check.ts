@@ -12,13 +12,14 @@ export const checkRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/check',
     permission: 'migration.plan',
-    summary: 'Hold a plan (JSON, or YAML as the body) against both databases; nothing is stored or written',
+    summary: 'Check a migration plan against both databases',
+    description: 'JSON, or YAML as the body. Nothing is stored or written.',
     tag,
     body: planBody,
     keyed: true,
     statuses: {
-      200: 'The plan’s hash, all findings, what would happen, and both schemas',
-      422: 'It is no plan',
+      200: 'The plan’s hash, the findings, a summary and both schemas',
+      422: 'The plan is invalid',
     },
     response: migrationCheckSchema,
     handle: async (c) => {

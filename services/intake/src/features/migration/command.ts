@@ -27,16 +27,16 @@ import { migrationSchema } from './responses/run.ts';
 import { runView } from './view.ts';
 
 const summaries: Record<PostedMigrationCommand, string> = {
-  'start': 'Begin a run that was opened',
-  'pause': 'Begin no new chunk and no new step; clocks stand still',
-  'resume': 'Go on',
-  'throttle': 'Limit lanes or rows a second of the copy under way, or go on as planned; holds within seconds',
-  'abort': 'Before the flip: undo everything done so far and end',
-  'retry': 'Take up again what failed or is parked: one table, or whatever stands in the way',
-  'cutover': 'Begin the countdown to the cut-over; every item of the checklist is confirmed by its id',
-  'rollback': 'After the flip: go back to the source, with what was written since',
-  'finish-hypercare': 'End the run well',
-  'add-issue': 'Note a ticket that belongs to the run',
+  'start': 'Start a migration',
+  'pause': 'Pause a migration and its clocks. Running chunks and steps finish',
+  'resume': 'Resume a paused migration',
+  'throttle': 'Limit the running copy’s workers or rows per second, or remove the limit',
+  'abort': 'Abort a migration before the switchover, undoing its changes',
+  'retry': 'Retry one failed table, or all blocked steps',
+  'cutover': 'Start the cutover countdown, confirming each checklist item by its id',
+  'rollback': 'Switch back to the source, with the rows written since the cutover',
+  'finish-hypercare': 'End hypercare and close the migration',
+  'add-issue': 'Link a ticket to a migration',
 };
 
 /** Pairs a command's name with its own body; TypeScript cannot follow the pair through a union by itself. */
@@ -69,7 +69,7 @@ const commandRoute =
       tag,
       body: schema,
       keyed: true,
-      statuses: { 200: 'The run', 409: 'Not possible now; `errors[0].code` says why' },
+      statuses: { 200: 'The migration', 409: 'Not allowed in the current state. `errors[0].code` says why' },
       response: migrationSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;

@@ -29,11 +29,15 @@ export const editPlanRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/:no/edit-plan',
     permission: 'migration.plan',
-    summary: `Another plan for the run; what was signed for the old one is void. A change of cutover, quarantine, phases or hypercareMs keeps the rows loaded, and is possible until the cutover; any other makes the run start over, and is possible only before the load. With YAML as the body the reason (${maxReason} characters at most) stands in X-Reason`,
+    summary: 'Replace a migration’s plan',
+    description: `Signatures of the old plan become void. Changes to cutover, quarantine, phases or hypercareMs keep the loaded rows and are possible until the cutover. Any other change restarts the migration and is possible only before the load. With YAML as the body, send the reason (at most ${maxReason} characters) in X-Reason.`,
     tag,
     body,
     keyed: true,
-    statuses: { 200: 'The run', 409: 'The edit would change a load that has begun, or the plan is the same' },
+    statuses: {
+      200: 'The migration',
+      409: 'The edit would affect a load that has begun, or the plan is unchanged',
+    },
     response: migrationSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

@@ -23,12 +23,15 @@ export const fixRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/:no/quarantine/fix',
     permission: 'migration.fix',
-    summary:
-      'Correct values of one row that is held back, by the source’s columns, and write it; no other row is touched',
+    summary: 'Correct a quarantined row and load it',
+    description: 'Values are given by source column. No other row is changed.',
     tag,
     body,
     keyed: true,
-    statuses: { 200: '`fixed`, or `still-rejected` with the rules', 409: 'It was fixed or waived before' },
+    statuses: {
+      200: '`fixed`, or `still-rejected` with the rules',
+      409: 'The row was already fixed or waived',
+    },
     response: fixResultSchema,
     handle: async (c) => {
       const { scope } = c.var;

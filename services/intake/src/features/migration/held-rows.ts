@@ -22,7 +22,7 @@ const query = z.strictObject({
     .min(1)
     .max(100)
     .optional()
-    .describe('Its number; unless given, the load, and as long as that has not begun the last rehearsal'),
+    .describe('A rehearsal’s number. Default: the load, or the last rehearsal if the load has not begun'),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(600).optional(),
 });
@@ -51,7 +51,8 @@ export const heldRowsRoute: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/migrations/:no/quarantine',
     permission: 'migration.rows',
-    summary: 'Rows that are held back, each with its rules and what the source sent; read by a worker',
+    summary: 'List quarantined rows',
+    description: 'Each with the rules that rejected it and its source values. A worker reads them.',
     tag,
     query,
     response: quarantinePageSchema,

@@ -20,11 +20,12 @@ export const introspectRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/introspect',
     permission: 'migration.plan',
-    summary: 'Tables, columns, keys and foreign keys of a database, read by a worker that has its secret',
+    summary: 'Read a database’s tables, columns and keys',
+    description: 'A worker that has the database’s secret reads them.',
     tag,
     body,
     keyed: true,
-    statuses: { 200: 'The schema', 503: 'No worker, or the database does not answer' },
+    statuses: { 200: 'The schema', 503: 'No worker, or the database is unavailable' },
     response: introspectionSchema,
     handle: async (c) => {
       const key = idempotencyKey(c);

@@ -16,7 +16,7 @@ const query = z.strictObject({
   state: z
     .enum(laterWriteStates)
     .optional()
-    .describe('Those that stayed in the new system, `held` and `listed`, unless given'),
+    .describe('Default: `held` and `listed`, the rows that exist only in the new system'),
   limit: z.coerce.number().int().min(1).max(500).default(50),
   cursor: z.string().max(8_000).optional(),
 });
@@ -40,8 +40,8 @@ export const laterWritesRoute: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/migrations/:no/later-writes',
     permission: 'migration.rows',
-    summary:
-      'Rows written in the new system since the flip that are not in the old one: by key, with the reason and the row as it is now; read by a worker',
+    summary: 'List post-cutover writes that are missing in the old system',
+    description: 'Each with its key, the reason and its current values. A worker reads them.',
     tag,
     query,
     response: page(laterWriteSchema),

@@ -7,7 +7,7 @@ import { route } from '@perennial/service-kit/route';
 import { knownHours } from '@perennial/store/contract/known-hours';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import type { Routes } from '../../deps.ts';
-import { meteringOf, withinContracts } from '../entitlement/metering.ts';
+import { meteringOf, withinContracts } from '../entitlement/index.ts';
 import { authorOf, tag } from './find.ts';
 import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
 import { planBody, readPlanBody } from './plan-body.ts';
@@ -22,15 +22,16 @@ export const openRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations',
     permission: 'migration.plan',
-    summary:
-      'Open a run by a plan (JSON, or YAML as the body) that was held against both databases; it waits for start',
+    summary: 'Open a migration',
+    description:
+      'The plan (JSON, or YAML as the body) is checked against both databases. The migration then waits for `start`.',
     tag,
     body,
     keyed: true,
     statuses: {
-      201: 'Number, hash of the plan, warnings',
-      409: 'A contract has no unit of this service left',
-      422: 'Every fault and error, each with its remedy',
+      201: 'The number, the plan’s hash and any warnings',
+      409: 'The contract’s entitlement is used up',
+      422: 'All errors in the plan, each with a remedy',
     },
     response: openedMigrationSchema,
     handle: async (c) => {

@@ -24,8 +24,9 @@ export const progressRoute: Routes = (app, { store, now, migrations }) => {
     method: 'get',
     path: '/v1/migrations/:no/progress',
     permission: 'migration.read',
-    summary:
-      'Rows, rate, time left, phase, verdict and what holds copies up; with Accept: text/event-stream an event `progress` at every change, and `end` with the run',
+    summary: 'Get a migration’s progress',
+    description:
+      'With `Accept: text/event-stream`, sends a `progress` event at each change and `end` when the migration ends.',
     tag,
     response: migrationProgressSchema,
     handle: async (c) => {

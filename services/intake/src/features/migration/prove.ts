@@ -93,13 +93,14 @@ export const proveRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/:no/prove',
     permission: 'migration.operate',
-    summary:
-      'Make every number of the report again, from the ledger, both databases, the signatures and the trail; nothing is changed',
+    summary: 'Verify a migration’s report',
+    description:
+      'Recomputes every figure from the ledger, both databases, the signatures and the audit trail. Nothing is changed.',
     tag,
     body,
     keyed: true,
     statuses: {
-      200: 'Every check with its evidence, each number of the report that differs, and the verdict: `passed` only where all of it was measured and is as reported; `why` says what cannot be measured any more',
+      200: 'Each check with its evidence, the figures that differ, and the verdict. `passed` means that everything was measured and matches. `why` names what can no longer be measured',
     },
     response: proofSchema,
     handle: async (c) => {

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { storedPlanSchema } from '../../http/schemas.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { runEntitlements } from '../entitlement/view.ts';
+import { runEntitlements } from '../entitlement/index.ts';
 import { findRun, tag } from './find.ts';
 import { migrationDetailSchema, migrationSchema } from './responses/run.ts';
 import { runView } from './view.ts';
@@ -31,7 +31,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
     method: 'get',
     path: '/v1/migrations',
     permission: 'migration.read',
-    summary: 'Runs, newest first',
+    summary: 'List migrations, newest first',
     tag,
     query,
     response: page(migrationSchema),
@@ -57,8 +57,9 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
     method: 'get',
     path: '/v1/migrations/:no',
     permission: 'migration.read',
-    summary:
-      'One run: phases, tables, approvals, what stands in the way and what holds copies up, its tickets (requirements, findings, late phases), and how many values each rule mended, remarked on or refused, in the load or the last rehearsal',
+    summary: 'Get a migration',
+    description:
+      'Phases, tables, approvals, blockers, stalled copies, linked tickets, and how many values each rule corrected, flagged or rejected in the load or the last rehearsal.',
     tag,
     response: migrationDetailSchema,
     handle: async (c) => {
@@ -85,7 +86,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
     method: 'get',
     path: '/v1/migrations/:no/plan',
     permission: 'migration.read',
-    summary: 'The plan the run follows, and its text as its author wrote it',
+    summary: 'Get a migration’s plan, parsed and as written',
     tag,
     response: storedPlanSchema,
     handle: async (c) => {

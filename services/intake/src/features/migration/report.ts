@@ -31,8 +31,9 @@ export const reportRoute: Routes = (app, { store, urls, now }) => {
     method: 'get',
     path: '/v1/migrations/:no/report',
     permission: 'migration.read',
-    summary:
-      'Everything there is to say about a run: plan, accounts of rows, verdicts, approvals, timeline, and whether its trail holds. `document` is what the printed report is made of; reporting makes files of it: GET /exports/migration.pdf?run={no}',
+    summary: 'Get a migration’s report',
+    description:
+      'Plan, row counts, verdicts, approvals, timeline and audit trail status. `document` is the content of the printed report, which reporting serves at GET /exports/migration.pdf?run={no}.',
     tag,
     response: migrationReportSchema,
     handle: async (c) => {

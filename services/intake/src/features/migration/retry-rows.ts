@@ -15,13 +15,13 @@ export const retryRowsRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/:no/quarantine/retry',
     permission: 'migration.fix',
-    summary:
-      'Write rows that are held back once more as the source sent them, after what held them back was mended elsewhere; no other row is touched',
+    summary: 'Retry quarantined rows unchanged',
+    description: 'Use it after fixing the cause elsewhere. No other row is changed.',
     tag,
     body,
     keyed: true,
     statuses: {
-      200: 'What became of each row: `fixed`, `still-rejected` with the rules, `settled` before, or `unknown`',
+      200: 'The result for each row: `fixed`, `still-rejected` with the rules, already `settled`, or `unknown`',
     },
     response: retriedRowsSchema,
     handle: async (c) => {

@@ -8,7 +8,7 @@ import type { RecordRef, Statement } from '@perennial/domain/signature/rules';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { IntakeDeps } from '../../deps.ts';
-import { requirePerson } from '../approval/find.ts';
+import { requirePerson } from '../approval/index.ts';
 import { refusedBy } from './find.ts';
 
 export type ToSign = {

@@ -33,14 +33,15 @@ export const waiveRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/migrations/:no/quarantine/waive',
     permission: 'migration.waive',
-    summary:
-      'Leave rows out for good, signed as the plan’s `approvals.waive` says: the first time it is asked for, once it is signed the same request takes effect. They stay on record, counted as quarantined',
+    summary: 'Exclude quarantined rows permanently',
+    description:
+      'The first request opens the approval that the plan’s `approvals.waive` names. Repeat the request once it is signed. The rows stay on record and count as quarantined.',
     tag,
     body,
     keyed: true,
     statuses: {
-      200: 'What became of each row: `waived`, `settled` before, or `unknown`',
-      409: '`approval.needed`, with the approval in `missing`; or the plan lets nobody leave rows out',
+      200: 'The result for each row: `waived`, already `settled`, or `unknown`',
+      409: '`approval.needed`, with the approval in `missing`; or the plan allows no waivers',
     },
     response: waivedRowsSchema,
     handle: async (c) => {

@@ -5,7 +5,7 @@ import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
 import { oversightQueue } from '@perennial/store/oversight/queue';
 import type { Routes } from '../../deps.ts';
-import { requirePerson } from '../approval/find.ts';
+import { requirePerson } from '../approval/index.ts';
 import { ticketReviewSchema } from './responses.ts';
 
 /** The queue itself is reporting's to show. */
@@ -14,11 +14,12 @@ export const oversightRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/oversight',
     permission: 'oversight.sign',
-    summary:
-      'Sign for a ticket that was drawn for review: whether its levels, holds and reopenings were in order. Never by somebody who worked on it',
+    summary: 'Record the QA review of a sampled ticket',
+    description:
+      'States whether its priorities, holds and reopenings were correct. The reviewer must not have worked on the ticket.',
     tag: 'Reports',
     body: reviewBody,
-    statuses: { 200: 'The signature', 409: 'You have worked on the ticket' },
+    statuses: { 200: 'The review', 409: 'You have worked on the ticket' },
     response: ticketReviewSchema,
     handle: async (c) => {
       const { scope } = c.var;

@@ -10,7 +10,7 @@ import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Login } from '@perennial/store/identity/port';
 import { z } from 'zod';
-import type { AuthRoutes } from '../identity/routes/auth-routes.ts';
+import type { AuthRoutes } from '../identity/index.ts';
 import { findPerson, mailTo } from './find.ts';
 import { accountSchema, invitationSchema } from './responses.ts';
 import { viewOfGrant } from './roles.ts';
@@ -36,7 +36,7 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
     method: 'get',
     path: '/v1/people',
     permission: 'person.read',
-    summary: 'Accounts, and the roles of their persons',
+    summary: 'List accounts with their roles',
     tag,
     response: list(accountSchema),
     handle: async (c) => {
@@ -55,10 +55,11 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
     method: 'post',
     path: '/v1/people/:id/invite',
     permission: 'person.manage',
-    summary: 'Mail a person the link to an account; nobody else sees it',
+    summary: 'Invite a person by email',
+    description: 'Only the recipient sees the link.',
     tag,
     body,
-    statuses: { 202: 'The letter is on its way' },
+    statuses: { 202: 'The email is queued' },
     response: invitationSchema,
     handle: async (c) => {
       const { scope } = c.var;

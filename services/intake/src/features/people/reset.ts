@@ -9,8 +9,8 @@ import { reasonText } from '@perennial/domain/reason/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import { resetSecondFactor } from '../identity/reset-second-factor.ts';
-import type { AuthRoutes } from '../identity/routes/auth-routes.ts';
+import type { AuthRoutes } from '../identity/index.ts';
+import { resetSecondFactor } from '../identity/index.ts';
 import { findLogin, findPerson, mailTo } from './find.ts';
 
 const account = z.string().max(64).optional();
@@ -24,10 +24,11 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
     method: 'post',
     path: '/v1/people/:id/reset',
     permission: 'person.manage',
-    summary: 'Have a password chosen anew by a mailed link, or a second factor enrolled anew',
+    summary: 'Reset a password or second factor',
+    description: 'A password is reset through an emailed link. A second factor has to be enrolled again.',
     tag,
     body: resetBody,
-    statuses: { 202: 'Every session of the account has ended' },
+    statuses: { 202: 'All sessions of the account have ended' },
     response: z.object({ person: z.string(), account: z.string(), what: z.enum(['password', 'totp']) }),
     handle: async (c) => {
       const { scope } = c.var;
@@ -71,7 +72,8 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
     method: 'post',
     path: '/v1/people/:id/confirm',
     permission: 'person.confirm',
-    summary: 'Let a person sign again whose second factor was reset, having made sure who it is',
+    summary: 'Restore a person’s right to sign after a second-factor reset',
+    description: 'Verify the person’s identity first.',
     tag,
     body: confirmBody,
     response: z.object({ person: z.string(), account: z.string() }),

@@ -62,7 +62,8 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     method: 'get',
     path: '/v1/registers/:name',
     permission: 'register.read',
-    summary: `Rows of a register: ${names.join(', ')}`,
+    summary: 'List master data',
+    description: `Registers: ${names.join(', ')}.`,
     tag,
     query: listQuery,
     response: page(registerRowSchema),
@@ -82,7 +83,7 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     method: 'get',
     path: '/v1/registers/:name/:id',
     permission: 'register.read',
-    summary: 'One row',
+    summary: 'Get a master data row',
     tag,
     response: registerRowSchema,
     handle: async (c) => {
@@ -97,7 +98,8 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     method: 'put',
     path: '/v1/registers/:name',
     permission: 'register.write',
-    summary: 'Insert or replace rows, all or none: {"rows":[...],"reason":"..."}; one reason for all of them',
+    summary: 'Insert or replace master data rows',
+    description: 'All rows are written, or none. One reason covers them all.',
     tag,
     body: z.strictObject({
       rows: z.array(z.looseObject({ id: registerId })).max(maxRows),
@@ -124,8 +126,9 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     method: 'post',
     path: '/v1/registers/:name/import',
     permission: 'register.write',
-    summary:
-      'Import up to 50,000 rows from CSV, Excel, YAML or JSON; one invalid row refuses all. Changes only the fields that the file has, unless replace=true; dryRun=true only reports',
+    summary: 'Import master data from a file',
+    description:
+      'Up to 50,000 rows of CSV, Excel, YAML or JSON. One invalid row rejects the file. Only the file’s fields change, unless `replace=true`. `dryRun=true` only shows the changes.',
     tag,
     query: importQuery,
     reason: 'if changed',
@@ -151,10 +154,11 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     method: 'delete',
     path: '/v1/registers/:name/:id',
     permission: 'register.write',
-    summary: `Remove a row of ${removable.join(', ')}; other rows stay, for records name them`,
+    summary: 'Delete a master data row',
+    description: `Possible for ${removable.join(', ')}. Records refer to the rows of the other registers.`,
     tag,
     reason: 'always',
-    statuses: { 200: 'The row that was removed' },
+    statuses: { 200: 'The deleted row' },
     response: registerRowSchema,
     handle: async (c) => {
       const { name: given, id } = c.req.param();

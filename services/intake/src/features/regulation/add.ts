@@ -12,9 +12,8 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '@perennial/store/ports';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { requirePerson } from '../approval/find.ts';
-import { withinContracts } from '../entitlement/metering.ts';
-import { runEntitlements } from '../entitlement/view.ts';
+import { requirePerson } from '../approval/index.ts';
+import { runEntitlements, withinContracts } from '../entitlement/index.ts';
 import { addedRegulationSchema } from './responses.ts';
 import { regulationView, tag } from './view.ts';
 

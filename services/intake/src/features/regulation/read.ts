@@ -2,7 +2,7 @@ import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { regulationTrace } from '@perennial/store/regulation/trace';
 import type { Routes } from '../../deps.ts';
-import { runEntitlements } from '../entitlement/view.ts';
+import { runEntitlements } from '../entitlement/index.ts';
 import { findRegulation } from './find.ts';
 import { regulationDetailSchema, regulationSchema } from './responses.ts';
 import { regulationView, tag, traceView } from './view.ts';

@@ -25,13 +25,14 @@ export const addReleaseRoute: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/releases',
     permission: 'release.write',
-    summary:
-      'Enter a release from JSON or YAML. What is released never changes; a draft may be written again. `sbom`: what it is made of, in CycloneDX or SPDX 2 (JSON), by the hash of an attachment',
+    summary: 'Add a release (JSON or YAML)',
+    description:
+      'A draft can be replaced; a published release cannot. `sbom` is the hash of an attachment in CycloneDX or SPDX 2 JSON.',
     tag,
     query,
     body: releaseFile,
     reason: 'if changed',
-    statuses: { 201: 'The release', 200: 'It was there already, or a draft was replaced' },
+    statuses: { 201: 'The release', 200: 'The release already existed, or a draft was replaced' },
     response: releaseSchema,
     handle: async (c) => {
       const reason = readReason(c);

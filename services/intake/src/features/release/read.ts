@@ -20,7 +20,7 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/releases',
     permission: 'release.read',
-    summary: 'Releases by product, the newest version first',
+    summary: 'List releases by product, newest version first',
     tag,
     query,
     response: list(releaseSchema),
@@ -38,7 +38,8 @@ export const readReleaseRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/releases/:id',
     permission: 'release.read',
-    summary: 'One release, as erp@1.3.0; `components` says what differs from the release before it',
+    summary: 'Get a release',
+    description: 'The id is like `erp@1.3.0`. `components` compares it with the previous release.',
     tag,
     response: releaseDetailSchema,
     handle: async (c) => {

@@ -11,13 +11,13 @@ export const reportRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/reports/quarterly',
     permission: 'report.seal',
-    summary:
-      'Freeze the facts of a period that is over, and its report. Repeated, it is the same; one that was returned is reviewed again',
+    summary: 'Finalise the report of an ended period',
+    description: 'Repeating the request returns the same report. A returned report goes to review again.',
     tag: 'Reports',
     body: reportInput,
     statuses: {
-      200: 'Hash of the report, when it was sealed, and how far its review is',
-      409: 'The period goes on',
+      200: 'The report’s hash, when it was finalised, and its review status',
+      409: 'The period has not ended',
     },
     response: sealedReportSchema,
     handle: async (c) => {

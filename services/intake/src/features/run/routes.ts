@@ -17,8 +17,8 @@ export const runRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/runs/:id',
     permission: 'contract.read',
-    summary:
-      'A run that moves open tickets under changed terms, with its items in the order they are done; limit counts tickets',
+    summary: 'Get an SLA recalculation',
+    description: 'Items are in processing order. `limit` counts tickets.',
     tag: 'Contracts',
     query,
     response: recalculationSchema,

@@ -11,10 +11,11 @@ export const dataKeyRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/data-keys/rotate',
     permission: 'data-key.rotate',
-    summary: 'Encrypt new payloads with a new key, everywhere within a minute; older ones stay readable',
+    summary: 'Rotate the payload encryption key',
+    description: 'All processes use the new key within a minute. Older payloads stay readable.',
     tag: 'Data keys',
     body,
-    statuses: { 201: 'The new key, by its id' },
+    statuses: { 201: 'The new key’s id' },
     response: z.object({ id: z.string() }),
     handle: async (c) => {
       const { reason } = await readBody(c, body);

@@ -33,7 +33,8 @@ export const secretRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/secrets',
     permission: 'secret.manage',
-    summary: 'Names of secrets, never their values',
+    summary: 'List secret names',
+    description: 'Values are never returned.',
     tag,
     response: list(secretSchema),
     handle: async (c) => {
@@ -44,10 +45,11 @@ export const secretRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/secrets',
     permission: 'secret.manage',
-    summary: 'Put a secret; another value under a name that is taken wants a reason',
+    summary: 'Store a secret',
+    description: 'Replacing a value needs a reason.',
     tag,
     body: secretBody,
-    statuses: { 201: 'The first value under this name', 200: 'Put in place of another value' },
+    statuses: { 201: 'The secret was created', 200: 'The secret was replaced' },
     response: secretSchema,
     handle: async (c) => {
       const { reason, ...secret } = await readBody(c, secretBody);
@@ -59,7 +61,8 @@ export const secretRoutes: Routes = (app, { store }) => {
     method: 'delete',
     path: '/v1/secrets/:name',
     permission: 'secret.manage',
-    summary: 'Delete a secret: steps that name it fail from now on',
+    summary: 'Delete a secret',
+    description: 'Steps that use it will fail.',
     tag,
     reason: 'always',
     response: secretSchema,

@@ -22,7 +22,8 @@ export const securityEventRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/security-events',
     permission: 'security.read',
-    summary: 'What a security administrator has to look at, newest first; `state=open` is the queue',
+    summary: 'List security events, newest first',
+    description: '`state=open` gives the review queue.',
     tag,
     query: securityQuery,
     response: page(securityEventSchema),
@@ -36,10 +37,11 @@ export const securityEventRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/security-events/:id/review',
     permission: 'security.review',
-    summary: 'Close an event with what was found; not by whoever it is about',
+    summary: 'Review and close a security event',
+    description: 'The reviewer must not be the event’s subject.',
     tag,
     body: securityReview,
-    statuses: { 200: 'The event', 409: 'Somebody else has reviewed it' },
+    statuses: { 200: 'The event', 409: 'The event has already been reviewed' },
     response: securityEventSchema,
     handle: async (c) => {
       const { scope } = c.var;

@@ -20,8 +20,8 @@ export const systemRoute: Routes = (app, { store, now, workers }) => {
     method: 'get',
     path: '/v1/system',
     permission: 'system.read',
-    summary:
-      'Starts that wait for Temporal, letters that could not be delivered, lag of the audit seal, workers by queue',
+    summary: 'Get the system status',
+    description: 'Pending workflow starts, failed deliveries, audit sealing lag, and workers by task queue.',
     tag: 'System',
     response: systemStatusSchema,
     handle: async (c) => {

@@ -1,4 +1,4 @@
-/** One POST per command: the body is checked here, whether it is legal is the workflow's to say. */
+/** One POST per command: the body is checked here, and the workflow decides whether the command is allowed. */
 
 import { randomUUID } from 'node:crypto';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
@@ -13,7 +13,7 @@ import { requestKeyDays } from '@perennial/store/core/expiry';
 import { envelopeOf } from '@perennial/use-cases/ticket/envelope';
 import { giveCommand } from '@perennial/use-cases/ticket/give-command';
 import type { Routes } from '../../deps.ts';
-import { requirePerson } from '../approval/find.ts';
+import { requirePerson } from '../approval/index.ts';
 import { checkNames } from './check-names.ts';
 import { findTicket } from './find.ts';
 import { ticketSchema } from './responses.ts';
@@ -21,13 +21,34 @@ import { approvalOf } from './views/pending-approval.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
 
-/** The workflow has judged and changed nothing. Without an answer it may have: then the key stays with its body. */
+/** A refused command changed nothing, so its key is released. After a timeout the command may have been applied. */
 const isRefusal = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] < 500;
 
-const summaries: Partial<Record<PostedCommand, string>> = {
-  'messages': 'A customer’s message. Sent by staff, it is a public update',
-  'record-customer-message': 'Record what the customer said by phone or elsewhere, as the customer’s message',
-  'mark-read': 'Mark the customer’s messages on a resolved ticket as read; automatic closing resumes',
+const summaries: Record<PostedCommand, string> = {
+  'acknowledge': 'Acknowledge a ticket',
+  'triage': 'Classify a ticket',
+  'assign': 'Assign a ticket to a person or group',
+  'respond': 'Send the first response, with a plan',
+  'start': 'Start work on a ticket',
+  'workaround': 'Record a workaround',
+  'updates': 'Add a public update or an internal note',
+  'messages': 'Add a customer message. From staff, it becomes a public update',
+  'record-customer-message': 'Record a customer message received by phone or elsewhere',
+  'mark-read': 'Mark the customer’s messages on a resolved ticket as read, so that it closes automatically',
+  'hold': 'Put a ticket on hold',
+  'resume': 'Resume a ticket that is on hold',
+  'priority': 'Change a ticket’s priority',
+  'propose-fix': 'Submit a fix for approval or verification',
+  'approve': 'Approve or reject a fix',
+  'verify': 'Record verification results',
+  'rollback': 'Confirm that a failed fix was rolled back',
+  'accept': 'Accept the solution as the customer',
+  'close': 'Close a resolved ticket',
+  'reopen': 'Reopen a ticket',
+  'cancel': 'Cancel a ticket',
+  'attach-clock': 'Start an additional clock',
+  'stop-clock': 'Stop an additional clock',
+  'log-work': 'Log time spent',
 };
 
 /** Staff cannot speak as the customer by accident: that takes `record-customer-message`. */
@@ -43,7 +64,8 @@ const commandRoute =
       method: 'post',
       path: `/v1/tickets/:no/${name}`,
       permission: `command:${name}`,
-      summary: `${summaries[name] ?? `Command ${name}`}. Send an Idempotency-Key to make repeating safe: it is remembered for ${requestKeyDays} days, unless the command is refused.`,
+      summary: summaries[name],
+      description: `An Idempotency-Key makes a retry safe for ${requestKeyDays} days, unless the command was refused.`,
       tag: 'Ticket commands',
       keyed: true,
       body: commandBodies[name],

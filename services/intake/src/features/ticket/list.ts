@@ -34,7 +34,7 @@ export const listRoute: Routes = (app, { store, now, urls }) => {
     method: 'get',
     path: '/v1/tickets',
     permission: 'ticket.read',
-    summary: 'Tickets, newest first',
+    summary: 'List tickets, newest first',
     tag: 'Tickets',
     query,
     response: page(ticketSchema),

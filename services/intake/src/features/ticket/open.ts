@@ -5,7 +5,7 @@ import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import { openTicket } from '@perennial/use-cases/ticket/open-ticket';
 import type { Routes } from '../../deps.ts';
-import { ticketEntitlementView } from '../entitlement/view.ts';
+import { ticketEntitlementView } from '../entitlement/index.ts';
 import { ticketDetailSchema } from './responses.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
@@ -18,11 +18,12 @@ export const openRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/tickets',
     permission: 'ticket.open',
-    summary: `Open a ticket. Send an Idempotency-Key to make repeating safe: it is remembered for ${requestKeyDays} days.`,
+    summary: 'Open a ticket',
+    description: `An Idempotency-Key makes a retry safe for ${requestKeyDays} days.`,
     tag: 'Tickets',
     body: openTicketBody,
     keyed: true,
-    statuses: { 201: 'The ticket', 202: 'The ticket; its workflow starts later' },
+    statuses: { 201: 'The ticket', 202: 'The ticket. Its workflow starts later' },
     response: ticketDetailSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

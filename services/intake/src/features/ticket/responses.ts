@@ -31,7 +31,7 @@ import {
   escalationAudienceSchema,
   escalationTimeSchema,
   slaTargetSchema,
-} from '../contract/responses.ts';
+} from '../contract/index.ts';
 
 export const timelineEventSchema = model('TimelineEvent', {
   kind: z.enum(eventKinds),

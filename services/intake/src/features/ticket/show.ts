@@ -1,6 +1,6 @@
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { ticketEntitlementView } from '../entitlement/view.ts';
+import { ticketEntitlementView } from '../entitlement/index.ts';
 import { findTicket } from './find.ts';
 import { ticketDetailSchema } from './responses.ts';
 import { approvalOf } from './views/pending-approval.ts';
@@ -12,7 +12,7 @@ export const showRoute: Routes = (app, { store, now, urls }) => {
     method: 'get',
     path: '/v1/tickets/:no',
     permission: 'ticket.read',
-    summary: 'One ticket',
+    summary: 'Get a ticket',
     tag: 'Tickets',
     response: ticketDetailSchema,
     handle: async (c) => {

@@ -4,7 +4,7 @@ import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { componentsSince } from '../release/sbom.ts';
+import { componentsSince } from '../release/index.ts';
 import { tag } from './find.ts';
 import { inspectPlan, othersIn, readPlanBody } from './inspect.ts';
 import { upgradeCheckSchema } from './responses.ts';
@@ -14,12 +14,13 @@ export const checkRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/upgrades/check',
     permission: 'upgrade.plan',
-    summary: 'Hold a plan (JSON, or YAML as the body) against the registers; nothing is stored',
+    summary: 'Check an upgrade plan against the master data',
+    description: 'JSON, or YAML as the body. Nothing is stored.',
     tag,
     body: planBody,
     statuses: {
-      200: 'The plan’s hash, all findings, which sites would be upgraded in which wave and how soon, and what differs between the components of the release and of the one before',
-      422: 'It is no plan',
+      200: 'The plan’s hash, the findings, the forecast waves, and the component changes since the previous release',
+      422: 'The plan is invalid',
     },
     response: upgradeCheckSchema,
     handle: async (c) => {

@@ -8,7 +8,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { keyed } from '../migration/keyed.ts';
+import { keyed } from '../migration/index.ts';
 import { findUpgrade, refusedBy, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { refuseNewerIn } from './newest.ts';
@@ -17,13 +17,13 @@ import { takeBack } from './take-back.ts';
 import { upgradeView } from './view.ts';
 
 const summaries: Record<PostedUpgradeCommand, string> = {
-  start: 'Begin an upgrade that was opened: rehearsal, signatures, notice, then wave after wave',
-  pause: 'Begin nothing new at any site; where users are off, work goes on until they are in again',
-  resume: 'Go on',
-  abort: 'Leave out what has not begun and take back what is under way; sites that are done stay',
-  retry: 'Take up again whatever stands in the way; a stopped wave goes on in spite of the sites that failed',
-  accept: 'Let one finding pass',
-  rollback: 'Take back one wave, or every wave that has begun, the last one first; also after the end',
+  'start': 'Start an upgrade: rehearsal, approval, notice, then each wave',
+  'pause': 'Pause an upgrade. Sites that are offline continue until they are back in service',
+  'resume': 'Resume a paused upgrade',
+  'abort': 'Abort an upgrade: skip pending sites, roll back running ones and keep finished ones',
+  'retry': 'Retry blocked steps. A stopped wave continues despite its failed sites',
+  'accept': 'Accept a finding as a risk',
+  'rollback': 'Roll back one wave, or all started waves in reverse order, even after the upgrade has ended',
 };
 
 const permissionOf = (name: PostedUpgradeCommand): Procedure =>
@@ -45,7 +45,7 @@ const commandRoute =
       tag,
       body: schema,
       keyed: true,
-      statuses: { 200: 'The upgrade', 409: 'Not possible now; `errors[0].code` says why' },
+      statuses: { 200: 'The upgrade', 409: 'Not allowed in the current state. `errors[0].code` says why' },
       response: upgradeSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;

@@ -10,7 +10,7 @@ import { isUpgradeOver, type UpgradeRecord } from '@perennial/domain/upgrade/run
 import { onceStarted } from '@perennial/use-cases/once-started';
 import type { IntakeDeps } from '../../deps.ts';
 import { sendUnlessHeld } from '../../flows/restore-hold.ts';
-import { saysOver } from '../migration/give.ts';
+import { saysOver } from '../migration/index.ts';
 import { findUpgrade, upgradeDeps } from './find.ts';
 
 /** Pairs a command's name with its own body; TypeScript cannot follow the pair through a union by itself. */

@@ -9,8 +9,8 @@ import { upgradeWorkflowId } from '@perennial/temporal/ids';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
-import { meteringOf, withinContracts } from '../entitlement/metering.ts';
-import { authorOf } from '../migration/find.ts';
+import { meteringOf, withinContracts } from '../entitlement/index.ts';
+import { authorOf } from '../migration/index.ts';
 import { tag } from './find.ts';
 import { faultsAmong, inspectPlan, othersIn, readPlanBody } from './inspect.ts';
 import { openedUpgradeSchema } from './responses.ts';
@@ -30,15 +30,16 @@ export const openRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/upgrades',
     permission: 'upgrade.plan',
-    summary:
-      'Open an upgrade by a plan (JSON, or YAML as the body) that was held against the registers; it waits for start',
+    summary: 'Open an upgrade',
+    description:
+      'The plan (JSON, or YAML as the body) is checked against the master data. The upgrade then waits for `start`.',
     tag,
     body,
     keyed: true,
     statuses: {
-      201: 'Number, hash of the plan, warnings',
-      409: 'A contract has no unit of this service left',
-      422: 'Every fault and error, each with its remedy',
+      201: 'The number, the plan’s hash and any warnings',
+      409: 'The contract’s entitlement is used up',
+      422: 'All errors in the plan, each with a remedy',
     },
     response: openedUpgradeSchema,
     handle: async (c) => {

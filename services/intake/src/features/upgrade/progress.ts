@@ -26,8 +26,9 @@ export const progressRoute: Routes = (app, { store, now, upgrades }) => {
     method: 'get',
     path: '/v1/upgrades/:no/progress',
     permission: 'upgrade.read',
-    summary:
-      'Waves, and the sites at work with their stages; with Accept: text/event-stream an event `progress` at every change, and `end` with the upgrade',
+    summary: 'Get an upgrade’s progress',
+    description:
+      'With `Accept: text/event-stream`, sends a `progress` event at each change and `end` when the upgrade ends.',
     tag,
     response: upgradeProgressSchema,
     handle: async (c) => {

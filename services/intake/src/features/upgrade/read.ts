@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { storedPlanSchema } from '../../http/schemas.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { runEntitlements } from '../entitlement/view.ts';
+import { runEntitlements } from '../entitlement/index.ts';
 import { findUpgrade, tag } from './find.ts';
 import { upgradeDetailSchema, upgradeSchema } from './responses.ts';
 import { upgradeView } from './view.ts';
@@ -34,7 +34,8 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     method: 'get',
     path: '/v1/upgrades',
     permission: 'upgrade.read',
-    summary: 'Upgrades, newest first; a customer sees those that concern nobody else',
+    summary: 'List upgrades, newest first',
+    description: 'A customer sees only those that involve no other customer.',
     tag,
     query,
     response: page(upgradeSchema),
@@ -59,8 +60,8 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     method: 'get',
     path: '/v1/upgrades/:no',
     permission: 'upgrade.read',
-    summary:
-      'One upgrade: phases, waves, approvals, what stands in the way, and the warnings its plan is signed with',
+    summary: 'Get an upgrade',
+    description: 'Phases, waves, approvals, blockers, and the warnings that its plan was signed with.',
     tag,
     response: upgradeDetailSchema,
     handle: async (c) => {
@@ -80,7 +81,7 @@ export const readRoutes: Routes = (app, { store, urls }) => {
     method: 'get',
     path: '/v1/upgrades/:no/plan',
     permission: 'upgrade.read',
-    summary: 'The plan the upgrade follows, and its text as its author wrote it',
+    summary: 'Get an upgrade’s plan, parsed and as written',
     tag,
     response: storedPlanSchema,
     handle: async (c) => {

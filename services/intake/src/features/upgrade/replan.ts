@@ -11,8 +11,7 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { authorOf } from '../migration/find.ts';
-import { keyed } from '../migration/keyed.ts';
+import { authorOf, keyed } from '../migration/index.ts';
 import { findUpgrade, refusedBy, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { faultsAmong, inspectPlan, othersIn, readPlanBody } from './inspect.ts';
@@ -27,11 +26,12 @@ export const replanRoute: Routes = (app, deps) => {
     method: 'post',
     path: '/v1/upgrades/:no/replan',
     permission: 'upgrade.plan',
-    summary: `Another plan for the waves that have not begun; what was signed for the old one is void. With YAML as the body the reason (${maxReason} characters at most) stands in X-Reason`,
+    summary: 'Replace the plan for waves that have not begun',
+    description: `Signatures of the old plan become void. With YAML as the body, send the reason (at most ${maxReason} characters) in X-Reason.`,
     tag,
     body,
     keyed: true,
-    statuses: { 200: 'The upgrade', 409: 'A wave is under way, or the plan is the same' },
+    statuses: { 200: 'The upgrade', 409: 'A wave is running, or the plan is unchanged' },
     response: upgradeSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;

@@ -11,8 +11,9 @@ export const reportRoute: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/upgrades/:no/report',
     permission: 'upgrade.read',
-    summary:
-      'What is filed: signatures, the warnings they were given with, what became of each site, rollbacks and whether they were proven',
+    summary: 'Get an upgrade’s report',
+    description:
+      'Signatures with their warnings, each site’s outcome, and rollbacks with their verification.',
     tag,
     response: upgradeReportSchema,
     handle: async (c) => {

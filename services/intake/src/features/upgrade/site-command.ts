@@ -16,18 +16,18 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { keyed } from '../migration/keyed.ts';
+import { keyed } from '../migration/index.ts';
 import { findSite, findUpgrade, tag, upgradeDeps } from './find.ts';
 import { refuseNewerAt } from './newest.ts';
 import { siteUpgradeSchema } from './responses.ts';
 import { siteView } from './view.ts';
 
 const summaries: Record<SiteCommandName, string> = {
-  'skip': 'Leave a site on its version; one that was touched is left to people',
-  'retry': 'Take up again what failed there; a site that has ended begins anew',
-  'rollback': 'Bring a site back to the version before',
-  'accept': 'Let one finding at a site pass',
-  'extend-window': 'One more stretch of time in which the site may be worked on, from now on',
+  'skip': 'Skip a site. If its upgrade has begun, it needs manual follow-up',
+  'retry': 'Retry a site’s failed step, or restart a site that has ended',
+  'rollback': 'Roll a site back to its previous version',
+  'accept': 'Accept a finding at a site as a risk',
+  'extend-window': 'Give a site an extra maintenance window, starting now',
 };
 
 const permissionOf = (name: SiteCommandName): Procedure =>
@@ -52,7 +52,7 @@ const siteCommandRoute =
       tag,
       body: schema,
       keyed: true,
-      statuses: { 200: 'The site', 409: 'Not possible now; `errors[0].code` says why' },
+      statuses: { 200: 'The site', 409: 'Not allowed in the current state. `errors[0].code` says why' },
       response: siteUpgradeSchema,
       handle: async (c) => {
         const { scope, receivedAt } = c.var;

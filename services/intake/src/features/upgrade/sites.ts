@@ -22,7 +22,7 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
     method: 'get',
     path: '/v1/upgrades/:no/sites',
     permission: 'upgrade.read',
-    summary: 'Its sites by wave: stage, steps, window, what stands in the way',
+    summary: 'List an upgrade’s sites by wave',
     tag,
     query,
     response: page(siteUpgradeSchema),
@@ -48,7 +48,7 @@ export const siteRoutes: Routes = (app, { store, urls }) => {
     method: 'get',
     path: '/v1/upgrades/:no/sites/:site',
     permission: 'upgrade.read',
-    summary: 'One site with the whole output of each step and check',
+    summary: 'Get a site’s upgrade with the full output of each step and check',
     tag,
     response: siteUpgradeDetailSchema,
     handle: async (c) => {

@@ -15,7 +15,7 @@ const rotation = z.strictObject({
     .min(0)
     .max(168)
     .default(24)
-    .describe('For how long messages are signed with the secret before as well; 0 where it has leaked'),
+    .describe('How long messages are also signed with the previous secret. Use 0 if it has leaked'),
 });
 
 export const webhookSecretRoutes: Routes = (app, { store }) => {
@@ -23,7 +23,8 @@ export const webhookSecretRoutes: Routes = (app, { store }) => {
     method: 'post',
     path: '/v1/webhooks/:id/rotate-secret',
     permission: 'webhook.manage',
-    summary: 'Give a webhook another secret, shown this once; the one before signs beside it for a while',
+    summary: 'Rotate a webhook’s secret',
+    description: 'The new secret is returned only once. The previous one also signs during the overlap.',
     tag: 'Registers',
     body: rotation,
     reason: 'always',

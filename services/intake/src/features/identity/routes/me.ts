@@ -12,7 +12,7 @@ export const meRoute: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/me',
     permission: 'session.own',
-    summary: 'The caller: name, roles in force, customer, and every action open to them',
+    summary: 'Get the caller’s name, roles, customer and permissions',
     tag: 'Sessions',
     response: meSchema,
     handle: async (c) => {

@@ -62,10 +62,11 @@ export const oidcRoutes: AuthRoutes = (app, deps) => {
     method: 'get',
     path: '/auth/oidc/:provider',
     permission: { public: 'whoever signs in is not known yet' },
-    summary: 'Sign in by an identity provider; `loopback` and `challenge` are for programs (RFC 8252)',
+    summary: 'Sign in with an identity provider',
+    description: '`loopback` and `challenge` are for native programs (RFC 8252).',
     tag,
     query: startQuery,
-    statuses: { 302: 'To the provider' },
+    statuses: { 302: 'Redirect to the provider' },
     response: null,
     handle: async (c) => {
       const { loopback: port, challenge } = readQuery(c, startQuery);
@@ -119,9 +120,9 @@ export const oidcRoutes: AuthRoutes = (app, deps) => {
     method: 'get',
     path: '/auth/oidc/:provider/callback',
     permission: { public: 'the answer of the provider says who signs in' },
-    summary: 'Where the identity provider sends the browser back to',
+    summary: 'Receive the identity provider’s redirect',
     tag,
-    statuses: { 302: 'To the console, or to the program that waits' },
+    statuses: { 302: 'Redirect to the console, or to the waiting program' },
     response: null,
     handle: async (c) => {
       const provider = await requireProvider(c, deps);

@@ -60,8 +60,9 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
     method: 'post',
     path: '/auth/passkeys/options',
     permission,
-    summary:
-      'Begin to register a passkey: password and code first; answers what navigator.credentials.create wants',
+    summary: 'Start registering a passkey',
+    description:
+      'Needs the password and a one-time code. Returns the options for `navigator.credentials.create`.',
     tag,
     body: optionsBody,
     response: z.object({ challenge: z.string() }).loose(),
@@ -92,10 +93,10 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
     method: 'post',
     path: '/auth/passkeys',
     permission,
-    summary: 'Register the passkey that the device has made',
+    summary: 'Register a passkey',
     tag,
     body: registerBody,
-    statuses: { 201: 'The passkey; its owner is told by e-mail' },
+    statuses: { 201: 'The passkey. Its owner is notified by email' },
     response: passkeySchema,
     handle: async (c) => {
       const owner = await passkeyOwner(c, deps);

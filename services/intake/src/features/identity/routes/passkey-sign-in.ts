@@ -27,7 +27,8 @@ export const passkeySignInRoutes: AuthRoutes = (app, deps) => {
     method: 'post',
     path: '/auth/sign-in/passkey/options',
     permission,
-    summary: 'Begin to sign in with a passkey; answers what navigator.credentials.get wants',
+    summary: 'Start signing in with a passkey',
+    description: 'Returns the options for `navigator.credentials.get`.',
     tag,
     response: passkeyChallengeSchema,
     handle: async (c) =>
@@ -42,7 +43,7 @@ export const passkeySignInRoutes: AuthRoutes = (app, deps) => {
     method: 'post',
     path: '/auth/sign-in/passkey',
     permission,
-    summary: 'Sign in with what the passkey answered; answers the session token',
+    summary: 'Sign in with a passkey',
     tag,
     body,
     response: sessionTokenSchema,

@@ -64,7 +64,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     method: 'get',
     path: '/v1/identity-providers',
     permission,
-    summary: 'Identity providers, with the addresses of sign-in',
+    summary: 'List identity providers and their sign-in URLs',
     tag,
     response: list(identityProviderSchema),
     handle: async (c) =>
@@ -74,7 +74,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     method: 'put',
     path: '/v1/identity-providers/:name',
     permission,
-    summary: 'Add an identity provider (OpenID Connect), or change one; needs a reason',
+    summary: 'Add or update an OpenID Connect provider',
     tag,
     body,
     reason: 'always',
@@ -95,8 +95,8 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     method: 'delete',
     path: '/v1/identity-providers/:name',
     permission,
-    summary:
-      'Take a provider away; nobody signs in by it any more. Sessions it has opened go on; needs a reason',
+    summary: 'Remove an identity provider',
+    description: 'Existing sessions stay valid.',
     tag,
     reason: 'always',
     response: identityProviderSchema,

@@ -29,7 +29,7 @@ export const sessionRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/sessions',
     permission: 'session.own',
-    summary: 'Own sessions that have not ended',
+    summary: 'List your active sessions',
     tag,
     response: list(sessionSchema),
     handle: async (c) => {
@@ -42,7 +42,7 @@ export const sessionRoutes: Routes = (app, { store }) => {
     method: 'delete',
     path: '/v1/sessions/:id',
     permission: 'session.own',
-    summary: 'End an own session at once',
+    summary: 'End one of your sessions',
     tag,
     reason: 'always',
     statuses: { 204: 'Ended' },

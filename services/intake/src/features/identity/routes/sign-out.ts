@@ -10,7 +10,7 @@ export const signOutRoute: AuthRoutes = (app, { store, identity: { auth, origins
     method: 'post',
     path: '/auth/sign-out',
     permission: { public: 'its own token says whose session ends' },
-    summary: 'End the own session',
+    summary: 'Sign out',
     tag: 'Sign-in',
     response: z.object({ success: z.boolean() }),
     handle: async (c) => {

@@ -30,7 +30,7 @@ import {
   delegationSchema,
   emergencyApprovalSchema,
   retrospectiveSchema,
-} from '../../approval/responses.ts';
+} from '../../approval/index.ts';
 import { migrationSchema, migrationTicketSchema, ruleCountSchema } from './run.ts';
 
 export const tableCheckSchema = model('TableCheck', {

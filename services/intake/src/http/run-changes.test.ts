@@ -2,7 +2,7 @@ import { DomainError } from '@perennial/domain/errors';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { expect, test } from 'vitest';
-import { runChanges } from './changes.ts';
+import { runChanges } from './run-changes.ts';
 
 const { record } = aMigration({}, 0);
 type Read = MigrationRecord | undefined | Error;

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
-import { unless } from './unless.ts';
+import { unless } from '../features/migration/unless.ts';
 
 /** Has ended once it has an outcome. */
 export type Watchable = { outcome?: string };

@@ -1,0 +1,2 @@
+export { changeNoticeSchema } from './responses.ts';
+export { noticeView } from './view.ts';

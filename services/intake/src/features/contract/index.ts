@@ -1,0 +1,8 @@
+export {
+  counterpartSchema,
+  creditClauseSchema,
+  escalationAudienceSchema,
+  escalationTimeSchema,
+  impactSchema,
+  slaTargetSchema,
+} from './responses.ts';

@@ -1,0 +1,2 @@
+export { meteringOf, withinContracts } from './metering.ts';
+export { runEntitlements, ticketEntitlementView } from './view.ts';

@@ -1,0 +1,3 @@
+export { authorOf } from './find.ts';
+export { saysOver } from './give.ts';
+export { keyed } from './keyed.ts';

@@ -1,0 +1,1 @@
+export { componentsSince } from './sbom.ts';

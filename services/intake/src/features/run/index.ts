@@ -1,0 +1,1 @@
+export { impactView, runView } from './view.ts';

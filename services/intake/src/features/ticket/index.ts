@@ -1,0 +1,1 @@
+export { findTicket } from './find.ts';
