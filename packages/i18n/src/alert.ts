@@ -1,7 +1,9 @@
 /** Texts about alerts. A ticket has readers of both languages, so its sentences are in both. */
+
 import type { Alert } from '@perennial/domain/alert/schema';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
-import type { Locale } from '@perennial/messages/translate';
+import { mailMessages } from '@perennial/messages/mail';
+import { type Locale, locales } from '@perennial/messages/translate';
 import type { NoticeText } from './notice.ts';
 
 const listedAlerts = 50;
@@ -9,22 +11,20 @@ const listedAlerts = 50;
 const quoted = (values: readonly string[]): string =>
   shorten([...new Set(values)].map((value) => `"${oneLine(value, 50)}"`).join(', '), 300);
 
+const inBoth = (textOf: (t: ReturnType<typeof mailMessages>) => string, separator = '\n'): string =>
+  locales.map((locale) => textOf(mailMessages(locale))).join(separator);
+
 export const alertRemarks = {
-  truncated: (count: number): string =>
-    `监控系统的本次通知省略了另外 ${count} 条告警。\n${count} more alerts were left out by the monitoring system (truncatedAlerts).`,
+  truncated: (count: number): string => inBoth((t) => t('alert.truncated', { count })),
   unknownSeverity: (values: readonly string[]): string =>
-    `无法识别告警级别 ${quoted(values)}，已按 warning 处理，请核对工单级别。\nUnknown severity ${quoted(values)}, treated as warning. Check the ticket's level.`,
-  noSeverity:
-    '告警未标注级别，已按 warning 处理。\nThe alert has no severity label and is treated as warning.',
-  otherModule: (module: string): string =>
-    `告警未标注该站点的有效模块，已归入 ${module}。\nThe alert names no module of this site and was filed under ${module}.`,
+    inBoth((t) => t('alert.unknownSeverity', { values: quoted(values) })),
+  noSeverity: inBoth((t) => t('alert.noSeverity')),
+  otherModule: (module: string): string => inBoth((t) => t('alert.otherModule', { module })),
   follows: (tickets: readonly string[]): string =>
-    `工单 ${tickets.join('、')} 处理结束后，告警再次触发。\nThe alert fired again after work on ${tickets.join(', ')} had ended.`,
-  storm: (count: number): string =>
-    `告警风暴：${count} 条告警已合并到本工单。\nAlert storm: ${count} alerts were folded into this ticket.`,
-  added: (count: number, total: number): string =>
-    `新增 ${count} 条告警，本工单累计 ${total} 条。\nNew alerts: ${count}. This ticket now has ${total}.`,
-  stillFiring: '工单已解决，但告警仍未恢复。\nThe ticket is resolved, but the alert is still firing.',
+    inBoth((t) => t('alert.firedAgain', { tickets: tickets.join(t('format.listComma')) })),
+  storm: (count: number): string => inBoth((t) => t('alert.storm', { count })),
+  added: (count: number, total: number): string => inBoth((t) => t('alert.added', { count, total })),
+  stillFiring: inBoth((t) => t('alert.stillFiring')),
 };
 
 const summaryOf = ({ annotations, name }: Alert): string => annotations.summary?.trim() || name;
@@ -66,20 +66,17 @@ export const alertTicketText = (
   const names = [...new Set(alerts.map(({ name }) => name))].join(', ');
   return {
     title: isStorm
-      ? `${oneLine(names, 150)} (${alerts.length} 条告警 / alerts)`
+      ? `${oneLine(names, 150)} (${alerts.length} ${inBoth((t) => t('alert.plural'), ' / ')})`
       : oneLine(summaryOf(first), 200),
     description: shorten([...remarks, ...parts].join('\n\n'), 20_000),
   };
 };
 
 /** Tells administrators of alerts that no ticket could be opened for. */
-export const alertsRefusedText = (alerts: readonly Alert[], cause: string, locale: Locale): NoticeText =>
-  locale === 'en'
-    ? {
-        subject: 'No ticket could be opened for an alert',
-        text: `No ticket was opened for these alerts. Check their site label, the site and its contract.\n\n${alertList(alerts)}\n\nCause: ${cause}\n`,
-      }
-    : {
-        subject: '告警未能创建工单',
-        text: `以下告警未能创建工单，请检查告警的 site 标签、站点资料及其合同。\n\n${alertList(alerts)}\n\n原因：${cause}\n`,
-      };
+export const alertsRefusedText = (alerts: readonly Alert[], cause: string, locale: Locale): NoticeText => {
+  const t = mailMessages(locale);
+  return {
+    subject: t('alertRefused.subject'),
+    text: t('alertRefused.text', { alerts: alertList(alerts), cause }),
+  };
+};

@@ -28,12 +28,12 @@ test('a request says what is signed, who is missing, and that no reply signs', (
   expect(approvalText(event('requested'), record, 'en')).toEqual({
     subject: '[M-1.cutover.1] cut over to 9.0',
     text: [
-      'Your signature is asked for:',
+      'Your signature is requested:',
       'I agree to the cutover.',
-      'Missing: 1 qa, 1 lead, 1 customer-owner.',
+      'Awaiting: QA, Lead, Customer owner.',
       '',
-      'Sign or reject with: perennial approve M-1.cutover.1',
-      'No reply to this mail signs anything.',
+      'Sign or reject in the console, or with: perennial approve M-1.cutover.1',
+      'Replying to this email does not sign the approval.',
       '',
     ].join('\n'),
   });
@@ -42,7 +42,7 @@ test('a request says what is signed, who is missing, and that no reply signs', (
 test('in Chinese the statement is the Chinese one, with reason and due instant', () => {
   const { text } = approvalText(event('glass-broken', { reason: '产线停摆' }), record, 'zh-CN');
   expect(text).toContain(
-    '紧急放行：Author 单独批准，请于 2026-03-03 09:00:00 (UTC+08:00) 前复核：\n同意切换。\n原因：产线停摆',
+    '紧急批准：Author 已单独批准，请于 2026-03-03 09:00:00 (UTC+08:00) 前复核：\n同意切换。\n原因：产线停摆',
   );
 });
 

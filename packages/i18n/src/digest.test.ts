@@ -24,26 +24,26 @@ const facts = (over: Partial<DigestFacts> = {}): DigestFacts => ({
   ],
   more: 4,
   credits: [{ id: 'T-1.4.late', customer: 'acme' }],
-  approvals: [{ no: 'M-7.cutover.1', title: 'cut over', missing: '1 qa', mine: true }],
+  approvals: [{ no: 'M-7.cutover.1', title: 'cut over', missing: [{ role: 'qa', count: 1 }], mine: true }],
   checkpoint,
   ...over,
 });
 
 test('the text in English', () => {
   const { subject, text } = digestText(facts(), 'en');
-  expect(subject).toBe('Service desk, 2026-01-05');
+  expect(subject).toBe('Service desk digest, 2026-01-05');
   expect(text).toMatchInlineSnapshot(`
     "Open tickets, by time to breach (7)
-    - T-1 P1 Late and <b>bold</b> - over by 2 h, was due 2026-01-05 06:00:00 (UTC+08:00)
+    - T-1 P1 Late and <b>bold</b> - 2 h overdue, was due 2026-01-05 06:00:00 (UTC+08:00)
     - T-2 P2 Soon - 1 h left, due 2026-01-05 09:00:00 (UTC+08:00)
-    - T-3 P3 Waits - paused or without a promise
+    - T-3 P3 Waits - on hold, or no SLA target
     - and 4 more
 
-    Credits that wait for a decision (1)
+    Service credits awaiting a decision (1)
     - T-1.4.late (acme)
 
-    Approvals that wait for signatures (1)
-    - M-7.cutover.1 cut over - missing 1 qa; waits for you
+    Approvals awaiting signatures (1)
+    - M-7.cutover.1 cut over - awaiting QA; needs your signature
 
     Audit checkpoint: perennial/north 41 BwcHBwcHBwcH
     perennial/north
@@ -51,9 +51,9 @@ test('the text in English', () => {
     BwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwcHBwc=
     — perennial/north c2lnbmF0dXJl
     cGVyZW5uaWFsL25vcnRoCg==
-    Keep this mail: with this line the audit log can be held to what it was today.
+    Keep this email. The line above lets you verify later that the audit log was not altered.
 
-    You get this digest as a lead. To stop it, ask for \`digest: off\` in your entry of the register of people.
+    You receive this digest as a lead. To unsubscribe, have \`digest: off\` set in your entry in the people register.
     "
   `);
 });
@@ -72,7 +72,7 @@ test.each(locales)('in %s nothing open and nothing sealed is said so', (locale) 
     facts({ tickets: [], more: 0, credits: [], approvals: [], checkpoint: undefined }),
     locale,
   );
-  expect(text).toContain(locale === 'en' ? 'nothing has been sealed yet' : '尚未封存');
+  expect(text).toContain(locale === 'en' ? 'Audit checkpoint: none yet' : '暂无');
   expect(text).not.toContain('- ');
 });
 

@@ -1,8 +1,8 @@
-/** The words of a letter to one person: with a one-time link, or about what was done to the own account. */
+/** Account emails: one-time links, and notifications of passkey changes. */
 
+import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { formatInstant } from './format.ts';
-import { messages } from './locales.ts';
 import type { NoticeText } from './notice.ts';
 
 /** `expiresAt`: epoch ms; shown in the reader's `timeZone`. */
@@ -24,11 +24,12 @@ export type AccountFacts = {
 };
 
 export const letterText = (locale: Locale, letter: LinkFacts | AccountFacts): NoticeText => {
-  const words = messages[locale];
+  const t = mailMessages(locale);
+  const subject = t(`${letter.kind}.subject`);
   if ('url' in letter) {
     const { kind, name, url, expiresAt, timeZone } = letter;
-    return words.letter[kind]({ name, url, until: formatInstant(expiresAt, timeZone) });
+    return { subject, text: t(`${kind}.text`, { name, url, until: formatInstant(expiresAt, timeZone) }) };
   }
   const { kind, name, passkey, at, timeZone } = letter;
-  return words.account[kind]({ name, passkey, at: formatInstant(at, timeZone) });
+  return { subject, text: t(`${kind}.text`, { name, passkey, at: formatInstant(at, timeZone) }) };
 };

@@ -14,20 +14,20 @@ const event = (over: Partial<MigrationEvent>): MigrationEvent => ({
 
 test('what stands in the way is said in both languages, with the phase', () => {
   const blocked = event({ data: { table: 'item', reason: '3 rows are held back' } });
-  expect(migrationText(blocked, record, 'en').text).toContain('"load": item · 3 rows are held back');
+  expect(migrationText(blocked, record, 'en').text).toContain('"Load".\nReason: item · 3 rows are held back');
   expect(migrationText(blocked, record, 'zh-CN').text).toContain(
-    '“载入”需要人工处理：item · 3 rows are held back',
+    '“载入”需要人工处理。\n原因：item · 3 rows are held back',
   );
   expect(migrationText(blocked, record, 'en').subject).toBe('M-7 Acme to 9.0');
 });
 
 test('a sentence without its detail does not end at a colon', () => {
   expect(migrationText(event({ kind: 'back-out' }), record, 'en').text).toContain('backed out.\n');
-  expect(migrationText(event({ kind: 'back-out' }), record, 'zh-CN').text).toContain('切换正在撤回。\n');
+  expect(migrationText(event({ kind: 'back-out' }), record, 'zh-CN').text).toContain('正在撤销割接。\n');
 });
 
 test('a late phase is named', () => {
   expect(migrationText(event({ kind: 'phase-late' }), record, 'en').text).toMatch(
-    /^The phase "load" is late\./,
+    /^The phase "Load" is overdue\./,
   );
 });

@@ -3,7 +3,8 @@ import { type EventKind, eventKinds } from '@perennial/domain/notice/rules';
 import { locales } from '@perennial/messages/translate';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { describe, expect, test } from 'vitest';
-import { formatDuration, formatInstant } from './format.ts';
+import { formatDuration } from './duration.ts';
+import { formatInstant } from './format.ts';
 import { eventText, noticeText } from './notice.ts';
 
 const names: Record<string, string> = { 'li-wei': '李伟', 'inventory': '库存', 'core': '平台组' };
@@ -54,12 +55,12 @@ describe.each(locales)('%s', (locale) => {
         ? [
             'The ticket is on hold, waiting for a third-party supplier.',
             'Transferred to 平台组; no assignee yet.',
-            'The fix failed verification:\n- Data consistency: failed',
+            'The fix failed verification.\n- Data consistency: Failed',
           ]
         : [
             '工单已挂起，等待第三方供应商回复。',
             '已转至平台组，待分配处理人。',
-            '修复未通过验证：\n- 数据一致性：未通过',
+            '修复未通过验证。\n- 数据一致性：未通过',
           ],
     );
   });
@@ -95,7 +96,24 @@ describe.each(locales)('%s', (locale) => {
       '',
       nameOf,
     );
-    expect(text).toContain(locale === 'en' ? 'as data' : '数据');
+    expect(text).toContain(locale === 'en' ? 'as Data' : '数据');
+  });
+
+  test('the acknowledgement promises the first deadline in a whole sentence', () => {
+    const data = { clock: 'response', dueAt: Date.parse('2026-12-26T04:18:47+08:00') };
+    const textIn = (timeZone: string): string =>
+      eventText(
+        { ...event, kind: 'opened', data },
+        { ...record, context: { ...record.context, timeZone } },
+        locale,
+        nameOf,
+      );
+    expect(textIn('Asia/Shanghai')).toContain(
+      locale === 'en'
+        ? 'We will respond by 2026-12-26 04:18:47 (UTC+08:00).'
+        : '我们将在 12月26日 04:18 前首次响应。',
+    );
+    expect(textIn('Europe/Berlin')).toMatch(/25日? 21:18(:47)? \(UTC\+01:00\)/);
   });
 
   test('a breach says when it was due and by how much it is over', () => {

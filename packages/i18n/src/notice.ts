@@ -1,11 +1,14 @@
-/** The words of one event to one reader. */
+/** The text of a ticket event, for emails and the console's timeline. */
 import type { JsonValue, TicketEvent } from '@perennial/domain/audit/rules';
+import type { EventKind } from '@perennial/domain/notice/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
+import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
-import type { Facts } from './facts.ts';
-import { formatDuration, formatInstant } from './format.ts';
-import { messages } from './locales.ts';
+import { formatDuration } from './duration.ts';
+import { formatDeadline, formatInstant } from './format.ts';
+import { lines } from './lines.ts';
 
 export type NoticeText = { subject: string; text: string };
 
@@ -17,59 +20,58 @@ const field = (value: JsonValue, key: string): JsonValue | undefined =>
 
 const list = (value: JsonValue | undefined): JsonValue[] => (Array.isArray(value) ? value : []);
 
-/** What was said: whichever of these the kind of event carries. */
+/** The free text of an event is the first of these fields that it has. */
 const wordKeys = ['plan', 'text', 'what', 'summary', 'instructions', 'error', 'evidence', 'note'] as const;
 
-/** What the words of an event need to know of its ticket. */
-export type Told = Pick<TicketRecord, 'no' | 'title' | 'level' | 'module' | 'assignee' | 'group'> & {
+export type TicketFacts = Pick<TicketRecord, 'no' | 'title' | 'level' | 'module' | 'assignee' | 'group'> & {
   context: Pick<TicketRecord['context'], 'timeZone' | 'siteName'>;
 };
-/** What people, groups and modules are called; an id that nobody has named keeps itself. */
+/** Returns the display name of a person, group or module, if it has one. */
 export type NameOf = (kind: 'people' | 'groups' | 'modules', id: string) => string | undefined;
 
-/** Without who may see it and what changed in the record. */
-export type ToldEvent = Pick<TicketEvent, 'kind' | 'actor' | 'data' | 'reason'>;
+export type EventFacts = Pick<TicketEvent, 'kind' | 'actor' | 'data' | 'reason'>;
 
-/** A code without a name, such as a contract's own clock, is shown as it is. */
-const nameIn = (names: Record<string, string>, code: JsonValue | undefined): string =>
-  Object.entries(names).find(([key]) => key === code)?.[1] ?? text(code);
-
-/** Dates come from the event alone: the ticket's clocks may have moved since. */
-const factsOf = (event: ToldEvent, record: Told, locale: Locale, nameOf: NameOf): Facts => {
-  const m = messages[locale];
+/** A missing value is the empty string. Dates come from the event, because the ticket's clocks may have moved since. */
+const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf: NameOf) => {
+  const t = mailMessages(locale);
+  const labelOf = (group: LabelGroup, id: JsonValue | undefined): string =>
+    labelOrId(locale, group, text(id));
+  const item = (main: string, ...all: string[]): string => {
+    const notes = all.filter(Boolean).join(t('format.comma'));
+    return `- ${notes === '' ? main : t('format.withNotes', { text: main, notes })}`;
+  };
   const named = (kind: Parameters<NameOf>[0], id = ''): string => id && (nameOf(kind, id) ?? id);
   const { data } = event;
-  const { timeZone, siteName } = record.context;
+  const { timeZone } = record.context;
   const instant = (at: JsonValue | undefined): string =>
     typeof at === 'number' ? formatInstant(at, timeZone) : '';
   const steps = list(data.nextSteps).map((step) =>
-    m.step(
-      text(field(step, 'what')),
-      [named('people', text(field(step, 'owner'))), instant(field(step, 'by'))].filter(Boolean),
-    ),
+    item(text(field(step, 'what')), named('people', text(field(step, 'owner'))), instant(field(step, 'by'))),
   );
   const checks = [...list(data.checks), ...list(data.failed)].map((check) =>
-    m.check(
-      nameIn(m.checkKind, field(check, 'kind')),
-      nameIn(m.checkResult, field(check, 'result') ?? 'fail'),
-      [text(field(check, 'check')), text(field(check, 'note'))].filter(Boolean),
+    item(
+      t('format.pair', {
+        name: labelOf('checkKind', field(check, 'kind')),
+        value: labelOf('checkResult', field(check, 'result') ?? 'fail'),
+      }),
+      text(field(check, 'check')),
+      text(field(check, 'note')),
     ),
   );
   const namesOwners = 'assignee' in data || 'group' in data;
   return {
     no: record.no,
-    title: record.title,
     level: text(data.level) || record.level,
-    site: siteName,
-    module: named('modules', record.module),
     actor: event.actor.name ?? named('people', event.actor.id),
     assignee: named('people', namesOwners ? text(data.assignee) : record.assignee),
     group: named('groups', namesOwners ? text(data.group) : record.group),
     reason: event.reason ?? '',
     words: wordKeys.map((k) => text(data[k])).find((w) => w !== '') ?? '',
-    category: nameIn(m.category, data.requestKind ?? data.class),
+    category: labelOf('category', data.requestKind ?? data.class),
     approval: text(data.approval),
-    clock: nameIn(m.clock, data.clock),
+    clock: labelOf('clock', data.clock),
+    clockId: text(data.clock),
+    deadline: typeof data.dueAt === 'number' ? formatDeadline(data.dueAt, timeZone, locale) : '',
     due: instant(data.dueAt),
     overrun:
       typeof data.overrunMs === 'number' && data.overrunMs >= 1_000
@@ -77,10 +79,9 @@ const factsOf = (event: ToldEvent, record: Told, locale: Locale, nameOf: NameOf)
         : '',
     pct: text(data.pct),
     old: text(data.old),
-    heldOn: nameIn(m.hold, data.on),
-    channel: nameIn(m.channel, data.channel),
+    heldOn: text(data.on),
+    channel: labelOf('channel', data.channel),
     from: text(data.from),
-    afterResolution: data.afterResolution === true,
     rollback: text(data.rollback),
     replacement: text(data.replacement),
     steps: steps.join('\n'),
@@ -88,9 +89,87 @@ const factsOf = (event: ToldEvent, record: Told, locale: Locale, nameOf: NameOf)
   };
 };
 
-/** What happened, in a sentence or two. */
-export const eventText = (event: ToldEvent, record: Told, locale: Locale, nameOf: NameOf): string =>
-  messages[locale].event[event.kind](factsOf(event, record, locale, nameOf)).trimEnd();
+type Facts = ReturnType<typeof factsOf>;
+
+/** Some kinds of event have several sentences, depending on which values are present. */
+const headlineOf = (kind: EventKind, f: Facts) => {
+  if (kind === 'triaged' && !f.category) return 'triagedLevelOnly';
+  if (kind === 'assigned' && f.group) return f.assignee ? 'assignedInGroup' : 'transferred';
+  if (kind === 'assigned' && !f.assignee) return 'unassigned';
+  if (kind === 'message-received' && f.channel) return f.from ? 'messageRecordedFrom' : 'messageRecorded';
+  if (kind === 'releveled' && f.old) return 'releveledFrom';
+  if (kind === 'record-missing' && f.reason) return 'regulatoryClockRunning';
+  if (kind === 'approval-requested' && f.approval) return 'signaturesRequested';
+  if (kind === 'approved' && f.approval) return 'approvalSigned';
+  return kind === 'rejected' && f.approval ? 'approvalRejected' : kind;
+};
+
+type Detail =
+  | 'words'
+  | 'checks'
+  | 'reason'
+  | 'rollback'
+  | 'replacement'
+  | 'steps'
+  | 'due'
+  | 'overrun'
+  | 'assignee'
+  | 'group';
+
+/** The values shown below a headline. Only these reach the reader, whatever else the event carries. */
+const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>> = {
+  'responded': ['words', 'rollback', 'replacement', 'steps'],
+  'triaged': ['group'],
+  'triagedLevelOnly': ['group'],
+  'workaround-applied': ['words'],
+  'update-posted': ['words'],
+  'note-added': ['words'],
+  'message-received': ['words'],
+  'messageRecorded': ['words'],
+  'messageRecordedFrom': ['words'],
+  'resumed': ['words'],
+  'fix-proposed': ['words'],
+  'approval-requested': ['words'],
+  'rollback-requested': ['words'],
+  'rolled-back': ['words'],
+  'rollback-failed': ['words'],
+  'resolved': ['words'],
+  'accepted': ['words'],
+  'clock-stopped': ['words'],
+  'work-logged': ['words'],
+  'held': ['reason'],
+  'releveled': ['reason'],
+  'releveledFrom': ['reason'],
+  'approved': ['reason'],
+  'rejected': ['reason'],
+  'reopened': ['reason'],
+  'cancelled': ['reason'],
+  'clock-attached': ['reason'],
+  'checks-recorded': ['checks'],
+  'check-failed': ['checks'],
+  'clock-warning': ['due'],
+  'breach-withdrawn': ['due'],
+  'update-due': ['due'],
+  'clock-breached': ['due', 'overrun'],
+  'escalated': ['assignee', 'group'],
+};
+
+export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf: NameOf): string => {
+  const t = mailMessages(locale);
+  const { kind } = event;
+  const f = factsOf(event, record, locale, nameOf);
+  const headline = headlineOf(kind, f);
+  return lines(
+    t(`ticket.${headline}`, f),
+    ...(details[headline] ?? []).map((name) => f[name] && t(`detail.${name}`, { value: f[name] })),
+    kind === 'opened' && f.due && t('ticket.firstDeadline', { ...f, due: f.deadline }),
+    kind === 'resolved' && t('ticket.pleaseAccept'),
+    kind === 'message-received' &&
+      event.data.afterResolution === true &&
+      `\n${t('ticket.messageAfterResolution')}`,
+    (kind === 'clock-warning' || kind === 'breach-withdrawn') && !f.due && t('ticket.clockPaused'),
+  ).trimEnd();
+};
 
 /** The subject stays the same for the whole ticket, so that mail programs keep the thread together. */
 export const noticeText = (
@@ -102,7 +181,8 @@ export const noticeText = (
 ): NoticeText => {
   // Openings queued by an earlier release name no deadline; their `record` is the ticket as it was opened.
   const data = event.kind === 'opened' ? { ...firstDeadline(record.clocks), ...event.data } : event.data;
-  const footer = messages[locale].footer(factsOf(event, record, locale, nameOf), link);
+  const module = nameOf('modules', record.module) ?? record.module;
+  const footer = `${record.context.siteName} · ${module} · ${text(data.level) || record.level}\n${link}`;
   return {
     subject: `[${record.no}] ${record.title.replace(/\s+/g, ' ')}`,
     text: `${eventText({ ...event, data }, record, locale, nameOf)}\n\n${footer}\n`,

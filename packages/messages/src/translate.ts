@@ -18,9 +18,18 @@ export type ParamsOf<Text extends string> = GetICUArgs<
   { ICUArgument: string | number; ICUNumberArgument: number; ICUDateArgument: number }
 >;
 
+/** For a union of messages, the parameters of all of them. */
+type ParamsOfAll<Text extends string> = (
+  Text extends string
+    ? (params: ParamsOf<Text>) => void
+    : never
+) extends (params: infer All) => void
+  ? All
+  : never;
+
 export type Translate<English extends Catalogue> = <Code extends keyof English & string>(
   code: Code,
-  ...params: keyof ParamsOf<English[Code]> extends never ? [] : [ParamsOf<English[Code]>]
+  ...params: keyof ParamsOfAll<English[Code]> extends never ? [] : [ParamsOfAll<English[Code]>]
 ) => string;
 
 const compiled = new Map<string, IntlMessageFormat>();

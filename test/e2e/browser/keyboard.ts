@@ -10,9 +10,13 @@ export const hasFocus = (target: Locator): Promise<boolean> =>
 /** Tabs on until the element has the focus, as somebody does who has no mouse. */
 export const tabTo = async (page: Page, target: Locator): Promise<void> => {
   await target.waitFor();
+  // Resolving a locator by role is slow, so it is done again only if the element was replaced.
+  let element = await target.elementHandle();
   for (let i = 0; i < farthest; i += 1) {
-    if (await hasFocus(target)) return;
-    await page.keyboard.press('Tab');
+    const isFocused = await element?.evaluate((one) => (one.isConnected ? one.matches(':focus') : null));
+    if (isFocused) return;
+    if (isFocused === false) await page.keyboard.press('Tab');
+    else element = await target.elementHandle();
   }
   throw new Error(`${target} cannot be reached by keyboard`);
 };

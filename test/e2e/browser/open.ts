@@ -30,10 +30,11 @@ export const openDesk = async (locale: string): Promise<Desk> => {
   const browser: Browser = await browsers.launch({
     executablePath: await chromium.executablePath(),
     // Not the package's own: they switch off what keeps sites apart, and with it the header Origin.
-    args: ['--no-sandbox'],
+    // Without a GPU, emulating one costs more than drawing in software.
+    args: ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer'],
     headless: true,
   });
-  const context = await browser.newContext({ locale });
+  const context = await browser.newContext({ locale, reducedMotion: 'reduce' });
   const page = await context.newPage();
   page.setDefaultTimeout(20_000);
   const faults: string[] = [];

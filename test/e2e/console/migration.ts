@@ -30,7 +30,10 @@ export const migrationJourneys = (its: Its): void => {
     await signed.waitFor();
 
     await eventually(async () =>
-      expect(await inDatabase('new', 'SELECT name FROM item ORDER BY id')).toEqual([['导管'], ['suture']]),
+      expect(await inDatabase('item_new', 'SELECT name FROM item ORDER BY id')).toEqual([
+        ['导管'],
+        ['suture'],
+      ]),
     );
     await eventually(async () => {
       const run = await aside.store.migrations.get(scope, no);

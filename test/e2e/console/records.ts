@@ -78,17 +78,21 @@ export const postAsEngineer = async (
 };
 
 /** Creates `table` with two rows in the old database and empty in the new one, and a migration between them. */
-export const createMigration = async (world: World, table: string, rehearsals = 0): Promise<string> => {
+export const createMigration = async (
+  world: World,
+  table: 'item' | 'lot',
+  rehearsals = 0,
+): Promise<string> => {
   const create = `CREATE TABLE ${table} (id int PRIMARY KEY, name text NOT NULL)`;
-  await world.inDatabase('old', create, `INSERT INTO ${table} VALUES (1, '导管'), (2, 'suture')`);
-  await world.inDatabase('new', create);
+  await world.inDatabase(`${table}_old`, create, `INSERT INTO ${table} VALUES (1, '导管'), (2, 'suture')`);
+  await world.inDatabase(`${table}_new`, create);
   const columns = ['id', 'name'].map((column) => ({ to: column, value: { from: column } }));
   const plan = {
     version: 1,
     name: table,
     site: 'acme-shanghai',
-    source: { kind: 'postgres', connection: 'env:JOURNEY_OLD' },
-    target: { kind: 'postgres', connection: 'env:JOURNEY_NEW' },
+    source: { kind: 'postgres', connection: `env:JOURNEY_${table.toUpperCase()}_OLD` },
+    target: { kind: 'postgres', connection: `env:JOURNEY_${table.toUpperCase()}_NEW` },
     tables: [{ name: table, from: table, to: table, delta: { by: 'none' }, columns }],
     verify: { level: 'L1' },
     rehearsals: { count: rehearsals },

@@ -82,7 +82,7 @@ export const ticketJourneys = (its: Its): void => {
     const taking = await openDialog(page, page.getByRole('button', take));
     await press(page, taking.getByRole('button', take));
     await taking.waitFor({ state: 'detached' });
-    await page.getByText('has taken note of the ticket').waitFor();
+    await page.getByText('acknowledged the ticket').waitFor();
     const respond = { name: 'Respond with a plan' };
     const form = await openDialog(page, page.getByRole('button', respond));
     await form.getByLabel('Preliminary plan').fill('received');
@@ -132,7 +132,7 @@ export const ticketJourneys = (its: Its): void => {
     await desk.page.route(stream, (route) => changed.promise.then(() => route.continue()), { times: 1 });
     const page = await visits.open(`/tickets/${no}`);
     await page.getByRole('region', { name: 'Timeline' }).waitFor();
-    const noted = page.getByText('has taken note of the ticket');
+    const noted = page.getByText('acknowledged the ticket');
     await post(`/v1/tickets/${no}/acknowledge`, {});
     // Older than whatever a new listener is told of.
     await wait(2 * settleMs);

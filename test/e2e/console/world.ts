@@ -12,6 +12,10 @@ import { vi } from 'vitest';
 import { type Desk, openDesk } from '../browser/open.ts';
 import { type Visits, visitsTo } from '../browser/visits.ts';
 
+/** One pair of databases for each migration, because a plan must cover every table of its source. */
+const databaseNames = ['item_old', 'item_new', 'lot_old', 'lot_new'] as const;
+type DatabaseName = (typeof databaseNames)[number];
+
 export type World = {
   stack: TestStack;
   aside: Aside;
@@ -21,7 +25,7 @@ export type World = {
   /** A temporary folder, in which scripted sites are allowed. */
   folder: string;
   /** Runs statements in the source or target database of the migrations. */
-  inDatabase: (name: 'old' | 'new', ...statements: string[]) => Promise<(string | null)[][]>;
+  inDatabase: (name: DatabaseName, ...statements: string[]) => Promise<(string | null)[][]>;
   ticket: (no: string) => Promise<TicketRecord | undefined>;
   /** A workflow's search attributes. */
   attributes: (workflow: string) => Promise<Record<string, unknown>>;
@@ -53,15 +57,14 @@ export const openWorld = async (): Promise<World> => {
     }
   };
   const server = await openSession({ connectionString: databases.url, name: 'journey', schema: 'public' });
-  for (const name of ['old', 'new']) await textRows(server, `CREATE DATABASE ${name}`, []);
+  for (const name of databaseNames) await textRows(server, `CREATE DATABASE ${name}`, []);
   await server.end();
   const urlOf = (name: string): string => databases.url.replace(/postgres$/, name);
   const stack = await startStack({
     services: true,
     disposable: true,
     serviceEnv: {
-      JOURNEY_OLD: urlOf('old'),
-      JOURNEY_NEW: urlOf('new'),
+      ...Object.fromEntries(databaseNames.map((name) => [`JOURNEY_${name.toUpperCase()}`, urlOf(name)])),
       PERENNIAL_SITE_FOLDERS: folder,
     },
     seed: (addresses, dir) => seedDemo({ ...addresses, dir }),

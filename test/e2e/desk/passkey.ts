@@ -145,16 +145,16 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
   expect(link.startsWith(`${stack.ready.intake}/accept#`)).toBe(true);
 
   await page.goto(link);
-  await page.getByRole('heading', { name: 'Choose your password' }).waitFor();
+  await page.getByRole('heading', { name: 'Set your password' }).waitFor();
   // The secret does not stay in the address.
   expect(page.url()).toBe(`${stack.ready.intake}/accept`);
   const password = 'zhou na chooses this';
   await page.getByLabel('New password (at least').fill('short');
-  await page.getByLabel('New password once more').fill('short');
+  await page.getByLabel('Repeat the new password').fill('short');
   await page.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('alert').getByText('at least 12 characters').waitFor();
   await page.getByLabel('New password (at least').fill(password);
-  await page.getByLabel('New password once more').fill(password);
+  await page.getByLabel('Repeat the new password').fill(password);
   await page.keyboard.press('Enter');
 
   await page.getByRole('heading', { name: 'Set up your authenticator app' }).waitFor();
@@ -169,7 +169,7 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
   await page.getByRole('heading', { name: 'Add a passkey' }).waitFor();
   await page.getByLabel('Password').fill(password);
   await page.getByLabel('Six-digit code').fill(codeOf(secret, at + stepMs));
-  await page.getByLabel('Name of the device').fill('desk');
+  await page.getByLabel('Device name').fill('desk');
   await page.getByRole('button', { name: 'Add passkey' }).click();
   await page.getByText('The passkey was added.').waitFor();
   await waitedFor(() =>
@@ -189,16 +189,16 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
   await page.getByText('d'.repeat(64)).waitFor();
 
   // The other language shows the same, and the way back is one key away.
-  await page.getByRole('button', { name: 'Change the language' }).click();
+  await page.getByRole('button', { name: 'Switch language' }).click();
   await page.getByRole('heading', { name: '签署审批' }).waitFor();
   await page.getByRole('button', { name: '切换语言' }).click();
 
-  await page.getByRole('button', { name: 'Show what I sign' }).click();
-  await page.getByRole('heading', { name: 'This is what you sign' }).waitFor();
+  await page.getByRole('button', { name: 'Continue to signing' }).click();
+  await page.getByRole('heading', { name: 'Review and sign' }).waitFor();
   const shown = (await page.locator('main').textContent()) ?? '';
   for (const part of [
     'zhou-na',
-    'lead',
+    'Lead',
     'fix v1',
     'document D-77 v3',
     'passkey: desk',
@@ -207,10 +207,10 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
     expect(shown).toContain(part);
 
   await desk.holderIsThere(false);
-  await page.getByRole('button', { name: 'Sign with the passkey' }).click();
+  await page.getByRole('button', { name: 'Sign with passkey' }).click();
   await page.getByRole('alert').getByText('Try again, or use password and code').waitFor();
   await desk.holderIsThere(true);
-  await page.getByRole('button', { name: 'Sign with the passkey' }).click();
+  await page.getByRole('button', { name: 'Sign with passkey' }).click();
   await page.getByRole('heading', { name: 'Signed', exact: true }).waitFor();
 
   const approval = await waitedForAsync(async () => {
@@ -251,7 +251,7 @@ test('password and code, in Chinese and by keyboard: what is wrong is told, and 
     await page.getByLabel('邮箱').fill(email);
     await page.getByLabel('密码').fill(password);
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: '第二步：验证码' }).waitFor();
+    await page.getByRole('heading', { name: '两步验证' }).waitFor();
     // Of one instant both, so that the second is the later one wherever the steps of 30 s fall.
     const at = Date.now();
     await page.keyboard.type(codeOf(totpSecret, at));
@@ -259,12 +259,12 @@ test('password and code, in Chinese and by keyboard: what is wrong is told, and 
 
     await page.getByRole('heading', { name: '签署审批' }).waitFor();
     await page.getByLabel('驳回', { exact: true }).check();
-    await page.getByRole('button', { name: '显示签署内容' }).press('Enter');
+    await page.getByRole('button', { name: '下一步：确认签署内容' }).press('Enter');
     await page.getByRole('alert').getByText('请填写原因').waitFor();
     await page.getByLabel('原因').fill('第三章缺少图纸');
     await page.keyboard.press('Enter');
 
-    await page.getByRole('heading', { name: '您将签署以下内容' }).waitFor();
+    await page.getByRole('heading', { name: '确认并签署' }).waitFor();
     await page.getByText('第三章缺少图纸').waitFor();
     await page.getByLabel('密码').fill('not the password');
     await page.getByLabel('六位验证码').fill(codeOf(totpSecret, at + stepMs));

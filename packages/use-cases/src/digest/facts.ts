@@ -60,7 +60,7 @@ export const digestFacts = async (
     approvals: pending.map((record) => ({
       no: record.no,
       title: record.title,
-      missing: record.missing.map(({ count, role }) => `${count} ${role}`).join(', '),
+      missing: record.missing,
       mine: waitsFor(record, id, ['lead'], now),
     })),
     checkpoint: note === undefined ? undefined : printCheckpoint(note),

@@ -1,4 +1,5 @@
 import { html } from 'hono/html';
+import { messages } from './browser/messages.ts';
 import type { PageLang } from './language.ts';
 
 /** The page itself; its module draws everything in it. */
@@ -6,7 +7,7 @@ export const shell = (name: string, lang: PageLang, consoleUrl: string) => html`
 <html lang="${lang}">
   <head>
     <meta charset="utf-8">
-    <title>${lang === 'en' ? 'Perennial' : '常年服务平台'}</title>
+    <title>${messages[lang].product}</title>
     <meta name="viewport" content="width=device-width, initial-scale=1">
     <meta name="console-url" content="${consoleUrl}">
     <link rel="stylesheet" href="/assets/page.css">
@@ -15,7 +16,7 @@ export const shell = (name: string, lang: PageLang, consoleUrl: string) => html`
   <body>
     <noscript>
       <p lang="zh-CN">此页面需要 JavaScript。也可以使用命令行：perennial login、perennial approve。</p>
-      <p lang="en">This page needs JavaScript. The command line does the same: perennial login, perennial approve.</p>
+      <p lang="en">This page needs JavaScript. You can also use the command line: perennial login, perennial approve.</p>
     </noscript>
   </body>
 </html>

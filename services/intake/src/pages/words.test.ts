@@ -3,11 +3,8 @@ import { refusals } from '@perennial/domain/approval/rules';
 import { passkeyFaults } from '@perennial/domain/people/passkey';
 import { expect, test } from 'vitest';
 import { explain, faultWords } from './browser/faults.ts';
-import { langs, words } from './browser/words.ts';
 
 test('no word is empty, and Chinese is Chinese', () => {
-  expect(Object.keys(words.en)).toEqual(Object.keys(words['zh-CN']));
-  for (const lang of langs) for (const word of Object.values(words[lang])) expect(word).not.toBe('');
   for (const [zh, en] of Object.values(faultWords)) {
     expect(zh).toMatch(/\p{Script=Han}/u);
     expect(en).not.toMatch(/\p{Script=Han}/u);

@@ -1,8 +1,9 @@
 /** Each date in a notification is the due time of the clock that it names, as it was when the event happened. */
+
 import { day, hour, minute, opening, play, someTerms } from '@perennial/definitions/ticket/testing/play';
-import { formatInstant } from '@perennial/i18n/format';
-import { messages } from '@perennial/i18n/locales';
+import { formatDeadline, formatInstant } from '@perennial/i18n/format';
 import { noticeText } from '@perennial/i18n/notice';
+import { label } from '@perennial/messages/labels';
 import { locales } from '@perennial/messages/translate';
 import { aPolicy, aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aPlan } from '@perennial/testkit/flow/command';
@@ -31,13 +32,18 @@ game.until(opening + 11 * hour);
 game.say('priority', { level: 'P3', reason: 'cosmetic' }, opening + 11 * hour);
 game.flush();
 
-const datesIn = (text: string): string[] => text.match(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d \(UTC.{6}\)/g) ?? [];
+const datesIn = (text: string): string[] =>
+  text.match(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d \(UTC.{6}\)|\d+月\d+日 \d\d:\d\d/g) ?? [];
 const after = (ms: number): string => formatInstant(opening + ms, 'Asia/Shanghai');
+const verbs = { response: 'We will respond', resolution: 'We will resolve' };
 const nobody = (): undefined => undefined;
 
 describe.each(locales)('%s', (locale) => {
   const clocksIn = (text: string): string[] =>
-    (['response', 'resolution'] as const).filter((name) => text.includes(messages[locale].clock[name]));
+    (['response', 'resolution'] as const).filter(
+      (name) => text.includes(label(locale, 'clock', name)) || text.includes(verbs[name]),
+    );
+  const deadline = (ms: number): string => formatDeadline(opening + ms, 'Asia/Shanghai', locale);
 
   test('mails rendered after two priority changes and a hold', () => {
     const dated = game.log.flatMap((event) => {
@@ -45,7 +51,7 @@ describe.each(locales)('%s', (locale) => {
       return datesIn(text).map((date) => [event.kind, ...clocksIn(text), date]);
     });
     expect(dated).toEqual([
-      ['opened', 'response', after(hour)],
+      ['opened', 'response', deadline(hour)],
       ['clock-warning', 'response', after(hour)],
       ['clock-breached', 'response', after(hour)],
       ['clock-breached', 'resolution', after(2 * hour)],
@@ -70,6 +76,6 @@ describe.each(locales)('%s', (locale) => {
   test('an acknowledgement queued by an earlier release names the clock that is due first', () => {
     const { record, event } = aTicket({ terms, openedAt: opening + minute });
     const { text } = noticeText({ ...event, data: {} }, record, locale, '', nobody);
-    expect([clocksIn(text), datesIn(text)]).toEqual([['response'], [after(hour + minute)]]);
+    expect([clocksIn(text), datesIn(text)]).toEqual([['response'], [deadline(hour + minute)]]);
   });
 });

@@ -171,7 +171,7 @@ test('a deadline is warned of once at each threshold, and no more once everythin
   };
   const letters = await follow();
   expect(letters.map(({ to }) => to).sort()).toEqual(['li.wei@vendor.example', 'mia@vendor.example']);
-  expect(letters[0]?.text).toContain('Manual (mia): document to be updated');
+  expect(letters[0]?.text).toContain('Manual (mia): document needs updating');
   expect(await follow()).toEqual([]);
   now += 14 * day;
   expect(await follow()).toHaveLength(2);

@@ -75,5 +75,5 @@ export type PrintedDocument = {
   /** The canonical JSON it is made of. */
   proof: { title: string; lead: string; hash: string; facts: [string, Cell][] };
   /** `Page 1 of 7`: what stands before, between and after the two numbers. */
-  pages: [before: string, between: string, after: string];
+  pages: string[];
 };

@@ -13,7 +13,12 @@ const style = readFileSync(new URL('./print.css', import.meta.url), 'utf8');
 const cssString = (text: string): string =>
   `"${withoutControls(text).replace(/[^\p{L}\p{N} .,:/-]/gu, (c) => `\\${c.codePointAt(0)?.toString(16)} `)}"`;
 
-const running = ({ kind, no, pages: [before, between, after], proof }: PrintedDocument): string => {
+const running = ({
+  kind,
+  no,
+  pages: [before = '', between = '', after = ''],
+  proof,
+}: PrintedDocument): string => {
   const box = (place: string, content: string): string =>
     `@${place} { content: ${content}; color: #5b6873; font: 7.5pt Document, sans-serif; }`;
   return `@page {

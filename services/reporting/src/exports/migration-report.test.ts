@@ -24,8 +24,8 @@ test('the JSON is what was hashed, to the byte', async () => {
 });
 
 test.each([
-  ['en', 'Writes after the cut-over', 'not taken by the old system'],
-  ['zh-CN', '切换后的写入', '旧系统未接受'],
+  ['en', 'Post-cutover writes', 'Rejected by the old system'],
+  ['zh-CN', '割接后写入', '被旧系统拒绝'],
 ])('in %s it says what became of later writes', async (lang, title, state) => {
   const text = async (laterWrites: MigrationReport['laterWrites'] | null) => {
     const { app, putReport } = routesFor(scopeOf('customer-owner', 'acme'));
@@ -39,8 +39,8 @@ test.each([
 });
 
 test.each([
-  ['en', ['What the rules did', 'What the source holds'], 'whole row'],
-  ['zh-CN', ['清洗规则的执行结果', '源数据剖析'], '整行'],
+  ['en', ['Cleansing results', 'Source profile'], 'whole row'],
+  ['zh-CN', ['清洗规则的执行结果', '源数据分析'], '整行'],
 ])(
   'in %s it says what the source held and the rules did; a report without the figures stays as it was',
   async (lang, titles, whole) => {

@@ -34,8 +34,8 @@ test('the workbook has the figures, and a sheet for each with the records that a
   const sheets = new Map(
     (await readWorkbook(Buffer.from(await response.arrayBuffer()))).map(({ sheet, data }) => [sheet, data]),
   );
-  expect([...sheets.keys()]).toEqual(['Measures', ...metricIds.map((id) => metrics[id].name.en)]);
-  const figures = sheets.get('Measures') ?? [];
+  expect([...sheets.keys()]).toEqual(['Metrics', ...metricIds.map((id) => metrics[id].name.en)]);
+  const figures = sheets.get('Metrics') ?? [];
   expect(figures.find(([name]) => name === 'First response time')?.slice(0, 3)).toEqual([
     ...['First response time', 2, 'h'],
   ]);
@@ -53,7 +53,7 @@ test('the same as text: one figure alone where it is asked for, and no name is a
   const { response } = await ask('csv', '&figure=tickets-opened');
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(await response.arrayBuffer());
   const [heading, ...rows] = text.trimEnd().split('\r\n');
-  expect(heading?.startsWith('\ufeffid,Measure,Value,Record,When')).toBe(true);
+  expect(heading?.startsWith('\ufeffid,Metric,Value,Record,Time')).toBe(true);
   expect(rows.map((row) => row.split(',').slice(0, 4))).toEqual([
     ['tickets-opened', 'Tickets opened', '3', 'T-1'],
     ['tickets-opened', 'Tickets opened', '3', 'T-2'],

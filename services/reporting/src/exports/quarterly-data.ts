@@ -7,8 +7,8 @@ import type { StoredQuarterlyReport } from '@perennial/store/ports';
 import type { Handler } from 'hono';
 import { z } from 'zod';
 import type { ReportingStore } from '../ports.ts';
+import { type Formatter, formatter } from '../quarterly-report/format.ts';
 import { loadQuarterly } from '../quarterly-report/load.ts';
-import { type Sayer, sayer } from '../quarterly-report/say.ts';
 import { quarterlySheets } from '../quarterly-report/sheets.ts';
 import { evidenceTable } from '../quarterly-report/table.ts';
 import { sendBytes } from './report-file.ts';
@@ -30,14 +30,14 @@ type Asked = z.infer<typeof query>;
 type Made = { bytes: Uint8Array<ArrayBuffer>; rows: number };
 
 /** `rows`: without headings. */
-const make: Record<DataFormat, (of: StoredQuarterlyReport, asked: Asked, say: Sayer) => Promise<Made>> = {
-  xlsx: async (stored, { figure }, say) => {
-    const sheets = quarterlySheets(stored, figure, say);
+const make: Record<DataFormat, (of: StoredQuarterlyReport, asked: Asked, fmt: Formatter) => Promise<Made>> = {
+  xlsx: async (stored, { figure }, fmt) => {
+    const sheets = quarterlySheets(stored, figure, fmt);
     const rows = sheets.slice(1).reduce((sum, { data }) => sum + data.length - 1, 0);
     return { bytes: await xlsxOf(sheets), rows };
   },
-  csv: async (stored, { figure }, say) => {
-    const table = evidenceTable(stored, figure, say);
+  csv: async (stored, { figure }, fmt) => {
+    const table = evidenceTable(stored, figure, fmt);
     return { bytes: new TextEncoder().encode(csvOf(table)), rows: table.length - 1 };
   },
 };
@@ -57,8 +57,8 @@ export const quarterlyData =
     const { contract, period, lang } = asked.data;
     const stored = await loadQuarterly(store, c.var.scope, { contract, period });
     const { hash, report } = stored;
-    const say = sayer(lang, report.contract.timeZone, report.names);
-    const { bytes, rows } = await make[format](stored, asked.data, say);
+    const fmt = formatter(lang, report.contract.timeZone, report.names);
+    const { bytes, rows } = await make[format](stored, asked.data, fmt);
     const { customer } = report.contract;
     const noted = { what: 'quarterly-report', of: `${contract}.${period}`, rows, customer } as const;
     return sendBytes(c, bytes, { noted, format, lang, hash }, types[format], store);

@@ -37,8 +37,17 @@ test('the JSON is what was hashed, to the byte', async () => {
 });
 
 test.each([
-  ['en', ['Quarterly report', 'Annual service', '66.666 %|0.000 %', 'no formula', 'Rollback success rate']],
-  ['zh-CN', ['季度评估报告', '年度服务合同', '变更回滚成功率', '培训与知识转移', '本期未发生']],
+  [
+    'en',
+    [
+      'Quarterly report',
+      'Annual service',
+      '66.666 %|0.000 %',
+      'no fee adjustment formula',
+      'Rollback success rate',
+    ],
+  ],
+  ['zh-CN', ['季度评估报告', '年度服务合同', '变更回退成功率', '培训与知识转移', '>无<']],
 ])('in %s it names what it measures, and what it could not', async (lang, words) => {
   const { app, exported } = service();
   const response = await app.request(address('html', lang));
@@ -50,8 +59,8 @@ test.each([
 test('a quarter that is over says so before it is sealed; one that goes on says how far it is told', () => {
   const { report } = aQuarter({});
   const statusOf = (final: boolean) => quarterlyDocument({ ...report, final }, { hash: '' }, 'en').status;
-  expect(statusOf(true)).toMatchObject({ text: 'Not sealed yet', note: 'The period is over' });
-  expect(statusOf(false)).toMatchObject({ text: 'Interim', note: expect.stringContaining('told up to') });
+  expect(statusOf(true)).toMatchObject({ text: 'Not sealed yet', note: 'The period has ended' });
+  expect(statusOf(false)).toMatchObject({ text: 'Interim', note: expect.stringContaining('data as of') });
 });
 
 test('it is printed', async () => {

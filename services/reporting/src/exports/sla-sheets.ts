@@ -5,12 +5,13 @@
 
 import type { Attainment } from '@perennial/domain/attainment/rules';
 import type { PrintedCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
+import { type SlaReportCode, slaReportMessages } from '@perennial/messages/sla-report';
+import type { Locale } from '@perennial/messages/translate';
 import type { EntitlementUse } from '@perennial/store/ports';
 import type { Cell, SheetData } from 'write-excel-file/node';
 import type { CreditLine } from '../sla/credit-lines.ts';
 import type { SlaBreach, SlaReport } from '../sla/report.ts';
 import { count, heading, hours, money, percent, text, wallTime } from './cells.ts';
-import { type Lang, say, type Word } from './words.ts';
 
 export type SheetOf = {
   sheet: string;
@@ -19,12 +20,14 @@ export type SheetOf = {
   stickyRowsCount?: number;
 };
 
-type Column<T> = { word: Word; width: number; cell: (row: T) => Cell; unit?: string };
+type Column<T> = { code: SlaReportCode; width: number; cell: (row: T) => Cell; unit?: string };
 
-const tableOf = <T>(lang: Lang, name: Word, columns: Column<T>[], rows: T[]): SheetOf => ({
-  sheet: say(lang, name),
+const tableOf = <T>(lang: Locale, name: SlaReportCode, columns: Column<T>[], rows: T[]): SheetOf => ({
+  sheet: slaReportMessages(lang)(name),
   data: [
-    columns.map(({ word, unit }) => heading(unit ? `${say(lang, word)} (${unit})` : say(lang, word))),
+    columns.map(({ code, unit }) =>
+      heading(unit ? `${slaReportMessages(lang)(code)} (${unit})` : slaReportMessages(lang)(code)),
+    ),
     ...rows.map((row) => columns.map(({ cell }) => cell(row))),
   ],
   columns: columns.map(({ width }) => ({ width })),
@@ -32,41 +35,41 @@ const tableOf = <T>(lang: Lang, name: Word, columns: Column<T>[], rows: T[]): Sh
 });
 
 const attainmentColumns: Column<Attainment>[] = [
-  { word: 'level', width: 8, cell: (row) => text(row.level) },
-  { word: 'kind', width: 12, cell: (row) => text(row.kind) },
-  { word: 'clock', width: 18, cell: (row) => text(row.clock) },
-  { word: 'due', width: 10, cell: (row) => count(row.due) },
-  { word: 'met', width: 10, cell: (row) => count(row.met) },
-  { word: 'breached', width: 10, cell: (row) => count(row.breached) },
-  { word: 'running', width: 10, cell: (row) => count(row.running) },
-  { word: 'pct', width: 12, cell: (row) => percent(row.pct) },
+  { code: 'level', width: 8, cell: (row) => text(row.level) },
+  { code: 'kind', width: 12, cell: (row) => text(row.kind) },
+  { code: 'clock', width: 18, cell: (row) => text(row.clock) },
+  { code: 'due', width: 10, cell: (row) => count(row.due) },
+  { code: 'met', width: 10, cell: (row) => count(row.met) },
+  { code: 'breached', width: 10, cell: (row) => count(row.breached) },
+  { code: 'running', width: 10, cell: (row) => count(row.running) },
+  { code: 'pct', width: 12, cell: (row) => percent(row.pct) },
 ];
 
 const breachColumns = (timeZone: string): Column<SlaBreach>[] => [
-  { word: 'ticket', width: 10, cell: (row) => text(row.ticket) },
-  { word: 'title', width: 40, cell: (row) => text(row.title) },
-  { word: 'module', width: 14, cell: (row) => text(row.module) },
-  { word: 'site', width: 18, cell: (row) => text(row.site) },
-  { word: 'level', width: 8, cell: (row) => text(row.level) },
-  { word: 'kind', width: 12, cell: (row) => text(row.kind) },
-  { word: 'clock', width: 18, cell: (row) => text(row.clock) },
-  { word: 'target', width: 14, cell: (row) => hours(row.targetMs) },
-  { word: 'dueAt', unit: timeZone, width: 28, cell: (row) => wallTime(row.dueAt, timeZone) },
-  { word: 'stoppedAt', unit: timeZone, width: 28, cell: (row) => wallTime(row.stoppedAt, timeZone) },
-  { word: 'overrun', width: 14, cell: (row) => hours(row.overrunMs) },
+  { code: 'ticket', width: 10, cell: (row) => text(row.ticket) },
+  { code: 'title', width: 40, cell: (row) => text(row.title) },
+  { code: 'module', width: 14, cell: (row) => text(row.module) },
+  { code: 'site', width: 18, cell: (row) => text(row.site) },
+  { code: 'level', width: 8, cell: (row) => text(row.level) },
+  { code: 'kind', width: 12, cell: (row) => text(row.kind) },
+  { code: 'clock', width: 18, cell: (row) => text(row.clock) },
+  { code: 'target', width: 14, cell: (row) => hours(row.targetMs) },
+  { code: 'dueAt', unit: timeZone, width: 28, cell: (row) => wallTime(row.dueAt, timeZone) },
+  { code: 'stoppedAt', unit: timeZone, width: 28, cell: (row) => wallTime(row.stoppedAt, timeZone) },
+  { code: 'overrun', width: 14, cell: (row) => hours(row.overrunMs) },
 ];
 
 const creditColumns = (timeZone: string): Column<CreditLine>[] => [
-  { word: 'credit', width: 28, cell: (row) => text(row.id) },
-  { word: 'state', width: 12, cell: (row) => text(row.state) },
-  { word: 'ticket', width: 10, cell: (row) => text(row.ticket) },
-  { word: 'clause', width: 20, cell: (row) => text(row.clause) },
-  { word: 'dueAt', unit: timeZone, width: 28, cell: (row) => wallTime(row.dueAt, timeZone) },
-  { word: 'amount', width: 14, cell: (row) => money(row.amount, row.currency) },
-  { word: 'uncapped', width: 16, cell: (row) => money(row.uncapped, row.currency) },
-  { word: 'capped', width: 12, cell: (row) => (row.capped === undefined ? null : text(row.capped)) },
-  { word: 'currency', width: 10, cell: (row) => text(row.currency) },
-  { word: 'guarantee', width: 30, cell: (row) => (row.guarantee === undefined ? null : text(row.guarantee)) },
+  { code: 'credit', width: 28, cell: (row) => text(row.id) },
+  { code: 'state', width: 12, cell: (row) => text(row.state) },
+  { code: 'ticket', width: 10, cell: (row) => text(row.ticket) },
+  { code: 'clause', width: 20, cell: (row) => text(row.clause) },
+  { code: 'dueAt', unit: timeZone, width: 28, cell: (row) => wallTime(row.dueAt, timeZone) },
+  { code: 'amount', width: 14, cell: (row) => money(row.amount, row.currency) },
+  { code: 'uncapped', width: 16, cell: (row) => money(row.uncapped, row.currency) },
+  { code: 'capped', width: 12, cell: (row) => (row.capped === undefined ? null : text(row.capped)) },
+  { code: 'currency', width: 10, cell: (row) => text(row.currency) },
+  { code: 'guarantee', width: 30, cell: (row) => (row.guarantee === undefined ? null : text(row.guarantee)) },
 ];
 
 /** Hours are kept in milliseconds, everything else in whole units; no limit is an empty cell. */
@@ -76,22 +79,22 @@ const units = ({ unit }: EntitlementUse, value: number | null): Cell => {
 };
 
 const entitlementColumns: Column<EntitlementUse>[] = [
-  { word: 'service', width: 16, cell: (row) => text(row.service) },
-  { word: 'unit', width: 12, cell: (row) => text(row.unit) },
-  { word: 'period', width: 12, cell: (row) => text(row.period) },
-  { word: 'limit', width: 10, cell: (row) => units(row, row.limit) },
-  { word: 'reserved', width: 10, cell: (row) => units(row, row.reserved) },
-  { word: 'drawn', width: 10, cell: (row) => units(row, row.drawn) },
-  { word: 'free', width: 10, cell: (row) => units(row, row.free) },
-  { word: 'billed', width: 10, cell: (row) => units(row, row.billed) },
+  { code: 'service', width: 16, cell: (row) => text(row.service) },
+  { code: 'unit', width: 12, cell: (row) => text(row.unit) },
+  { code: 'period', width: 12, cell: (row) => text(row.period) },
+  { code: 'limit', width: 10, cell: (row) => units(row, row.limit) },
+  { code: 'reserved', width: 10, cell: (row) => units(row, row.reserved) },
+  { code: 'drawn', width: 10, cell: (row) => units(row, row.drawn) },
+  { code: 'free', width: 10, cell: (row) => units(row, row.free) },
+  { code: 'billed', width: 10, cell: (row) => units(row, row.billed) },
 ];
 
-const titleOf = ({ id, title, titleZh }: SlaReport['contract'], lang: Lang): string =>
+const titleOf = ({ id, title, titleZh }: SlaReport['contract'], lang: Locale): string =>
   (lang === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id;
 
-const overview = ({ contract, period, asOf, tickets }: SlaReport, lang: Lang): SheetOf => {
+const overview = ({ contract, period, asOf, tickets }: SlaReport, lang: Locale): SheetOf => {
   const at = (instant: string) => wallTime(instant, contract.timeZone);
-  const facts: [Word, Cell][] = [
+  const facts: [SlaReportCode, Cell][] = [
     ['contract', text(contract.id)],
     ['version', count(contract.version)],
     ['title', text(titleOf(contract, lang))],
@@ -104,15 +107,15 @@ const overview = ({ contract, period, asOf, tickets }: SlaReport, lang: Lang): S
     ['tickets', count(tickets)],
   ];
   return {
-    sheet: say(lang, 'overview'),
-    data: facts.map(([word, cell]) => [heading(say(lang, word)), cell]),
+    sheet: slaReportMessages(lang)('overview'),
+    data: facts.map(([code, cell]) => [heading(slaReportMessages(lang)(code)), cell]),
     columns: [{ width: 30 }, { width: 44 }],
   };
 };
 
 /** The newest of the audit log: whoever keeps the file can hold us to it. */
-const checkpointSheet = (checkpoint: PrintedCheckpoint | undefined, lang: Lang): SheetOf => {
-  const facts: [Word, Cell][] = checkpoint
+const checkpointSheet = (checkpoint: PrintedCheckpoint | undefined, lang: Locale): SheetOf => {
+  const facts: [SlaReportCode, Cell][] = checkpoint
     ? [
         ['auditLog', text(checkpoint.origin)],
         ['auditSize', count(checkpoint.size)],
@@ -120,15 +123,15 @@ const checkpointSheet = (checkpoint: PrintedCheckpoint | undefined, lang: Lang):
         ['auditSignature', text(checkpoint.signature)],
         ['auditLine', text(checkpoint.line)],
       ]
-    : [['auditLog', text(say(lang, 'auditNone'))]];
+    : [['auditLog', text(slaReportMessages(lang)('auditNone'))]];
   return {
-    sheet: say(lang, 'audit'),
-    data: facts.map(([word, cell]) => [heading(say(lang, word)), cell]),
+    sheet: slaReportMessages(lang)('audit'),
+    data: facts.map(([code, cell]) => [heading(slaReportMessages(lang)(code)), cell]),
     columns: [{ width: 36 }, { width: 90 }],
   };
 };
 
-export const slaSheets = (report: SlaReport, lang: Lang, checkpoint?: PrintedCheckpoint): SheetOf[] => [
+export const slaSheets = (report: SlaReport, lang: Locale, checkpoint?: PrintedCheckpoint): SheetOf[] => [
   overview(report, lang),
   tableOf(lang, 'attainment', attainmentColumns, report.rows),
   tableOf(lang, 'breaches', breachColumns(report.contract.timeZone), report.breaches),

@@ -69,13 +69,13 @@ test('the file reads back with numbers as numbers and dates as dates', async () 
     'attachment; filename="sla-acme-2026-2026-Q1.xlsx"',
   );
   const sheets = await sheetsOf(response);
-  expect([...sheets.keys()]).toEqual(['概要', '达成率', '违约明细', '服务抵扣', '服务用量', '审计检查点']);
-  expect(sheets.get('达成率')).toEqual([
-    ['级别', '种类', '时钟', '到期', '达成', '违约', '进行中', '达成率'],
+  expect([...sheets.keys()]).toEqual(['概要', '达标率', '超时明细', '服务抵扣', '服务用量', '审计检查点']);
+  expect(sheets.get('达标率')).toEqual([
+    ['级别', '类型', 'SLA 指标', '应达', '达标', '超时', '计时中', '达标率'],
     ['P1', 'sla', 'response', 2, 1, 1, 0, 0.5],
     ['P1', 'ola', 'triage', 0, 0, 0, 1, null],
   ]);
-  expect(sheets.get('违约明细')?.[1]).toEqual([
+  expect(sheets.get('超时明细')?.[1]).toEqual([
     'T-1002',
     '=HYPERLINK("http://evil")',
     'inventory',
@@ -98,11 +98,11 @@ test('the overview says which contract and period, in the wall time of the contr
     ['标题', '年度服务合同'],
     ['客户', 'acme'],
     ['期间', '2026-Q1'],
-    ['起', new Date('2026-01-01T00:00:00Z')],
-    ['止（不含）', new Date('2026-04-01T00:00:00Z')],
+    ['开始时间', new Date('2026-01-01T00:00:00Z')],
+    ['结束时间（不含）', new Date('2026-04-01T00:00:00Z')],
     ['时区', 'Asia/Shanghai'],
     ['截至', new Date('2026-01-05T12:30:00Z')],
-    ['有承诺在期间内到期的工单', 2],
+    ['本期有 SLA 指标到期的工单', 2],
   ]);
 });
 
@@ -155,7 +155,7 @@ test('with lang=en the headings are English', async () => {
   expect(sheets.get('Breaches')?.[0]?.slice(7)).toEqual([
     'Target (hours)',
     'Due at (Asia/Shanghai)',
-    'Kept at (Asia/Shanghai)',
+    'Completed at (Asia/Shanghai)',
     'Overrun (hours)',
   ]);
 });
@@ -167,7 +167,7 @@ test('the newest checkpoint of the vendor’s own audit log stands in the file, 
   const note = `perennial/demo-vendor\n41\n${root}\n\n${signature}\n`;
   service.putCheckpoint(note.replaceAll('demo-vendor', 'other-vendor'), 'other-vendor');
   const bare = await sheetsOf(await service.app.request(path));
-  expect(bare.get('审计检查点')).toEqual([['日志', '尚未封存']]);
+  expect(bare.get('审计检查点')).toEqual([['日志', '暂无']]);
   service.putCheckpoint(note);
   const sheets = await sheetsOf(await service.app.request(`${path}&lang=en`));
   expect(sheets.get('Audit checkpoint')).toEqual([
@@ -185,7 +185,7 @@ test('the file has the numbers of sla.report', async () => {
   const caller = appRouter.createCaller(contextOf(scope, store));
   const { rows, breaches } = await caller.sla.report({ contract: 'acme-2026', period: '2026-Q1' });
   const sheets = await sheetsOf(await app.request(path));
-  expect(sheets.get('达成率')?.slice(1)).toEqual(
+  expect(sheets.get('达标率')?.slice(1)).toEqual(
     rows.map(({ level, kind, clock, due, met, breached, running, pct }) => [
       ...[level, kind, clock, due, met, breached, running],
       pct === null ? null : pct / 100,
@@ -193,7 +193,7 @@ test('the file has the numbers of sla.report', async () => {
   );
   expect(
     sheets
-      .get('违约明细')
+      .get('超时明细')
       ?.slice(1)
       .map((row) => row[0]),
   ).toEqual(breaches.map((b) => b.ticket));
@@ -204,8 +204,8 @@ test('a contract in a period without tickets is a file with headings alone', asy
     '/exports/sla.xlsx?contract=acme-2026&period=2027-03',
   );
   const sheets = await sheetsOf(response);
-  expect(sheets.get('达成率')).toHaveLength(1);
-  expect(sheets.get('违约明细')).toHaveLength(1);
+  expect(sheets.get('达标率')).toHaveLength(1);
+  expect(sheets.get('超时明细')).toHaveLength(1);
 });
 
 test.each([
@@ -233,7 +233,7 @@ test.each([
 
 test('a customer’s file knows nothing of agreements inside the vendor', async () => {
   const sheets = await sheetsOf(await serviceFor(scopeOf('customer', 'acme')).app.request(path));
-  expect(sheets.get('达成率')?.map((row) => row[1])).toEqual(['种类', 'sla']);
+  expect(sheets.get('达标率')?.map((row) => row[1])).toEqual(['类型', 'sla']);
 });
 
 test.each<Role>([...roles])('%s on the file is judged by the table of rights', async (role) => {

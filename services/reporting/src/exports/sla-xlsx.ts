@@ -1,6 +1,7 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { locales } from '@perennial/messages/translate';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';
@@ -8,14 +9,13 @@ import type { ReportingStore } from '../ports.ts';
 import { loadSlaReport } from '../sla/load-report.ts';
 import { slaSheets } from './sla-sheets.ts';
 import { xlsxOf } from './tables.ts';
-import { langs } from './words.ts';
 
 export type ExportDeps = {
   store: ReportingStore;
   now: () => number;
 };
 
-const query = reportInput.extend({ lang: z.enum(langs).default('zh-CN') });
+const query = reportInput.extend({ lang: z.enum(locales).default('zh-CN') });
 
 export const xlsxType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 

@@ -1,138 +1,136 @@
 /** How it went: cut-over, tickets, phases, and what people did. */
 import type { MigrationReport, ReportCutover } from '@perennial/domain/migration/report/rules';
-import { phaseNames } from '@perennial/i18n/migration';
 import type { Block, Cell, Section } from '../document/model.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
-const outcomeOf = ({ backedOut, endedAt }: ReportCutover, say: Sayer): Cell => {
-  if (backedOut !== undefined) return { text: say.word('backedOut'), tone: 'bad', note: backedOut };
+const outcomeOf = ({ backedOut, endedAt }: ReportCutover, fmt: Formatter): Cell => {
+  if (backedOut !== undefined) return { text: fmt.t('backedOut'), tone: 'bad', note: backedOut };
   return endedAt === undefined
-    ? { text: say.word('underWay'), tone: 'open' }
-    : { text: say.word('succeeded'), tone: 'good' };
+    ? { text: fmt.t('inProgress'), tone: 'open' }
+    : { text: fmt.t('succeeded'), tone: 'good' };
 };
 
-export const cutoverSection = ({ cutovers }: MigrationReport, say: Sayer): Section => ({
-  title: say.word('cutover'),
-  lead: say.word('cutoverLead'),
+export const cutoverSection = ({ cutovers }: MigrationReport, fmt: Formatter): Section => ({
+  title: fmt.t('cutover'),
+  lead: fmt.t('cutoverLead'),
   blocks: [
     cutovers.length === 0
-      ? { kind: 'text', text: say.word('noCutover') }
+      ? { kind: 'text', text: fmt.t('noCutover') }
       : {
           kind: 'table',
           columns: [
-            { title: say.word('attempt'), share: 8 },
-            { title: say.word('called'), share: 18 },
-            { title: say.word('frozen'), share: 18 },
-            { title: say.word('ended'), share: 18 },
-            { title: say.word('downtime'), align: 'end', share: 14 },
-            { title: say.word('outcome') },
+            { title: fmt.t('attempt'), share: 8 },
+            { title: fmt.t('requested'), share: 18 },
+            { title: fmt.t('frozen'), share: 18 },
+            { title: fmt.t('ended'), share: 18 },
+            { title: fmt.t('downtime'), align: 'end', share: 14 },
+            { title: fmt.t('outcome') },
           ],
           rows: cutovers.map((one) => [
             `${one.attempt}`,
-            { text: say.at(one.calledAt), note: one.by },
-            say.at(one.frozenAt),
-            say.at(one.endedAt),
-            say.span(one.downtimeMs),
-            outcomeOf(one, say),
+            { text: fmt.at(one.calledAt), note: one.by },
+            fmt.at(one.frozenAt),
+            fmt.at(one.endedAt),
+            fmt.span(one.downtimeMs),
+            outcomeOf(one, fmt),
           ]),
         },
   ],
 });
 
-export const laterWritesSection = ({ laterWrites }: MigrationReport, say: Sayer): Section => ({
-  title: say.word('laterWrites'),
-  lead: say.word('laterWritesLead'),
+export const laterWritesSection = ({ laterWrites }: MigrationReport, fmt: Formatter): Section => ({
+  title: fmt.t('postCutoverWrites'),
+  lead: fmt.t('postCutoverWritesLead'),
   blocks: [
     laterWrites === undefined || laterWrites.length === 0
-      ? { kind: 'text', text: say.word(laterWrites ? 'noLaterWrites' : 'neverInService') }
+      ? { kind: 'text', text: fmt.t(laterWrites ? 'noPostCutoverWrites' : 'neverLive') }
       : {
           kind: 'table',
           columns: [
-            { title: say.word('table'), share: 40 },
-            { title: say.word('state'), share: 40 },
-            { title: say.word('rows'), align: 'end' },
+            { title: fmt.t('table'), share: 40 },
+            { title: fmt.t('state'), share: 40 },
+            { title: fmt.t('rows'), align: 'end' },
           ],
           rows: laterWrites.map(({ table, state, rows }) => [
-            table === undefined ? say.word('allTables') : { text: table, code: true },
-            say.name('later', state),
-            say.count(rows),
+            table === undefined ? fmt.t('allTables') : { text: table, code: true },
+            fmt.name('postCutoverWrite', state),
+            fmt.count(rows),
           ]),
         },
   ],
 });
 
-export const issuesSection = ({ issues }: MigrationReport, say: Sayer): Section => ({
-  title: say.word('issues'),
+export const issuesSection = ({ issues }: MigrationReport, fmt: Formatter): Section => ({
+  title: fmt.t('issues'),
   blocks: [
     issues.length === 0
-      ? { kind: 'text', text: say.word('noIssues') }
+      ? { kind: 'text', text: fmt.t('noIssues') }
       : {
           kind: 'table',
           columns: [
-            { title: say.word('ticket'), share: 12 },
-            { title: say.word('about'), share: 26 },
-            { title: say.word('titleOf'), share: 44 },
-            { title: say.word('state') },
+            { title: fmt.t('ticket'), share: 12 },
+            { title: fmt.t('about'), share: 26 },
+            { title: fmt.t('ticketTitle'), share: 44 },
+            { title: fmt.t('state') },
           ],
           rows: issues.map(({ ticket, kind, about, title, state }) => [
             ticket ?? '–',
-            { text: say.name('issue', kind), note: about },
+            { text: fmt.name('issueKind', kind), note: about },
             title,
-            say.name('ticket', state),
+            fmt.name('ticketState', state),
           ]),
         },
   ],
 });
 
-export const timelineSection = ({ phases, deeds, asOf }: MigrationReport, say: Sayer): Section => {
-  const names = phaseNames[say.lang];
+export const timelineSection = ({ phases, deeds, asOf }: MigrationReport, fmt: Formatter): Section => {
   const figure: Block = {
     kind: 'spans',
-    caption: say.word('timeline'),
+    caption: fmt.t('timeline'),
     spans: phases.map(({ phase, startedAt, endedAt = asOf, tookMs, late }) => ({
-      label: names[phase],
+      label: fmt.name('migrationPhase', phase),
       from: Date.parse(startedAt),
       to: Date.parse(endedAt),
-      value: say.span(tookMs),
+      value: fmt.span(tookMs),
       ...(late ? { tone: 'bad' as const } : {}),
     })),
   };
   const table: Block = {
     kind: 'table',
     columns: [
-      { title: say.word('phase'), share: 26 },
-      { title: say.word('startedAt'), share: 24 },
-      { title: say.word('planned'), align: 'end', share: 18 },
-      { title: say.word('actual'), align: 'end', share: 18 },
+      { title: fmt.t('phase'), share: 26 },
+      { title: fmt.t('startedAt'), share: 24 },
+      { title: fmt.t('planned'), align: 'end', share: 18 },
+      { title: fmt.t('actual'), align: 'end', share: 18 },
       { title: '', align: 'end' },
     ],
     rows: phases.map(({ phase, startedAt, plannedMs, dueAt, tookMs, late }) => [
-      names[phase],
-      say.at(startedAt),
-      dueAt === undefined ? say.span(plannedMs) : { text: say.span(plannedMs), note: `→ ${say.at(dueAt)}` },
-      say.span(tookMs),
-      late ? { text: say.word('late'), tone: 'bad' } : say.word('inTime'),
+      fmt.name('migrationPhase', phase),
+      fmt.at(startedAt),
+      dueAt === undefined ? fmt.span(plannedMs) : { text: fmt.span(plannedMs), note: `→ ${fmt.at(dueAt)}` },
+      fmt.span(tookMs),
+      late ? { text: fmt.t('late'), tone: 'bad' } : fmt.t('onTime'),
     ]),
   };
   const done: Block = {
     kind: 'table',
-    caption: say.word('deeds'),
+    caption: fmt.t('actions'),
     columns: [
-      { title: say.word('at'), share: 24 },
-      { title: say.word('by'), share: 18 },
-      { title: say.word('what'), share: 22 },
-      { title: say.word('reason') },
+      { title: fmt.t('time'), share: 24 },
+      { title: fmt.t('by'), share: 18 },
+      { title: fmt.t('action'), share: 22 },
+      { title: fmt.t('reason') },
     ],
     rows: deeds.map(({ at, by, kind, about, reason }) => [
-      say.at(at),
+      fmt.at(at),
       by,
-      { text: say.name('deed', kind), ...(about === undefined ? {} : { note: about }) },
+      { text: fmt.name('migrationEvent', kind), ...(about === undefined ? {} : { note: about }) },
       reason ?? '–',
     ]),
   };
   return {
-    title: say.word('timeline'),
-    lead: say.word('timelineLead'),
+    title: fmt.t('timeline'),
+    lead: fmt.t('timelineLead'),
     blocks: phases.length === 0 ? [done] : [figure, table, done],
   };
 };

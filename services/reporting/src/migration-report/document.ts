@@ -2,15 +2,15 @@ import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../document/model.ts';
 import { cutoverSection, issuesSection, laterWritesSection, timelineSection } from './course-sections.ts';
+import { type Formatter, formatter, timeZone } from './format.ts';
 import { ledgerSection, quarantineSection, risksSection, verificationSection } from './measured-sections.ts';
 import { mappingSection, rehearsalsSection, requirementsSection } from './planned-sections.ts';
 import { profileSections } from './profile-section.ts';
 import { ruleSections } from './rules-section.ts';
-import { type Sayer, sayer, timeZone } from './say.ts';
 import { scopeSections } from './scope-section.ts';
 import { approvalsSection } from './signed-sections.ts';
 
-const sections: readonly ((report: MigrationReport, say: Sayer) => Section | Section[])[] = [
+const sections: readonly ((report: MigrationReport, fmt: Formatter) => Section | Section[])[] = [
   requirementsSection,
   mappingSection,
   scopeSections,
@@ -28,13 +28,13 @@ const sections: readonly ((report: MigrationReport, say: Sayer) => Section | Sec
   timelineSection,
 ];
 
-const signOff = (say: Sayer): Section => ({
-  title: say.word('signOff'),
-  lead: say.word('signOffLead'),
+const signOff = (fmt: Formatter): Section => ({
+  title: fmt.t('signOff'),
+  lead: fmt.t('signOffLead'),
   blocks: [
     {
       kind: 'form',
-      columns: [say.word('name'), say.word('role'), say.word('date'), say.word('signature')],
+      columns: [fmt.t('name'), fmt.t('role'), fmt.t('date'), fmt.t('signature')],
       lines: 3,
     },
   ],
@@ -53,45 +53,42 @@ export const migrationDocument = (
   { hash, sealedAt }: Printing,
   lang: Locale,
 ): PrintedDocument => {
-  const say = sayer(lang);
+  const fmt = formatter(lang);
   const { ledger, verification, cutovers, state } = report;
   const passed = verification.tables.filter(({ verdict }) => verdict === 'passed').length;
   return {
     lang,
-    kind: say.word('kind'),
+    kind: fmt.t('title'),
     no: report.no,
     title: report.title,
     status: {
-      ...say.state('outcome', state),
-      ...(state === 'interim' ? { note: say.word('interim') } : report.reason ? { note: report.reason } : {}),
+      ...fmt.state('runState', state),
+      ...(state === 'interim' ? { note: fmt.t('interim') } : report.reason ? { note: report.reason } : {}),
     },
     facts: [
-      [say.word('customer'), report.customer],
-      [say.word('site'), report.site],
-      [say.word('author'), report.author.name],
-      [
-        say.word('period'),
-        { text: `${say.at(report.plans[0]?.at)} – ${say.at(report.asOf)}`, note: timeZone },
-      ],
+      [fmt.t('customer'), report.customer],
+      [fmt.t('site'), report.site],
+      [fmt.t('author'), report.author.name],
+      [fmt.t('period'), { text: `${fmt.at(report.plans[0]?.at)} – ${fmt.at(report.asOf)}`, note: timeZone }],
     ],
     figures: [
-      { value: say.count(ledger.total.read), label: say.word('rowsRead') },
-      { value: say.count(ledger.total.written), label: say.word('rowsWritten') },
-      { value: say.count(ledger.total.quarantined), label: say.word('rowsHeld') },
-      { value: `${passed} / ${verification.tables.length}`, label: say.word('tablesPassed') },
-      { value: say.span(cutovers.at(-1)?.downtimeMs), label: say.word('downtime') },
+      { value: fmt.count(ledger.total.read), label: fmt.t('rowsRead') },
+      { value: fmt.count(ledger.total.written), label: fmt.t('rowsWritten') },
+      { value: fmt.count(ledger.total.quarantined), label: fmt.t('rowsQuarantined') },
+      { value: `${passed} / ${verification.tables.length}`, label: fmt.t('tablesPassed') },
+      { value: fmt.span(cutovers.at(-1)?.downtimeMs), label: fmt.t('downtime') },
     ],
-    sections: [...sections.flatMap((section) => section(report, say)), signOff(say)],
+    sections: [...sections.flatMap((section) => section(report, fmt)), signOff(fmt)],
     proof: {
-      title: say.word('proof'),
-      lead: say.word('proofLead'),
+      title: fmt.t('proof'),
+      lead: fmt.t('proofLead'),
       hash,
       facts: [
-        [say.word('hash'), { text: hash, code: true }],
-        [say.word('sealedAt'), sealedAt === undefined ? say.word('unsealed') : say.at(sealedAt)],
-        [say.word('toCheck'), { text: `perennial migrate report ${report.no} --verify FILE`, code: true }],
+        [fmt.t('hash'), { text: hash, code: true }],
+        [fmt.t('sealedAt'), sealedAt === undefined ? fmt.t('unsealed') : fmt.at(sealedAt)],
+        [fmt.t('verifyCopy'), { text: `perennial migrate report ${report.no} --verify FILE`, code: true }],
       ],
     },
-    pages: [say.word('page'), say.word('pageOf'), say.word('pageEnd')],
+    pages: fmt.t('pageNumber', { page: '#', pages: '#' }).split('#'),
   };
 };

@@ -1,49 +1,49 @@
 /** What the source was found to hold before anything was loaded. */
 import type { MigrationReport, ProfiledColumn } from '@perennial/domain/migration/report/rules';
 import type { Block, Cell, Section } from '../document/model.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
 type Profile = NonNullable<MigrationReport['profile']>;
 
-const tablesBlock = (profile: Profile, say: Sayer): Block => ({
+const tablesBlock = (profile: Profile, fmt: Formatter): Block => ({
   kind: 'table',
   columns: [
-    { title: say.word('table'), share: 32 },
+    { title: fmt.t('table'), share: 32 },
     ...(['rows', 'wouldReject', 'repeatedKeys', 'orphans'] as const).map(
-      (word) => ({ title: say.word(word), align: 'end' }) as const,
+      (code) => ({ title: fmt.t(code), align: 'end' }) as const,
     ),
   ],
   rows: profile.map(({ table, rows, rejected, repeatedKeys, orphans }) => [
     { text: table, code: true },
-    ...[rows, rejected, repeatedKeys, orphans].map(say.count),
+    ...[rows, rejected, repeatedKeys, orphans].map(fmt.count),
   ]),
 });
 
 /** A year has no thousands. */
-const rangeOf = ({ range, type = '' }: ProfiledColumn, say: Sayer): string => {
+const rangeOf = ({ range, type = '' }: ProfiledColumn, fmt: Formatter): string => {
   if (range === undefined) return '–';
-  return range.map((bound) => (/date|time/i.test(type) ? `${bound}` : say.count(bound))).join(' – ');
+  return range.map((bound) => (/date|time/i.test(type) ? `${bound}` : fmt.count(bound))).join(' – ');
 };
 
-const columnsBlock = (profile: Profile, say: Sayer): Block => ({
+const columnsBlock = (profile: Profile, fmt: Formatter): Block => ({
   kind: 'table',
   columns: [
-    { title: say.word('column'), share: 24 },
-    { title: say.word('type'), share: 18 },
-    { title: say.word('nulls'), align: 'end', share: 11 },
-    { title: say.word('empty'), align: 'end', share: 10 },
-    { title: say.word('longest'), align: 'end', share: 8 },
-    { title: say.word('range'), align: 'end', share: 16 },
-    { title: say.word('faults'), align: 'end' },
+    { title: fmt.t('column'), share: 24 },
+    { title: fmt.t('type'), share: 18 },
+    { title: fmt.t('nulls'), align: 'end', share: 11 },
+    { title: fmt.t('empty'), align: 'end', share: 10 },
+    { title: fmt.t('longest'), align: 'end', share: 8 },
+    { title: fmt.t('range'), align: 'end', share: 16 },
+    { title: fmt.t('faults'), align: 'end' },
   ],
   rows: profile.flatMap(({ table, columns }) =>
     columns.map((one): Cell[] => [
       { text: `${table}.${one.column}`, code: true },
       one.type ?? '–',
-      ...[one.nulls, one.empty, one.longest].map(say.count),
-      rangeOf(one, say),
+      ...[one.nulls, one.empty, one.longest].map(fmt.count),
+      rangeOf(one, fmt),
       {
-        text: `${say.count(one.undecodable)} / ${say.count(one.control)}`,
+        text: `${fmt.count(one.undecodable)} / ${fmt.count(one.control)}`,
         ...(one.undecodable + one.control > 0 ? { tone: 'bad' as const } : {}),
       },
     ]),
@@ -51,13 +51,13 @@ const columnsBlock = (profile: Profile, say: Sayer): Block => ({
 });
 
 /** None for a report that was sealed without it: it has to stay the same document. */
-export const profileSections = ({ profile }: MigrationReport, say: Sayer): Section[] =>
+export const profileSections = ({ profile }: MigrationReport, fmt: Formatter): Section[] =>
   profile === undefined
     ? []
     : [
         {
-          title: say.word('profile'),
-          lead: say.word('profileLead'),
-          blocks: [tablesBlock(profile, say), columnsBlock(profile, say)],
+          title: fmt.t('profile'),
+          lead: fmt.t('profileLead'),
+          blocks: [tablesBlock(profile, fmt), columnsBlock(profile, fmt)],
         },
       ];

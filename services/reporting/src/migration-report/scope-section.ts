@@ -1,31 +1,31 @@
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import type { Section } from '../document/model.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
 /** What the signed plan excludes, and the code in the source that a migration does not move. */
-export const scopeSections = ({ scope }: MigrationReport, say: Sayer): Section[] => {
+export const scopeSections = ({ scope }: MigrationReport, fmt: Formatter): Section[] => {
   if (scope === undefined) return [];
   const rows = [
     ...scope.excluded,
-    ...scope.notCarried.map((one) => ({ ...one, reason: say.word('notCarried') })),
+    ...scope.notCarried.map((one) => ({ ...one, reason: fmt.t('notMigrated') })),
   ];
   const columns = [
-    { title: say.word('objectKind'), share: 16 },
-    { title: say.word('objectNames'), share: 52 },
-    { title: say.word('reason') },
+    { title: fmt.t('objectKind'), share: 16 },
+    { title: fmt.t('objectNames'), share: 52 },
+    { title: fmt.t('reason') },
   ];
   return [
     {
-      title: say.word('scope'),
-      lead: say.word('scopeLead'),
+      title: fmt.t('scope'),
+      lead: fmt.t('scopeLead'),
       blocks: [
         rows.length === 0
-          ? { kind: 'text', text: say.word('nothingLeft') }
+          ? { kind: 'text', text: fmt.t('nothingLeft') }
           : {
               kind: 'table',
               columns,
               rows: rows.map(({ kind, names, reason }) => [
-                say.name('object', kind),
+                fmt.name('databaseObject', kind),
                 { text: names.join(', ') || '–', code: true },
                 reason,
               ]),

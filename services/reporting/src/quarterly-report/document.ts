@@ -6,24 +6,24 @@ import type { PrintedDocument, Section } from '../document/model.ts';
 import { faultsSection } from './faults.ts';
 import { feeSection } from './fee.ts';
 import { actionsSection, oversightSection } from './followed.ts';
+import { type Formatter, formatter } from './format.ts';
 import { dictionarySection, measuresSection, textOf } from './measures.ts';
 import { attainmentSection, breachesSection } from './promises.ts';
-import { type Sayer, sayer } from './say.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
 
-const signOff = (_: QuarterlyReport, say: Sayer): Section => ({
-  title: say.word('signOff'),
+const signOff = (_: QuarterlyReport, fmt: Formatter): Section => ({
+  title: fmt.t('signOff'),
   together: true,
   blocks: [
     {
       kind: 'form',
-      columns: [say.word('name'), say.word('role'), say.word('date'), say.word('signature')],
+      columns: [fmt.t('name'), fmt.t('role'), fmt.t('date'), fmt.t('signature')],
       lines: 3,
     },
   ],
 });
 
-const sections: readonly ((report: QuarterlyReport, say: Sayer) => Section)[] = [
+const sections: readonly ((report: QuarterlyReport, fmt: Formatter) => Section)[] = [
   measuresSection,
   attainmentSection,
   breachesSection,
@@ -57,12 +57,12 @@ export type Printing = {
 const statusOf = (
   { final, until }: QuarterlyReport,
   sealedAt: number | undefined,
-  { word, at }: Sayer,
+  { t, at }: Formatter,
 ): PrintedDocument['status'] => {
-  if (sealedAt !== undefined) return { text: word('sealed'), tone: 'good' };
+  if (sealedAt !== undefined) return { text: t('sealed'), tone: 'good' };
   return final
-    ? { text: word('unsealed'), tone: 'open', note: word('unsealedNote') }
-    : { text: word('interim'), tone: 'open', note: `${word('interimNote')} ${at(until)}` };
+    ? { text: t('unsealed'), tone: 'open', note: t('periodEnded') }
+    : { text: t('interim'), tone: 'open', note: t('inProgress', { time: at(until) }) };
 };
 
 /** The same report is the same document, byte by byte. */
@@ -72,40 +72,37 @@ export const quarterlyDocument = (
   lang: Locale,
 ): PrintedDocument => {
   const { contract, period } = report;
-  const say = sayer(lang, contract.timeZone, report.names);
+  const fmt = formatter(lang, contract.timeZone, report.names);
   const title = (lang === 'zh-CN' ? contract.titleZh : contract.title) ?? contract.titleZh ?? contract.title;
   return {
     lang,
-    kind: say.word('kind'),
+    kind: fmt.t('title'),
     no: period.name,
     title: title ?? contract.id,
-    status: statusOf(report, sealedAt, say),
+    status: statusOf(report, sealedAt, fmt),
     facts: [
-      [say.word('customer'), say.name('customer', contract.customer)],
-      [say.word('contract'), `${contract.id}, ${say.word('version')} ${contract.version}`],
-      [
-        say.word('period'),
-        { text: `${say.at(period.from)} – ${say.at(period.to)}`, note: contract.timeZone },
-      ],
+      [fmt.t('customer'), fmt.name('customer', contract.customer)],
+      [fmt.t('contract'), `${contract.id}, ${fmt.t('version')} ${contract.version}`],
+      [fmt.t('period'), { text: `${fmt.at(period.from)} – ${fmt.at(period.to)}`, note: contract.timeZone }],
       ...(contract.annualFee
         ? ([
-            [say.word('fee'), say.money(contract.annualFee.amount, contract.annualFee.currency)],
+            [fmt.t('fee'), fmt.money(contract.annualFee.amount, contract.annualFee.currency)],
           ] satisfies PrintedDocument['facts'])
         : []),
     ],
     figures: report.figures
       .filter(({ metric }) => first.includes(metric))
-      .map((figure) => ({ value: textOf(figure, say), label: say.of(metrics[figure.metric].name) })),
-    sections: sections.map((section) => section(report, say)),
+      .map((figure) => ({ value: textOf(figure, fmt), label: fmt.localized(metrics[figure.metric].name) })),
+    sections: sections.map((section) => section(report, fmt)),
     proof: {
-      title: say.word('proof'),
-      lead: say.word('proofLead'),
+      title: fmt.t('proof'),
+      lead: fmt.t('proofLead'),
       hash,
       facts: [
-        [say.word('hash'), { text: hash, code: true }],
-        [say.word('sealedAt'), sealedAt === undefined ? say.word('unsealed') : say.at(sealedAt)],
+        [fmt.t('hash'), { text: hash, code: true }],
+        [fmt.t('sealedAt'), sealedAt === undefined ? fmt.t('unsealed') : fmt.at(sealedAt)],
       ],
     },
-    pages: [say.word('page'), say.word('pageOf'), say.word('pageEnd')],
+    pages: fmt.t('pageNumber', { page: '#', pages: '#' }).split('#'),
   };
 };

@@ -1,32 +1,31 @@
 /** Where faults come from, the most frequent first. */
 import type { Share } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
-import { faultName } from '@perennial/i18n/quarterly-report/names';
 import type { Block, Section } from '../document/model.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
 const pareto = <K extends string>(
   caption: string,
   shares: Share<K>[],
   nameOf: (key: K) => string,
-  say: Sayer,
+  fmt: Formatter,
 ): Block => ({
   kind: 'pareto',
   caption,
-  columns: [say.word('count'), say.word('share'), say.word('upTo')],
+  columns: [fmt.t('count'), fmt.t('share'), fmt.t('cumulative')],
   bars: shares.map(({ key, count, pct, upTo }) => ({
     ...{ label: nameOf(key), size: count, upTo },
-    values: [say.count(count), say.percent(pct), say.percent(upTo)],
+    values: [fmt.count(count), fmt.percent(pct), fmt.percent(upTo)],
   })),
 });
 
-export const faultsSection = ({ faults }: QuarterlyReport, say: Sayer): Section => ({
-  title: say.word('faults'),
+export const faultsSection = ({ faults }: QuarterlyReport, fmt: Formatter): Section => ({
+  title: fmt.t('faults'),
   blocks:
     faults.byModule.length === 0
-      ? [{ kind: 'text', text: say.word('noFaults') }]
+      ? [{ kind: 'text', text: fmt.t('noFaults') }]
       : [
-          pareto(say.word('byClass'), faults.byClass, (key) => faultName(say.lang, key), say),
-          pareto(say.word('byModule'), faults.byModule, (key) => say.name('module', key), say),
+          pareto(fmt.t('byClass'), faults.byClass, (key) => fmt.t(`category.${key}`), fmt),
+          pareto(fmt.t('byModule'), faults.byModule, (key) => fmt.name('module', key), fmt),
         ],
 });

@@ -2,36 +2,35 @@
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { feeLines, feeSteps } from '@perennial/i18n/quarterly-report/fee';
 import type { Section } from '../document/model.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
-export const feeSection = ({ feeAdjustment, contract, period }: QuarterlyReport, say: Sayer): Section => {
-  const title = say.word('feeAdjustment');
-  const source = `${contract.id}, ${say.word('version')} ${contract.version}`;
-  if (!feeAdjustment)
-    return { title, blocks: [{ kind: 'text', text: `${say.word('noFormula')} (${source})` }] };
-  const lines = feeLines(feeAdjustment, say);
+export const feeSection = ({ feeAdjustment, contract, period }: QuarterlyReport, fmt: Formatter): Section => {
+  const title = fmt.t('feeAdjustment');
+  const source = `${contract.id}, ${fmt.t('version')} ${contract.version}`;
+  if (!feeAdjustment) return { title, blocks: [{ kind: 'text', text: `${fmt.t('noFormula')} (${source})` }] };
+  const lines = feeLines(feeAdjustment, fmt);
   return {
     title,
     together: true,
-    lead: say.word(period.name.length === 4 ? 'feeLeadYear' : 'feeLead'),
+    lead: fmt.t(period.name.length === 4 ? 'feeLeadYear' : 'feeLead'),
     blocks: [
       {
         kind: 'table',
-        caption: `${say.word('feeFormula')}: ${source}`,
+        caption: `${fmt.t('feeFormula')}: ${source}`,
         columns: [
-          { title: say.word('feeTerm'), share: 26 },
-          { title: say.word('feeFigure'), share: 24 },
-          { title: say.word('feeBand') },
-          { title: say.word('feeEffect'), align: 'end', share: 14 },
+          { title: fmt.t('feeTerm'), share: 26 },
+          { title: fmt.t('feeFigure'), share: 24 },
+          { title: fmt.t('feeBand') },
+          { title: fmt.t('feeEffect'), align: 'end', share: 14 },
         ],
-        rows: feeSteps(feeAdjustment, say),
+        rows: feeSteps(feeAdjustment, fmt),
       },
       {
         kind: 'table',
         columns: [
-          { title: say.word('feeStep'), share: 24 },
-          { title: say.word('feeHow') },
-          { title: say.word('feeResult'), align: 'end', share: 22 },
+          { title: fmt.t('feeStep'), share: 24 },
+          { title: fmt.t('feeHow') },
+          { title: fmt.t('feeResult'), align: 'end', share: 22 },
         ],
         rows: lines.slice(0, -1),
         total: lines.at(-1) ?? [],

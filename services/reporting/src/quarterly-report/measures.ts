@@ -3,59 +3,59 @@ import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell, Section } from '../document/model.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
 /** The number itself, or why there is none. */
-export const textOf = ({ metric, value, missing, currency }: Figure, say: Sayer): string => {
-  if (value === null) return say.word(missing === 'not-measured' ? 'notMeasured' : 'nothingDue');
-  return say.value(metrics[metric].unit, value, currency);
+export const textOf = ({ metric, value, missing, currency }: Figure, fmt: Formatter): string => {
+  if (value === null) return fmt.t(missing === 'not-measured' ? 'notMeasured' : 'noData');
+  return fmt.value(metrics[metric].unit, value, currency);
 };
 
-const basisOf = ({ of, spread, evidence }: Figure, say: Sayer): Cell => {
-  if (of) return `${say.count(of.part)} / ${say.count(of.whole)}`;
+const basisOf = ({ of, spread, evidence }: Figure, fmt: Formatter): Cell => {
+  if (of) return `${fmt.count(of.part)} / ${fmt.count(of.whole)}`;
   if (spread?.median === null || spread?.p90 === null) return '–';
   if (spread)
     return {
-      text: `${say.word('median')} ${say.span(spread.median)}`,
-      note: `${say.word('p90')} ${say.span(spread.p90)}`,
+      text: `${fmt.t('median')} ${fmt.span(spread.median)}`,
+      note: `${fmt.t('p90')} ${fmt.span(spread.p90)}`,
     };
-  return evidence.length === 0 ? '–' : say.count(evidence.length);
+  return evidence.length === 0 ? '–' : fmt.count(evidence.length);
 };
 
-export const measuresSection = ({ figures }: QuarterlyReport, say: Sayer): Section => ({
-  title: say.word('measures'),
-  lead: say.word('measuresLead'),
+export const measuresSection = ({ figures }: QuarterlyReport, fmt: Formatter): Section => ({
+  title: fmt.t('metrics'),
+  lead: fmt.t('metricsLead'),
   blocks: [
     {
       kind: 'table',
       columns: [
-        { title: say.word('measure'), share: 36 },
-        { title: say.word('value'), align: 'end', share: 28 },
-        { title: say.word('basis'), align: 'end' },
+        { title: fmt.t('metric'), share: 36 },
+        { title: fmt.t('value'), align: 'end', share: 28 },
+        { title: fmt.t('basis'), align: 'end' },
       ],
       rows: figures.map((figure) => [
-        say.of(metrics[figure.metric].name),
-        figure.value === null ? { text: textOf(figure, say), tone: 'open' } : textOf(figure, say),
-        basisOf(figure, say),
+        fmt.localized(metrics[figure.metric].name),
+        figure.value === null ? { text: textOf(figure, fmt), tone: 'open' } : textOf(figure, fmt),
+        basisOf(figure, fmt),
       ]),
     },
   ],
 });
 
-export const dictionarySection = (_: QuarterlyReport, say: Sayer): Section => ({
-  title: say.word('dictionary'),
+export const dictionarySection = (_: QuarterlyReport, fmt: Formatter): Section => ({
+  title: fmt.t('dictionary'),
   blocks: [
     {
       kind: 'table',
       columns: [
-        { title: say.word('measure'), share: 18 },
-        { title: say.word('definition'), share: 34 },
-        { title: say.word('formula'), share: 32 },
-        { title: say.word('source') },
+        { title: fmt.t('metric'), share: 18 },
+        { title: fmt.t('definition'), share: 34 },
+        { title: fmt.t('formula'), share: 32 },
+        { title: fmt.t('source') },
       ],
       rows: metricIds.map((id) => {
         const { name, definition, formula, source } = metrics[id];
-        return [name, definition, formula, source].map(say.of);
+        return [name, definition, formula, source].map(fmt.localized);
       }),
     },
   ],

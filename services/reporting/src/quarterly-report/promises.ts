@@ -2,10 +2,10 @@
 import { keptBy, type QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Block, Section } from '../document/model.ts';
 import { tableOr } from './blocks.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
 /** Promises by month, module and group; the table above has the levels. */
-const cuts = ({ kept }: QuarterlyReport, say: Sayer): Block[] =>
+const cuts = ({ kept }: QuarterlyReport, fmt: Formatter): Block[] =>
   keptBy
     .filter((by) => by !== 'level')
     .flatMap((by): Block[] => {
@@ -14,53 +14,53 @@ const cuts = ({ kept }: QuarterlyReport, say: Sayer): Block[] =>
       return [
         {
           kind: 'bars',
-          caption: say.word(`keptBy.${by}`),
-          legend: [say.word('met'), say.word('breached')],
+          caption: fmt.t(`attainmentBy.${by}`),
+          legend: [fmt.t('met'), fmt.t('breached')],
           bars: rows.map(({ key, due, met, pct }) => ({
-            label: key === '' ? say.word('noGroup') : say.name(by, key),
+            label: key === '' ? fmt.t('noGroup') : fmt.name(by, key),
             parts: [met, due - met],
-            value: `${pct === null ? '–' : say.percent(pct)} (${met}/${due})`,
+            value: `${pct === null ? '–' : fmt.percent(pct)} (${met}/${due})`,
           })),
         },
       ];
     });
 
-export const attainmentSection = (report: QuarterlyReport, say: Sayer): Section => ({
-  title: say.word('attainment'),
+export const attainmentSection = (report: QuarterlyReport, fmt: Formatter): Section => ({
+  title: fmt.t('attainment'),
   blocks: [
-    tableOr(say.word('noPromises'), {
+    tableOr(fmt.t('noTargets'), {
       columns: [
-        { title: say.word('level'), share: 12 },
-        { title: say.word('promise'), share: 28 },
+        { title: fmt.t('level'), share: 12 },
+        { title: fmt.t('slaTarget'), share: 28 },
         ...(['due', 'met', 'breached', 'rate'] as const).map(
-          (word) => ({ title: say.word(word), align: 'end' }) as const,
+          (code) => ({ title: fmt.t(code), align: 'end' }) as const,
         ),
       ],
       rows: report.attainment.map(({ level, clock, due, met, breached, pct }) => [
         level,
-        say.clock(clock),
-        ...[due, met, breached].map(say.count),
-        pct === null ? say.word('nothingDue') : say.percent(pct),
+        fmt.clock(clock),
+        ...[due, met, breached].map(fmt.count),
+        pct === null ? fmt.t('noData') : fmt.percent(pct),
       ]),
     }),
-    ...cuts(report, say),
+    ...cuts(report, fmt),
   ],
 });
 
-export const breachesSection = ({ breaches }: QuarterlyReport, say: Sayer): Section => ({
-  title: say.word('breaches'),
+export const breachesSection = ({ breaches }: QuarterlyReport, fmt: Formatter): Section => ({
+  title: fmt.t('breaches'),
   blocks: [
-    tableOr(say.word('noBreaches'), {
-      columns: (['ticket', 'level', 'module', 'promise', 'dueAt', 'overrun'] as const).map((word) => ({
-        title: say.word(word),
+    tableOr(fmt.t('noBreaches'), {
+      columns: (['ticket', 'level', 'module', 'slaTarget', 'dueAt', 'overrun'] as const).map((code) => ({
+        title: fmt.t(code),
       })),
       rows: breaches.map(({ ticket, level, module, clock, dueAt, overrunMs }) => [
         ticket,
         level,
-        say.name('module', module),
-        say.clock(clock),
-        dueAt === null ? '–' : say.at(dueAt),
-        say.span(overrunMs),
+        fmt.name('module', module),
+        fmt.clock(clock),
+        dueAt === null ? '–' : fmt.at(dueAt),
+        fmt.span(overrunMs),
       ]),
     }),
   ],

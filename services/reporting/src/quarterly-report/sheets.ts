@@ -1,20 +1,22 @@
 /** A quarterly report as the sheets of a workbook: its figures, and for each of them the records it is made of. Pure. */
+
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
 import type { Figure, QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
 import type { Cell } from 'write-excel-file/node';
 import { count, heading, hours, money, text } from '../exports/cells.ts';
 import type { SheetOf } from '../exports/sla-sheets.ts';
 import { evidenceColumns } from './evidence-cells.ts';
+import type { Formatter } from './format.ts';
 import { textOf } from './measures.ts';
-import type { Sayer } from './say.ts';
 
 type Of = { report: QuarterlyReport; facts: QuarterFacts; hash: string };
 
-const cellsOf = (figure: Figure, say: Sayer): [value: Cell, unit: string] => {
+const cellsOf = (figure: Figure, fmt: Formatter): [value: Cell, unit: string] => {
   const { metric, value, currency = '' } = figure;
-  if (value === null) return [text(textOf(figure, say)), ''];
+  if (value === null) return [text(textOf(figure, fmt)), ''];
   switch (metrics[metric].unit) {
     case 'count':
     case 'units':
@@ -35,40 +37,40 @@ const linkTo = (sheet: string, shown: string): Cell => ({
   textColor: '#17506b',
 });
 
-const figuresSheet = ({ report, facts, hash }: Of, wanted: MetricId[], say: Sayer): SheetOf => {
+const figuresSheet = ({ report, facts, hash }: Of, wanted: MetricId[], fmt: Formatter): SheetOf => {
   const { contract, period } = report;
-  const told = (word: Parameters<Sayer['word']>[0], value: string) => [heading(say.word(word)), text(value)];
-  const titles = (['measure', 'value', 'unit', 'part', 'whole', 'median', 'p90', 'evidence'] as const).map(
-    (word) => heading(say.word(word)),
-  );
-  const more = (['definition', 'formula', 'source'] as const).map((word) => heading(say.word(word)));
+  const told = (code: QuarterlyCode, value: string) => [heading(fmt.t(code)), text(value)];
+  const titles = (
+    ['metric', 'value', 'unit', 'numerator', 'denominator', 'median', 'p90', 'evidence'] as const
+  ).map((code) => heading(fmt.t(code)));
+  const more = (['definition', 'formula', 'source'] as const).map((code) => heading(fmt.t(code)));
   const row = (metric: MetricId): Cell[] => {
     const { name, definition, formula, source } = metrics[metric];
     const figure = report.figures.find((one) => one.metric === metric);
-    const [value, unit] = figure ? cellsOf(figure, say) : [null, ''];
+    const [value, unit] = figure ? cellsOf(figure, fmt) : [null, ''];
     const { of, spread } = figure ?? {};
     const time = (ms: number | null | undefined): Cell =>
       ms === null || ms === undefined ? null : hours(ms);
     return [
-      text(say.of(name)),
+      text(fmt.localized(name)),
       value,
       text(unit),
       of ? count(of.part) : null,
       of ? count(of.whole) : null,
       time(spread?.median),
       time(spread?.p90),
-      linkTo(say.of(name), `${evidenceOf(facts, metric).length}`),
-      ...[definition, formula, source].map((words) => text(say.of(words))),
+      linkTo(fmt.localized(name), `${evidenceOf(facts, metric).length}`),
+      ...[definition, formula, source].map((words) => text(fmt.localized(words))),
     ];
   };
   return {
-    sheet: say.word('measures'),
+    sheet: fmt.t('metrics'),
     data: [
-      told('contract', `${contract.id}, ${say.word('version')} ${contract.version}`),
-      told('customer', say.name('customer', contract.customer)),
+      told('contract', `${contract.id}, ${fmt.t('version')} ${contract.version}`),
+      told('customer', fmt.name('customer', contract.customer)),
       told(
         'period',
-        `${period.name} (${say.at(period.from)} – ${say.at(report.until)}, ${contract.timeZone})`,
+        `${period.name} (${fmt.at(period.from)} – ${fmt.at(report.until)}, ${contract.timeZone})`,
       ),
       told('hash', hash),
       [],
@@ -80,14 +82,14 @@ const figuresSheet = ({ report, facts, hash }: Of, wanted: MetricId[], say: Saye
 };
 
 /** Columns that say nothing of this figure are left out. */
-const evidenceSheet = (metric: MetricId, { report, facts }: Of, say: Sayer): SheetOf => {
+const evidenceSheet = (metric: MetricId, { report, facts }: Of, fmt: Formatter): SheetOf => {
   const rows = evidenceOf(facts, metric);
-  const all = evidenceColumns(report, say);
+  const all = evidenceColumns(report, fmt);
   const used = all.filter(({ cell }, i) => i === 0 || rows.some((row) => cell(row, metric) !== null));
   return {
-    sheet: say.of(metrics[metric].name),
+    sheet: fmt.localized(metrics[metric].name),
     data: [
-      used.map(({ word }) => heading(say.word(word))),
+      used.map(({ code }) => heading(fmt.t(code))),
       ...rows.map((row) => used.map(({ cell }) => cell(row, metric))),
     ],
     columns: used.map(({ width }) => ({ width })),
@@ -96,7 +98,7 @@ const evidenceSheet = (metric: MetricId, { report, facts }: Of, say: Sayer): She
 };
 
 /** `figure`: with the records of this one alone. */
-export const quarterlySheets = (of: Of, figure: MetricId | undefined, say: Sayer): SheetOf[] => {
+export const quarterlySheets = (of: Of, figure: MetricId | undefined, fmt: Formatter): SheetOf[] => {
   const wanted = metricIds.filter((metric) => figure === undefined || metric === figure);
-  return [figuresSheet(of, wanted, say), ...wanted.map((metric) => evidenceSheet(metric, of, say))];
+  return [figuresSheet(of, wanted, fmt), ...wanted.map((metric) => evidenceSheet(metric, of, fmt))];
 };

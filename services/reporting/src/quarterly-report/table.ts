@@ -5,7 +5,7 @@ import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
 import type { QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell } from 'write-excel-file/node';
 import { evidenceColumns } from './evidence-cells.ts';
-import type { Sayer } from './say.ts';
+import type { Formatter } from './format.ts';
 
 const textIn = (cell: Cell): string => {
   const value = typeof cell === 'object' && cell !== null && 'value' in cell ? cell.value : cell;
@@ -17,15 +17,19 @@ const textIn = (cell: Cell): string => {
 export const evidenceTable = (
   { report, facts }: { report: QuarterlyReport; facts: QuarterFacts },
   figure: MetricId | undefined,
-  say: Sayer,
+  fmt: Formatter,
 ): string[][] => {
-  const columns = evidenceColumns(report, say);
+  const columns = evidenceColumns(report, fmt);
   const wanted = metricIds.filter((metric) => figure === undefined || metric === figure);
   return [
-    ['id', ...(['measure', 'value'] as const).map(say.word), ...columns.map(({ word }) => say.word(word))],
+    [
+      'id',
+      ...(['metric', 'value'] as const).map((code) => fmt.t(code)),
+      ...columns.map(({ code }) => fmt.t(code)),
+    ],
     ...wanted.flatMap((metric) => {
       const value = report.figures.find((one) => one.metric === metric)?.value;
-      const of = [metric, say.of(metrics[metric].name), `${value ?? ''}`];
+      const of = [metric, fmt.localized(metrics[metric].name), `${value ?? ''}`];
       const rows = evidenceOf(facts, metric).map((row) => [
         ...of,
         ...columns.map(({ cell }) => textIn(cell(row, metric))),

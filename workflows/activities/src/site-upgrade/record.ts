@@ -10,7 +10,7 @@ import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
-import { siteText, toldOfSite } from '@perennial/i18n/upgrade';
+import { isNotifiedSiteEvent, siteText } from '@perennial/i18n/upgrade';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { ApplicationFailure } from '@temporalio/activity';
 import { lettersOf } from '../flow/letters.ts';
@@ -89,7 +89,7 @@ const projectSite =
     const { store, origin, now } = deps;
     const { tenant, customer, upgrade, workflow } = record;
     // A rehearsal turns back because it is one, which is news to nobody.
-    const told = record.wave === 0 ? [] : events.filter(({ kind }) => toldOfSite(kind));
+    const told = record.wave === 0 ? [] : events.filter(({ kind }) => isNotifiedSiteEvent(kind));
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const run = told.length === 0 ? undefined : await store.upgrades.get(scope, upgrade);
     const about = { tenant, customer, no: upgrade, workflowId: workflow.id, author: run?.author.id ?? '' };

@@ -1,6 +1,6 @@
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
 import { joined } from '@perennial/domain/flow/parts/rules';
-import { toldOfRun, upgradeText } from '@perennial/i18n/upgrade';
+import { isNotifiedRunEvent, upgradeText } from '@perennial/i18n/upgrade';
 import { type LetterAbout, lettersOf } from '../flow/letters.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { draftUpgradeApproval } from './draft-approval.ts';
@@ -30,7 +30,7 @@ const projectUpgrade =
     const { record, events } = joined(projection, parts);
     const { store, origin, now } = deps;
     const { tenant, customer = '', no, author, workflow } = record;
-    const told = events.filter(({ kind }) => toldOfRun(kind));
+    const told = events.filter(({ kind }) => isNotifiedRunEvent(kind));
     const others: LetterAbout['others'] = told.some(({ kind }) => kind === 'start-missed')
       ? { 'start-missed': await whoCanStill(deps, record) }
       : {};

@@ -13,7 +13,7 @@ const signatureRow = ({ t, time, name, list }: DetailsWriter, signed: Signed): R
       ? t(`${by.id} 同意`, `approved by ${by.id}`)
       : t(`${by.id} 驳回`, `rejected by ${by.id}`),
     onBehalfOf && t(`代 ${onBehalfOf.id} 签署`, `on behalf of ${onBehalfOf.id}`),
-    purpose === 'break-glass' && t('紧急放行', 'emergency approval'),
+    purpose === 'break-glass' && t('紧急批准', 'emergency approval'),
     purpose === 'review' && t('事后复核', 'review'),
     time(at),
     voided?.why === 'revoked' && t('已撤销', 'revoked'),
@@ -43,15 +43,15 @@ export const detailsOf = (record: ApprovalRecord, display: Display = workflowDis
   return w.render(
     [no, policy.id, customer, title],
     [
-      [t('状态', 'State'), w.name('approval', state)],
+      [t('状态', 'State'), w.name('approvalState', state)],
       [
         t('审批对象', 'Record'),
         `${subject.type} ${subject.id} v${subject.version} ${subject.hash.slice(0, 12)}`,
       ],
       [t('审批策略', 'Policy'), `${policy.id} v${policy.version}`],
-      [t('申请人', 'Author'), author.id],
+      [t('申请人', 'Requested by'), author.id],
       ...signatures.map((signed) => signatureRow(w, signed)),
-      [t('待签署', 'Missing'), state === 'pending' && missing(w, record)],
+      [t('待签署', 'Awaiting'), state === 'pending' && missing(w, record)],
       ...delegations.map(
         ({ role, from, to, until }): Row => [
           t('委托', 'Delegated'),

@@ -34,7 +34,7 @@ export const detailsOf = (
     [
       [
         w.t('状态', 'State'),
-        paused && state === 'copying' ? w.name('run', 'paused') : w.name('table', state),
+        paused && state === 'copying' ? w.name('runState', 'paused') : w.name('tableState', state),
       ],
       [w.t('行', 'Rows'), rowCountsText(w, counts)],
       [w.t('原因', 'Reason'), reason, true],

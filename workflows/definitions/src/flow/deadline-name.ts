@@ -1,9 +1,7 @@
 /** Names of timers in Temporal UI. The English name is the deadline's label. */
 import { type Display, translator } from '@perennial/domain/flow/display/rules';
 import { markdownText } from '@perennial/domain/text/rules';
-import { messages } from '@perennial/i18n/locales';
-import { phaseNames } from '@perennial/i18n/migration';
-import { siteStageNames, upgradePhaseNames } from '@perennial/i18n/upgrade-names';
+import { labelOrId } from '@perennial/messages/labels';
 import { workflowDisplay } from './describe.ts';
 
 /** Keyed by the end of a label. What precedes it is the name of a phase, clock, wave or table. */
@@ -22,9 +20,9 @@ const endings: Record<string, string> = {
   'remind': '提醒签署人',
   'no longer valid': '审批失效',
   'review of the emergency': '紧急变更复核截止',
-  'countdown ends, freeze': '倒计时结束，冻结源库',
-  'freeze ends, back out': '冻结到期，撤销切换',
-  'freeze ends, rollback called off': '冻结到期，取消回退',
+  'countdown ends, freeze': '倒计时结束，源库停写',
+  'freeze ends, back out': '停写到期，撤销割接',
+  'freeze ends, rollback called off': '停写到期，取消回退',
   'progress check': '检查复制进度',
   'next changes': '下一轮增量同步',
   'reverse window closes': '无损回退窗口关闭',
@@ -41,11 +39,10 @@ const endings: Record<string, string> = {
   'should have begun': '最晚开始时间',
 };
 
-const chineseName = (name: string): string => {
-  const names: Record<string, string | undefined> = { ...messages['zh-CN'].clock, ...phaseNames['zh-CN'] };
-  const pair = Object.entries({ ...siteStageNames, ...upgradePhaseNames }).find(([id]) => id === name)?.[1];
-  return pair?.[0] ?? (Object.hasOwn(names, name) ? names[name] : undefined) ?? name;
-};
+const chineseName = (name: string): string =>
+  (['upgradePhase', 'siteStage', 'migrationPhase', 'clock'] as const)
+    .map((group) => labelOrId('zh-CN', group, name))
+    .find((text) => text !== name) ?? name;
 
 const inChinese = (label: string): string => {
   const found = Object.entries(endings).find(([end]) => label === end || label.endsWith(` ${end}`));

@@ -29,26 +29,29 @@ test("a ticket is described in the vendor's language and time zone", () => {
   expect(zh.split('\n')[0]).toBe(`**${record.no} · ${record.level} · ${record.customer} · ${record.title}**`);
   expect(rowsOf(zh)).toMatchObject({ '更新时间': '2026-01-05 09:00:00 (UTC+08:00)', '状态': '新建' });
   expect(rowsOf(zh)['时限：首次响应']).toMatch(/^截止 2026-01-05 .* \(UTC\+08:00\)$/);
-  expect(rowsOf(en)).toMatchObject({ 'As of': '2026-01-05 02:00:00 (UTC+01:00)', 'State': 'new' });
+  expect(rowsOf(en)).toMatchObject({ 'As of': '2026-01-05 02:00:00 (UTC+01:00)', 'State': 'New' });
 });
 
 test('a rejected approval waits for nobody', () => {
   const game = playApproval();
-  expect(rowsOf(approvalDetails(game.record(), english))).toHaveProperty('Missing');
+  expect(rowsOf(approvalDetails(game.record(), english))).toHaveProperty('Awaiting');
   game.sign(aSignature('lei', { verdict: 'reject', reason: 'too risky' }));
   const rows = rowsOf(approvalDetails(game.record(), english));
-  expect(rows).toMatchObject({ State: 'rejected', lead: expect.stringContaining('rejected by lei') });
-  expect(Object.keys(rows).filter((name) => ['Missing', 'Next'].includes(name))).toEqual([]);
+  expect(rows).toMatchObject({ State: 'Rejected', Lead: expect.stringContaining('rejected by lei') });
+  expect(Object.keys(rows).filter((name) => ['Awaiting', 'Next'].includes(name))).toEqual([]);
 });
 
 const unfinished = /executing|in progress|due |until|behind|since|\| Next|Blockers/;
 
 test('a closed migration shows nothing as pending', () => {
   const game = playMigration().through('hypercare');
-  expect(migrationDetails(game.state(), game.now(), english)).toMatch(/hypercare, since .*, due /);
+  expect(migrationDetails(game.state(), game.now(), english)).toMatch(/Hypercare, since .*, due /);
   game.through('end');
   const details = migrationDetails(game.state(), game.now(), english);
-  expect(rowsOf(details)).toMatchObject({ State: 'closed', Approval: expect.stringContaining('approved') });
+  expect(rowsOf(details)).toMatchObject({
+    State: 'Completed',
+    Approval: expect.stringContaining('Approved'),
+  });
   expect(details).not.toMatch(unfinished);
 });
 
@@ -84,10 +87,10 @@ test("a closed upgrade counts a single site's rollback", () => {
   fleet.go();
   const details = upgradeDetails(fleet.state(), fleet.now(), english);
   expect(rowsOf(details)).toMatchObject({
-    State: 'Closed',
+    State: 'Completed',
     Sites: '2: 1 upgraded, 1 rolled back',
     Rollback: '1 site rolled back',
-    Approval: expect.stringMatching(/: approved, carried out$/),
+    Approval: expect.stringMatching(/: Approved and executed$/),
   });
   expect(details.replace('Notice period until', '')).not.toMatch(unfinished);
 });
@@ -116,7 +119,7 @@ test('a phase without planned time is neither due nor late', () => {
   expect(phase('notice', { ...clock, plannedMs: 0 }, {})[1]).toBe(
     'notice, since 1970-01-01 01:00:00 (UTC+01:00)',
   );
-  expect(phase('notice', { ...clock, plannedMs: 1 }, {})[1]).toMatch(/, due .*, late$/);
+  expect(phase('notice', { ...clock, plannedMs: 1 }, {})[1]).toMatch(/, due .*, Overdue$/);
 });
 
 test.each([

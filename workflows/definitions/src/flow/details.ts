@@ -3,8 +3,8 @@ import { type Display, localTime, translator } from '@perennial/domain/flow/disp
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { GateApproval, PhaseClock } from '@perennial/domain/flow/rules';
 import { markdownText, summaryLine } from '@perennial/domain/text/rules';
-import { messages } from '@perennial/i18n/locales';
-import { type ReportNames, reportName } from '@perennial/i18n/migration-report/names';
+import { formatDuration } from '@perennial/i18n/duration';
+import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
 import { deadlineName } from './deadline-name.ts';
 
 /** A row without a value is left out. `alert` shows the value in bold. */
@@ -17,21 +17,13 @@ const gap = '\u2003';
 export const detailsWriter = (display: Display) => {
   const t = translator(display);
   const time = (at: number): string => localTime(display, at);
-  const name = (of: ReportNames, id: string): string => reportName(display.locale, of, id);
+  const name = (group: LabelGroup, id: string): string => labelOrId(display.locale, group, id);
   const list = (items: readonly (string | false | undefined)[]): string =>
     items.filter(Boolean).join(t('，', ', '));
   const labelled = (label: string, value: string): string => `${label}${t('：', ': ')}${value}`;
   const sentences = (items: readonly string[]): string => items.join(t('；', '; '));
 
-  const duration = (ms: number): string => {
-    const s = Math.ceil(ms / 1_000);
-    const [days, hours, minutes] = [
-      Math.floor(s / 86_400),
-      Math.floor(s / 3_600) % 24,
-      Math.floor(s / 60) % 60,
-    ];
-    return messages[display.locale].duration(days, hours, minutes, s % 60);
-  };
+  const duration = (ms: number): string => formatDuration(Math.ceil(ms / 1_000) * 1_000, display.locale);
 
   /** A phase that has ended, or is paused, has no due time. */
   const phase = (
@@ -56,7 +48,7 @@ export const detailsWriter = (display: Display) => {
 
   const approvals = (all: readonly GateApproval<string>[]): Row => [
     t('审批', 'Approval'),
-    sentences(all.slice(-5).map(({ no, state }) => labelled(no, name('approval', state)))),
+    sentences(all.slice(-5).map(({ no, state }) => labelled(no, name('approvalState', state)))),
   ];
 
   const next = (deadline: { at: number; label: string } | undefined): Row => [

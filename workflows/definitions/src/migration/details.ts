@@ -1,7 +1,6 @@
 /** A migration's current details in Temporal UI. */
 import type { Display } from '@perennial/domain/flow/display/rules';
 import type { MigrationRecord, TableRun, TableState } from '@perennial/domain/migration/run/rules';
-import { phaseNames } from '@perennial/i18n/migration';
 import { rowCountsText } from '../copy-table/details.ts';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
@@ -52,7 +51,7 @@ const changes: Text = ({ t, list, duration }, { delta, reverse, terms, outcome }
   if (terms.loadOnly) return t('不捕获（仅载入）', 'not captured (load only)');
   if (reverse)
     return t(
-      `切换后的写入：已回写 ${reverse.carried} 行，回写失败 ${reverse.held} 行，仅列出 ${reverse.listed} 行`,
+      `割接后的写入：已反向同步 ${reverse.carried} 行，同步失败 ${reverse.held} 行，仅列出 ${reverse.listed} 行`,
       `writes after the cutover: ${reverse.carried} replicated back, ${reverse.held} rejected, ${reverse.listed} only listed`,
     );
   if (!delta) return undefined;
@@ -70,8 +69,8 @@ const cutover: Text = ({ t, time, list, labelled, duration }, { cutover: attempt
     const n = attempt.attempt;
     const state =
       backOut.endedAt === undefined && !outcome
-        ? t(`正在撤销第 ${n} 次切换`, `attempt ${n} is being undone`)
-        : t(`第 ${n} 次切换已撤销`, `attempt ${n} was undone`);
+        ? t(`正在撤销第 ${n} 次割接`, `attempt ${n} is being undone`)
+        : t(`第 ${n} 次割接已撤销`, `attempt ${n} was undone`);
     return labelled(state, backOut.reason);
   }
   if (attempt.done.includes('smoke') && flippedAt !== undefined)
@@ -84,10 +83,10 @@ const cutover: Text = ({ t, time, list, labelled, duration }, { cutover: attempt
         `${t('无损回退截止', 'lossless rollback until')} ${time(reverse.until)}`,
     ]);
   if (outcome) return t('未完成', 'not completed');
-  if (frozenAt === undefined) return `${t('冻结开始于', 'freeze begins')} ${time(attempt.freezeAt)}`;
+  if (frozenAt === undefined) return `${t('停写开始于', 'freeze begins')} ${time(attempt.freezeAt)}`;
   return list([
-    t('源库已冻结', 'source is frozen'),
-    deadlineAt !== undefined && `${t('最晚解冻', 'unfrozen by')} ${time(deadlineAt)}`,
+    t('源库已停写', 'source is frozen'),
+    deadlineAt !== undefined && `${t('最晚恢复写入', 'unfrozen by')} ${time(deadlineAt)}`,
   ]);
 };
 
@@ -108,22 +107,22 @@ export const detailsOf = (state: Carried, now: number, display: Display = workfl
     w.labelled(t(`第 ${number} 次`, `${number}`), verdict ? w.name('verdict', verdict) : unfinished),
   );
   const blockers = record.blockers.map(({ step, table, reason }) =>
-    w.labelled(`${w.name('step', step)}${table === undefined ? '' : ` ${table}`}`, reason),
+    w.labelled(`${w.name('migrationStep', step)}${table === undefined ? '' : ` ${table}`}`, reason),
   );
   const risks = record.risks.map(({ table, finding, by }) => `${table ?? '*'}/${finding} (${by})`);
   return w.render(
     [no, customer, site, title],
     [
-      [t('状态', 'State'), w.name('run', record.state)],
+      [t('状态', 'State'), w.name('runState', record.state)],
       [t('创建时间', 'Opened'), w.time(record.openedAt)],
-      w.phase(phaseNames[display.locale][record.phase], record.phases.at(-1), record),
+      w.phase(w.name('migrationPhase', record.phase), record.phases.at(-1), record),
       [t('方案', 'Plan'), `v${record.planVersion} ${record.planHash.slice(0, 12)}`],
       [t('表', 'Tables'), tables(w, record)],
       [t('行', 'Rows'), rows(w, record)],
       [t('演练', 'Rehearsals'), w.sentences(rehearsals)],
       w.approvals(record.approvals),
       [t('增量', 'Changes'), changes(w, record)],
-      [t('切换', 'Cutover'), cutover(w, record)],
+      [t('割接', 'Cutover'), cutover(w, record)],
       [t('回退', 'Rollback'), rollback(w, record)],
       [t('中止原因', 'Abort reason'), record.abort?.reason],
       [t('阻塞项', 'Blockers'), !outcome && w.sentences(blockers), true],

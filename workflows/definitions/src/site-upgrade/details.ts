@@ -1,7 +1,6 @@
 /** A site upgrade's current details in Temporal UI. */
 import { type Display, waveName } from '@perennial/domain/flow/display/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
-import { siteStageNames, siteStateNames } from '@perennial/i18n/upgrade-names';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import { nextDeadline } from './deadlines.ts';
@@ -21,7 +20,7 @@ const rollback = ({ t, labelled }: DetailsWriter, record: SiteUpgrade): string |
   const isRunning = last.endedAt === undefined && record.outcome === undefined;
   const result =
     last.verdict === 'passed' ? t('已完成', 'completed') : t('未能确认恢复', 'recovery not confirmed');
-  const reason = last.cause === 'rehearsed' ? t('回退预演', 'rehearsal') : last.reason;
+  const reason = last.cause === 'rehearsed' ? t('回退演练', 'rehearsal') : last.reason;
   return labelled(isRunning ? t('进行中', 'in progress') : result, reason);
 };
 
@@ -45,8 +44,8 @@ export const detailsOf = (state: Carried, _now?: number, display: Display = work
   return w.render(
     [upgrade, site, waveName(wave, display)],
     [
-      [t('状态', 'State'), t(...siteStateNames[record.state])],
-      w.phase(t(...siteStageNames[stage?.stage ?? record.stage]), stage, record),
+      [t('状态', 'State'), w.name('siteState', record.state)],
+      w.phase(w.name('siteStage', stage?.stage ?? record.stage), stage, record),
       [t('版本', 'Version'), `${record.from} → ${record.to}`],
       [t('维护窗口', 'Window'), window && !outcome && `${time(window.from)} – ${time(window.to)}`],
       [t('步骤与检查', 'Steps and checks'), steps(w, record)],

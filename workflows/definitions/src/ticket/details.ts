@@ -3,19 +3,7 @@ import type { Display } from '@perennial/domain/flow/display/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
-import { messages } from '@perennial/i18n/locales';
 import { type DetailsWriter, detailsWriter, type Row } from '../flow/details.ts';
-
-const classNames: Record<string, string> = {
-  configuration: '配置问题',
-  data: '数据问题',
-  interface: '接口',
-  code: '程序缺陷',
-  customization: '定制开发',
-  report: '报表',
-  training: '培训',
-  advice: '咨询',
-};
 
 const clockText = ({ t, time, duration, list }: DetailsWriter, clock: Clock): string => {
   const { state, stoppedAt, breachedAt, asOf, overrunMs, dueAt } = clock;
@@ -59,18 +47,17 @@ export const detailsOf = (record: TicketRecord, display: Display): string => {
   const { t } = w;
   const { no, level, customer, title, context, assignee, group } = record;
   const kind = record.class ?? record.requestKind;
-  const clockNames = new Map(Object.entries(messages[display.locale].clock));
   return w.render(
     [no, level, customer, title],
     [
-      [t('状态', 'State'), w.name('ticket', record.state)],
-      [t('分类', 'Class'), kind && t(classNames[kind] ?? kind, kind)],
+      [t('状态', 'State'), w.name('ticketState', record.state)],
+      [t('分类', 'Class'), kind && w.name('category', kind)],
       [t('站点', 'Site'), w.list([context.siteName, record.module, context.installedVersion])],
       [t('处理人', 'Assignee'), assignee],
       [t('维护组', 'Group'), group],
       ...record.clocks.map(
         (clock): Row => [
-          w.labelled(t('时限', 'Clock'), clockNames.get(clock.name) ?? clock.name),
+          w.labelled(t('时限', 'Clock'), w.name('clock', clock.name)),
           clockText(w, clock),
           clock.state === 'breached',
         ],

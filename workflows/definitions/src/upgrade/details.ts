@@ -2,19 +2,16 @@
 import type { Display } from '@perennial/domain/flow/display/rules';
 import { dueOf } from '@perennial/domain/flow/phase-clock/rules';
 import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
-import {
-  upgradePhaseNames,
-  upgradeStateNames,
-  upgradeStepNames,
-  waveStateNames,
-} from '@perennial/i18n/upgrade-names';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import { siteCountsText } from '../wave/details.ts';
 import { nextDeadline } from './deadlines.ts';
 import type { Carried } from './state.ts';
 
-const waves = ({ t, time, list, labelled, sentences }: DetailsWriter, record: UpgradeRecord): string => {
+const waves = (
+  { t, time, name: nameOf, list, labelled, sentences }: DetailsWriter,
+  record: UpgradeRecord,
+): string => {
   const { waves: all, outcome } = record;
   const waveText = ({ number, name, state, sites, clock }: WaveRun): string => {
     const due = clock && clock.endedAt === undefined && !outcome ? dueOf(clock) : undefined;
@@ -22,7 +19,7 @@ const waves = ({ t, time, list, labelled, sentences }: DetailsWriter, record: Up
     return labelled(
       `${number} ${name}`,
       list([
-        t(...(isCutShort ? upgradeStateNames[outcome] : waveStateNames[state])),
+        isCutShort ? nameOf('runState', outcome) : nameOf('waveState', state),
         `${sites.done}/${sites.total}`,
         due && `${t('截止', 'due')} ${time(due.dueAt)}`,
       ]),
@@ -54,18 +51,16 @@ export const detailsOf = (state: Carried, _now: number, display: Display = workf
   const { t } = w;
   const { record } = state;
   const { no, customer, title, release, outcome, noticeUntil, rehearsedMs } = record;
-  const blockers = record.blockers.map(({ step, reason }) =>
-    w.labelled(t(...(upgradeStepNames[step] ?? [step, step])), reason),
-  );
+  const blockers = record.blockers.map(({ step, reason }) => w.labelled(w.name('upgradeStep', step), reason));
   return w.render(
     [no, customer ?? t('多个客户', 'fleet'), title],
     [
-      [t('状态', 'State'), t(...upgradeStateNames[record.state])],
+      [t('状态', 'State'), w.name('runState', record.state)],
       [t('创建时间', 'Opened'), w.time(record.openedAt)],
-      w.phase(t(...upgradePhaseNames[record.phase]), record.phases.at(-1), record),
+      w.phase(w.name('upgradePhase', record.phase), record.phases.at(-1), record),
       [t('目标版本', 'Release'), `${release.product} ${release.version}`],
       [t('方案', 'Plan'), `v${record.planVersion} ${record.planHash.slice(0, 12)}`],
-      [t('预演停机时长', 'Rehearsed downtime'), rehearsedMs !== undefined && w.duration(rehearsedMs)],
+      [t('演练停机时长', 'Rehearsed downtime'), rehearsedMs !== undefined && w.duration(rehearsedMs)],
       w.approvals(record.approvals),
       [t('预告期至', 'Notice period until'), noticeUntil !== undefined && w.time(noticeUntil)],
       [t('批次', 'Waves'), waves(w, record)],

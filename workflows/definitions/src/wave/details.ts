@@ -1,7 +1,6 @@
 /** A wave's current details in Temporal UI. */
 import { type Display, waveName } from '@perennial/domain/flow/display/rules';
 import type { SiteCounts } from '@perennial/domain/upgrade/run/rules';
-import { upgradeStateNames, waveStateNames } from '@perennial/i18n/upgrade-names';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import type { Carried, Member } from './state.ts';
@@ -27,14 +26,14 @@ export const detailsOf = (
   const { sites, state, reason } = record.told;
   const sitesIn = (...statuses: Member['status'][]): string =>
     w.list(members.filter(({ status }) => statuses.includes(status)).map(({ site }) => site));
-  const stateName = (): readonly [string, string] => {
-    if (state !== 'running') return waveStateNames[state];
-    return closed || calledOff ? upgradeStateNames.aborted : upgradeStateNames[paused ? 'paused' : 'running'];
+  const stateName = (): string => {
+    if (state !== 'running') return w.name('waveState', state);
+    return w.name('runState', closed || calledOff ? 'aborted' : paused ? 'paused' : 'running');
   };
   return w.render(
     [upgrade, `${waveName(terms.number, display)} ${terms.name}`],
     [
-      [t('状态', 'State'), t(...stateName())],
+      [t('状态', 'State'), stateName()],
       [t('停止原因', 'Stopped because'), reason, true],
       [t('站点', 'Sites'), siteCountsText(w, sites, closed)],
       [t('并行站点数', 'Sites at a time'), `${terms.parallel}`],

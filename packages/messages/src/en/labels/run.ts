@@ -20,4 +20,9 @@ export const run = {
   'severity.error': 'Error',
   'severity.warning': 'Warning',
   'severity.info': 'Info',
+
+  'timeUnit.day': 'd',
+  'timeUnit.hour': 'h',
+  'timeUnit.minute': 'min',
+  'timeUnit.second': 's',
 } as const;

@@ -23,4 +23,9 @@ export const run = {
   'severity.error': '错误',
   'severity.warning': '警告',
   'severity.info': '提示',
+
+  'timeUnit.day': '天',
+  'timeUnit.hour': '小时',
+  'timeUnit.minute': '分钟',
+  'timeUnit.second': '秒',
 } satisfies Translation<typeof en>;

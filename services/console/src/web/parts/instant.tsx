@@ -1,4 +1,4 @@
-/** An instant in the reader's own zone; the whole of it is in the title and for machines. */
+/** Shows an instant in the user's time zone, with the exact value as its tooltip. */
 
 import { useMe } from '../features/identity/me.ts';
 import { useLocale } from '../i18n/hooks.ts';
@@ -14,12 +14,13 @@ const formatOf = (locale: string, timeZone: string): Intl.DateTimeFormat => {
   return made;
 };
 
-export const Instant = ({ at }: { at: string }) => {
-  const locale = useLocale();
-  const { timeZone } = useMe();
-  return (
-    <time dateTime={at} title={at}>
-      {formatOf(locale === 'zh-CN' ? 'zh-CN' : 'en-GB', timeZone).format(new Date(at))}
-    </time>
-  );
+export const useInstant = (): ((at: string) => string) => {
+  const format = formatOf(useLocale() === 'zh-CN' ? 'zh-CN' : 'en-GB', useMe().timeZone);
+  return (at) => format.format(new Date(at));
 };
+
+export const Instant = ({ at }: { at: string }) => (
+  <time dateTime={at} title={at}>
+    {useInstant()(at)}
+  </time>
+);

@@ -3,7 +3,7 @@ import { el } from './dom.ts';
 import { enrolTotp, offerPasskey } from './enrol.ts';
 import { form } from './form.ts';
 import { ask } from './http.ts';
-import { consoleLink, goTo, say, show } from './page.ts';
+import { consoleLink, goTo, show, t } from './page.ts';
 import { startWith } from './start.ts';
 
 /** The secret is taken out of the address, so that neither history nor a screenshot keeps it. */
@@ -12,12 +12,8 @@ history.replaceState(null, '', location.pathname);
 
 const finished = (text: 'doneText' | 'passkeyAdded' | 'passwordSet'): void =>
   show(() => ({
-    title: say('done'),
-    body: [
-      el('p', {}, say(text)),
-      consoleLink(),
-      el('p', {}, el('a', { href: '/sign-in' }, say('toSignIn'))),
-    ],
+    title: t('done'),
+    body: [el('p', {}, t(text)), consoleLink(), el('p', {}, el('a', { href: '/sign-in' }, t('toSignIn')))],
   }));
 
 const choose = async (password: string): Promise<void> => {
@@ -28,24 +24,24 @@ const choose = async (password: string): Promise<void> => {
   await enrolTotp(password, () => offerPasskey((added) => finished(added ? 'passkeyAdded' : 'doneText')));
 };
 
-const refused = (word: 'tooShort' | 'differ'): HTMLElement =>
-  el('p', { role: 'alert', class: 'fault' }, say(word));
+const refused = (word: 'tooShort' | 'passwordsDiffer'): HTMLElement =>
+  el('p', { role: 'alert', class: 'fault' }, t(word));
 
-const passwordForm = (fault?: 'tooShort' | 'differ'): void =>
+const passwordForm = (fault?: 'tooShort' | 'passwordsDiffer'): void =>
   show(() => ({
-    title: say('accept'),
+    title: t('accept'),
     body: [
-      el('p', {}, say('acceptIntro')),
+      el('p', {}, t('acceptIntro')),
       fault && refused(fault),
       form({
         fields: [
-          { name: 'password', label: say('newPassword'), type: 'password', autocomplete: 'new-password' },
-          { name: 'again', label: say('again'), type: 'password', autocomplete: 'new-password' },
+          { name: 'password', label: t('newPassword'), type: 'password', autocomplete: 'new-password' },
+          { name: 'again', label: t('repeatPassword'), type: 'password', autocomplete: 'new-password' },
         ],
-        button: say('next'),
+        button: t('next'),
         submit: async ({ password = '', again }) => {
           if (password.length < 12) return passwordForm('tooShort');
-          if (password !== again) return passwordForm('differ');
+          if (password !== again) return passwordForm('passwordsDiffer');
           await choose(password);
         },
       }),
@@ -54,5 +50,5 @@ const passwordForm = (fault?: 'tooShort' | 'differ'): void =>
 
 void startWith(() => {
   if (secret !== '') return passwordForm();
-  show(() => ({ title: say('accept'), body: [el('p', { role: 'alert', class: 'fault' }, say('noLink'))] }));
+  show(() => ({ title: t('accept'), body: [el('p', { role: 'alert', class: 'fault' }, t('noLink'))] }));
 }, goTo);

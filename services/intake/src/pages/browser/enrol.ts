@@ -2,7 +2,7 @@
 import { el, facts, qrImage } from './dom.ts';
 import { action, codeField, form, passwordField } from './form.ts';
 import { ask } from './http.ts';
-import { say, show } from './page.ts';
+import { show, t } from './page.ts';
 import { type CreationOptions, createPasskey, hasPasskeys } from './webauthn.ts';
 
 type Offered = { totpURI: string; qr: { size: number; path: string } };
@@ -12,14 +12,14 @@ export const enrolTotp = async (password: string, then: () => void): Promise<voi
   const { totpURI, qr } = await ask<Offered>('POST', '/auth/two-factor/enable', { password });
   const secret = new URL(totpURI).searchParams.get('secret') ?? '';
   show(() => ({
-    title: say('enrol'),
+    title: t('enrol'),
     body: [
-      el('p', {}, say('enrolIntro')),
-      qrImage(qr, say('qr')),
-      facts([[say('secret'), secret.replaceAll(/(.{4})(?=.)/g, '$1 ')]]),
+      el('p', {}, t('enrolIntro')),
+      qrImage(qr, t('qr')),
+      facts([[t('secret'), secret.replaceAll(/(.{4})(?=.)/g, '$1 ')]]),
       form({
         fields: [codeField()],
-        button: say('confirm'),
+        button: t('confirm'),
         submit: async ({ code }) => {
           await ask('POST', '/auth/two-factor/verify-totp', { code });
           then();
@@ -36,16 +36,16 @@ export const offerPasskey = (then: (added: boolean) => void): void => {
     return;
   }
   show(() => ({
-    title: say('passkey'),
+    title: t('passkey'),
     body: [
-      el('p', {}, say('passkeyIntro')),
+      el('p', {}, t('passkeyIntro')),
       form({
         fields: [
           passwordField(),
           codeField(),
-          { name: 'name', label: say('passkeyName'), value: say('passkeyDefault') },
+          { name: 'name', label: t('passkeyName'), value: t('passkeyDefault') },
         ],
-        button: say('addPasskey'),
+        button: t('addPasskey'),
         submit: async ({ password, code, name }) => {
           const options = await ask<CreationOptions>('POST', '/auth/passkeys/options', {
             password,
@@ -55,7 +55,7 @@ export const offerPasskey = (then: (added: boolean) => void): void => {
           then(true);
         },
       }),
-      action(say('later'), async () => then(false), 'plain'),
+      action(t('later'), async () => then(false), 'plain'),
     ],
   }));
 };

@@ -1,5 +1,5 @@
 /** What went wrong and what to do about it, in words; whatever is not listed keeps the words of the service. */
-import { type Lang, words } from './words.ts';
+import { type Lang, messages } from './messages.ts';
 
 /** `[zh-CN, en]` by the code of a problem or of its first fault. */
 export const faultWords: { readonly [code: string]: readonly [zh: string, en: string] } = {
@@ -160,5 +160,5 @@ export const explain = (lang: Lang, { code, faults, message, requestId }: Said):
   const known = [faults[0]?.code, code].find((one) => one !== undefined && Object.hasOwn(faultWords, one));
   const text =
     (known === undefined ? undefined : faultWords[known]?.[index]) || faults[0]?.message || message;
-  return code === 'internal' && requestId ? `${text} (${requestId})` : text || words[lang].failed;
+  return code === 'internal' && requestId ? `${text} (${requestId})` : text || messages[lang].failed;
 };

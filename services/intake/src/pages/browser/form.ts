@@ -1,6 +1,6 @@
 /** A form whose fault is read out, and that cannot be sent twice at once. */
 import { el } from './dom.ts';
-import { say, wordsFor } from './page.ts';
+import { errorText, t } from './page.ts';
 
 export type Field = {
   name: string;
@@ -56,7 +56,7 @@ export const form = ({ fields, more = [], button, submit }: Options): HTMLFormEl
     try {
       await submit(values);
     } catch (e) {
-      fault.textContent = wordsFor(e);
+      fault.textContent = errorText(e);
     } finally {
       send.disabled = false;
     }
@@ -74,7 +74,7 @@ export const action = (label: string, run: () => Promise<void>, kind = ''): HTML
     try {
       await run();
     } catch (e) {
-      fault.textContent = wordsFor(e);
+      fault.textContent = errorText(e);
     } finally {
       button.disabled = false;
     }
@@ -84,14 +84,14 @@ export const action = (label: string, run: () => Promise<void>, kind = ''): HTML
 
 export const passwordField = (): Field => ({
   name: 'password',
-  label: say('password'),
+  label: t('password'),
   type: 'password',
   autocomplete: 'current-password',
 });
 
 export const codeField = (): Field => ({
   name: 'code',
-  label: say('code'),
+  label: t('code'),
   type: 'code',
-  hint: say('codeHint'),
+  hint: t('codeHint'),
 });

@@ -2,7 +2,7 @@
 import { el } from './dom.ts';
 import { explain } from './faults.ts';
 import { Problem } from './http.ts';
-import { type Lang, type Word, words } from './words.ts';
+import { type Code, type Lang, messages } from './messages.ts';
 
 /** Draws itself anew whenever the language changes. `toRead`: the keyboard begins at the heading, not at the first field. */
 export type View = () => { title: string; body: readonly (Node | undefined)[]; toRead?: boolean };
@@ -10,7 +10,13 @@ export type View = () => { title: string; body: readonly (Node | undefined)[]; t
 let current: View | undefined;
 
 export const lang = (): Lang => (document.documentElement.lang === 'en' ? 'en' : 'zh-CN');
-export const say = (word: Word): string => words[lang()][word];
+export const t = (code: Code): string => messages[lang()][code];
+
+/** An id without a label is returned unchanged. */
+export const label = (group: 'role' | 'meaning' | 'approvalState', id: string): string => {
+  const labels: Readonly<Record<string, string>> = messages[lang()];
+  return labels[`${group}.${id}`] ?? id;
+};
 
 const switchLanguage = (): void => {
   document.documentElement.lang = lang() === 'en' ? 'zh-CN' : 'en';
@@ -23,23 +29,23 @@ const switchLanguage = (): void => {
 export const show = (view: View): void => {
   current = view;
   const { title, body, toRead = false } = view();
-  document.title = `${title} · ${say('home')}`;
+  document.title = `${title} · ${t('product')}`;
   const button = el(
     'button',
-    { 'type': 'button', 'class': 'plain', 'aria-label': say('switchTo') },
-    say('other'),
+    { 'type': 'button', 'class': 'plain', 'aria-label': t('switchLanguage') },
+    t('otherLanguage'),
   );
   button.addEventListener('click', switchLanguage);
   const heading = el('h1', { tabindex: '-1' }, title);
   const main = el('main', {}, heading, ...body);
-  document.body.replaceChildren(el('header', {}, el('span', {}, say('home')), button), main);
+  document.body.replaceChildren(el('header', {}, el('span', {}, t('product')), button), main);
   const first = main.querySelector<HTMLElement>('input:not([type=radio])');
   (toRead ? heading : (first ?? heading)).focus();
 };
 
-export const wordsFor = (e: unknown): string => {
+export const errorText = (e: unknown): string => {
   if (e instanceof Problem) return explain(lang(), e);
-  return say('failed');
+  return t('failed');
 };
 
 /** Only to pages of this site. */
@@ -50,5 +56,5 @@ export const goTo = (wanted: string | null): void => {
 
 export const consoleLink = (): HTMLElement => {
   const href = document.querySelector<HTMLMetaElement>('meta[name=console-url]')?.content ?? '/';
-  return el('p', {}, el('a', { href }, say('toConsole')));
+  return el('p', {}, el('a', { href }, t('toConsole')));
 };

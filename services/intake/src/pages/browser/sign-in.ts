@@ -3,7 +3,7 @@ import { el } from './dom.ts';
 import { enrolTotp, offerPasskey } from './enrol.ts';
 import { action, codeField, form, passwordField } from './form.ts';
 import { ask, Problem } from './http.ts';
-import { consoleLink, goTo, say, show } from './page.ts';
+import { consoleLink, goTo, show, t } from './page.ts';
 import { askPasskey, hasPasskeys, type RequestOptions } from './webauthn.ts';
 
 const next = new URL(location.href).searchParams.get('next');
@@ -24,7 +24,7 @@ const signOut = async (): Promise<void> => {
 
 const listOf = ({ items }: Waiting): HTMLElement =>
   items.length === 0
-    ? el('p', {}, say('nothingWaits'))
+    ? el('p', {}, t('noApprovals'))
     : el(
         'ul',
         {},
@@ -37,24 +37,22 @@ const home = async (): Promise<void> => {
   if (next !== null) return goTo(next);
   const found = await waiting();
   show(() => ({
-    title: say('signedIn'),
+    title: t('signedIn'),
     body: [
-      ...(found
-        ? [consoleLink(), el('h2', {}, say('waiting')), listOf(found)]
-        : [el('p', {}, say('noRole'))]),
-      action(say('passkey'), async () => offerPasskey(() => void home()), 'plain'),
-      action(say('signOut'), signOut, 'plain'),
+      ...(found ? [consoleLink(), el('h2', {}, t('waiting')), listOf(found)] : [el('p', {}, t('noRole'))]),
+      action(t('passkey'), async () => offerPasskey(() => void home()), 'plain'),
+      action(t('signOut'), signOut, 'plain'),
     ],
   }));
 };
 
 const codeForm = (): void =>
   show(() => ({
-    title: say('secondFactor'),
+    title: t('secondFactor'),
     body: [
       form({
         fields: [codeField()],
-        button: say('signIn'),
+        button: t('signIn'),
         submit: async ({ code }) => {
           await ask('POST', '/auth/two-factor/verify-totp', { code });
           await home();
@@ -71,14 +69,14 @@ const withPasskey = async (): Promise<void> => {
 
 const signInForm = (): void =>
   show(() => ({
-    title: say('signIn'),
+    title: t('signIn'),
     body: [
       form({
         fields: [
-          { name: 'email', label: say('email'), type: 'email', autocomplete: 'username' },
+          { name: 'email', label: t('email'), type: 'email', autocomplete: 'username' },
           passwordField(),
         ],
-        button: say('next'),
+        button: t('next'),
         submit: async ({ email, password = '' }) => {
           const opened = await ask<{ token?: string }>('POST', '/auth/sign-in/email', { email, password });
           if (opened.token === undefined) return codeForm();
@@ -86,7 +84,7 @@ const signInForm = (): void =>
         },
       }),
       ...(hasPasskeys()
-        ? [el('p', { class: 'or' }, say('or')), action(say('usePasskey'), withPasskey, 'plain')]
+        ? [el('p', { class: 'or' }, t('or')), action(t('usePasskey'), withPasskey, 'plain')]
         : []),
     ],
   }));

@@ -1,49 +1,42 @@
 /** What the step-up page shows of an approval, and of what is signed. */
 import type { Approval, Challenge, Passkey } from './approval-types.ts';
 import { el, facts } from './dom.ts';
-import { lang, say } from './page.ts';
-
-const meanings = ['prepared', 'reviewed', 'approved', 'executed', 'accepted', 'rejected'] as const;
+import { label, lang, t } from './page.ts';
 
 /** Both languages are signed, so both are shown; the reader's first. */
 export const statementOf = ({ statement }: Pick<Approval, 'statement'>): HTMLElement => {
   const [first, second] = lang() === 'en' ? (['en', 'zh-CN'] as const) : (['zh-CN', 'en'] as const);
   return el(
     'section',
-    { 'class': 'statement', 'aria-label': say('statement') },
+    { 'class': 'statement', 'aria-label': t('statement') },
     el('p', { lang: first }, statement[first]),
     el('p', { lang: second, class: 'second' }, statement[second]),
   );
 };
 
 const recordRows = ({ record, policy }: Pick<Approval, 'record' | 'policy'>): [string, string][] => [
-  [say('record'), `${record.type} ${record.id} v${record.version}`],
-  [say('hash'), record.hash],
-  [say('policy'), `${policy.id} v${policy.version}`],
+  [t('record'), `${record.type} ${record.id} v${record.version}`],
+  [t('hash'), record.hash],
+  [t('policy'), `${policy.id} v${policy.version}`],
 ];
 
 export const overview = (approval: Approval): HTMLElement =>
   facts([
-    [say('approval'), `${approval.no} · ${approval.title}`],
-    [say('state'), approval.state],
-    [say('customer'), approval.customer],
-    [say('author'), approval.author.name],
+    [t('approval'), `${approval.no} · ${approval.title}`],
+    [t('state'), label('approvalState', approval.state)],
+    [t('customer'), approval.customer],
+    [t('author'), approval.author.name],
     ...recordRows(approval),
     [
-      say('signatures'),
+      t('signatures'),
       approval.signatures
         .filter((one) => one.void === undefined)
-        .map(({ by, role, at }) => `${by.name} (${role}) ${at}`)
+        .map(({ by, role, at }) => `${by.name} (${label('role', role)}) ${at}`)
         .join('; '),
     ],
-    [say('missing'), approval.missing.map(({ role, count }) => `${count} × ${role}`).join(', ')],
-    [say('deadline'), approval.deadline],
+    [t('missing'), approval.missing.map(({ role, count }) => `${count} × ${label('role', role)}`).join(', ')],
+    [t('deadline'), approval.deadline],
   ]);
-
-const meaningOf = (meaning: string): string => {
-  const word = meanings.find((one) => one === meaning);
-  return word === undefined ? meaning : `${say(word)} (${meaning})`;
-};
 
 export const manifestFacts = (
   { manifest, hash, expiresAt }: Challenge,
@@ -52,16 +45,16 @@ export const manifestFacts = (
   const { signer, onBehalfOf, meaning, verdict, reason, authentication, credential, at, workflow } = manifest;
   const passkey = passkeys.find(({ id }) => id === credential)?.name;
   return facts([
-    [say('signer'), `${signer.name} (${signer.id}, ${signer.role})`],
-    [say('onBehalfOf'), onBehalfOf?.name],
-    [say('meaning'), meaningOf(meaning)],
-    [say('verdict'), say(verdict === 'reject' ? 'reject' : 'approve')],
-    [say('reason'), reason],
+    [t('signer'), `${signer.name} (${signer.id}, ${label('role', signer.role)})`],
+    [t('onBehalfOf'), onBehalfOf?.name],
+    [t('meaning'), label('meaning', meaning)],
+    [t('verdict'), t(verdict === 'reject' ? 'reject' : 'approve')],
+    [t('reason'), reason],
     ...recordRows(manifest),
-    [say('authentication'), passkey === undefined ? authentication : `${authentication}: ${passkey}`],
-    [say('at'), at],
-    [say('workflow'), `${workflow.id} ${workflow.runId}`],
-    [say('manifest'), hash],
-    [say('validUntil'), expiresAt],
+    [t('authentication'), passkey === undefined ? authentication : `${authentication}: ${passkey}`],
+    [t('at'), at],
+    [t('workflow'), `${workflow.id} ${workflow.runId}`],
+    [t('manifest'), hash],
+    [t('validUntil'), expiresAt],
   ]);
 };

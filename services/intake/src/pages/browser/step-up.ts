@@ -3,7 +3,7 @@ import type { Approval, Challenge, Passkey } from './approval-types.ts';
 import { el, facts } from './dom.ts';
 import { action, codeField, form, passwordField } from './form.ts';
 import { ask } from './http.ts';
-import { goTo, say, show } from './page.ts';
+import { goTo, show, t } from './page.ts';
 import { startWith } from './start.ts';
 import { manifestFacts, overview, statementOf } from './step-up-facts.ts';
 import { askPasskey, hasPasskeys } from './webauthn.ts';
@@ -19,14 +19,14 @@ type Outcome = { state: string; signature: string; signatures: readonly { id: st
 
 const signed = ({ state, signature, signatures }: Outcome): void =>
   show(() => ({
-    title: say('signed'),
+    title: t('signed'),
     body: [
-      signatures.some(({ id }) => id === signature) ? undefined : el('p', {}, say('signedLater')),
+      signatures.some(({ id }) => id === signature) ? undefined : el('p', {}, t('signedLater')),
       facts([
-        [say('state'), state],
-        [say('signature'), signature],
+        [t('state'), state],
+        [t('signature'), signature],
       ]),
-      el('p', {}, el('a', { href: '/sign-in' }, say('waiting'))),
+      el('p', {}, el('a', { href: '/sign-in' }, t('waiting'))),
     ],
   }));
 
@@ -39,21 +39,21 @@ const answer = async ({ challenge, manifest }: Challenge, proof: object): Promis
 
 const confirm = (approval: Approval, passkeys: readonly Passkey[], shown: Challenge): void =>
   show(() => ({
-    title: say('youSign'),
+    title: t('reviewAndSign'),
     toRead: true,
     body: [
       statementOf(shown.manifest),
       manifestFacts(shown, passkeys),
       shown.passkey
-        ? action(say('signWithPasskey'), async () => {
+        ? action(t('signWithPasskey'), async () => {
             if (shown.passkey) await answer(shown, { assertion: await askPasskey(shown.passkey) });
           })
         : form({
             fields: [passwordField(), codeField()],
-            button: say('sign'),
+            button: t('sign'),
             submit: ({ password, code }) => answer(shown, { password, totp: code }),
           }),
-      action(say('restart'), async () => choose(approval, passkeys), 'plain'),
+      action(t('restart'), async () => choose(approval, passkeys), 'plain'),
     ],
   }));
 
@@ -68,41 +68,41 @@ const choices = (passkeys: readonly Passkey[]): HTMLElement[] => [
     ? []
     : [
         group(
-          say('verdict'),
-          radio('verdict', 'approve', say('approve'), given('verdict') !== 'reject'),
-          radio('verdict', 'reject', say('reject'), given('verdict') === 'reject'),
+          t('verdict'),
+          radio('verdict', 'approve', t('approve'), given('verdict') !== 'reject'),
+          radio('verdict', 'reject', t('reject'), given('verdict') === 'reject'),
         ),
       ]),
   group(
-    say('how'),
-    ...passkeys.map(({ id, name }, i) => radio('how', id, `${say('byPasskey')}: ${name}`, i === 0)),
-    radio('how', 'password', say('byPassword'), passkeys.length === 0),
+    t('method'),
+    ...passkeys.map(({ id, name }, i) => radio('how', id, `${t('byPasskey')}: ${name}`, i === 0)),
+    radio('how', 'password', t('byPassword'), passkeys.length === 0),
   ),
 ];
 
 const choose = (approval: Approval, passkeys: readonly Passkey[]): void =>
   show(() => ({
-    title: say('stepUp'),
+    title: t('stepUp'),
     toRead: true,
     body: [
       purpose === 'approve'
         ? undefined
-        : el('p', { class: 'note' }, say(purpose === 'review' ? 'reviewing' : 'emergency')),
+        : el('p', { class: 'note' }, t(purpose === 'review' ? 'reviewing' : 'emergency')),
       statementOf(approval),
       overview(approval),
-      approval.waitsForMe || purpose !== 'approve' ? undefined : el('p', { class: 'note' }, say('notMine')),
+      approval.waitsForMe || purpose !== 'approve' ? undefined : el('p', { class: 'note' }, t('notNeeded')),
       form({
         fields: [
           {
             name: 'reason',
-            label: say('reason'),
-            hint: say('reasonHint'),
+            label: t('reason'),
+            hint: t('reasonHint'),
             optional: true,
             value: given('reason') ?? '',
           },
         ],
         more: choices(passkeys),
-        button: say('toContent'),
+        button: t('continueToSigning'),
         submit: async ({ verdict = 'approve', how, reason }) => {
           const shown = await ask<Challenge>('POST', `${api}/challenge`, {
             purpose,

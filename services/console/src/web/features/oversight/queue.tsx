@@ -13,7 +13,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
-import { useReportWord } from '../report/format.ts';
+import { useReportT } from '../report/format.ts';
 import { type Oversight, oversightQuery } from '../report/queries.ts';
 import { Rows, Section } from '../report/rows.tsx';
 
@@ -21,7 +21,7 @@ type Drawn = Oversight['tickets'][number];
 
 const Sign = ({ of, ticket }: { of: ReportInput; ticket: string }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   return (
     <DialogButton
       label={t('oversight.sign')}
@@ -31,7 +31,7 @@ const Sign = ({ of, ticket }: { of: ReportInput; ticket: string }) => {
         fields: [
           {
             ...{ kind: 'choice', name: 'verdict', label: t('common.result'), initially: 'in-order' },
-            choices: verdicts.map((value) => ({ value, label: word(`verdict.${value}`) })),
+            choices: verdicts.map((value) => ({ value, label: tReport(`reviewVerdict.${value}`) })),
           },
           { kind: 'text', name: 'note', label: t('oversight.note') },
         ],
@@ -44,18 +44,18 @@ const Sign = ({ of, ticket }: { of: ReportInput; ticket: string }) => {
 };
 
 const Review = ({ review }: Pick<Drawn, 'review'>) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const nameOf = useNameOf();
   if (!review)
     return (
       <Badge variant="light" color="orange" tt="none">
-        {word('waiting')}
+        {tReport('awaitingReview')}
       </Badge>
     );
   return (
     <>
       <Badge variant="light" color={review.verdict === 'finding' ? 'red' : 'teal'} tt="none">
-        {word(`verdict.${review.verdict}`)}
+        {tReport(`reviewVerdict.${review.verdict}`)}
       </Badge>{' '}
       <Text size="xs" c="dimmed" span>
         {nameOf('people', review.by)}, <Instant at={new Date(review.at).toISOString()} />
@@ -66,24 +66,24 @@ const Review = ({ review }: Pick<Drawn, 'review'>) => {
 
 export const OversightQueue = ({ of }: { of: ReportInput }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   const { can } = useMe();
   const { data, error, refetch } = useQuery(oversightQuery(of));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   return (
-    <Section title={word('oversight')}>
+    <Section title={tReport('oversight')}>
       <Text size="sm" c="dimmed" maw={860} style={{ overflowWrap: 'anywhere' }}>
-        {word('oversightLead')}
+        {tReport('oversightLead')}
       </Text>
       <Rows
-        headings={[word('ticket'), word('mark'), word('state'), '']}
+        headings={[tReport('ticket'), tReport('trigger'), tReport('state'), '']}
         none={t('oversight.empty')}
         rows={data.tickets.map(({ ticket, marks, review }) => ({
           key: ticket,
           cells: [
             <SubjectLink key="ticket" type="ticket" id={ticket} />,
-            marks.map(({ kind }) => word(`mark.${kind}`)).join(', '),
+            marks.map(({ kind }) => tReport(`reviewTrigger.${kind}`)).join(', '),
             <Review key="review" {...(review ? { review } : {})} />,
             !review && can('oversight.sign') ? <Sign key="sign" of={of} ticket={ticket} /> : null,
           ],

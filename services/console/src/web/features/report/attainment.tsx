@@ -6,23 +6,23 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { useNameOf } from '../register/directory.ts';
-import { percent, useReportWord } from './format.ts';
+import { percent, useReportT } from './format.ts';
 import { keptQuery, type Quarterly } from './queries.ts';
 import { Rows, Section } from './rows.tsx';
 
 const registerOf = { customer: 'customers', module: 'modules', group: 'groups' } as const;
 
 const Table = ({ by, kept }: { by: Cut; kept: readonly KeptRow[] }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const nameOf = useNameOf();
   const nameIn = (key: string): string => {
-    if (key === '') return word('noGroup');
+    if (key === '') return tReport('noGroup');
     return by === 'level' || by === 'month' ? key : (nameOf(registerOf[by], key) ?? key);
   };
   return (
     <Rows
-      headings={[word(`keptBy.${by}`), word('met'), word('share'), word('rate')]}
-      none={word('noPromises')}
+      headings={[tReport(`attainmentBy.${by}`), tReport('met'), tReport('share'), tReport('rate')]}
+      none={tReport('noTargets')}
       minWidth={280}
       rows={kept.map(({ key, due, met, pct }) => ({
         key,
@@ -52,21 +52,21 @@ const { useSearch, useNavigate } = getRouteApi('/reports');
 
 /** The same of every customer and contract, cut as its reader wants it. */
 export const KeptByAll = ({ period }: { period: string }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const search = useSearch();
   const navigate = useNavigate();
   const by = cuts.find((one) => one === search.by) ?? 'customer';
   const { data, error, refetch } = useQuery(keptQuery({ period, by }));
   return (
-    <Section title={word('allContracts')}>
+    <Section title={tReport('allContracts')}>
       <Group>
         <Select
           size="xs"
           w={160}
           allowDeselect={false}
-          aria-label={word('allContracts')}
+          aria-label={tReport('allContracts')}
           value={by}
-          data={cuts.map((one) => ({ value: one, label: word(`keptBy.${one}`) }))}
+          data={cuts.map((one) => ({ value: one, label: tReport(`attainmentBy.${one}`) }))}
           onChange={(next) => void navigate({ search: { ...search, ...(next ? { by: next } : {}) } })}
         />
       </Group>

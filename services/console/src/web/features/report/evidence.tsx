@@ -1,7 +1,7 @@
 /** The records a figure is made of, each with what it adds, and a link to where it can be read. */
 
 import { Button, Group, ScrollArea, Text } from '@mantine/core';
-import type { QuarterlyWord } from '@perennial/i18n/quarterly-report/words';
+import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useClockName, useLocale, useT } from '../../i18n/hooks.ts';
@@ -12,13 +12,13 @@ import { SubjectLink } from '../../parts/subject-link.tsx';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
 import { LevelBadge } from '../ticket/level-badge.tsx';
-import { useFigureText, useReportWord } from './format.ts';
+import { useFigureText, useReportT } from './format.ts';
 import { type Evidence as Answer, evidenceQuery, fileOf } from './queries.ts';
 import { Rows } from './rows.tsx';
 
 type Row = Answer['items'][number];
 /** Shown where some row has the field. */
-type Column = { word: QuarterlyWord; field: keyof Row; cell: (row: Row) => ReactNode };
+type Column = { code: QuarterlyCode; field: keyof Row; cell: (row: Row) => ReactNode };
 
 const typeOf = (id: string): string => (/^T-\d+$/.test(id) ? 'ticket' : 'record');
 
@@ -29,24 +29,24 @@ const useColumns = (isMoney: boolean): Column[] => {
   const text = useFigureText();
   const fault = (id: NonNullable<Row['class']>): string => t(`category.${id}`);
   return [
-    { word: 'record', field: 'id', cell: ({ id }) => <SubjectLink type={typeOf(id)} id={id} /> },
+    { code: 'record', field: 'id', cell: ({ id }) => <SubjectLink type={typeOf(id)} id={id} /> },
     {
-      ...{ word: 'when', field: 'at' },
+      ...{ code: 'time', field: 'at' },
       cell: ({ at }) => (at === undefined ? null : <Instant at={new Date(at).toISOString()} />),
     },
-    { word: 'level', field: 'level', cell: ({ level }) => level && <LevelBadge level={level} /> },
-    { word: 'module', field: 'module', cell: ({ module }) => nameOf('modules', module) },
-    { word: 'faultClass', field: 'class', cell: (row) => row.class && fault(row.class) },
-    { word: 'promise', field: 'clock', cell: ({ clock }) => clock && clockName(clock) },
-    { word: 'clause', field: 'clause', cell: ({ clause }) => clause },
-    { word: 'service', field: 'service', cell: ({ service }) => service && t(`service.${service}`) },
+    { code: 'level', field: 'level', cell: ({ level }) => level && <LevelBadge level={level} /> },
+    { code: 'module', field: 'module', cell: ({ module }) => nameOf('modules', module) },
+    { code: 'faultClass', field: 'class', cell: (row) => row.class && fault(row.class) },
+    { code: 'slaTarget', field: 'clock', cell: ({ clock }) => clock && clockName(clock) },
+    { code: 'clause', field: 'clause', cell: ({ clause }) => clause },
+    { code: 'service', field: 'service', cell: ({ service }) => service && t(`service.${service}`) },
     {
-      ...{ word: 'part', field: 'counts' },
+      ...{ code: 'counted', field: 'counts' },
       cell: ({ counts }) =>
         counts === undefined ? null : counts ? t('reportEvidence.yes') : t('reportEvidence.no'),
     },
     {
-      ...{ word: isMoney ? 'amount' : 'duration', field: 'amount' },
+      ...{ code: isMoney ? 'amount' : 'duration', field: 'amount' },
       cell: ({ amount }) => (amount === undefined ? null : text(isMoney ? 'money' : 'duration', amount)),
     },
   ];
@@ -54,7 +54,7 @@ const useColumns = (isMoney: boolean): Column[] => {
 
 export const Evidence = ({ of }: { of: Parameters<typeof evidenceQuery>[0] }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   const count = useNumber();
   const locale = useLocale();
   const { can } = useMe();
@@ -92,7 +92,7 @@ export const Evidence = ({ of }: { of: Parameters<typeof evidenceQuery>[0] }) =>
       </Group>
       <ScrollArea.Autosize mah={420} viewportProps={{ tabIndex: 0 }}>
         <Rows
-          headings={used.map((column) => word(column.word))}
+          headings={used.map((column) => tReport(column.code))}
           none={t('reportEvidence.empty')}
           rows={items.map((row, i) => ({ key: `${row.id} ${i}`, cells: used.map(({ cell }) => cell(row)) }))}
         />

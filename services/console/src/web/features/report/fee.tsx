@@ -4,43 +4,42 @@ import { Grid, Text } from '@mantine/core';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { FeeAdjustment } from '@perennial/domain/fee/rules';
 import { percentOf } from '@perennial/domain/metrics/percent';
-import { type FeeTalk, feeLines, feeSteps } from '@perennial/i18n/quarterly-report/fee';
-import { useLocale } from '../../i18n/hooks.ts';
+import { type FeeFormatter, feeLines, feeSteps } from '@perennial/i18n/quarterly-report/fee';
+import { useLocalized } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { useMoney } from '../../parts/money.ts';
-import { percent, useFigureText, useReportWord } from './format.ts';
+import { percent, useFigureText, useReportT } from './format.ts';
 import type { Quarterly } from './queries.ts';
 import { Rows, Section } from './rows.tsx';
 
-const useTalk = (): FeeTalk => {
-  const word = useReportWord();
-  const value = useFigureText();
-  const locale = useLocale();
-  return { word, value, of: ({ zh, en }) => (locale === 'zh-CN' ? zh : en) };
-};
+const useFeeFormatter = (): FeeFormatter => ({
+  t: useReportT(),
+  value: useFigureText(),
+  localized: useLocalized(),
+});
 
 const Steps = ({ of }: { of: FeeAdjustment }) => {
-  const talk = useTalk();
+  const fmt = useFeeFormatter();
   const rows = (all: string[][]) => all.map((cells) => ({ key: cells.join(' '), cells }));
-  const { word } = talk;
+  const tReport = useReportT();
   return (
     <>
       <Rows
-        headings={(['feeTerm', 'feeFigure', 'feeBand', 'feeEffect'] as const).map(word)}
+        headings={(['feeTerm', 'feeFigure', 'feeBand', 'feeEffect'] as const).map((code) => tReport(code))}
         none=""
-        rows={rows(feeSteps(of, talk))}
+        rows={rows(feeSteps(of, fmt))}
       />
       <Rows
-        headings={(['feeStep', 'feeHow', 'feeResult'] as const).map(word)}
+        headings={(['feeStep', 'feeHow', 'feeResult'] as const).map((code) => tReport(code))}
         none=""
-        rows={rows(feeLines(of, talk))}
+        rows={rows(feeLines(of, fmt))}
       />
     </>
   );
 };
 
 export const Fee = ({ report }: { report: Quarterly['report'] }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const money = useMoney();
   const { contract, feeAdjustment, worth } = report;
   const share = worth?.fee === undefined ? null : percentOf(worth.total, worth.fee);
@@ -48,9 +47,9 @@ export const Fee = ({ report }: { report: Quarterly['report'] }) => {
   return (
     <Grid gap="xl">
       <Grid.Col span={{ base: 12, lg: 7 }}>
-        <Section title={word('feeAdjustment')}>
+        <Section title={tReport('feeAdjustment')}>
           <Text size="sm" c="dimmed" style={{ overflowWrap: 'anywhere' }}>
-            {word(
+            {tReport(
               feeAdjustment ? (report.period.name.length === 4 ? 'feeLeadYear' : 'feeLead') : 'noFormula',
             )}
           </Text>
@@ -58,12 +57,12 @@ export const Fee = ({ report }: { report: Quarterly['report'] }) => {
         </Section>
       </Grid.Col>
       <Grid.Col span={{ base: 12, lg: 5 }}>
-        <Section title={word('worth')}>
+        <Section title={tReport('worth')}>
           <Facts
             rows={[
-              [word('worthTotal'), worth && sum(worth.total)],
-              [word('worthFee'), worth?.fee === undefined ? word('noFee') : sum(worth.fee)],
-              [word('worthShare'), share === null ? undefined : percent(share)],
+              [tReport('worthTotal'), worth && sum(worth.total)],
+              [tReport('worthFee'), worth?.fee === undefined ? tReport('noFee') : sum(worth.fee)],
+              [tReport('worthShare'), share === null ? undefined : percent(share)],
             ]}
           />
         </Section>

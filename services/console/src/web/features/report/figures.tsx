@@ -10,27 +10,27 @@ import { Facts } from '../../parts/facts.tsx';
 import { useNumber } from '../../parts/number.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Evidence } from './evidence.tsx';
-import { useFigureText, useReportWord } from './format.ts';
+import { useFigureText, useReportT } from './format.ts';
 import { type Figure, type Metric, metricsQuery } from './queries.ts';
 
 const useValue = (): ((figure: Figure, metric: Metric) => string) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const text = useFigureText();
   return ({ value, missing, currency }, { unit }) =>
     value === null
-      ? word(missing === 'not-measured' ? 'notMeasured' : 'nothingDue')
+      ? tReport(missing === 'not-measured' ? 'notMeasured' : 'noData')
       : text(unit, value, currency);
 };
 
 const useBasis = (): ((figure: Figure) => string) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const t = useT();
   const count = useNumber();
   const duration = useDuration();
   return ({ of, spread, evidence }) => {
     if (of) return `${count(of.part)} / ${count(of.whole)}`;
     if (spread && spread.median !== null && spread.p90 !== null)
-      return `${word('median')} ${duration(spread.median)} · ${word('p90')} ${duration(spread.p90)}`;
+      return `${tReport('median')} ${duration(spread.median)} · ${tReport('p90')} ${duration(spread.p90)}`;
     return evidence.length === 0 ? '' : t('common.records', { n: evidence.length });
   };
 };
@@ -59,7 +59,7 @@ const Card = ({ figure, metric, onOpen }: { figure: Figure; metric: Metric; onOp
 
 const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: ReportInput }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   const localized = useLocalized();
   const textOf = useValue();
   const basisOf = useBasis();
@@ -73,9 +73,9 @@ const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: R
       </Text>
       <Facts
         rows={[
-          [word('definition'), localized(metric.definition)],
-          [word('formula'), localized(metric.formula)],
-          [word('source'), localized(metric.source)],
+          [tReport('definition'), localized(metric.definition)],
+          [tReport('formula'), localized(metric.formula)],
+          [tReport('source'), localized(metric.source)],
           [t('common.owner'), t(`role.${metric.owner}`)],
         ]}
       />

@@ -1,16 +1,13 @@
-/** Figures as their reader writes them; the words are those of the printed report. */
+/** Formats metric values. The texts are those of the printed report. */
 
 import type { MetricUnit } from '@perennial/domain/metrics/rules';
-import { type QuarterlyWord, quarterlyWord } from '@perennial/i18n/quarterly-report/words';
-import { useLocalized } from '../../i18n/hooks.ts';
+import { quarterlyMessages } from '@perennial/messages/quarterly-report';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { useMoney } from '../../parts/money.ts';
 import { useNumber } from '../../parts/number.ts';
 
-export const useReportWord = (): ((word: QuarterlyWord) => string) => {
-  const localized = useLocalized();
-  return (word) => localized({ zh: quarterlyWord('zh-CN', word), en: quarterlyWord('en', word) });
-};
+export const useReportT = (): ReturnType<typeof quarterlyMessages> => useMessages(quarterlyMessages);
 
 export const percent = (value: number): string => `${value.toFixed(3)} %`;
 

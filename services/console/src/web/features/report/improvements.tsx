@@ -10,22 +10,22 @@ import { given } from '../../parts/form/fields.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { useMe } from '../identity/me.ts';
 import { useNameOf } from '../register/directory.ts';
-import { useReportWord } from './format.ts';
+import { useReportT } from './format.ts';
 import { type Action, actionsQuery } from './queries.ts';
 import { Rows, Section } from './rows.tsx';
 
 const Add = ({ contract }: { contract: string }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   return (
     <DialogButton
       label={t('reportImprovement.add')}
       form={{
         fields: [
-          { kind: 'text', name: 'what', label: word('action') },
+          { kind: 'text', name: 'what', label: tReport('action') },
           { kind: 'line', name: 'because', label: t('reportImprovement.finding'), optional: true },
-          { kind: 'entry', of: 'people', name: 'owner', label: word('owner'), half: true },
-          { kind: 'date', name: 'dueOn', label: word('dueOn'), half: true },
+          { kind: 'entry', of: 'people', name: 'owner', label: tReport('owner'), half: true },
+          { kind: 'date', name: 'dueOn', label: tReport('dueOn'), half: true },
         ],
         bodyOf: (values) => ({ contract, ...given(values, 'what', 'because', 'owner', 'dueOn') }),
       }}
@@ -37,7 +37,7 @@ const Add = ({ contract }: { contract: string }) => {
 
 const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Action }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   return (
     <DialogButton
       label={t('reportImprovement.update')}
@@ -46,11 +46,21 @@ const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Act
       form={{
         fields: [
           {
-            ...{ kind: 'choice', name: 'state', label: word('state'), initially: state },
-            choices: improvementStates.map((value) => ({ value, label: word(`state.${value}`) })),
+            ...{ kind: 'choice', name: 'state', label: tReport('state'), initially: state },
+            choices: improvementStates.map((value) => ({
+              value,
+              label: tReport(`improvementState.${value}`),
+            })),
           },
-          { kind: 'entry', of: 'people', name: 'owner', label: word('owner'), initially: owner, half: true },
-          { kind: 'date', name: 'dueOn', label: word('dueOn'), initially: dueOn, half: true },
+          {
+            kind: 'entry',
+            of: 'people',
+            name: 'owner',
+            label: tReport('owner'),
+            initially: owner,
+            half: true,
+          },
+          { kind: 'date', name: 'dueOn', label: tReport('dueOn'), initially: dueOn, half: true },
           { kind: 'text', name: 'reason', label: t('reportImprovement.outcome') },
         ],
         bodyOf: (values) => given(values, 'state', 'owner', 'dueOn', 'reason'),
@@ -62,12 +72,12 @@ const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Act
 };
 
 const State = ({ action: { state, overdue, outcome } }: { action: Action }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const color = overdue ? 'red' : state === 'done' ? 'teal' : 'gray';
   return (
     <>
       <Badge variant="light" color={color} tt="none">
-        {word(overdue ? 'overdue' : `state.${state}`)}
+        {tReport(overdue ? 'overdue' : `improvementState.${state}`)}
       </Badge>
       {outcome === undefined ? null : (
         <Text size="xs" c="dimmed">
@@ -80,7 +90,7 @@ const State = ({ action: { state, overdue, outcome } }: { action: Action }) => {
 
 export const Actions = ({ contract }: { contract: string }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   const nameOf = useNameOf();
   const { can } = useMe();
   const { data, error, refetch } = useQuery(actionsQuery(contract));
@@ -88,9 +98,12 @@ export const Actions = ({ contract }: { contract: string }) => {
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   return (
-    <Section title={word('actions')}>
+    <Section title={tReport('actions')}>
       <Rows
-        headings={[...(['no', 'action', 'owner', 'dueOn', 'state'] as const).map(word), '']}
+        headings={[
+          ...(['no', 'action', 'owner', 'dueOn', 'state'] as const).map((code) => tReport(code)),
+          '',
+        ]}
         none={t('reportImprovement.empty')}
         rows={data.map((action) => ({
           key: action.no,

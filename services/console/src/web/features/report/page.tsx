@@ -4,7 +4,7 @@ import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@m
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useLocale, useT } from '../../i18n/hooks.ts';
-import { Instant } from '../../parts/instant.tsx';
+import { Instant, useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
@@ -14,7 +14,7 @@ import { OversightQueue } from '../oversight/queue.tsx';
 import { Kept, KeptByAll } from './attainment.tsx';
 import { Fee } from './fee.tsx';
 import { Figures } from './figures.tsx';
-import { useReportWord } from './format.ts';
+import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
 import { quartersOf, yearsOf } from './periods.ts';
 import { fileFormats, fileOf, quarterlyQuery, useSeal } from './queries.ts';
@@ -41,24 +41,29 @@ const Seal = ({ of }: { of: Of }) => {
 };
 
 const Report = ({ of }: { of: Of }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const { can, customer } = useMe();
+  const formatInstant = useInstant();
   const { figure: open } = useSearch();
   const navigate = useNavigate();
   const { data, error, refetch } = useQuery(quarterlyQuery(of));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   const { report, hash, sealedAt } = data;
+  const until = new Date(report.until).toISOString();
   const unsealed = report.final ? 'unsealed' : 'interim';
   return (
     <Stack gap="lg">
       <Group gap="xs">
         <Badge variant="light" color={sealedAt === null ? 'orange' : 'teal'} tt="none">
-          {word(sealedAt === null ? unsealed : 'sealed')}
+          {tReport(sealedAt === null ? unsealed : 'sealed')}
         </Badge>
         <Text size="sm" c="dimmed">
-          {report.final ? null : `${word('interimNote')} `}
-          <Instant at={sealedAt ?? new Date(report.until).toISOString()} />
+          {report.final ? (
+            <Instant at={sealedAt ?? until} />
+          ) : (
+            tReport('inProgress', { time: formatInstant(until) })
+          )}
         </Text>
         {sealedAt === null ? null : <Code>{hash}</Code>}
       </Group>
@@ -121,7 +126,7 @@ const Files = ({ of }: { of: Of }) => {
 
 const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: Contract }) => {
   const t = useT();
-  const word = useReportWord();
+  const tReport = useReportT();
   const locale = useLocale();
   const { can } = useMe();
   const { contract: asked, period } = useSearch();
@@ -138,7 +143,7 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
           size="xs"
           w={280}
           allowDeselect={false}
-          aria-label={word('contract')}
+          aria-label={tReport('contract')}
           value={of.contract}
           data={contracts.map(({ id, title, titleZh }) => ({
             value: id,
@@ -150,7 +155,7 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
           size="xs"
           w={120}
           allowDeselect={false}
-          aria-label={word('period')}
+          aria-label={tReport('period')}
           value={of.period}
           data={periods}
           onChange={(next) => void navigate({ search: { ...of, ...(next ? { period: next } : {}) } })}

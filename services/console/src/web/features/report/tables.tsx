@@ -9,20 +9,22 @@ import { useNumber } from '../../parts/number.ts';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { useNameOf } from '../register/directory.ts';
 import { LevelBadge } from '../ticket/level-badge.tsx';
-import { percent, useReportWord } from './format.ts';
+import { percent, useReportT } from './format.ts';
 import type { Quarterly } from './queries.ts';
 import { Rows, Section } from './rows.tsx';
 
 type Report = Quarterly['report'];
 export const Promises = ({ report: { attainment } }: { report: Report }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const clockName = useClockName();
   const count = useNumber();
   return (
-    <Section title={word('attainment')}>
+    <Section title={tReport('attainment')}>
       <Rows
-        headings={(['level', 'promise', 'due', 'met', 'breached', 'rate'] as const).map(word)}
-        none={word('noPromises')}
+        headings={(['level', 'slaTarget', 'due', 'met', 'breached', 'rate'] as const).map((code) =>
+          tReport(code),
+        )}
+        none={tReport('noTargets')}
         rows={attainment.map(({ level, kind, clock, due, met, breached, pct }) => ({
           key: `${level} ${kind} ${clock}`,
           cells: [
@@ -31,7 +33,7 @@ export const Promises = ({ report: { attainment } }: { report: Report }) => {
             count(due),
             count(met),
             count(breached),
-            pct === null ? word('nothingDue') : percent(pct),
+            pct === null ? tReport('noData') : percent(pct),
           ],
         }))}
       />
@@ -40,14 +42,16 @@ export const Promises = ({ report: { attainment } }: { report: Report }) => {
 };
 
 export const Breaches = ({ report: { breaches } }: { report: Report }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const clockName = useClockName();
   const duration = useDuration();
   return (
-    <Section title={word('breaches')}>
+    <Section title={tReport('breaches')}>
       <Rows
-        headings={(['ticket', 'level', 'promise', 'dueAt', 'overrun'] as const).map(word)}
-        none={word('noBreaches')}
+        headings={(['ticket', 'level', 'slaTarget', 'dueAt', 'overrun'] as const).map((code) =>
+          tReport(code),
+        )}
+        none={tReport('noBreaches')}
         rows={breaches.map(({ ticket, level, clock, dueAt, overrunMs }) => ({
           key: `${ticket} ${clock} ${dueAt}`,
           cells: [
@@ -64,12 +68,12 @@ export const Breaches = ({ report: { breaches } }: { report: Report }) => {
 };
 
 const Pareto = ({ title, shares }: { title: string; shares: { name: string; share: Share }[] }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const count = useNumber();
   return (
     <Rows
-      headings={[title, word('count'), word('share'), word('upTo')]}
-      none={word('noFaults')}
+      headings={[title, tReport('count'), tReport('share'), tReport('cumulative')]}
+      none={tReport('noFaults')}
       rows={shares.map(({ name, share }) => ({
         key: share.key,
         cells: [
@@ -84,13 +88,13 @@ const Pareto = ({ title, shares }: { title: string; shares: { name: string; shar
 };
 
 export const Faults = ({ report: { faults } }: { report: Report }) => {
-  const word = useReportWord();
+  const tReport = useReportT();
   const nameOf = useNameOf();
   const t = useT();
   return (
-    <Section title={word('faults')}>
+    <Section title={tReport('faults')}>
       <Pareto
-        title={word('byClass')}
+        title={tReport('byClass')}
         shares={faults.byClass.map((share) => ({
           name: t(`category.${share.key}`),
           share,
@@ -98,7 +102,7 @@ export const Faults = ({ report: { faults } }: { report: Report }) => {
       />
       {faults.byModule.length === 0 ? null : (
         <Pareto
-          title={word('byModule')}
+          title={tReport('byModule')}
           shares={faults.byModule.map((share) => ({
             name: nameOf('modules', share.key) ?? share.key,
             share,

@@ -1,15 +1,15 @@
-/** How a quarterly report's figures are written in one language, by the contract's wall clock. */
+/** Formats the values of a quarterly report in one language and in the contract's time zone. */
+
 import { localAt } from '@perennial/domain/calendar/zone';
 import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
 import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
-import { clockNames } from '@perennial/domain/sla/rules';
-import { formatDuration } from '@perennial/i18n/format';
-import { messages } from '@perennial/i18n/locales';
-import { type QuarterlyWord, quarterlyWord } from '@perennial/i18n/quarterly-report/words';
+import { formatDuration } from '@perennial/i18n/duration';
+import { labelOrId } from '@perennial/messages/labels';
+import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import type { Locale } from '@perennial/messages/translate';
 
 /** `names`: as the registers had them when the report was made. */
-export const sayer = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {
+export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {
   const count = (n: number): string => n.toLocaleString('en');
   /** Minor units, as money of that currency is written. */
   const money = (amount: number, currency: string): string => {
@@ -17,15 +17,15 @@ export const sayer = (lang: Locale, timeZone: string, names: QuarterNames = {}) 
     return format.format(amount / 10 ** (format.resolvedOptions().maximumFractionDigits ?? 2));
   };
   const span = (ms: number): string => formatDuration(Math.floor(ms / 60_000) * 60_000, lang);
-  const of = ({ zh, en }: Words): string => (lang === 'zh-CN' ? zh : en);
+  const localized = ({ zh, en }: Words): string => (lang === 'zh-CN' ? zh : en);
   return {
     lang,
-    word: (word: QuarterlyWord): string => quarterlyWord(lang, word),
-    of,
-    /** An id that no register knew stands for itself. */
+    t: quarterlyMessages(lang),
+    localized,
+    /** An unknown id is returned unchanged. */
     name: (kind: string, id: string): string => {
       const known = names[`${kind}/${id}`];
-      return known ? of(known) : id;
+      return known ? localized(known) : id;
     },
     count,
     money,
@@ -33,11 +33,7 @@ export const sayer = (lang: Locale, timeZone: string, names: QuarterNames = {}) 
     percent: (value: number): string => `${value.toFixed(3)} %`,
     at: (instant: number): string =>
       new Date(localAt(timeZone, instant)).toISOString().slice(0, 16).replace('T', ' '),
-    /** A contract's own clocks bear the name it gave them. */
-    clock: (name: string): string => {
-      const known = clockNames.find((one) => one === name);
-      return known ? messages[lang].clock[known] : name;
-    },
+    clock: (name: string): string => labelOrId(lang, 'clock', name),
     value: (unit: MetricUnit, value: number, currency = ''): string => {
       switch (unit) {
         case 'count':
@@ -53,4 +49,4 @@ export const sayer = (lang: Locale, timeZone: string, names: QuarterNames = {}) 
     },
   };
 };
-export type Sayer = ReturnType<typeof sayer>;
+export type Formatter = ReturnType<typeof formatter>;

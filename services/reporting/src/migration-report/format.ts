@@ -1,8 +1,9 @@
-/** How a report's facts are written in one language. Wall times are those of the place named on its first page. */
+/** Formats the values of a migration report in one language. Times are in the zone named on its first page. */
+
 import { localAt } from '@perennial/domain/calendar/zone';
-import { formatDuration } from '@perennial/i18n/format';
-import { type ReportNames, reportName } from '@perennial/i18n/migration-report/names';
-import { type ReportWord, reportWord } from '@perennial/i18n/migration-report/words';
+import { formatDuration } from '@perennial/i18n/duration';
+import { type LabelGroup, label, labelOrId } from '@perennial/messages/labels';
+import { migrationReportMessages } from '@perennial/messages/migration-report';
 import type { Locale } from '@perennial/messages/translate';
 import type { Rich, Tone } from '../document/model.ts';
 
@@ -20,14 +21,14 @@ const tones: Record<string, Tone> = {
   'rolled-back': 'open',
 };
 
-export const sayer = (lang: Locale) => ({
+export const formatter = (lang: Locale) => ({
   lang,
-  word: (word: ReportWord): string => reportWord(lang, word),
-  name: (of: ReportNames, id: string): string => reportName(lang, of, id),
-  /** With the mark that goes with it. */
-  state: (of: ReportNames, id: string): Rich => {
+  t: migrationReportMessages(lang),
+  name: (group: LabelGroup, id: string): string => labelOrId(lang, group, id),
+  /** A label with its colour. */
+  state: (group: LabelGroup, id: string): Rich => {
     const tone = tones[id];
-    return { text: reportName(lang, of, id), ...(tone ? { tone } : {}) };
+    return { text: labelOrId(lang, group, id), ...(tone ? { tone } : {}) };
   },
   count: (n: number): string => n.toLocaleString('en'),
   /** `2026-01-05 09:00:00`; a dash for what has not happened. */
@@ -39,7 +40,7 @@ export const sayer = (lang: Locale) => ({
   span: (ms: number | undefined): string => {
     if (ms === undefined) return '–';
     if (ms >= 60_000) return formatDuration(ms, lang);
-    return `${(Math.floor(ms / 100) / 10).toFixed(1)} ${lang === 'en' ? 's' : '秒'}`;
+    return `${(Math.floor(ms / 100) / 10).toFixed(1)} ${label(lang, 'timeUnit', 'second')}`;
   },
 });
-export type Sayer = ReturnType<typeof sayer>;
+export type Formatter = ReturnType<typeof formatter>;

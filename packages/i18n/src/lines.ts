@@ -1,0 +1,2 @@
+/** Joins the lines that are not empty, so that a missing value leaves no gap. */
+export const lines = (...all: (string | false | undefined)[]): string => all.filter(Boolean).join('\n');

@@ -1,0 +1,14 @@
+export const account = {
+  'invitation.subject': 'You are invited to Perennial',
+  'invitation.text':
+    'Hello {name},\n\nYou have been invited to Perennial. Use this link to set your password. It works once and expires at {until}:\n{url}\n\nDo not forward this link. You will be asked to set up an authenticator app when you first sign in.',
+  'reset.subject': 'Reset your Perennial password',
+  'reset.text':
+    'Hello {name},\n\nAn administrator has requested a password reset for your account. Use this link to set a new password. It works once and expires at {until}:\n{url}\n\nIf you did not expect this, contact your security administrator.',
+  'passkeyAdded.subject': 'A passkey was added to your Perennial account',
+  'passkeyAdded.text':
+    'Hello {name},\n\nThe passkey “{passkey}” was added to your account at {at}. It can be used to sign in and to sign approvals.\n\nIf this was not you, contact your security administrator immediately.',
+  'passkeyRemoved.subject': 'A passkey was removed from your Perennial account',
+  'passkeyRemoved.text':
+    'Hello {name},\n\nThe passkey “{passkey}” was removed from your account at {at} and can no longer be used.\n\nIf this was not you, contact your security administrator immediately.',
+} as const;

@@ -1,0 +1,28 @@
+export const approval = {
+  'approval.requested': 'Your signature is requested:\n{statement}\nAwaiting: {missing}.',
+  'approval.reminded': 'Reminder: this approval still needs signatures:\n{statement}\nAwaiting: {missing}.',
+  'approval.record-changed':
+    'The record has changed, so all earlier signatures are void. Please review it again:\n{statement}',
+  'approval.delegated': '{actor} has delegated a signature to you:\n{statement}',
+  'approval.approved': 'Approved:\n{statement}',
+  'approval.rejected': 'Rejected by {actor}:\n{statement}',
+  'approval.expired': 'The approval has expired:\n{statement}',
+  'approval.revoked': '{actor} revoked a signature:\n{statement}',
+  'approval.escalated': 'The approval is overdue and still awaits: {missing}.\n{statement}',
+  'approval.glass-broken':
+    'Emergency approval: {actor} approved alone. Please review it by {due}:\n{statement}',
+  'approval.review-due':
+    'Execution began under an emergency approval with fewer signatures. Someone who neither signed nor executed it must review it by {due}:\n{statement}',
+  'approval.review-overdue':
+    'The review of an emergency approval is overdue. It was due at {due}:\n{statement}',
+  'approval.footer':
+    'Sign or reject in the console, or with: {command}\nReplying to this email does not sign the approval.',
+
+  'statement.rows':
+    '{source, select, rehearsal {The rehearsal} other {The load}} read {read, number} rows: {written, number} written, {quarantined, number} quarantined, {merged, number} merged.',
+  'statement.excluded': 'Excluded: {list}.',
+  'statement.notMigrated': 'Not carried over: {list}.',
+  'statement.more': '{count} more',
+  'statement.seeReport': 'The report lists all of them.',
+  'statement.semicolon': '; ',
+} as const;

@@ -1,0 +1,39 @@
+export const run = {
+  'run.blocked': 'Action is required in the phase "{phase}".',
+  'run.phase-warning': 'The phase "{phase}" has used most of its planned time.',
+  'run.phase-late': 'The phase "{phase}" is overdue.',
+  'run.phase-escalated': 'The phase "{phase}" has exceeded its planned time by more than 50%.',
+
+  'migration.table-parked': 'A table has stopped in the phase "{phase}".',
+  'migration.slot-growing':
+    'The replication slot on the source retains {retainedMb} MB of WAL. It is dropped at {limitMb} MB. Resume the run or clear its blockers, so that changes are applied again.',
+  'migration.slot-lost':
+    'The replication slot reached its limit of {limitMb} MB and was dropped to protect the source. All tables will be compared in full before the cutover.',
+  'migration.frozen': 'The cutover has begun. The old system no longer accepts writes.',
+  'migration.cut-over': 'The new system is live.',
+  'migration.back-out': 'The cutover is being backed out.',
+  'migration.closed': 'The migration is complete.',
+  'migration.rolled-back': 'The migration was rolled back. The old system is in service.',
+  'migration.aborted': 'The migration was aborted.',
+
+  'upgrade.start-missed':
+    'The upgrade was scheduled for {at}, but its plan is not signed. Do one of the following:\n- Sign it: perennial upgrade approve {no} (if it was never started, run perennial upgrade start {no} first). It begins once the notice period ends and a window opens.\n- Reschedule it: perennial upgrade replan {no}\n- Abort it: perennial upgrade abort {no}',
+  'upgrade.wave-late-start':
+    'The wave "{wave}" has not started on time: the previous wave is still running, or action is required.',
+  'upgrade.wave-late': 'The wave "{wave}" is overdue.',
+  'upgrade.wave-escalated': 'The wave "{wave}" has exceeded its planned time by more than 50%.',
+  'upgrade.wave-stopped': 'A wave has stopped because sites failed.',
+  'upgrade.rollback-called': 'Sites are being rolled back.',
+  'upgrade.closed': 'The upgrade is complete.',
+  'upgrade.rolled-back': 'All sites were rolled back.',
+  'upgrade.aborted': 'The upgrade was aborted.',
+
+  'site.blocked': 'Action is required at {site} in the stage "{stage}".',
+  'site.window-missed': '{site} could not start within its window and will wait for the next one.',
+  'site.stage-late': 'The stage "{stage}" is overdue at {site}.',
+  'site.stage-escalated': 'The stage "{stage}" at {site} has exceeded its planned time by more than 50%.',
+  'site.rollback-called': '{site} is being rolled back.',
+  'site.done': '{site} was upgraded and verified.',
+  'site.rolled-back': '{site} was rolled back to its previous version and verified.',
+  'site.failed': '{site} requires manual recovery.',
+} as const;

@@ -1,0 +1,23 @@
+export const system = {
+  'alert.truncated': '{count} more alerts were left out by the monitoring system (truncatedAlerts).',
+  'alert.unknownSeverity': "Unknown severity {values}, treated as warning. Check the ticket's level.",
+  'alert.noSeverity': 'The alert has no severity label and is treated as warning.',
+  'alert.otherModule': 'The alert names no module of this site and was filed under {module}.',
+  'alert.firedAgain': 'The alert fired again after work on {tickets} had ended.',
+  'alert.storm': 'Alert storm: {count} alerts were folded into this ticket.',
+  'alert.added': 'New alerts: {count}. This ticket now has {total}.',
+  'alert.stillFiring': 'The ticket is resolved, but the alert is still firing.',
+  'alert.plural': 'alerts',
+  'alertRefused.subject': 'No ticket could be opened for an alert',
+  'alertRefused.text':
+    'No ticket was opened for these alerts. Check their site label, the site and its contract.\n\n{alerts}\n\nCause: {cause}\n',
+
+  'holidayData.ends': 'Holiday data of calendar {calendar} ends on {endsOn}',
+  'holidayData.ended': 'Holiday data of calendar {calendar} ended on {endsOn}',
+  'holidayData.text':
+    'Calendar {calendar} has no public holidays for {year}. Due dates in that year are provisional: holidays count as working days.\n\nUpdate Perennial, or import the {year} holidays in the console (Administration > Calendars) or with:\n{command}\n\nOpen tickets are then recalculated.\n',
+
+  'webhookDisabled.subject': 'Webhook {id} was disabled',
+  'webhookDisabled.text':
+    'Webhook {id} was disabled because its endpoint answered 410 Gone. It receives no further events.\n\nTo enable it and resend the failed deliveries, use the console (Administration) or:\n{commands}',
+} as const;

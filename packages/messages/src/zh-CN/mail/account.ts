@@ -1,0 +1,17 @@
+import type { account as en } from '../../en/mail/account.ts';
+import type { Translation } from '../../translate.ts';
+
+export const account = {
+  'invitation.subject': '常年平台访问邀请',
+  'invitation.text':
+    '{name}，您好：\n\n您已被邀请使用常年平台。请通过以下链接设置密码，链接仅可使用一次，有效期至 {until}：\n{url}\n\n请勿转发此链接。首次登录时需绑定身份验证器应用。',
+  'reset.subject': '请重新设置常年平台密码',
+  'reset.text':
+    '{name}，您好：\n\n管理员已为您的账号发起密码重置。请通过以下链接设置新密码，链接仅可使用一次，有效期至 {until}：\n{url}\n\n如非您本人要求，请立即联系安全管理员。',
+  'passkeyAdded.subject': '您的常年平台账号新增了通行密钥',
+  'passkeyAdded.text':
+    '{name}，您好：\n\n您的账号已于 {at} 新增通行密钥“{passkey}”，可用于登录和签署审批。\n\n如非您本人操作，请立即联系安全管理员。',
+  'passkeyRemoved.subject': '您的常年平台账号移除了通行密钥',
+  'passkeyRemoved.text':
+    '{name}，您好：\n\n通行密钥“{passkey}”已于 {at} 从您的账号中移除，不能再使用。\n\n如非您本人操作，请立即联系安全管理员。',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,41 @@
+import type { run as en } from '../../en/mail/run.ts';
+import type { Translation } from '../../translate.ts';
+
+export const run = {
+  'run.blocked': '阶段“{phase}”需要人工处理。',
+  'run.phase-warning': '阶段“{phase}”即将超时。',
+  'run.phase-late': '阶段“{phase}”已超时。',
+  'run.phase-escalated': '阶段“{phase}”已超出计划时长 50% 以上。',
+
+  'migration.table-parked': '阶段“{phase}”中有表载入失败，已停止。',
+  'migration.slot-growing':
+    '源库复制槽已积压 {retainedMb} MB WAL，达到 {limitMb} MB 时将被删除。请恢复迁移或处理阻塞项，使增量同步继续。',
+  'migration.slot-lost':
+    '复制槽积压已达 {limitMb} MB 上限，为保护源库已将其删除。割接前将对所有表做全量比对。',
+  'migration.frozen': '割接已开始，旧系统已停写。',
+  'migration.cut-over': '新系统已上线。',
+  'migration.back-out': '正在撤销割接。',
+  'migration.closed': '迁移已完成。',
+  'migration.rolled-back': '迁移已回退，旧系统继续使用。',
+  'migration.aborted': '迁移已中止。',
+
+  'upgrade.start-missed':
+    '升级原定于 {at} 开始，但方案尚未签署。请选择以下一种方式处理：\n- 签署方案：perennial upgrade approve {no}（尚未启动的先执行 perennial upgrade start {no}）。预告期结束且维护窗口开启后即开始升级。\n- 改期：perennial upgrade replan {no}\n- 中止：perennial upgrade abort {no}',
+  'upgrade.wave-late-start': '批次“{wave}”未能按时开始：前一批次尚未结束，或有事项待人工处理。',
+  'upgrade.wave-late': '批次“{wave}”已超时。',
+  'upgrade.wave-escalated': '批次“{wave}”已超出计划时长 50% 以上。',
+  'upgrade.wave-stopped': '有批次因站点升级失败而停止。',
+  'upgrade.rollback-called': '正在回退站点。',
+  'upgrade.closed': '升级已完成。',
+  'upgrade.rolled-back': '所有站点均已回退。',
+  'upgrade.aborted': '升级已中止。',
+
+  'site.blocked': '{site} 在“{stage}”阶段需要人工处理。',
+  'site.window-missed': '{site} 未能在本次窗口内开始，将等待下一个窗口。',
+  'site.stage-late': '{site} 的“{stage}”阶段已超时。',
+  'site.stage-escalated': '{site} 的“{stage}”阶段已超出计划时长 50% 以上。',
+  'site.rollback-called': '{site} 正在回退。',
+  'site.done': '{site} 已升级并通过验证。',
+  'site.rolled-back': '{site} 已回退到原版本并通过验证。',
+  'site.failed': '{site} 需人工恢复。',
+} satisfies Translation<typeof en>;

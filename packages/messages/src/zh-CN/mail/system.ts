@@ -1,0 +1,26 @@
+import type { system as en } from '../../en/mail/system.ts';
+import type { Translation } from '../../translate.ts';
+
+export const system = {
+  'alert.truncated': '监控系统的本次通知省略了另外 {count} 条告警。',
+  'alert.unknownSeverity': '无法识别告警级别 {values}，已按 warning 处理，请核对工单级别。',
+  'alert.noSeverity': '告警未标注级别，已按 warning 处理。',
+  'alert.otherModule': '告警未标注该站点的有效模块，已归入 {module}。',
+  'alert.firedAgain': '工单 {tickets} 处理结束后，告警再次触发。',
+  'alert.storm': '告警风暴：{count} 条告警已合并到本工单。',
+  'alert.added': '新增 {count} 条告警，本工单累计 {total} 条。',
+  'alert.stillFiring': '工单已解决，但告警仍未恢复。',
+  'alert.plural': '条告警',
+  'alertRefused.subject': '告警未能创建工单',
+  'alertRefused.text':
+    '以下告警未能创建工单，请检查告警的 site 标签、站点资料及其合同。\n\n{alerts}\n\n原因：{cause}\n',
+
+  'holidayData.ends': '工作日历 {calendar} 的节假日数据将于 {endsOn} 到期',
+  'holidayData.ended': '工作日历 {calendar} 的节假日数据已于 {endsOn} 到期',
+  'holidayData.text':
+    '工作日历 {calendar} 缺少 {year} 年的节假日安排。该年度的节假日暂按工作日计算，相关工单的截止时间将标记为“暂定”。\n\n请升级 Perennial，或在控制台“系统管理 > 工作日历”中导入 {year} 年放假安排，也可执行：\n{command}\n\n导入后，未关闭工单的截止时间会自动重新计算。\n',
+
+  'webhookDisabled.subject': 'Webhook {id} 已停用',
+  'webhookDisabled.text':
+    'Webhook {id} 的接收端返回 410 Gone，系统已将其停用，后续事件不再推送。\n\n如需重新启用并补发失败的通知，请在控制台“系统管理”中操作，或执行：\n{commands}',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,9 @@
+/** The texts of the pages. `assets.ts` serves this module as data, because a browser cannot resolve these imports. */
+import { signIn as en } from '@perennial/messages/en/console/sign-in';
+import { labels } from '@perennial/messages/labels';
+import { signIn as zhCN } from '@perennial/messages/zh-CN/console/sign-in';
+
+export const messages = { 'en': { ...labels.en, ...en }, 'zh-CN': { ...labels['zh-CN'], ...zhCN } };
+
+export type Lang = keyof typeof messages;
+export type Code = keyof typeof en;
