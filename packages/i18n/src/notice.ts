@@ -1,5 +1,5 @@
 /** The text of a ticket event, for emails and the console's timeline. */
-import type { JsonValue, TicketEvent } from '@perennial/domain/audit/rules';
+import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -12,13 +12,13 @@ import { lines } from './lines.ts';
 
 export type NoticeText = { subject: string; text: string };
 
-const text = (value: JsonValue | undefined): string =>
+const text = (value: unknown): string =>
   typeof value === 'string' ? value : typeof value === 'number' ? `${value}` : '';
 
-const field = (value: JsonValue, key: string): JsonValue | undefined =>
-  value !== null && typeof value === 'object' && !Array.isArray(value) ? value[key] : undefined;
+const field = (value: unknown, key: string): unknown =>
+  value instanceof Object ? Reflect.get(value, key) : undefined;
 
-const list = (value: JsonValue | undefined): JsonValue[] => (Array.isArray(value) ? value : []);
+const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 
 /** The free text of an event is the first of these fields that it has. */
 const wordKeys = ['plan', 'text', 'what', 'summary', 'instructions', 'error', 'evidence', 'note'] as const;
@@ -29,13 +29,14 @@ export type TicketFacts = Pick<TicketRecord, 'no' | 'title' | 'level' | 'module'
 /** Returns the display name of a person, group or module, if it has one. */
 export type NameOf = (kind: 'people' | 'groups' | 'modules', id: string) => string | undefined;
 
-export type EventFacts = Pick<TicketEvent, 'kind' | 'actor' | 'data' | 'reason'>;
+export type EventFacts = Pick<TicketEvent, 'kind' | 'actor' | 'reason'> & {
+  data: Readonly<Record<string, unknown>>;
+};
 
 /** A missing value is the empty string. Dates come from the event, because the ticket's clocks may have moved since. */
 const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf: NameOf) => {
   const t = mailMessages(locale);
-  const labelOf = (group: LabelGroup, id: JsonValue | undefined): string =>
-    labelOrId(locale, group, text(id));
+  const labelOf = (group: LabelGroup, id: unknown): string => labelOrId(locale, group, text(id));
   const item = (main: string, ...all: string[]): string => {
     const notes = all.filter(Boolean).join(t('format.comma'));
     return `- ${notes === '' ? main : t('format.withNotes', { text: main, notes })}`;
@@ -43,8 +44,7 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
   const named = (kind: Parameters<NameOf>[0], id = ''): string => id && (nameOf(kind, id) ?? id);
   const { data } = event;
   const { timeZone } = record.context;
-  const instant = (at: JsonValue | undefined): string =>
-    typeof at === 'number' ? formatInstant(at, timeZone) : '';
+  const instant = (at: unknown): string => (typeof at === 'number' ? formatInstant(at, timeZone) : '');
   const steps = list(data.nextSteps).map((step) =>
     item(text(field(step, 'what')), named('people', text(field(step, 'owner'))), instant(field(step, 'by'))),
   );

@@ -21,8 +21,9 @@ const listen = async (app: Pick<Hono<never>, 'fetch'>, trust: ProxyTrust) => {
 const start = async (trustedByConsole = '') => {
   const limited = new Hono().use(limitAddresses({ points: 1, seconds: 60 }));
   limited.post('/auth', async (c) => c.text(await c.req.text()));
+  limited.get('/stream', (c) => c.text(`${c.req.header('Accept-Language')} ${new URL(c.req.url).search}`));
   const intake = await listen(limited, { networks: [], secret });
-  const front = new Hono().all('/*', passOn(intake, secret));
+  const front = new Hono().all('/*', passOn('intake', intake, secret));
   return { intake, console: await listen(front, { networks: parseNetworks(trustedByConsole) }) };
 };
 
@@ -50,4 +51,13 @@ test('users behind a trusted proxy in front of the console have a rate limit eac
   expect(await signIn(console, '127.0.0.2', '192.0.2.1')).toBe(200);
   expect(await signIn(console, '127.0.0.2', '192.0.2.2')).toBe(200);
   expect(await signIn(console, '127.0.0.2', '198.51.100.1, 192.0.2.1')).toBe(429);
+});
+
+test.each([
+['text/event-stream', 'zh-CN '],
+['application/pdf', 'de ?lang=zh-CN'],
+])('with Accept: %s, the service gets the language and query "%s"', async (accept, expected) => {
+const { console } = await start();
+const headers = { 'Accept': accept, 'Accept-Language': 'de' };
+expect(await (await fetch(`${console}/stream?lang=zh-CN`, { headers })).text()).toBe(expected);
 });

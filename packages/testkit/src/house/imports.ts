@@ -87,7 +87,7 @@ const checkRelative = (ws: Workspace, path: string, one: Import, complain: Compl
   const target = posix.join(posix.dirname(path), one.from);
   if (!target.startsWith(`${ws.dir}/`))
     complain(`imports ${one.from}`, 'a relative path must not leave its workspace');
-  const [own, other] = [path, target].map((file) => /^services\/intake.*\/features\/[^/]+\//.exec(file)?.[0]);
+  const [own, other] = [path, target].map((file) => /^services\/.*\/features\/[^/]+\//.exec(file)?.[0]);
   if (own && other && own !== other && target !== `${other}index.ts` && !isTest(path))
     complain(`imports ${one.from}`, 'a feature imports another feature only through its index.ts');
 };

@@ -1,9 +1,11 @@
 /** Pages that need no console: signing in, what a mailed link leads to, and signing an approval. */
+
+import { locales } from '@perennial/messages/translate';
+import { localeOf } from '@perennial/service-kit/language';
 import { declareRoute } from '@perennial/service-kit/may-declare';
 import { getCookie } from 'hono/cookie';
 import type { AuthRoutes } from '../features/identity/routes/auth-routes.ts';
 import { readAssets } from './assets.ts';
-import { pageLang } from './language.ts';
 import { shell } from './shell.ts';
 
 const pages = { '/sign-in': 'sign-in', '/accept': 'accept', '/auth/step-up/:no': 'step-up' } as const;
@@ -17,7 +19,7 @@ export const pageRoutes: AuthRoutes = (app, { identity }) => {
       public: 'a page without data; what it asks for is judged where it asks',
     });
     app.get(path, (c) => {
-      const lang = pageLang(getCookie(c, 'perennial_lang'), c.req.header('Accept-Language'));
+      const lang = locales.find((one) => one === getCookie(c, 'perennial_lang')) ?? localeOf(c, 'zh-CN');
       return c.html(shell(name, lang, identity.pages.home), 200, {
         'Content-Security-Policy': pagePolicy,
         'Vary': 'Accept-Language, Cookie',

@@ -1,9 +1,9 @@
+import type { Locale } from '@perennial/messages/translate';
 import { html } from 'hono/html';
 import { messages } from './browser/messages.ts';
-import type { PageLang } from './language.ts';
 
 /** The page itself; its module draws everything in it. */
-export const shell = (name: string, lang: PageLang, consoleUrl: string) => html`<!doctype html>
+export const shell = (name: string, lang: Locale, consoleUrl: string) => html`<!doctype html>
 <html lang="${lang}">
   <head>
     <meta charset="utf-8">

@@ -79,7 +79,7 @@ test('the customer is told in both languages; its silence is told to the account
   const [letter, ...others] = await turn();
   expect(others).toEqual([]);
   expect(letter?.to).toBe('chen@acme.example');
-  for (const words of ['变更预告', 'Notice of change', 'acme-shanghai', '2026-01-19 09:00:00'])
+  for (const words of ['变更预告', 'Change notice', 'acme-shanghai', '2026-01-19 09:00:00'])
     expect(`${letter?.subject}\n${letter?.text}`).toContain(words);
   now = acknowledgeBy - 1;
   expect(await turn()).toEqual([]);
@@ -129,7 +129,7 @@ test('where nobody can be written to, the leads know at once', async () => {
   expect(await turn()).toEqual([]);
   const [letter] = await turn();
   expect(letter?.to).toBe('lei@vendor.example');
-  expect(letter?.text).toContain('nobody was told');
+  expect(letter?.text).toContain('was not delivered');
 });
 
 test('what came of a change is asked of its author, then of the leads, too, until somebody says so', async () => {
@@ -198,7 +198,7 @@ test('an improvement action is asked after once its day has passed, every week u
   now += day;
   const [letter, ...others] = await ask();
   expect([letter?.to, others]).toEqual(['mia@vendor.example', []]);
-  expect(letter?.subject).toContain(`[${no}] overdue since ${today}`);
+  expect(letter?.subject).toContain(`[${no}] Overdue since ${today}`);
   expect(await ask()).toEqual([]);
   now += 7 * day;
   expect(await ask()).toHaveLength(1);

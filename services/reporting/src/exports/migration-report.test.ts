@@ -39,7 +39,7 @@ test.each([
 });
 
 test.each([
-  ['en', ['Cleansing results', 'Source profile'], 'whole row'],
+  ['en', ['Cleansing results', 'Source profile'], 'Entire row'],
   ['zh-CN', ['清洗规则的执行结果', '源数据分析'], '整行'],
 ])(
   'in %s it says what the source held and the rules did; a report without the figures stays as it was',

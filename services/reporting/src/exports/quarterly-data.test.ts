@@ -40,7 +40,7 @@ test('the workbook has the figures, and a sheet for each with the records that a
     ...['First response time', 2, 'h'],
   ]);
   const rows = sheets.get('First response time') ?? [];
-  expect(rows[0]).toEqual(['Record', 'When', 'Level', 'Module', 'Hours']);
+  expect(rows[0]).toEqual(['Record', 'Time', 'Level', 'Module', 'Hours']);
   expect(rows.slice(1).map((row) => [row[0], row[4]])).toEqual([
     ['T-1', 1],
     ['T-2', 2],

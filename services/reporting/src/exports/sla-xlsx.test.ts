@@ -175,7 +175,7 @@ test('the newest checkpoint of the vendor’s own audit log stands in the file, 
     ['Events', 41],
     ['Root hash', root],
     ['Signature', signature],
-    ['Whole checkpoint (base64, keep it)', Buffer.from(note).toString('base64')],
+    ['Full checkpoint (base64; keep a copy)', Buffer.from(note).toString('base64')],
   ]);
 });
 

@@ -1,6 +1,6 @@
 import { QueryClient } from '@tanstack/react-query';
 import { expect, test } from 'vitest';
-import { unlessTold } from './follow.ts';
+import { unlessPushed } from './follow.ts';
 
 test('an answer that was overtaken by an event does not bring back what was before it', async () => {
   const client = new QueryClient();
@@ -9,7 +9,7 @@ test('an answer that was overtaken by an event does not bring back what was befo
     client.fetchQuery({
       queryKey,
       queryFn: () =>
-        unlessTold(client, queryKey, async () => {
+        unlessPushed(client, queryKey, async () => {
           during();
           return 'as it was asked';
         }),

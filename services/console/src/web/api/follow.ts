@@ -1,40 +1,48 @@
-/** Long-running work as it moves: read once, then told at every change. */
+/** The progress of a migration or upgrade: fetched once, then updated by server-sent events. */
+import { pathOf, type Result } from '@perennial/client/client';
 import { type QueryClient, type QueryKey, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import { ask } from './http.ts';
+import { useLocale } from '../i18n/hooks.ts';
+import { api } from './client.ts';
 
-/** As browsers wait before they try again. */
+/** The delay that browsers use before reconnecting. */
 const retryMs = 3_000;
+
+type ProgressPath = `/v1/${'migrations' | 'upgrades'}/{no}/progress`;
 
 type Followed<T> = { data: T | undefined; error: Error | null; live: boolean };
 
-/** What was told while an answer was on its way is newer than the answer, and stays. */
-export const unlessTold = async <T>(
+/** An event that arrives during a fetch is newer than its response, so the event wins. */
+export const unlessPushed = async <T>(
   client: QueryClient,
   key: QueryKey,
-  ask: () => Promise<T>,
+  load: () => Promise<T>,
 ): Promise<T> => {
   const times = (): number => client.getQueryState(key)?.dataUpdateCount ?? 0;
   const before = times();
-  const answer = await ask();
-  const told = client.getQueryData<T>(key);
-  return told !== undefined && times() > before ? told : answer;
+  const answer = await load();
+  const pushed = client.getQueryData<T>(key);
+  return pushed !== undefined && times() > before ? pushed : answer;
 };
 
-/** `live` is false while the connection is being found again. `onChange` hears of what is told, and what was told before it. */
-export const useFollowed = <T>(
-  path: string,
-  key: readonly unknown[],
+/** `live` is false while reconnecting. */
+export const useFollowed = <P extends ProgressPath, T extends Result<'get', P> = Result<'get', P>>(
+  route: P,
+  no: string,
   onChange: (now: T, before: T | undefined) => void,
 ): Followed<T> => {
+  // EventSource cannot set headers. The console's host turns `lang` into Accept-Language.
+  const path = pathOf(route, { params: { no }, query: { lang: useLocale() } });
+  const key = ['progress', route, no];
   const client = useQueryClient();
   const [live, setLive] = useState(false);
-  const told = useRef(onChange);
-  told.current = onChange;
+  const latest = useRef(onChange);
+  latest.current = onChange;
   const at = useRef(key);
   const { data, error } = useQuery({
     queryKey: key,
-    queryFn: ({ signal }) => unlessTold(client, key, () => ask<T>('GET', path, { signal })),
+    queryFn: ({ signal }) =>
+      unlessPushed(client, key, () => api.get<ProgressPath>(route, { params: { no }, signal }) as Promise<T>),
   });
   useEffect(() => {
     let last: T | undefined;
@@ -45,13 +53,13 @@ export const useFollowed = <T>(
       source.addEventListener('open', () => setLive(true));
       source.addEventListener('error', () => {
         setLive(false);
-        // The browser finds a lost connection again, but gives up for good where something else than a stream answers.
+        // Browsers reconnect by themselves, unless the response was not a stream.
         if (source.readyState === EventSource.CLOSED) again = setTimeout(open, retryMs);
       });
       source.addEventListener('progress', (event) => {
         const progress: T = JSON.parse(event.data);
         client.setQueryData(at.current, progress);
-        told.current(progress, last);
+        latest.current(progress, last);
         last = progress;
       });
       source.addEventListener('end', () => source.close());

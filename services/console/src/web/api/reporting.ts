@@ -1,5 +1,6 @@
 /** Typed queries of reporting; what changes while somebody looks comes as server-sent events. */
 
+import { ApiError } from '@perennial/client/client';
 import type { AppRouter } from '@perennial/reporting/router/app-router';
 import { QueryClient } from '@tanstack/react-query';
 import {
@@ -12,14 +13,13 @@ import {
 import type { inferRouterOutputs } from '@trpc/server';
 import { createTRPCOptionsProxy } from '@trpc/tanstack-react-query';
 import { languageHeader } from '../i18n/lang.ts';
-import { Problem } from './http.ts';
 import { toSignIn } from './sign-in.ts';
 
 export type Answers = inferRouterOutputs<AppRouter>;
 
 /** Of a refusal, whichever service gave it. */
 export const statusOf = (error: unknown): number | undefined => {
-  if (error instanceof Problem) return error.status;
+  if (error instanceof ApiError) return error.status;
   if (!(error instanceof TRPCClientError)) return undefined;
   const status: unknown = error.data?.httpStatus;
   return typeof status === 'number' ? status : undefined;

@@ -1,14 +1,15 @@
 /** In place of everything, where it cannot be said who looks: why, and the way out to another account. */
 
 import { Button, Container, Stack, Text } from '@mantine/core';
+import { ApiError } from '@perennial/client/client';
 import type { ErrorComponentProps } from '@tanstack/react-router';
-import { ask, Problem } from '../api/http.ts';
+import { api } from '../api/client.ts';
 import { toSignIn } from '../api/sign-in.ts';
 import { useT } from '../i18n/hooks.ts';
 import { Failed } from '../parts/state.tsx';
 
 export const signOut = async (): Promise<void> => {
-  await ask('POST', '/auth/sign-out');
+  await api.post('/auth/sign-out');
   toSignIn();
 };
 
@@ -18,7 +19,7 @@ export const TurnedAway = ({ error, reset }: ErrorComponentProps) => {
     <Container py="xl" size="sm" id="content">
       <Stack align="flex-start">
         <Failed error={error} retry={reset} />
-        {error instanceof Problem && error.status === 403 ? <Text size="sm">{error.message}</Text> : null}
+        {error instanceof ApiError && error.status === 403 ? <Text size="sm">{error.message}</Text> : null}
         <Button variant="default" onClick={() => void signOut()}>
           {t('shell.signOut')}
         </Button>

@@ -1,7 +1,7 @@
 /** The first page: the vendor's people see the board, a customer's what concerns them. */
 import { Navigate } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
-import { useMe } from '../features/identity/me.ts';
+import { useMe } from '../api/me.ts';
 import { Loading } from '../parts/state.tsx';
 import { menuFor } from './pages.ts';
 

@@ -1,5 +1,5 @@
 import { Group, Kbd, Stack, Switch, Table, Text } from '@mantine/core';
-import { useMe } from '../features/identity/me.ts';
+import { useMe } from '../api/me.ts';
 import { useT } from '../i18n/hooks.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { useKeysChoice } from './keys.ts';

@@ -2,7 +2,7 @@
 import { useHotkeys, useLocalStorage } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { useRef } from 'react';
-import { useMe } from '../features/identity/me.ts';
+import { useMe } from '../api/me.ts';
 import { menuFor } from './pages.ts';
 
 export const useKeysChoice = () => useLocalStorage({ key: 'perennial-keys', defaultValue: true });

@@ -1,6 +1,6 @@
 /** The pages somebody can go to from anywhere, in the order of the menu, and who finds them there. */
 import type { Action } from '@perennial/domain/access/matrix';
-import type { Me } from '../features/identity/me.ts';
+import type { Me } from '../api/me.ts';
 
 /** `key`: pressed after `g`, as in `g b`. */
 export type MenuPage = {

@@ -10,8 +10,8 @@ import {
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
+import { useMe } from '../api/me.ts';
 import { queries } from '../api/reporting.ts';
-import { useMe } from '../features/identity/me.ts';
 import { menuFor } from './pages.ts';
 
 /** What a whole number leads to. */

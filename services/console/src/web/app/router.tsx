@@ -1,15 +1,15 @@
 /** Every address of the console. A page's code is fetched when somebody goes there; its state stands in the address. */
+import { ApiError } from '@perennial/client/client';
 import {
   createRootRouteWithContext,
   createRoute,
   createRouter,
   lazyRouteComponent,
 } from '@tanstack/react-router';
-import { Problem } from '../api/http.ts';
+import { meQuery } from '../api/me.ts';
 import { queryClient } from '../api/reporting.ts';
 import { adminSearch } from '../features/admin/search.ts';
 import { upgradesSearch } from '../features/fleet/search.ts';
-import { meQuery } from '../features/identity/me.ts';
 import { migrationsSearch } from '../features/migration/list-search.ts';
 import { migrationSearch } from '../features/migration/search.ts';
 import { reportsSearch } from '../features/report/search.ts';
@@ -143,7 +143,7 @@ export const router = createRouter({
   defaultPreload: 'intent',
   defaultPendingComponent: Loading,
   defaultErrorComponent: ({ error, reset }) => <Failed error={error} retry={reset} />,
-  defaultNotFoundComponent: () => <Failed error={new Problem(404, {})} />,
+  defaultNotFoundComponent: () => <Failed error={new ApiError(404, undefined)} />,
   scrollRestoration: true,
 });
 

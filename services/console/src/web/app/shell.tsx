@@ -17,7 +17,7 @@ import {
 import { useDisclosure } from '@mantine/hooks';
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
-import { useMe } from '../features/identity/me.ts';
+import { useMe } from '../api/me.ts';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { setLang } from '../i18n/lang.ts';
 import { signOut } from './access-error.tsx';

@@ -1,6 +1,6 @@
 /** Shows an instant in the user's time zone, with the exact value as its tooltip. */
 
-import { useMe } from '../features/identity/me.ts';
+import { useMe } from '../api/me.ts';
 import { useLocale } from '../i18n/hooks.ts';
 
 const formats = new Map<string, Intl.DateTimeFormat>();

@@ -1,9 +1,10 @@
 /** Parts of a page behind tabs: a reader sees those they may use, and the address says which is open. */
+
 import { Tabs } from '@mantine/core';
+import { ApiError } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import type { ComponentType } from 'react';
-import { Problem } from '../api/http.ts';
-import { useMe } from '../features/identity/me.ts';
+import { useMe } from '../api/me.ts';
 import { Failed } from './state.tsx';
 
 export type Part = { needs: Action; content: ComponentType };
@@ -21,7 +22,7 @@ export const PageTabs = <T extends string>({ parts, nameOf, all, tab, onChange }
   const { can } = useMe();
   const open = all.filter((one) => can(parts[one].needs));
   const shown = open.find((one) => one === tab) ?? open[0];
-  if (shown === undefined) return <Failed error={new Problem(403, {})} />;
+  if (shown === undefined) return <Failed error={new ApiError(403, undefined)} />;
   const { content: Content } = parts[shown];
   return (
     <Tabs

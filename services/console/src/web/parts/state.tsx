@@ -1,8 +1,8 @@
-/** The three states no page may forget: it is coming, there is nothing, it went wrong and what to do. */
+/** The loading, empty and error states of a page. */
 
 import { Alert, Button, Center, Code, Loader, Stack, Text, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
-import { Problem } from '../api/http.ts';
+import { problemOf } from '../api/client.ts';
 import { statusOf } from '../api/reporting.ts';
 import { type Translate, useT } from '../i18n/hooks.ts';
 
@@ -32,19 +32,22 @@ export const Empty = ({ title, children }: { title: string; children?: ReactNode
   </Center>
 );
 
-/** A refusal the service gave a reason for is shown in its own words. */
+/** The service's own explanation, if it gave one. */
+export const errorText = (error: unknown, t: Translate): string => {
+  if (statusOf(error) === 0) return t('error.offline');
+  const problem = problemOf(error);
+  return problem && problem.code !== 'internal' ? problem.detail : t('error.unexpected');
+};
+
 const textOf = (error: unknown, t: Translate): string => {
   const status = statusOf(error);
   if (status === 403) return t('error.forbidden');
-  if (status === 404) return t('error.notFound');
-  if (!(error instanceof Problem)) return t('error.unexpected');
-  if (error.code === 'offline') return t('error.offline');
-  return error.code === 'internal' ? t('error.unexpected') : error.message;
+  return status === 404 ? t('error.notFound') : errorText(error, t);
 };
 
 export const Failed = ({ error, retry }: { error: unknown; retry?: () => void }) => {
   const t = useT();
-  const requestId = error instanceof Problem ? error.body.requestId : undefined;
+  const requestId = problemOf(error)?.requestId;
   return (
     <Alert color="red" title={t('error.title')} role="alert">
       <Stack gap="sm" align="flex-start">

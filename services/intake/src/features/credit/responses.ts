@@ -28,27 +28,36 @@ export const creditSchema = model('Credit', {
   next: z.array(z.enum(creditCommands)),
 });
 
-export const creditEvidenceSchema = model('CreditEvidence', {
-  kind: z.enum(['clause', 'fee', 'cap', 'breach']),
-  level: z.enum(levels).optional(),
-  contract: z.string().optional(),
-  version: z.number().optional(),
-  clause: creditClauseSchema.optional(),
-  annual: z.number().optional(),
-  currency: z.string().optional(),
-  per: z.enum(['year', 'month']).optional(),
-  period: z.string().optional(),
-  cap: z.number().optional(),
-  usedBefore: z.number().optional(),
-  withdrawnAt: instant.optional(),
-  event: z.string().optional(),
-  dueAt: instant.optional(),
-  notedAt: instant.optional(),
-  ticket: z.string().optional(),
-  clock: z.string().optional(),
-  module: z.string().optional(),
-  overrunMs: z.number().optional(),
-});
+export const creditEvidenceSchema = z
+  .discriminatedUnion('kind', [
+    z.object({
+      kind: z.literal('breach'),
+      event: z.string(),
+      ticket: z.string(),
+      clock: z.string(),
+      level: z.enum(levels),
+      module: z.string(),
+      dueAt: instant,
+      overrunMs: z.number(),
+      notedAt: instant,
+      withdrawnAt: instant.optional(),
+    }),
+    z.object({
+      kind: z.literal('clause'),
+      contract: z.string(),
+      version: z.number(),
+      clause: creditClauseSchema,
+    }),
+    z.object({ kind: z.literal('fee'), annual: z.number(), currency: z.string() }),
+    z.object({
+      kind: z.literal('cap'),
+      per: z.enum(['year', 'month']),
+      period: z.string(),
+      cap: z.number(),
+      usedBefore: z.number(),
+    }),
+  ])
+  .meta({ id: 'CreditEvidence' });
 
 export const creditDetailSchema = model('CreditDetail', {
   ...creditSchema.shape,

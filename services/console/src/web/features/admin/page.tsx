@@ -1,21 +1,21 @@
 /** Administration, a tab for each part. */
 
 import { Stack } from '@mantine/core';
+import { ApiError } from '@perennial/client/client';
 import { getRouteApi } from '@tanstack/react-router';
-import { Problem } from '../../api/http.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { PageTabs, type Part } from '../../parts/page-tabs.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed } from '../../parts/state.tsx';
-import { Audit } from '../audit/tab.tsx';
-import { Calendars } from '../calendar/tab.tsx';
-import { Deliveries } from '../delivery/tab.tsx';
-import { useMe } from '../identity/me.ts';
-import { Keys } from '../key/tab.tsx';
-import { People } from '../people/tab.tsx';
-import { RegisterImport } from '../register/tab.tsx';
-import { System } from '../system/tab.tsx';
-import { Webhooks } from '../webhook/tab.tsx';
+import { Audit } from '../audit/index.ts';
+import { Calendars } from '../calendar/index.ts';
+import { Deliveries } from '../delivery/index.ts';
+import { Keys } from '../key/index.ts';
+import { People } from '../people/index.ts';
+import { RegisterImport } from '../register/index.ts';
+import { System } from '../system/index.ts';
+import { Webhooks } from '../webhook/index.ts';
 import { type AdminTab, adminTabs } from './search.ts';
 
 const parts: Record<AdminTab, Part> = {
@@ -37,7 +37,7 @@ export const AdminPage = () => {
   const { tab } = useSearch();
   const navigate = useNavigate();
   // People of a customer may read some of it, and find that elsewhere.
-  if (customer !== undefined) return <Failed error={new Problem(403, {})} />;
+  if (customer !== undefined) return <Failed error={new ApiError(403, undefined)} />;
   return (
     <Stack>
       <PageTitle title={t('page.admin')} />

@@ -3,10 +3,10 @@
 import { Anchor, Badge, Card, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useNameOf } from '../register/directory.ts';
 import { type Approval, pendingQuery, waitingQuery } from './queries.ts';
 
 const byDeadline = (a: Approval, b: Approval): number =>

@@ -3,15 +3,14 @@
 import { Badge, Code, Grid, Stack, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useNameOf } from '../register/directory.ts';
-import { PlanWarnings } from '../upgrade/plan-warnings.tsx';
-import { upgradeQuery } from '../upgrade/queries.ts';
+import { PlanWarnings, upgradeQuery } from '../upgrade/index.ts';
 import { approvalColors, History } from './history.tsx';
 import { type Approval, approvalQuery } from './queries.ts';
 import { Seats } from './signatures.tsx';

@@ -1,61 +1,58 @@
-/** Approvals: what waits, what was decided, and signing. What is signed comes from intake and goes back as it came. */
-import type { Manifest, Purpose, Verdict } from '@perennial/domain/signature/rules';
-import type { approvalView } from '@perennial/intake/features/approval/view';
+/** Queries and commands of approvals. The content to sign comes from intake and is sent back unchanged. */
+import type { Approval, Body, Challenge, Passkey } from '@perennial/client/client';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { ask, askAll } from '../../api/http.ts';
+import { api, fetchAllPages, postForm } from '../../api/client.ts';
 
-export type Approval = ReturnType<typeof approvalView>;
+export type { Approval, Challenge, Passkey };
 
-const path = (no: string): string => `/v1/approvals/${encodeURIComponent(no)}`;
 const all = ['approvals'] as const;
 
 export const waitingQuery = queryOptions({
   queryKey: [...all, 'waiting'],
-  queryFn: ({ signal }) => askAll<Approval>('/v1/approvals?waitingFor=me&limit=200', signal),
+  queryFn: ({ signal }) =>
+    fetchAllPages((page) =>
+      api.get('/v1/approvals', { query: { waitingFor: 'me', limit: 200, ...page }, signal }),
+    ),
 });
 
 export const pendingQuery = queryOptions({
   queryKey: [...all, 'pending'],
-  queryFn: ({ signal }) => askAll<Approval>('/v1/approvals?state=pending&limit=200', signal),
+  queryFn: ({ signal }) =>
+    fetchAllPages((page) =>
+      api.get('/v1/approvals', { query: { state: 'pending', limit: 200, ...page }, signal }),
+    ),
 });
 
 export const approvalQuery = (no: string) =>
   queryOptions({
     queryKey: [...all, 'one', no],
-    queryFn: ({ signal }) => ask<Approval>('GET', path(no), { signal }),
+    queryFn: ({ signal }) => api.get('/v1/approvals/{no}', { params: { no }, signal }),
   });
 
-/** Everything that was ever asked for about the same ticket, run or change; oldest first. */
+/** All approvals of one ticket, run or change, oldest first. */
 export const ofSubjectQuery = ({ type, id }: Approval['subject']) =>
   queryOptions({
     queryKey: [...all, 'subject', type, id],
     queryFn: ({ signal }) =>
-      askAll<Approval>(`/v1/approvals?subject=${encodeURIComponent(`${type}/${id}`)}&limit=200`, signal),
+      fetchAllPages((page) =>
+        api.get('/v1/approvals', { query: { subject: `${type}/${id}`, limit: 200, ...page }, signal }),
+      ),
   });
 
-export type Passkey = { id: string; name: string };
 export const passkeysQuery = queryOptions({
   queryKey: ['passkeys'],
-  queryFn: async ({ signal }) => (await ask<{ items: Passkey[] }>('GET', '/auth/passkeys', { signal })).items,
+  queryFn: ({ signal }) => api.get('/auth/passkeys', { signal }).then(({ items }) => items),
 });
 
-export type Asked = { purpose: Purpose; verdict: Verdict; reason?: string; credential?: string };
+export type Asked = Omit<NonNullable<Body<'post', '/v1/approvals/{no}/challenge'>>, 'authentication'>;
 
-/** `passkey`: how the browser has to ask for the one that answers. */
-export type Challenge = {
-  manifest: Manifest;
-  hash: string;
-  challenge: string;
-  expiresAt: string;
-  passkey?: PublicKeyCredentialRequestOptionsJSON;
-};
-
-export const askChallenge = (no: string, { credential, ...asked }: Asked): Promise<Challenge> =>
-  ask('POST', `${path(no)}/challenge`, {
-    body: { ...asked, ...(credential === undefined ? {} : { authentication: 'passkey', credential }) },
+export const askChallenge = (no: string, asked: Asked): Promise<Challenge> =>
+  api.post('/v1/approvals/{no}/challenge', {
+    params: { no },
+    body: { ...asked, ...(asked.credential === undefined ? {} : { authentication: 'passkey' }) },
   });
 
-/** The device was not touched in time, or the person said no: undefined. */
+/** Returns undefined if the user cancels or the device times out. */
 const answerOf = async (options: PublicKeyCredentialRequestOptionsJSON): Promise<object | undefined> => {
   const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON(options);
   const found = await navigator.credentials.get({ publicKey }).catch(() => null);
@@ -64,7 +61,7 @@ const answerOf = async (options: PublicKeyCredentialRequestOptionsJSON): Promise
 
 export type Proof = { password: string; totp: string } | 'passkey';
 
-/** Undefined where the passkey has not answered: nothing was sent. */
+/** Returns undefined, and sends nothing, if the passkey does not respond. */
 export const sign = async (
   no: string,
   { manifest, challenge, passkey }: Challenge,
@@ -74,17 +71,20 @@ export const sign = async (
   if (!proven || ('assertion' in proven && proven.assertion === undefined)) return undefined;
   const { verdict, meaning, reason, purpose } = manifest;
   const body = { challenge, verdict, meaning, ...(reason === undefined ? {} : { reason }), ...proven };
-  return ask('POST', `${path(no)}/${purpose === 'approve' ? 'sign' : purpose}`, { body });
+  return postForm(`/v1/approvals/{no}/${purpose === 'approve' ? 'sign' : purpose}`, { params: { no }, body });
 };
 
-/** Whoever changes an approval leaves nothing old on the page. */
 export const useApprovalCommand = (no: string) => {
   const client = useQueryClient();
   const refresh = () => client.invalidateQueries({ queryKey: all });
   return {
     refresh,
     give: async (name: 'revoke' | 'delegate', body: object, key: string): Promise<Approval> => {
-      const after = await ask<Approval>('POST', `${path(no)}/${name}`, { body, key });
+      const after = await postForm(`/v1/approvals/{no}/${name}`, {
+        params: { no },
+        body,
+        idempotencyKey: key,
+      });
       await refresh();
       return after;
     },

@@ -2,12 +2,12 @@
 
 import { Badge, Button, Group, Stack, Text, Timeline } from '@mantine/core';
 import { useState } from 'react';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Instant } from '../../parts/instant.tsx';
-import { useMe } from '../identity/me.ts';
 import { type Approval, useApprovalCommand } from './queries.ts';
 
 type Signature = Approval['signatures'][number];

@@ -3,10 +3,10 @@
 import { Paper, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { FieldsForm } from '../../parts/form/form.tsx';
-import { useMe } from '../identity/me.ts';
 import { waysFor, whyNot } from './capacities.ts';
 import { askForm } from './decision-form.ts';
 import { type Approval, askChallenge, type Challenge, passkeysQuery, useApprovalCommand } from './queries.ts';

@@ -1,9 +1,12 @@
 /** The audit trail: found by record, person or deed, and recomputed on demand. */
 
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import type { AuditVerification, Query } from '@perennial/client/client';
+import { queryOptions, useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import type { FormEvent } from 'react';
+import { api } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { instantOf } from '../../parts/form/fields.ts';
@@ -11,14 +14,18 @@ import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
-import { auditQuery, type Finding, verifyTrail } from '../admin/queries.ts';
-import { useMe } from '../identity/me.ts';
+
+const auditQuery = (query: Query<'get', '/v1/audit/events'>) =>
+  queryOptions({
+    queryKey: ['admin', 'audit', query],
+    queryFn: ({ signal }) => api.get('/v1/audit/events', { query: { ...query, limit: 50 }, signal }),
+  });
 
 const { useSearch, useNavigate } = getRouteApi('/admin');
 
 const fields = ['stream', 'actor', 'action', 'since'] as const;
 
-const Verdict = ({ finding: { ok, events, size, bad } }: { finding: Finding }) => {
+const Verdict = ({ finding: { ok, events, size, bad } }: { finding: AuditVerification }) => {
   const t = useT();
   return (
     <Alert color={ok ? 'teal' : 'red'} role="status">
@@ -46,7 +53,9 @@ export const Audit = () => {
     ...(cursor ? { cursor } : {}),
   };
   const query = useQuery(auditQuery(asked));
-  const verify = useMutation({ mutationFn: () => verifyTrail(stream) });
+  const verify = useMutation({
+    mutationFn: () => api.get('/v1/audit/verify', { query: stream ? { stream } : {} }),
+  });
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const typed = new FormData(event.currentTarget);

@@ -2,12 +2,12 @@
 
 import { Alert, List, Stack, Text } from '@mantine/core';
 import { useLocale, useT } from '../../i18n/hooks.ts';
-import type { Planned } from './queries.ts';
+import type { ImportResult } from './queries.ts';
 
 export const ChangedDates = ({
   planned: { removed = [], added = [], ignored = [] },
 }: {
-  planned: Planned;
+  planned: ImportResult;
 }) => {
   const t = useT();
   const isChinese = useLocale() === 'zh-CN';

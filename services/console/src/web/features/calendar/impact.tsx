@@ -1,17 +1,22 @@
 /** Which promises of open tickets move with a calendar, from when to when. */
 
 import { Stack, Table, Text } from '@mantine/core';
+import type { CalendarResult } from '@perennial/client/client';
 import { useQuery } from '@tanstack/react-query';
 import { useClockName, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { type Impact, impactQuery } from './queries.ts';
+import { impactQuery } from './queries.ts';
 
-export const ImpactTable = ({ impact: { items, totals } }: { impact: Impact }) => {
+export const ImpactTable = ({
+  impact: { items = [], totals },
+}: {
+  impact: Pick<CalendarResult, 'items' | 'totals'>;
+}) => {
   const t = useT();
   const clockName = useClockName();
-  if (items.length === 0) return <Text size="sm">{t('calendarImpact.empty')}</Text>;
+  if (!totals || items.length === 0) return <Text size="sm">{t('calendarImpact.empty')}</Text>;
   return (
     <Stack gap="xs">
       <Text size="sm">

@@ -8,21 +8,15 @@ import { type Form, given as filledIn, type Values } from '../../parts/form/fiel
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { ChangedDates } from './dates.tsx';
 import { ImpactTable } from './impact.tsx';
-import {
-  type Applied,
-  applyImport,
-  type CalendarImport as Import,
-  type Planned,
-  planImport,
-} from './queries.ts';
+import { type CalendarImport as Import, type ImportResult, importCalendar } from './queries.ts';
 
 export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => void }) => {
   const t = useT();
   const reason = t('common.reason');
   const client = useQueryClient();
   const [given, setGiven] = useState<Import>();
-  const [planned, setPlanned] = useState<Planned>();
-  const [applied, setApplied] = useState<Applied>();
+  const [planned, setPlanned] = useState<ImportResult>();
+  const [applied, setApplied] = useState<ImportResult>();
   const [file, setFile] = useState<File | null>(null);
   const when = ({ of }: Values): boolean => of === 'holidays';
   const fileForm: Form<Omit<Import, 'file'>> = {
@@ -84,7 +78,7 @@ export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => voi
                 bodyOf: (values) => ({ reason: values.reason ?? '' }),
               }}
               button={t('common.import')}
-              send={(body) => applyImport(given, body.reason)}
+              send={(body) => importCalendar(given, body.reason)}
               onDone={(answer) => {
                 setApplied(answer);
                 void client.invalidateQueries({ queryKey: ['admin', 'calendars'] });
@@ -105,7 +99,7 @@ export const CalendarImport = ({ id, onClose }: { id: string; onClose: () => voi
       send={async (choices) => {
         if (!file) throw new Error(t('common.chooseAFile'));
         setGiven({ ...choices, file });
-        return planImport({ ...choices, file });
+        return importCalendar({ ...choices, file });
       }}
       onDone={setPlanned}
       onBack={onClose}

@@ -1,41 +1,43 @@
-/** Business calendars, and what a new version of one does to open tickets before and after it holds. */
-
-import type { appliedView, dryView } from '@perennial/intake/features/calendar/answer';
-import type { impactView } from '@perennial/intake/features/run/view';
+/** Business calendars, their import, and its effect on the due times of open tickets. */
+import type { CalendarResult, HolidayResult, Query } from '@perennial/client/client';
 import { queryOptions } from '@tanstack/react-query';
-import { ask } from '../../api/http.ts';
+import { api, reasonHeader } from '../../api/client.ts';
 
-export type Impact = ReturnType<typeof impactView>;
-export type Planned = ReturnType<typeof dryView> & { ignored?: { message: string; zh: string }[] };
-export type Applied = ReturnType<typeof appliedView>;
+export type ImportResult = CalendarResult & Partial<Pick<HolidayResult, 'ignored'>>;
 
-const path = (id: string): string => `/v1/calendars/${encodeURIComponent(id)}`;
+export const calendarsQuery = queryOptions({
+  queryKey: ['admin', 'calendars', 'list'],
+  queryFn: ({ signal }) => api.get('/v1/calendars', { signal }),
+});
 
 export const impactQuery = (id: string) =>
   queryOptions({
     queryKey: ['admin', 'calendars', id, 'impact'],
-    queryFn: ({ signal }) => ask<Impact>('GET', `${path(id)}/impact`, { signal }),
+    queryFn: ({ signal }) => api.get('/v1/calendars/{id}/impact', { params: { id }, signal }),
   });
 
-/** `holidays`: a year's notice for the calendar; `calendar`: its whole file. `options` are query parameters. */
+/** `of`: whether the file holds one year's holidays or the entire calendar. */
 export type CalendarImport = {
   id: string;
   of: 'holidays' | 'calendar';
   file: File;
-  options: Record<string, string>;
+  options: Query<'post', '/v1/calendars/{id}/holidays'>;
 };
 
-const send = <T>({ id, of, file, options }: CalendarImport, dryRun: boolean, reason?: string): Promise<T> => {
-  const document = /\.json$/i.test(file.name) ? 'application/json' : 'application/yaml';
-  const [at, type] =
-    of === 'holidays' ? [`${path(id)}/holidays`, 'application/octet-stream'] : ['/v1/calendars', document];
-  return ask<T>('POST', `${at}?${new URLSearchParams({ ...options, dryRun: `${dryRun}` })}`, {
-    file: { content: file, type },
-    ...(reason === undefined ? {} : { reason }),
+/** Without a reason it is a dry run. */
+export const importCalendar = (
+  { id, of, file, options }: CalendarImport,
+  reason?: string,
+): Promise<ImportResult> => {
+  const request = (type: string) => ({
+    query: { ...options, dryRun: `${reason === undefined}` },
+    body: file,
+    headers: { 'Content-Type': type, ...reasonHeader(reason) },
   });
+  return of === 'holidays'
+    ? api.post('/v1/calendars/{id}/holidays', { params: { id }, ...request('application/octet-stream') })
+    : api.post(
+        '/v1/calendars',
+        request(/\.json$/i.test(file.name) ? 'application/json' : 'application/yaml'),
+      );
 };
-
-/** Returns what would change, and stores nothing. */
-export const planImport = (given: CalendarImport): Promise<Planned> => send(given, true);
-export const applyImport = (given: CalendarImport, reason: string): Promise<Applied> =>
-  send(given, false, reason);

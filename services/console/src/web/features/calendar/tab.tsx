@@ -3,13 +3,13 @@
 import { Anchor, Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Dialog } from '../../parts/dialog.tsx';
-import { calendarsQuery } from '../admin/queries.ts';
-import { useMe } from '../identity/me.ts';
 import { LastImpact } from './impact.tsx';
 import { CalendarImport } from './import.tsx';
+import { calendarsQuery } from './queries.ts';
 
 export const Calendars = () => {
   const t = useT();

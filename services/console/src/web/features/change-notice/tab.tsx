@@ -1,21 +1,26 @@
 /** What customers were told of changes to come: since when they know, and from when on the change may begin. */
 
 import { Badge } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import type { ChangeNotice } from '@perennial/client/client';
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import { api, postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useLocalized, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { type Notice, noticesQuery, useAcknowledge } from '../fleet/queries.ts';
-import { useMe } from '../identity/me.ts';
-import { useNameOf } from '../register/directory.ts';
 
-const Answer = ({ notice: { no, acknowledged, escalatedAt, calledOffAt } }: { notice: Notice }) => {
+const noticesQuery = queryOptions({
+  queryKey: ['change-notices'],
+  queryFn: ({ signal }) => api.get('/v1/change-notices', { query: { limit: 100 }, signal }),
+});
+
+const Answer = ({ notice: { no, acknowledged, escalatedAt, calledOffAt } }: { notice: ChangeNotice }) => {
   const t = useT();
   const { can } = useMe();
-  const acknowledge = useAcknowledge(no);
   if (calledOffAt) return t('changeNotice.cancelled');
   if (acknowledged)
     return (
@@ -36,7 +41,9 @@ const Answer = ({ notice: { no, acknowledged, escalatedAt, calledOffAt } }: { no
             fields: [{ kind: 'line', name: 'note', label: t('common.note'), optional: true }],
             bodyOf: (values) => given(values, 'note'),
           }}
-          send={acknowledge}
+          send={(body, idempotencyKey) =>
+            postForm('/v1/change-notices/{no}/acknowledge', { params: { no }, body, idempotencyKey })
+          }
           changes={noticesQuery.queryKey}
         />
       ) : null}

@@ -3,9 +3,9 @@
 import { Text, Timeline } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useLocale, useT } from '../../i18n/hooks.ts';
-import { useAmount } from '../entitlement/amount.ts';
+import { entitlementsQuery, useAmount } from '../entitlement/index.ts';
 import { type Obligation, obligationsOf } from './obligations.ts';
-import { type Contract, entitlementsQuery } from './queries.ts';
+import type { Contract } from './queries.ts';
 
 export const ObligationCalendar = ({ contract, today }: { contract: Contract; today: string }) => {
   const t = useT();

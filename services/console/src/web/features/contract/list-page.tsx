@@ -3,11 +3,11 @@
 import { Anchor, Card, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useNameOf } from '../register/directory.ts';
 import { contractsQuery } from './queries.ts';
 
 export const ContractsPage = () => {

@@ -2,8 +2,9 @@
  * Days on which a contract asks for something: what of a service has to be delivered before its period ends, when other
  * promises begin, when it ends. Dates are YYYY-MM-DD in the contract's own time zone. Pure.
  */
+
+import type { Contract, Entitlements } from '@perennial/client/client';
 import type { ServiceKey } from '@perennial/domain/entitlement/rules';
-import type { Contract, Entitlements } from './queries.ts';
 
 export type Obligation = { on: string } & (
   | { kind: 'deliver'; service: ServiceKey; left: number; unit: Entitlements['items'][number]['unit'] }

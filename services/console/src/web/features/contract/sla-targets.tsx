@@ -2,10 +2,10 @@
 
 import { Badge, Group, Stack, Table, Text, Title } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
+import { useNameOf } from '../../api/directory.ts';
 import { useClockName, useLocale, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
-import { useNameOf } from '../register/directory.ts';
-import { LevelBadge } from '../ticket/level-badge.tsx';
+import { LevelBadge } from '../../parts/level-badge.tsx';
 import type { Contract } from './queries.ts';
 
 type Levels = Contract['levels'];
@@ -27,7 +27,9 @@ const Promises = ({ of }: { of: Partial<Levels> }) => {
               </Table.Td>
               <Table.Td>{clockName(name)}</Table.Td>
               <Table.Td ta="end">
-                {'ms' in target ? duration(target.ms) : t('contract.workingDays', { n: target.workingDays })}
+                {target.ms !== undefined
+                  ? duration(target.ms)
+                  : t('contract.workingDays', { n: target.workingDays ?? 0 })}
               </Table.Td>
             </Table.Tr>
           ));

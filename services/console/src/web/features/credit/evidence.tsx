@@ -1,13 +1,13 @@
 /** What a credit rests on, in the order it was reckoned: the broken promise, the clause, the fee, the caps. */
 
 import { List, Text } from '@mantine/core';
-import type { CreditAmount } from '@perennial/domain/credit/rules';
+import type { CreditAmount } from '@perennial/client/client';
 import type { ReactNode } from 'react';
 import { useClockName, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { useMoney } from '../../parts/money.ts';
-import type { CreditDetail } from '../contract/queries.ts';
+import type { CreditDetail } from './queries.ts';
 
 type Piece = CreditDetail['evidence'][number];
 
@@ -16,11 +16,11 @@ export const CreditEvidence = ({ credit: { evidence, currency } }: { credit: Cre
   const duration = useDuration();
   const clockName = useClockName();
   const money = useMoney();
-  const amountOf = (amount: CreditAmount): string =>
-    'fixed' in amount
-      ? money(amount.fixed, currency)
-      : t('creditBasis.share', { percent: `${amount.milliPct / 1_000}`, per: amount.period });
-  const say = (piece: Piece): ReactNode => {
+  const amountOf = ({ fixed, milliPct = 0, period = 'year' }: CreditAmount): string =>
+    fixed !== undefined
+      ? money(fixed, currency)
+      : t('creditBasis.share', { percent: `${milliPct / 1_000}`, per: period });
+  const describe = (piece: Piece): ReactNode => {
     switch (piece.kind) {
       case 'breach':
         return (
@@ -60,7 +60,7 @@ export const CreditEvidence = ({ credit: { evidence, currency } }: { credit: Cre
       {evidence.map((piece) => (
         <List.Item key={JSON.stringify(piece)}>
           <Text size="sm" component="span">
-            {say(piece)}
+            {describe(piece)}
           </Text>
         </List.Item>
       ))}

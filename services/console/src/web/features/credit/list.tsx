@@ -12,9 +12,9 @@ import { FieldsForm } from '../../parts/form/form.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { type Credit, creditQuery, creditsQuery, useCreditCommand } from '../contract/queries.ts';
 import { CreditEvidence } from './evidence.tsx';
 import { creditForm } from './form.ts';
+import { type Credit, creditQuery, creditsQuery, useCreditCommand } from './queries.ts';
 
 const Evidence = ({ id }: { id: string }) => {
   const t = useT();

@@ -1,17 +1,27 @@
 /** Every notice with what became of it, newest first; one that was given up can be sent again. */
 
 import { Badge, Group, Select, Stack, TextInput } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import type { Delivery, Query } from '@perennial/client/client';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { ask } from '../../api/http.ts';
+import { api, postForm } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
-import { type Delivery, deliveriesQuery, deliveryStates, webhooksQuery } from '../admin/queries.ts';
-import { useMe } from '../identity/me.ts';
+import { webhooksQuery } from '../webhook/index.ts';
+
+const deliveryStates = ['queued', 'sent', 'parked'] as const;
+
+const deliveriesQuery = (query: Query<'get', '/v1/deliveries'>) =>
+  queryOptions({
+    queryKey: ['admin', 'deliveries', query],
+    queryFn: ({ signal }) => api.get('/v1/deliveries', { query, signal }),
+    refetchInterval: 10_000,
+  });
 
 const colors = { queued: 'orange', sent: 'teal', parked: 'red' } as const satisfies Record<
   Delivery['state'],
@@ -30,7 +40,7 @@ const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
         fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
         bodyOf: (values) => given(values, 'reason'),
       }}
-      send={(body) => ask('POST', `/v1/deliveries/${encodeURIComponent(id)}/replay`, { body })}
+      send={(body) => postForm('/v1/deliveries/{id}/replay', { params: { id }, body })}
       changes={['admin', 'deliveries']}
     />
   );
@@ -96,7 +106,7 @@ export const Deliveries = () => {
               fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
               bodyOf: (values) => ({ ticket, webhook, ...given(values, 'reason') }),
             }}
-            send={(body) => ask('POST', '/v1/deliveries/replay', { body })}
+            send={(body) => postForm('/v1/deliveries/replay', { body })}
             changes={['admin', 'deliveries']}
           />
         ) : null}

@@ -4,8 +4,8 @@ import { Badge, Progress, Table, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { type Entitlements, entitlementsQuery } from '../contract/queries.ts';
 import { useAmount } from './amount.ts';
+import { type Entitlements, entitlementsQuery } from './queries.ts';
 
 type Use = Entitlements['items'][number];
 

@@ -1,5 +1,5 @@
 /** Windows and freezes cut into days, as a calendar draws them. Instants carry the offset of the site. Pure. */
-import type { Windows } from './queries.ts';
+import type { SiteWindows } from './queries.ts';
 
 export type DaySpan = {
   kind: 'window' | 'freeze';
@@ -49,7 +49,7 @@ const cut = (kind: DaySpan['kind'], { from, to, name }: Span): [day: string, spa
 };
 
 /** Days on which there is anything, in their order. */
-export const dayLines = ({ windows, freezes }: Pick<Windows, 'windows' | 'freezes'>): DayLine[] => {
+export const dayLines = ({ windows, freezes }: Pick<SiteWindows, 'windows' | 'freezes'>): DayLine[] => {
   const parts = [
     ...freezes.flatMap((span) => cut('freeze', span)),
     ...windows.flatMap((span) => cut('window', span)),

@@ -1,12 +1,11 @@
 /** Which part of the fleet is shown, and what the list of upgrades is narrowed to. */
-import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
+import { type UpgradeState, upgradeStates } from '@perennial/domain/upgrade/run/rules';
 import { textIn } from '../../parts/search.ts';
-import type { UpgradeFilter } from '../upgrade/queries.ts';
 
 export const fleetTabs = ['upgrades', 'versions', 'windows', 'notices'] as const;
 export type FleetTab = (typeof fleetTabs)[number];
 
-export type UpgradesSearch = UpgradeFilter & { tab?: FleetTab; site?: string };
+export type UpgradesSearch = { state?: UpgradeState; cursor?: string; tab?: FleetTab; site?: string };
 
 export const upgradesSearch = ({ tab, state, ...rest }: Record<string, unknown>): UpgradesSearch => {
   const known = fleetTabs.find((one) => one === tab);

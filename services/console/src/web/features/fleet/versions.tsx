@@ -3,11 +3,11 @@
 import { Badge, Group, Stack, Table, Text } from '@mantine/core';
 import { versionStates } from '@perennial/domain/fleet/rules';
 import { useQuery } from '@tanstack/react-query';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useNameOf } from '../register/directory.ts';
-import { type FleetVersion, fleetQuery } from './queries.ts';
+import { type FleetSite, fleetQuery } from './queries.ts';
 
 const colors = {
   'as-planned': 'teal',
@@ -17,7 +17,7 @@ const colors = {
   'unplanned': 'gray',
 } as const;
 
-const Cell = ({ of }: { of: FleetVersion | undefined }) => {
+const Cell = ({ of }: { of: FleetSite | undefined }) => {
   const t = useT();
   if (!of) return '–';
   const { installed, planned, next, state, ticket } = of;

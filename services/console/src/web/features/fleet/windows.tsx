@@ -3,9 +3,9 @@
 import { Box, Group, Select, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useEntries } from '../../api/directory.ts';
 import { useLocalized, useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useEntries } from '../register/directory.ts';
 import { type DayLine, dayLines } from './day-lines.ts';
 import { windowsQuery } from './queries.ts';
 import classes from './windows.module.css';

@@ -1,32 +1,26 @@
 /** API keys: made with a role and an end, their secret shown once, revoked at once. */
 
-import { Alert, Badge, Code, Group, Stack, Text } from '@mantine/core';
+import { Badge, Group, Stack } from '@mantine/core';
+import type { ApiKey } from '@perennial/client/client';
 import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
-import { useQuery } from '@tanstack/react-query';
-import { ask } from '../../api/http.ts';
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import { api, postForm, reasonHeader } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given, instantOf } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
-import { type Key, keysQuery } from '../admin/queries.ts';
-import { useNameOf } from '../register/directory.ts';
+import { Secret } from '../../parts/secret.tsx';
+
+const keysQuery = queryOptions({
+  queryKey: ['admin', 'keys'],
+  queryFn: ({ signal }) => api.get('/v1/keys', { signal }),
+});
 
 const changes = ['admin', 'keys'];
 
-export const Secret = ({ secret }: { secret: string }) => {
-  const t = useT();
-  return (
-    <Alert color="orange" role="status">
-      <Text size="sm" mb="xs">
-        {t('apiKey.shownOnce')}
-      </Text>
-      <Code block>{secret}</Code>
-    </Alert>
-  );
-};
-
-const Revoke = ({ apiKey: { id, name } }: { apiKey: Key }) => {
+const Revoke = ({ apiKey: { id, name } }: { apiKey: ApiKey }) => {
   const t = useT();
   return (
     <DialogButton
@@ -36,7 +30,7 @@ const Revoke = ({ apiKey: { id, name } }: { apiKey: Key }) => {
         fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
         bodyOf: ({ reason = '' }) => ({ reason: reason.trim() }),
       }}
-      send={({ reason }) => ask('DELETE', `/v1/keys/${encodeURIComponent(id)}`, { reason })}
+      send={({ reason }) => api.delete('/v1/keys/{id}', { params: { id }, headers: reasonHeader(reason) })}
       changes={changes}
     />
   );
@@ -76,7 +70,7 @@ export const Keys = () => {
               expiresAt: instantOf(values.expiresAt),
             }),
           }}
-          send={(body, key) => ask<Key & { secret: string }>('POST', '/v1/keys', { body, key })}
+          send={(body, key) => postForm('/v1/keys', { body, idempotencyKey: key })}
           answer={({ secret }) => <Secret secret={secret} />}
           changes={changes}
         />

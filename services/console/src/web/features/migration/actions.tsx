@@ -1,13 +1,14 @@
 /** The commands this run would take now from this reader; what cannot be taken back stands last. */
 
 import { Button, Group } from '@mantine/core';
+import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { formsOf, type RunCommand } from './forms.ts';
-import { planQuery, type Run, useMigrationCommand } from './queries.ts';
+import { type MigrationDetail, planQuery, useMigrationCommand } from './queries.ts';
 
 const order = [
   'start',
@@ -25,13 +26,16 @@ const order = [
 const onward: readonly RunCommand[] = ['start', 'resume', 'cutover', 'finish-hypercare'];
 const undoing: readonly RunCommand[] = ['rollback', 'abort'];
 
-export const Actions = ({ run }: { run: Run }) => {
+/** The API types a stored plan as plain JSON. It was validated when it was stored. */
+const checklistOf = (plan: Partial<Plan> = {}) => plan.cutover?.checklist ?? [];
+
+export const Actions = ({ run }: { run: MigrationDetail }) => {
   const t = useT();
   const give = useMigrationCommand(run.no);
   const [open, setOpen] = useState<RunCommand>();
   const { data } = useQuery({ ...planQuery(run.no), enabled: open === 'cutover' || open === 'edit-plan' });
   const forms = useMemo(
-    () => formsOf(t, { text: data?.text ?? '', checklist: data?.plan.cutover?.checklist ?? [] }),
+    () => formsOf(t, { text: data?.text ?? '', checklist: checklistOf(data?.plan) }),
     [t, data],
   );
   const close = (): void => setOpen(undefined);

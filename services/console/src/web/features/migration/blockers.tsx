@@ -4,14 +4,14 @@ import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useFinding } from '../../i18n/findings.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { ApprovalNeeded, approvalsNeeded } from '../../parts/approval-needed.tsx';
 import { Failed } from '../../parts/state.tsx';
-import { ApprovalNeeded, approvalsNeeded } from '../approval/needed.tsx';
-import { type Run, useMigrationCommand } from './queries.ts';
+import { type MigrationDetail, useMigrationCommand } from './queries.ts';
 
-type Blocker = Run['blockers'][number];
+type Blocker = MigrationDetail['blockers'][number];
 
 /** Whoever may not sign alone learns what has to be signed. */
-const Accept = ({ run, blocker: { table, finding } }: { run: Run; blocker: Blocker }) => {
+const Accept = ({ run, blocker: { table, finding } }: { run: MigrationDetail; blocker: Blocker }) => {
   const t = useT();
   const give = useMigrationCommand(run.no);
   const { mutate, isPending, error } = useMutation({
@@ -29,7 +29,7 @@ const Accept = ({ run, blocker: { table, finding } }: { run: Run; blocker: Block
   );
 };
 
-const One = ({ run, blocker }: { run: Run; blocker: Blocker }) => {
+const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   const t = useT();
   const give = useMigrationCommand(run.no);
   const told = useFinding();
@@ -60,7 +60,7 @@ const One = ({ run, blocker }: { run: Run; blocker: Blocker }) => {
   );
 };
 
-export const Blockers = ({ run }: { run: Run }) => {
+export const Blockers = ({ run }: { run: MigrationDetail }) => {
   const t = useT();
   if (run.blockers.length === 0) return null;
   return (

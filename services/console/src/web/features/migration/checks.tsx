@@ -4,7 +4,6 @@
  */
 
 import { Badge, SegmentedControl, Stack, Table, Text } from '@mantine/core';
-import type { ReportCheck } from '@perennial/domain/migration/report/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -21,15 +20,13 @@ const colors: Record<Verdict, string> = {
   skipped: 'gray',
 };
 
-type Line = ReportCheck & { about: string };
-
 export const Checks = ({ no }: { no: string }) => {
   const t = useT();
   const told = useFinding();
   const [shown, setShown] = useState<'differing' | 'all'>('differing');
   const { data, error, refetch } = useQuery(reportQuery(no));
   const { tables = [], invariants = [], smoke = [] } = data?.document.report?.verification ?? {};
-  const lines: Line[] = [
+  const lines = [
     ...tables.flatMap(({ name, checks }) => checks.map((check) => ({ ...check, about: name }))),
     ...invariants.map((check) => ({ ...check, about: t('migrationCheck.invariants') })),
     ...smoke.map((check) => ({ ...check, about: t('migrationCheck.smoke') })),

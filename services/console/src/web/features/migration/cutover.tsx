@@ -2,20 +2,20 @@
 
 import { Alert, Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { useNow } from '../../parts/now.ts';
 import { useNumber } from '../../parts/number.ts';
-import { useNameOf } from '../register/directory.ts';
-import type { Run } from './queries.ts';
+import type { MigrationDetail } from './queries.ts';
 
-const approvalColor = (state: Run['approvals'][number]['state']): string =>
+const approvalColor = (state: MigrationDetail['approvals'][number]['state']): string =>
   state === 'approved' || state === 'executing' ? 'teal' : state === 'pending' ? 'orange' : 'gray';
 
 /** The two instants that everybody watches; nothing before and after them. */
-const Countdown = ({ cutover }: { cutover: NonNullable<Run['cutover']> }) => {
+const Countdown = ({ cutover }: { cutover: NonNullable<MigrationDetail['cutover']> }) => {
   const t = useT();
   const duration = useDuration();
   const now = useNow(1_000);
@@ -30,7 +30,7 @@ const Countdown = ({ cutover }: { cutover: NonNullable<Run['cutover']> }) => {
   );
 };
 
-export const CutoverCard = ({ run }: { run: Run }) => {
+export const CutoverCard = ({ run }: { run: MigrationDetail }) => {
   const t = useT();
   const duration = useDuration();
   const digits = useNumber();

@@ -1,9 +1,9 @@
 /** The columns that broke a rule, each with what the source sent; what is changed is sent, and nothing else. Pure. */
 
 import type { Field, Form } from '../../parts/form/fields.ts';
-import type { Held } from './queries.ts';
+import type { QuarantinedRow } from './queries.ts';
 
-type Cell = Held['decoded'][string];
+type Cell = QuarantinedRow['decoded'][string];
 
 /** Bytes that could not be read stand as their hex. */
 export const textIn = (cell: Cell | undefined): string | null =>
@@ -12,7 +12,10 @@ export const textIn = (cell: Cell | undefined): string | null =>
 /** A column's field must not be taken for the reason's. */
 const fieldOf = (column: string): string => `column ${column}`;
 
-export const fixForm = ({ decoded, reasons }: Pick<Held, 'decoded' | 'reasons'>, reason: string): Form => {
+export const fixForm = (
+  { decoded, reasons }: Pick<QuarantinedRow, 'decoded' | 'reasons'>,
+  reason: string,
+): Form => {
   const broken = [...new Set(reasons.flatMap(({ column }) => (column === undefined ? [] : [column])))].filter(
     (column) => column in decoded,
   );

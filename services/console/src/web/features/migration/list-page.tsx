@@ -4,23 +4,23 @@ import { Anchor, Badge, Group, Select, Stack, Table, Text } from '@mantine/core'
 import { runStates } from '@perennial/domain/migration/run/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useNameOf } from '../register/directory.ts';
-import { type Run, runsQuery } from './queries.ts';
+import { type Migration, runsQuery } from './queries.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/migrations');
 
-const verified = ({ tables }: Run): string =>
+const verified = ({ tables }: Migration): string =>
   tables.length === 0
     ? '–'
     : `${tables.filter(({ state }) => state === 'verified' || state === 'sealed').length} / ${tables.length}`;
 
-const Row = ({ run }: { run: Run }) => {
+const Row = ({ run }: { run: Migration }) => {
   const t = useT();
   const nameOf = useNameOf();
   return (

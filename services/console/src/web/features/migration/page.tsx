@@ -4,6 +4,7 @@ import { Anchor, Badge, Grid, Group, Paper, Stack, Tabs, Text } from '@mantine/c
 import { phases } from '@perennial/domain/migration/plan/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useMe } from '../../api/me.ts';
 import { useFinding } from '../../i18n/findings.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
@@ -12,7 +13,6 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { PhaseLine } from '../../parts/phase-line.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useMe } from '../identity/me.ts';
 import { Actions } from './actions.tsx';
 import { Blockers } from './blockers.tsx';
 import { Checks } from './checks.tsx';

@@ -5,6 +5,7 @@ import { heldRowStates } from '@perennial/domain/migration/row/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useMe } from '../../api/me.ts';
 import { useFinding } from '../../i18n/findings.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
@@ -12,15 +13,17 @@ import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useMe } from '../identity/me.ts';
 import { fixForm, textIn } from './fix-form.ts';
-import { type Held, heldQuery, type Progress, useMigrationCommand } from './queries.ts';
+import {
+  type MigrationProgress,
+  type QuarantinedRow,
+  quarantineQuery,
+  useMigrationCommand,
+} from './queries.ts';
 
-type Fixed = { kind: string; rejections?: { rule: string; message: string }[] };
+const nameOfRow = ({ table, chunk, ordinal }: QuarantinedRow) => ({ table, chunk, ordinal });
 
-const nameOfRow = ({ table, chunk, ordinal }: Held) => ({ table, chunk, ordinal });
-
-const HeldRow = ({ no, row }: { no: string; row: Held }) => {
+const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
   const t = useT();
   const told = useFinding();
   const { can } = useMe();
@@ -100,9 +103,11 @@ const HeldRow = ({ no, row }: { no: string; row: Held }) => {
           <FieldsForm
             form={fixForm(row, t('common.reason'))}
             button={t('quarantine.fix')}
-            send={(body, key) => give<Fixed>('quarantine/fix', { row: nameOfRow(row), ...body }, key)}
-            onDone={({ rejections }) =>
-              rejections ? setStill(rejections.map(({ message }) => told(message)).join('; ')) : close()
+            send={(body, key) => give('quarantine/fix', { row: nameOfRow(row), ...body }, key)}
+            onDone={(result) =>
+              'rejections' in result && result.rejections
+                ? setStill(result.rejections.map(({ message }) => told(message)).join('; '))
+                : close()
             }
             onBack={close}
           />
@@ -114,7 +119,7 @@ const HeldRow = ({ no, row }: { no: string; row: Held }) => {
               bodyOf: (values) => given(values, 'reason'),
             }}
             button={t('quarantine.waive')}
-            send={(body, key) => give<object>('quarantine/waive', { rows: [nameOfRow(row)], ...body }, key)}
+            send={(body, key) => give('quarantine/waive', { rows: [nameOfRow(row)], ...body }, key)}
             onDone={close}
             onBack={close}
           />
@@ -126,13 +131,13 @@ const HeldRow = ({ no, row }: { no: string; row: Held }) => {
 
 const { useSearch, useNavigate } = getRouteApi('/migrations/$no');
 
-export const HeldRows = ({ no, tables }: { no: string; tables: Progress['tables'] }) => {
+export const HeldRows = ({ no, tables }: { no: string; tables: MigrationProgress['tables'] }) => {
   const t = useT();
   const search = useSearch();
   const navigate = useNavigate();
   const { table, held: state, cursor } = search;
   const { data, error, refetch } = useQuery(
-    heldQuery(no, {
+    quarantineQuery(no, {
       ...(table ? { table } : {}),
       ...(state ? { state } : {}),
       ...(cursor ? { cursor } : {}),

@@ -3,9 +3,13 @@
 import { Table, Text } from '@mantine/core';
 import { useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
-import type { Run } from './queries.ts';
+import type { MigrationDetail } from './queries.ts';
 
-export const RuleCounts = ({ counts: { load, items } }: { counts: NonNullable<Run['ruleCounts']> }) => {
+export const RuleCounts = ({
+  counts: { load, items },
+}: {
+  counts: NonNullable<MigrationDetail['ruleCounts']>;
+}) => {
   const t = useT();
   const digits = useNumber();
   if (items.length === 0) return null;

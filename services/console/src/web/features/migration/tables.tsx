@@ -8,10 +8,10 @@ import { useDuration } from '../../parts/duration.ts';
 import { useNumber } from '../../parts/number.ts';
 import { Empty } from '../../parts/state.tsx';
 import { usePaged } from './paged.tsx';
-import type { Progress } from './queries.ts';
+import type { MigrationProgress } from './queries.ts';
 import { Stages } from './stages.tsx';
 
-type TableRow = Progress['tables'][number];
+type TableRow = MigrationProgress['tables'][number];
 
 /** What is not known stands as a dash, never as zero. */
 export const Share = ({
@@ -40,7 +40,7 @@ export const Share = ({
   );
 };
 
-export const Tables = ({ progress }: { progress: Progress }) => {
+export const Tables = ({ progress }: { progress: MigrationProgress }) => {
   const t = useT();
   const duration = useDuration();
   const digits = useNumber();

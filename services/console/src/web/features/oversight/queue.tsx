@@ -3,25 +3,27 @@
 import { Badge, Text } from '@mantine/core';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { verdicts } from '@perennial/domain/oversight/rules';
+import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { useQuery } from '@tanstack/react-query';
-import { ask } from '../../api/http.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
+import { type Answers, queries } from '../../api/reporting.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useMe } from '../identity/me.ts';
-import { useNameOf } from '../register/directory.ts';
-import { useReportT } from '../report/format.ts';
-import { type Oversight, oversightQuery } from '../report/queries.ts';
-import { Rows, Section } from '../report/rows.tsx';
 
-type Drawn = Oversight['tickets'][number];
+const oversightQuery = (of: ReportInput) => queries.reports.oversight.queryOptions(of);
+
+type Drawn = Answers['reports']['oversight']['tickets'][number];
 
 const Sign = ({ of, ticket }: { of: ReportInput; ticket: string }) => {
   const t = useT();
-  const tReport = useReportT();
+  const tReport = useMessages(quarterlyMessages);
   return (
     <DialogButton
       label={t('oversight.sign')}
@@ -37,14 +39,14 @@ const Sign = ({ of, ticket }: { of: ReportInput; ticket: string }) => {
         ],
         bodyOf: (values) => ({ ...of, ticket, ...given(values, 'verdict', 'note') }),
       }}
-      send={(body, key) => ask('POST', '/v1/oversight', { body, key })}
+      send={(body, key) => postForm('/v1/oversight', { body, idempotencyKey: key })}
       changes={oversightQuery(of).queryKey}
     />
   );
 };
 
 const Review = ({ review }: Pick<Drawn, 'review'>) => {
-  const tReport = useReportT();
+  const tReport = useMessages(quarterlyMessages);
   const nameOf = useNameOf();
   if (!review)
     return (
@@ -66,7 +68,7 @@ const Review = ({ review }: Pick<Drawn, 'review'>) => {
 
 export const OversightQueue = ({ of }: { of: ReportInput }) => {
   const t = useT();
-  const tReport = useReportT();
+  const tReport = useMessages(quarterlyMessages);
   const { can } = useMe();
   const { data, error, refetch } = useQuery(oversightQuery(of));
   if (error) return <Failed error={error} retry={() => void refetch()} />;

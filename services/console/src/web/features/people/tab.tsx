@@ -1,21 +1,25 @@
 /** Accounts with the roles of their persons: invited, granted for a time, revoked at once. */
 
 import { Badge, Group, Stack, Text } from '@mantine/core';
+import type { Account } from '@perennial/client/client';
 import { customerRoles, roles } from '@perennial/domain/scope/rules';
-import { useQuery } from '@tanstack/react-query';
-import { ask } from '../../api/http.ts';
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import { api, postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Form, given, instantOf } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
-import { type Account, accountsQuery, type RoleGrant } from '../admin/queries.ts';
-import { useMe } from '../identity/me.ts';
-import { useNameOf } from '../register/directory.ts';
+
+const accountsQuery = queryOptions({
+  queryKey: ['admin', 'people'],
+  queryFn: ({ signal }) => api.get('/v1/people', { signal }),
+});
 
 const changes = ['admin', 'people'];
-const path = (person: string): string => `/v1/people/${encodeURIComponent(person)}`;
 
 const RoleBadges = ({ account: { person, roles: held } }: { account: Account }) => {
   const t = useT();
@@ -26,7 +30,7 @@ const RoleBadges = ({ account: { person, roles: held } }: { account: Account }) 
   };
   return (
     <Stack gap={4}>
-      {held.map(({ id, role, expiresAt }: RoleGrant) => (
+      {held.map(({ id, role, expiresAt }) => (
         <Group key={id} gap="xs">
           <Badge size="sm" variant="light" tt="none">
             {t(`role.${role}`)}
@@ -38,7 +42,13 @@ const RoleBadges = ({ account: { person, roles: held } }: { account: Account }) 
               label={t('people.revoke')}
               aria-label={`${t('people.revoke')}: ${person} ${t(`role.${role}`)}`}
               form={revoke}
-              send={(body, key) => ask('POST', `${path(person)}/roles/${id}/revoke`, { body, key })}
+              send={(body, key) =>
+                postForm('/v1/people/{id}/roles/{grant}/revoke', {
+                  params: { id: person, grant: id },
+                  body,
+                  idempotencyKey: key,
+                })
+              }
               changes={changes}
             />
           ) : null}
@@ -70,7 +80,9 @@ const Grant = ({ account: { person, customer } }: { account: Account }) => {
         ],
         bodyOf: (values) => ({ ...given(values, 'role', 'reason'), expiresAt: instantOf(values.expiresAt) }),
       }}
-      send={(body, key) => ask('POST', `${path(person)}/roles`, { body, key })}
+      send={(body, key) =>
+        postForm('/v1/people/{id}/roles', { params: { id: person }, body, idempotencyKey: key })
+      }
       changes={changes}
     />
   );
@@ -96,7 +108,7 @@ const Training = ({ account: { person } }: { account: Account }) => {
           expiresAt: instantOf(expiresAt),
         }),
       }}
-      send={(body, key) => ask('POST', '/v1/training', { body, key })}
+      send={(body, key) => postForm('/v1/training', { body, idempotencyKey: key })}
       answer={() => <Text role="status">{t('people.trained')}</Text>}
       changes={changes}
     />
@@ -117,10 +129,16 @@ const AddPerson = () => {
           { kind: 'entry', of: 'customers', name: 'customer', label: t('common.customer'), optional: true },
         ],
         bodyOf: (values) => ({
-          rows: [{ ...given(values, 'id', 'name', 'customer'), contacts: given(values, 'email') }],
+          rows: [
+            {
+              id: values.id?.trim() ?? '',
+              ...given(values, 'name', 'customer'),
+              contacts: given(values, 'email'),
+            },
+          ],
         }),
       }}
-      send={(body) => ask('PUT', '/v1/registers/people', { body })}
+      send={(body) => api.put('/v1/registers/{name}', { params: { name: 'people' }, body })}
       answer={() => <Text role="status">{t('people.added')}</Text>}
       changes={queries.tickets.directory.pathKey()}
     />
@@ -148,7 +166,9 @@ export const People = () => {
               ],
               bodyOf: ({ id = '', ...values }) => ({ id: id.trim(), rest: given(values, 'email', 'reason') }),
             }}
-            send={({ id, rest }, key) => ask('POST', `${path(id)}/invite`, { body: rest, key })}
+            send={({ id, rest }, key) =>
+              postForm('/v1/people/{id}/invite', { params: { id }, body: rest, idempotencyKey: key })
+            }
             changes={changes}
           />
         </Group>

@@ -3,14 +3,13 @@
 import { Button, Grid, Stack, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useMe } from '../../api/me.ts';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { Inbox } from '../approval/inbox.tsx';
-import { useMe } from '../identity/me.ts';
-import { useLiveTickets } from '../ticket/live.ts';
-import { TicketTable } from '../ticket/table.tsx';
+import { Inbox } from '../approval/index.ts';
+import { TicketTable, useLiveTickets } from '../ticket/index.ts';
 import { Answers } from './awaiting-reply.tsx';
 
 const OpenTickets = () => {

@@ -1,32 +1,32 @@
 /** Importing a file into a register. */
-import type { FieldFault } from '@perennial/domain/errors';
+import {
+  ApiError,
+  type FieldError,
+  type RegisterImport as ImportResult,
+  type Query,
+} from '@perennial/client/client';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import { ask, Problem } from '../../api/http.ts';
+import { api, problemOf, reasonHeader } from '../../api/client.ts';
 
-export type RegisterImport = { register: RegisterName; file: File; options: Record<string, string> };
-
-export type ImportResult = {
-  created: number;
-  updated: number;
-  unchanged: number;
-  changes?: { id: string; field: string; old: unknown; new: unknown }[];
-  ignored?: { message: string; zh: string }[];
-  warnings?: FieldFault[];
-  secrets?: Record<string, string>;
+export type RegisterImport = {
+  register: RegisterName;
+  file: File;
+  options: Query<'post', '/v1/registers/{name}/import'>;
 };
+
+export type { ImportResult };
 
 /** Intake tells a workbook from CSV by its bytes. */
 const typeOf = ({ name }: File): string =>
   /\.json$/i.test(name) ? 'application/json' : /\.ya?ml$/i.test(name) ? 'application/yaml' : 'text/csv';
 
 /** Moves a sheet's `/line 3/name` into the line number and the message, which are what a form shows. */
-const located = (fault: FieldFault): FieldFault => {
+const located = (fault: FieldError): FieldError => {
   const [, line, column] = /^\/(?:line (\d+)|\d+)(?:\/(.*))?$/.exec(fault.path) ?? [];
   const prefix = column === undefined ? '' : `${column}: `;
   return {
     ...fault,
     message: prefix + fault.message,
-    ...(fault.zh === undefined ? {} : { zh: prefix + fault.zh }),
     ...(line === undefined ? {} : { line: Number(line) }),
   };
 };
@@ -36,14 +36,16 @@ export const importRegister = async (
   { register, file, options }: RegisterImport,
   reason?: string,
 ): Promise<ImportResult> => {
-  const query = new URLSearchParams({ ...options, dryRun: `${reason === undefined}` });
   try {
-    return await ask('POST', `/v1/registers/${register}/import?${query}`, {
-      file: { content: file, type: typeOf(file) },
-      ...(reason === undefined ? {} : { reason }),
+    return await api.post('/v1/registers/{name}/import', {
+      params: { name: register },
+      query: { ...options, dryRun: `${reason === undefined}` },
+      body: file,
+      headers: { 'Content-Type': typeOf(file), ...reasonHeader(reason) },
     });
   } catch (error) {
-    if (!(error instanceof Problem) || error.body.errors === undefined) throw error;
-    throw new Problem(error.status, { ...error.body, errors: error.body.errors.map(located) });
+    const problem = problemOf(error);
+    if (!problem?.errors) throw error;
+    throw new ApiError(problem.status, { ...problem, errors: problem.errors.map(located) });
   }
 };

@@ -2,7 +2,7 @@
 
 import { Alert, List, Stack, Table, Text } from '@mantine/core';
 import { useLocale, useT } from '../../i18n/hooks.ts';
-import { Secret } from '../key/tab.tsx';
+import { Secret } from '../../parts/secret.tsx';
 import type { ImportResult } from './queries.ts';
 
 const shownChanges = 500;

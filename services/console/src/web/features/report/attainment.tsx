@@ -4,11 +4,11 @@ import { type Cut, cuts, type Kept as KeptRow } from '@perennial/domain/attainme
 import { keptBy } from '@perennial/domain/quarterly-report/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
+import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useNameOf } from '../register/directory.ts';
 import { percent, useReportT } from './format.ts';
 import { keptQuery, type Quarterly } from './queries.ts';
-import { Rows, Section } from './rows.tsx';
 
 const registerOf = { customer: 'customers', module: 'modules', group: 'groups' } as const;
 

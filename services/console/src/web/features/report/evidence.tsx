@@ -4,17 +4,17 @@ import { Button, Group, ScrollArea, Text } from '@mantine/core';
 import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useClockName, useLocale, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { LevelBadge } from '../../parts/level-badge.tsx';
 import { useNumber } from '../../parts/number.ts';
+import { Rows } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useMe } from '../identity/me.ts';
-import { useNameOf } from '../register/directory.ts';
-import { LevelBadge } from '../ticket/level-badge.tsx';
 import { useFigureText, useReportT } from './format.ts';
 import { type Evidence as Answer, evidenceQuery, fileOf } from './queries.ts';
-import { Rows } from './rows.tsx';
 
 type Row = Answer['items'][number];
 /** Shown where some row has the field. */

@@ -8,9 +8,9 @@ import { type FeeFormatter, feeLines, feeSteps } from '@perennial/i18n/quarterly
 import { useLocalized } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { useMoney } from '../../parts/money.ts';
+import { Rows, Section } from '../../parts/report-table.tsx';
 import { percent, useFigureText, useReportT } from './format.ts';
 import type { Quarterly } from './queries.ts';
-import { Rows, Section } from './rows.tsx';
 
 const useFeeFormatter = (): FeeFormatter => ({
   t: useReportT(),

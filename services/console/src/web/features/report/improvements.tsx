@@ -3,16 +3,16 @@
 import { Badge, Group, Text } from '@mantine/core';
 import { improvementStates } from '@perennial/domain/improvement/rules';
 import { useQuery } from '@tanstack/react-query';
-import { ask } from '../../api/http.ts';
+import { postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
+import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useMe } from '../identity/me.ts';
-import { useNameOf } from '../register/directory.ts';
 import { useReportT } from './format.ts';
 import { type Action, actionsQuery } from './queries.ts';
-import { Rows, Section } from './rows.tsx';
 
 const Add = ({ contract }: { contract: string }) => {
   const t = useT();
@@ -29,7 +29,7 @@ const Add = ({ contract }: { contract: string }) => {
         ],
         bodyOf: (values) => ({ contract, ...given(values, 'what', 'because', 'owner', 'dueOn') }),
       }}
-      send={(body, key) => ask('POST', '/v1/improvements', { body, key })}
+      send={(body, key) => postForm('/v1/improvements', { body, idempotencyKey: key })}
       changes={actionsQuery(contract).queryKey}
     />
   );
@@ -65,7 +65,7 @@ const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Act
         ],
         bodyOf: (values) => given(values, 'state', 'owner', 'dueOn', 'reason'),
       }}
-      send={(body, key) => ask('POST', `/v1/improvements/${no}`, { body, key })}
+      send={(body, key) => postForm('/v1/improvements/{no}', { params: { no }, body, idempotencyKey: key })}
       changes={actionsQuery(contract).queryKey}
     />
   );

@@ -3,14 +3,14 @@
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Instant, useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
-import { type Contract, contractsQuery } from '../contract/queries.ts';
-import { useMe } from '../identity/me.ts';
-import { OversightQueue } from '../oversight/queue.tsx';
+import { type Contract, contractsQuery } from '../contract/index.ts';
+import { OversightQueue } from '../oversight/index.ts';
 import { Kept, KeptByAll } from './attainment.tsx';
 import { Fee } from './fee.tsx';
 import { Figures } from './figures.tsx';

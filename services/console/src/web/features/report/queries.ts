@@ -1,9 +1,8 @@
 /** The quarterly report of a contract, and what its figures mean. */
 import type { Cut } from '@perennial/domain/attainment/rules';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
-import type { improvementView } from '@perennial/intake/features/improvement/view';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
-import { ask } from '../../api/http.ts';
+import { api } from '../../api/client.ts';
 import { type Answers, queries } from '../../api/reporting.ts';
 
 export type Quarterly = Answers['reports']['quarterly'];
@@ -22,20 +21,14 @@ export type Evidence = Answers['reports']['evidence'];
 export const evidenceQuery = (of: ReportInput & { figure: Metric['id'] }) =>
   queries.reports.evidence.queryOptions(of);
 
-export type Oversight = Answers['reports']['oversight'];
-
-export const oversightQuery = (of: ReportInput) => queries.reports.oversight.queryOptions(of);
-
-export type Action = ReturnType<typeof improvementView>;
+export type { Improvement as Action } from '@perennial/client/client';
 
 /** Improvement actions as they are now, whatever a sealed report says of them. */
 export const actionsQuery = (contract: string) =>
   queryOptions({
     queryKey: ['improvements', contract],
-    queryFn: async ({ signal }) => {
-      const path = `/v1/improvements?contract=${encodeURIComponent(contract)}`;
-      return (await ask<{ items: Action[] }>('GET', path, { signal })).items;
-    },
+    queryFn: ({ signal }) =>
+      api.get('/v1/improvements', { query: { contract }, signal }).then(({ items }) => items),
   });
 
 export const quarterlyQuery = (of: ReportInput) => queries.reports.quarterly.queryOptions(of);
@@ -55,7 +48,7 @@ export const fileOf = (
 export const useSeal = (of: ReportInput): (() => Promise<void>) => {
   const client = useQueryClient();
   return async () => {
-    await ask('POST', '/v1/reports/quarterly', { body: of });
+    await api.post('/v1/reports/quarterly', { body: of });
     await client.invalidateQueries({ queryKey: queries.reports.quarterly.queryKey(of) });
   };
 };

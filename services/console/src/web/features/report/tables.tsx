@@ -2,16 +2,16 @@
 
 import { Progress } from '@mantine/core';
 import type { Share } from '@perennial/domain/metrics/rules';
+import { useNameOf } from '../../api/directory.ts';
 import { useClockName, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { LevelBadge } from '../../parts/level-badge.tsx';
 import { useNumber } from '../../parts/number.ts';
+import { Rows, Section } from '../../parts/report-table.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { useNameOf } from '../register/directory.ts';
-import { LevelBadge } from '../ticket/level-badge.tsx';
 import { percent, useReportT } from './format.ts';
 import type { Quarterly } from './queries.ts';
-import { Rows, Section } from './rows.tsx';
 
 type Report = Quarterly['report'];
 export const Promises = ({ report: { attainment } }: { report: Report }) => {

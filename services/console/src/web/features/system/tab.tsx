@@ -1,12 +1,18 @@
 /** What holds the system up, if anything does; read again every few seconds. */
 
 import { Badge, Card, SimpleGrid, Stack, Table, Text, Title } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import { api } from '../../api/client.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { systemQuery } from '../admin/queries.ts';
+
+const systemQuery = queryOptions({
+  queryKey: ['admin', 'system'],
+  queryFn: ({ signal }) => api.get('/v1/system', { signal }),
+  refetchInterval: 5_000,
+});
 
 const Figure = ({
   name,

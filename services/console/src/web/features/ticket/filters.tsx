@@ -2,9 +2,9 @@
 
 import { Button, Chip, Group, Select } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
+import { useEntries } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
-import { useMe } from '../identity/me.ts';
-import { useEntries } from '../register/directory.ts';
 import type { TicketFilter } from './search.ts';
 
 type Name = 'customer' | 'module' | 'assignee';

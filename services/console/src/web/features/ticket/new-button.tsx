@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
-import { useMe } from '../identity/me.ts';
 
 export const NewTicketButton = () => {
   const t = useT();

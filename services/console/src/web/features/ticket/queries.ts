@@ -1,53 +1,52 @@
-/** One ticket: read, followed, and acted on. Whoever changes it leaves nothing old on the page. */
-import type { TicketEvent } from '@perennial/domain/audit/rules';
+/** Queries and commands of one ticket. */
+import type { ClockExplanation, TicketDetail, TimelineEvent } from '@perennial/client/client';
 import type { PostedCommand } from '@perennial/domain/ticket/rules';
-import type { ticketEntitlementView } from '@perennial/intake/features/entitlement/view';
-import type { explainView } from '@perennial/intake/features/ticket/views/explain';
-import type { ticketView } from '@perennial/intake/features/ticket/views/ticket';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import { ask, askAll } from '../../api/http.ts';
+import { api, fetchAllPages, postForm } from '../../api/client.ts';
 import { queries } from '../../api/reporting.ts';
 
-export type Ticket = ReturnType<typeof ticketView> & {
-  entitlement?: ReturnType<typeof ticketEntitlementView>;
-};
-export type TimelineEvent = Omit<TicketEvent, 'at' | 'notedAt'> & { at: string; notedAt: string };
-export type ExplainedClock = ReturnType<typeof explainView>;
+export type { ClockExplanation, TicketDetail, TimelineEvent };
 
-const path = (no: string): string => `/v1/tickets/${encodeURIComponent(no)}`;
-
-/** Of everything that is read of one ticket. */
 const keyOf = (no: string) => ['ticket', no] as const;
 
 export const ticketQuery = (no: string) =>
   queryOptions({
     queryKey: [...keyOf(no), 'record'],
-    queryFn: ({ signal }) => ask<Ticket>('GET', path(no), { signal }),
+    queryFn: ({ signal }) => api.get('/v1/tickets/{no}', { params: { no }, signal }),
   });
 
 export const timelineQuery = (no: string) =>
   queryOptions({
     queryKey: [...keyOf(no), 'timeline'],
-    queryFn: ({ signal }) => askAll<TimelineEvent>(`${path(no)}/timeline?limit=500`, signal),
+    queryFn: ({ signal }) =>
+      fetchAllPages((page) =>
+        api.get('/v1/tickets/{no}/timeline', { params: { no }, query: { limit: 500, ...page }, signal }),
+      ),
   });
 
 export const explanationQuery = (no: string, clock: string) =>
   queryOptions({
     queryKey: [...keyOf(no), 'explanation', clock],
     queryFn: ({ signal }) =>
-      ask<{ clocks: ExplainedClock[] }>('GET', `${path(no)}/explain?clock=${encodeURIComponent(clock)}`, {
-        signal,
-      }),
+      api.get('/v1/tickets/{no}/explain', { params: { no }, query: { clock }, signal }),
   });
 
-/** `key`: one for each time somebody means it; trying again is the same command. */
-export type Given = { command: PostedCommand; body: object; key: string };
+export const siteChangesQuery = (site: string) =>
+  queryOptions({
+    queryKey: ['site-changes', site],
+    queryFn: ({ signal }) =>
+      api
+        .get('/v1/registers/{name}', { params: { name: 'changes' }, query: { site, limit: 100 }, signal })
+        .then(({ items }) => items.filter((row) => 'what' in row)),
+  });
+
+type Command = { command: PostedCommand; body: object; key: string };
 
 export const useTicketCommand = (no: string) => {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: ({ command, body, key }: Given) =>
-      ask<Ticket>('POST', `${path(no)}/${command}`, { body, key }),
+    mutationFn: ({ command, body, key }: Command) =>
+      postForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key }),
     onSettled: () =>
       Promise.all([
         client.invalidateQueries({ queryKey: keyOf(no) }),

@@ -2,11 +2,11 @@
 
 import { Anchor, Table, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
 import type { Answers } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
-import { useNameOf } from '../register/directory.ts';
+import { LevelBadge } from '../../parts/level-badge.tsx';
 import { ClockChip } from './clock-chip.tsx';
-import { LevelBadge } from './level-badge.tsx';
 
 type Ticket = Answers['tickets']['due']['items'][number];
 const columns = ['number', 'level', 'timeLeft', 'title', 'state', 'customer', 'module', 'assignee'] as const;

@@ -5,10 +5,10 @@ import { useFinding } from '../../i18n/findings.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { reasoned } from './forms.ts';
-import type { Upgrade } from './queries.ts';
+import type { UpgradeDetail } from './queries.ts';
 
 type Props = {
-  blockers: Upgrade['blockers'];
+  blockers: UpgradeDetail['blockers'];
   accept: (body: object, key: string) => Promise<unknown>;
 };
 

@@ -3,9 +3,12 @@
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
 import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
-import type { Site, Upgrade } from './queries.ts';
+import type { SiteUpgrade, UpgradeDetail } from './queries.ts';
 
-type Run = Pick<Upgrade, 'outcome' | 'phases' | 'pausedAt' | 'abort' | 'rollback' | 'blockers' | 'waves'>;
+type Run = Pick<
+  UpgradeDetail,
+  'outcome' | 'phases' | 'pausedAt' | 'abort' | 'rollback' | 'blockers' | 'waves'
+>;
 
 /** What lets a finding pass is offered beside it. */
 export type RunCommand = Exclude<PostedUpgradeCommand, 'accept'>;
@@ -35,7 +38,7 @@ export const offeredFor = ({
 export type SiteAction = Exclude<SiteCommandName, 'accept'>;
 
 export const offeredAt = (
-  site: Pick<Site, 'outcome' | 'state' | 'blockers' | 'begun' | 'downSince' | 'rollback'>,
+  site: Pick<SiteUpgrade, 'outcome' | 'state' | 'blockers' | 'begun' | 'downSince' | 'rollback'>,
 ): SiteAction[] => {
   const { outcome, state, blockers, begun, downSince } = site;
   if (outcome === 'done') return ['rollback'];

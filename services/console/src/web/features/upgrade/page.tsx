@@ -4,6 +4,7 @@ import { Badge, Button, Group, Stack, Text } from '@mantine/core';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
@@ -12,15 +13,14 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { PhaseLine } from '../../parts/phase-line.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useMe } from '../identity/me.ts';
 import { Blockers } from './blockers.tsx';
 import { runForms } from './forms.ts';
 import { offeredFor } from './offered.ts';
 import { PlanWarnings } from './plan-warnings.tsx';
-import { type Upgrade, upgradeQuery, useUpgradeCommand, useUpgradeProgress } from './queries.ts';
+import { type UpgradeDetail, upgradeQuery, useUpgradeCommand, useUpgradeProgress } from './queries.ts';
 import { Waves } from './waves.tsx';
 
-const Commands = ({ run }: { run: Upgrade }) => {
+const Commands = ({ run }: { run: UpgradeDetail }) => {
   const t = useT();
   const give = useUpgradeCommand(run.no);
   const forms = runForms(t);

@@ -3,9 +3,9 @@
 import { Alert, List, Text } from '@mantine/core';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
-import type { Upgrade } from './queries.ts';
+import type { UpgradeDetail } from './queries.ts';
 
-export const PlanWarnings = ({ warnings }: Pick<Upgrade, 'warnings'>) => {
+export const PlanWarnings = ({ warnings }: Pick<UpgradeDetail, 'warnings'>) => {
   const t = useT();
   const locale = useLocale();
   const digits = useNumber();

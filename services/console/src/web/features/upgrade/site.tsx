@@ -5,6 +5,8 @@ import { isGoingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
 import { heldUpIn } from '@perennial/i18n/held-up';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useFinding } from '../../i18n/findings.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
@@ -14,19 +16,17 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useMe } from '../identity/me.ts';
-import { useNameOf } from '../register/directory.ts';
 import { Blockers } from './blockers.tsx';
 import { siteForms } from './forms.ts';
 import { offeredAt } from './offered.ts';
-import { type Site, siteQuery, useSiteCommand } from './queries.ts';
+import { type SiteUpgrade, siteQuery, useSiteCommand } from './queries.ts';
 
-const stageOf = (site: Site): Site['stage'] | 'rollback' | undefined => {
+const stageOf = (site: SiteUpgrade): SiteUpgrade['stage'] | 'rollback' | undefined => {
   if (site.outcome !== undefined || site.state === 'planned') return undefined;
   return isGoingBack(site) ? 'rollback' : site.stage;
 };
 
-const HeldUp = ({ site: { heldUp } }: { site: Site }) => {
+const HeldUp = ({ site: { heldUp } }: { site: SiteUpgrade }) => {
   const locale = useLocale();
   if (!heldUp) return null;
   return (
@@ -37,7 +37,7 @@ const HeldUp = ({ site: { heldUp } }: { site: Site }) => {
 };
 
 /** What a site waits for, where that is no work of its own. */
-const Waiting = ({ site: { state, blockers, window } }: { site: Site }) => {
+const Waiting = ({ site: { state, blockers, window } }: { site: SiteUpgrade }) => {
   const t = useT();
   const told = useFinding();
   const [blocker] = blockers;
@@ -52,7 +52,7 @@ const Waiting = ({ site: { state, blockers, window } }: { site: Site }) => {
   );
 };
 
-const Steps = ({ site }: { site: Site }) => {
+const Steps = ({ site }: { site: SiteUpgrade }) => {
   const t = useT();
   const told = useFinding();
   if (site.steps.length === 0) return <Text size="sm">{t('upgradeSite.notStarted')}</Text>;
@@ -140,7 +140,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
   );
 };
 
-export const SiteCard = ({ site }: { site: Site }) => {
+export const SiteCard = ({ site }: { site: SiteUpgrade }) => {
   const t = useT();
   const nameOf = useNameOf();
   const [open, setOpen] = useState(false);

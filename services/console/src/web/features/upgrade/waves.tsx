@@ -6,10 +6,10 @@ import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Failed } from '../../parts/state.tsx';
-import { type Upgrade, waveQuery } from './queries.ts';
+import { type UpgradeDetail, waveQuery } from './queries.ts';
 import { SiteCard } from './site.tsx';
 
-type Wave = Upgrade['waves'][number];
+type Wave = UpgradeDetail['waves'][number];
 
 /** When it should have ended, while it is under way. */
 const dueOfWave = (clock: Wave['clock']): number | undefined =>
@@ -53,7 +53,7 @@ const Column = ({ no, number, wave }: { no: string; number: number; wave?: Wave 
   );
 };
 
-export const Waves = ({ run: { no, waves } }: { run: Upgrade }) => {
+export const Waves = ({ run: { no, waves } }: { run: UpgradeDetail }) => {
   const t = useT();
   return (
     <ScrollArea viewportProps={{ tabIndex: 0 }}>

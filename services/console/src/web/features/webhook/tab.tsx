@@ -2,15 +2,15 @@
 
 import { Badge, Group, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { ask } from '../../api/http.ts';
+import { api, postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
-import { type Webhook, webhooksQuery } from '../admin/queries.ts';
-import { useMe } from '../identity/me.ts';
-import { Secret } from '../key/tab.tsx';
-import { useNameOf } from '../register/directory.ts';
+import { Secret } from '../../parts/secret.tsx';
+import { type Webhook, webhooksQuery } from './queries.ts';
 
 const changes = ['admin', 'webhooks'];
 
@@ -25,7 +25,7 @@ const Rotate = ({ webhook: { id } }: { webhook: Webhook }) => {
         bodyOf: (values) => given(values, 'reason'),
       }}
       send={(body, key) =>
-        ask<{ secret: string }>('POST', `/v1/webhooks/${encodeURIComponent(id)}/rotate-secret`, { body, key })
+        postForm('/v1/webhooks/{id}/rotate-secret', { params: { id }, body, idempotencyKey: key })
       }
       answer={({ secret }) => <Secret secret={secret} />}
       changes={changes}
@@ -44,7 +44,7 @@ const Toggle = ({ webhook }: { webhook: Webhook }) => {
         fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
         bodyOf: (values) => ({ rows: [{ ...webhook, active: !webhook.active }], ...given(values, 'reason') }),
       }}
-      send={(body) => ask('PUT', '/v1/registers/webhooks', { body })}
+      send={(body) => api.put('/v1/registers/{name}', { params: { name: 'webhooks' }, body })}
       changes={changes}
     />
   );
@@ -76,13 +76,11 @@ export const Webhooks = () => {
                 { kind: 'text', name: 'reason', label: t('common.reason') },
               ],
               bodyOf: (values) => ({
-                rows: [given(values, 'id', 'url', 'customer')],
+                rows: [{ id: values.id?.trim() ?? '', ...given(values, 'url', 'customer') }],
                 ...given(values, 'reason'),
               }),
             }}
-            send={(body) =>
-              ask<{ secrets?: Record<string, string> }>('PUT', '/v1/registers/webhooks', { body })
-            }
+            send={(body) => api.put('/v1/registers/{name}', { params: { name: 'webhooks' }, body })}
             answer={({ secrets = {} }) => <Secret secret={Object.values(secrets).join('\n')} />}
             changes={changes}
           />

@@ -1,12 +1,11 @@
 /** The reader's own open tickets by time to breach; of a customer's people, their company's. */
 
 import { useQuery } from '@tanstack/react-query';
+import { useMe } from '../../api/me.ts';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useMe } from '../identity/me.ts';
-import { clockMs, useLiveTickets } from '../ticket/live.ts';
-import { TicketTable } from '../ticket/table.tsx';
+import { clockMs, TicketTable, useLiveTickets } from '../ticket/index.ts';
 
 export const DueNext = () => {
   const t = useT();

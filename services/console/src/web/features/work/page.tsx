@@ -2,10 +2,10 @@
 
 import { Grid, Group, SegmentedControl, Stack, Title } from '@mantine/core';
 import { getRouteApi } from '@tanstack/react-router';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
-import { Inbox } from '../approval/inbox.tsx';
-import { useMe } from '../identity/me.ts';
+import { Inbox } from '../approval/index.ts';
 import { DueNext } from './due-next.tsx';
 import { ToDecide } from './to-decide.tsx';
 

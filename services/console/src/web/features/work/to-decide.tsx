@@ -2,14 +2,13 @@
 
 import { Card, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { pendingQuery } from '../approval/queries.ts';
-import { useMe } from '../identity/me.ts';
-import { useNameOf } from '../register/directory.ts';
-import { ClockChip } from '../ticket/clock-chip.tsx';
-import { clockMs } from '../ticket/live.ts';
+import { pendingQuery } from '../approval/index.ts';
+import { ClockChip, clockMs } from '../ticket/index.ts';
 
 export const ToDecide = () => {
   const t = useT();

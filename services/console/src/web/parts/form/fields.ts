@@ -1,5 +1,5 @@
 /** What a form asks for. Values are texts as people type them; `bodyOf` makes the command's body of them. */
-import type { Kind } from '../../features/register/directory.ts';
+import type { Kind } from '../../api/directory.ts';
 
 export type Choice = { value: string; label: string };
 

@@ -1,12 +1,14 @@
 /** A form of fields. What a service refuses is said at the field it is about, and nothing typed is lost. */
 
 import { Alert, Box, Button, Group, SimpleGrid, Stack, Text } from '@mantine/core';
-import type { FieldFault } from '@perennial/domain/errors';
+import type { FieldError } from '@perennial/client/client';
+import { ApiError } from '@perennial/client/client';
 import { useMutation } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
-import { Problem } from '../../api/http.ts';
-import { ApprovalNeeded, approvalsNeeded } from '../../features/approval/needed.tsx';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { problemOf } from '../../api/client.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { ApprovalNeeded, approvalsNeeded } from '../approval-needed.tsx';
+import { errorText } from '../state.tsx';
 import { type Field, type Form, isOptional, type Values } from './fields.ts';
 import { FieldInput } from './input.tsx';
 
@@ -25,11 +27,12 @@ const initial = (fields: readonly Field[]): Values =>
   Object.fromEntries(fields.map(({ name, initially = '' }) => [name, initially]));
 
 /** A fault is said at the field whose name its path ends with, or above the form where there is none. */
-const faultOf = (faults: readonly FieldFault[], { name }: Field): string | undefined =>
+const faultOf = (faults: readonly FieldError[], { name }: Field): string | undefined =>
   faults.find(({ path }) => path.split('/').includes(name))?.message;
 
-const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly FieldFault[] }) => {
+const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly FieldError[] }) => {
   const t = useT();
+  const missing = problemOf(error)?.missing;
   const needed = approvalsNeeded(error);
   if (needed.length > 0)
     return (
@@ -40,15 +43,15 @@ const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly Field
   return (
     <Alert color="red" role="alert">
       {elsewhere.length === 0
-        ? error.message
+        ? error instanceof ApiError
+          ? errorText(error, t)
+          : error.message
         : elsewhere.map(({ path, line, message }) => (
             <div key={`${path} ${message}`}>
               {line === undefined ? message : t('form.lineError', { line, what: message })}
             </div>
           ))}
-      {error instanceof Problem && error.body.missing ? (
-        <Text size="sm">{t('form.missing', { items: error.body.missing.join(', ') })}</Text>
-      ) : null}
+      {missing ? <Text size="sm">{t('form.missing', { items: missing.join(', ') })}</Text> : null}
     </Alert>
   );
 };
@@ -66,11 +69,7 @@ export const FieldsForm = <B extends object, T>({
   const [key, setKey] = useState(() => crypto.randomUUID());
   const { mutate, isPending, error } = useMutation({ mutationFn: () => send(bodyOf(values), key) });
   const shown = fields.filter(({ when }) => when?.(values) ?? true);
-  const locale = useLocale();
-  const given = error instanceof Problem ? (error.body.errors ?? []) : [];
-  const faults = given.map(({ zh, ...fault }) =>
-    zh !== undefined && locale === 'zh-CN' ? { ...fault, message: zh } : fault,
-  );
+  const faults = problemOf(error)?.errors ?? [];
   const elsewhere = faults.filter((fault) => !shown.some((field) => faultOf([fault], field) !== undefined));
   const change = (name: string, value: string): void => {
     setValues((before) => ({ ...before, [name]: value }));

@@ -13,9 +13,9 @@ import {
 } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId } from 'react';
-import { storeFile } from '../../features/attachment/upload.ts';
-import { type Kind, useEntries } from '../../features/register/directory.ts';
+import { type Kind, useEntries } from '../../api/directory.ts';
 import type { Choice, Field } from './fields.ts';
+import { storeFile } from './upload.ts';
 
 type Props = {
   field: Field;

@@ -1,10 +1,10 @@
 import { Anchor, Card, Group, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { memo } from 'react';
+import { useNameOf } from '../../../api/directory.ts';
 import type { Answers } from '../../../api/reporting.ts';
-import { useNameOf } from '../../register/directory.ts';
+import { LevelBadge } from '../../../parts/level-badge.tsx';
 import { ClockChip } from '../clock-chip.tsx';
-import { LevelBadge } from '../level-badge.tsx';
 
 export type TicketCard = Answers['tickets']['board']['columns'][number]['cards'][number];
 

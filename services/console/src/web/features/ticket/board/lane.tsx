@@ -1,6 +1,6 @@
 import { Group, Stack, Text, Title } from '@mantine/core';
+import { useNameOf } from '../../../api/directory.ts';
 import { useT } from '../../../i18n/hooks.ts';
-import { useNameOf } from '../../register/directory.ts';
 import { BoardCard } from './card.tsx';
 import classes from './lane.module.css';
 import type { Column, Lane } from './lanes.ts';

@@ -6,7 +6,7 @@ import { useMemo, useState } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { FieldsForm } from '../../../parts/form/form.tsx';
-import { type Ticket, useTicketCommand } from '../queries.ts';
+import { type TicketDetail, useTicketCommand } from '../queries.ts';
 import { formsFor } from './forms.ts';
 
 /** What takes a ticket on from where it stands, the usual first. */
@@ -23,7 +23,7 @@ const onward: Record<TicketStateName, readonly PostedCommand[]> = {
   'cancelled': [],
 };
 
-export const Actions = ({ ticket }: { ticket: Ticket }) => {
+export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const forms = useMemo(() => formsFor(t, ticket.type === 'request'), [t, ticket.type]);
   const [open, setOpen] = useState<PostedCommand>();

@@ -2,13 +2,13 @@ import { Badge, Button, Card, Collapse, Group, Stack, Text } from '@mantine/core
 import { useDisclosure } from '@mantine/hooks';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
-import type { Ticket } from '../queries.ts';
+import type { TicketDetail } from '../queries.ts';
 import { useTimeLeft } from '../time-left.ts';
 import { Explanation } from './explanation.tsx';
 
 const colors = { running: 'teal', paused: 'gray', met: 'teal', breached: 'red', cancelled: 'gray' } as const;
 
-type Clock = Ticket['clocks'][number];
+type Clock = TicketDetail['clocks'][number];
 
 /** Kept or given up: what would be left of it says nothing any more. */
 const isOver = ({ state }: Clock): boolean => state === 'met' || state === 'cancelled';
@@ -56,7 +56,7 @@ const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
 const byUrgency = (a: Clock, b: Clock): number =>
   Number(isOver(a)) - Number(isOver(b)) || a.remainingMs - b.remainingMs;
 
-export const Clocks = ({ ticket }: { ticket: Ticket }) => (
+export const Clocks = ({ ticket }: { ticket: TicketDetail }) => (
   <Stack gap="xs">
     {ticket.clocks.toSorted(byUrgency).map((clock) => (
       <ClockCard key={`${clock.name} ${clock.startedAt}`} no={ticket.no} clock={clock} />

@@ -3,9 +3,9 @@
 import { Anchor, Group, Paper, Text } from '@mantine/core';
 import { useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
-import type { Ticket } from '../queries.ts';
+import type { TicketDetail } from '../queries.ts';
 
-export const Report = ({ ticket }: { ticket: Ticket }) => {
+export const Report = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const { no, requester, openedAt, description, attachments, context } = ticket;
   return (

@@ -6,9 +6,9 @@ import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { useDuration } from '../../../parts/duration.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { type ExplainedClock, explanationQuery } from '../queries.ts';
+import { type ClockExplanation, explanationQuery } from '../queries.ts';
 
-type Entry = ExplainedClock['entries'][number];
+type Entry = ClockExplanation['entries'][number];
 
 export const Explanation = ({ no, clock }: { no: string; clock: string }) => {
   const t = useT();

@@ -1,16 +1,16 @@
 /** What the ticket is about: where, who, and what it takes of the contract. */
 
 import { Anchor, Stack } from '@mantine/core';
+import { useNameOf } from '../../../api/directory.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { Facts } from '../../../parts/facts.tsx';
 import { Instant } from '../../../parts/instant.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
-import { useAmount } from '../../entitlement/amount.ts';
-import { useNameOf } from '../../register/directory.ts';
-import type { Ticket } from '../queries.ts';
+import { useAmount } from '../../entitlement/index.ts';
+import type { TicketDetail } from '../queries.ts';
 import { useNamesOn } from './names.ts';
 
-const Drawn = ({ entitlement }: { entitlement: NonNullable<Ticket['entitlement']> }) => {
+const Drawn = ({ entitlement }: { entitlement: NonNullable<TicketDetail['entitlement']> }) => {
   const t = useT();
   const amount = useAmount();
   const { service, unit, period, reserved, drawn, billed } = entitlement;
@@ -23,7 +23,7 @@ const Drawn = ({ entitlement }: { entitlement: NonNullable<Ticket['entitlement']
   return [t(`service.${service}`), period, ...parts].filter(Boolean).join(' · ');
 };
 
-export const FactTable = ({ ticket }: { ticket: Ticket }) => {
+export const FactTable = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const nameOf = useNameOf();
   const nameOn = useNamesOn(ticket.no);

@@ -1,7 +1,7 @@
 /** Names for the ids that a ticket and its events carry. */
 import type { NameOf } from '@perennial/i18n/notice';
 import { useQuery } from '@tanstack/react-query';
-import { useNameOf } from '../../register/directory.ts';
+import { useNameOf } from '../../../api/directory.ts';
 import { timelineQuery } from '../queries.ts';
 
 /** Undefined for whom nobody knows. A customer reads no register of the vendor's people: the timeline names who works for it. */

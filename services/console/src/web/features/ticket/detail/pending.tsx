@@ -3,16 +3,17 @@
 import { Alert, Stack } from '@mantine/core';
 import { checkKinds } from '@perennial/domain/ticket/rules';
 import type { ReactNode } from 'react';
+import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { TextLink } from '../../../parts/links.tsx';
-import { useMe } from '../../identity/me.ts';
-import type { Ticket } from '../queries.ts';
+import type { TicketDetail } from '../queries.ts';
 
-const ApprovalWait = ({ approval }: { approval: NonNullable<Ticket['pendingApproval']> }) => {
+const ApprovalWait = ({ approval }: { approval: NonNullable<TicketDetail['pendingApproval']> }) => {
   const t = useT();
-  if (!('no' in approval)) return t('ticketPending.approval', { role: t(`role.${approval.role ?? 'lead'}`) });
-  const roles = approval.missing.map(({ role }) => t(`role.${role}`)).join(', ');
+  if (approval.no === undefined)
+    return t('ticketPending.approval', { role: t(`role.${approval.role ?? 'lead'}`) });
+  const roles = (approval.missing ?? []).map(({ role }) => t(`role.${role}`)).join(', ');
   return (
     <>
       {t('ticketPending.signatures')}{' '}
@@ -24,7 +25,7 @@ const ApprovalWait = ({ approval }: { approval: NonNullable<Ticket['pendingAppro
   );
 };
 
-export const Waits = ({ ticket }: { ticket: Ticket }) => {
+export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const isCustomer = useMe().customer !== undefined;
   const { state, hold, pendingApproval, pendingRollback, fix, changeRecord, next } = ticket;

@@ -3,22 +3,22 @@
 import { Group, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { Facts } from '../../../parts/facts.tsx';
 import { Instant } from '../../../parts/instant.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
-import { siteChangesQuery } from '../../fleet/queries.ts';
-import { useMe } from '../../identity/me.ts';
-import type { Ticket } from '../queries.ts';
+import type { TicketDetail } from '../queries.ts';
+import { siteChangesQuery } from '../queries.ts';
 import { useNamesOn } from './names.ts';
 
 const shownChanges = 5;
 
-const Changes = ({ ticket: { site, context } }: { ticket: Ticket }) => {
+const Changes = ({ ticket: { site, context } }: { ticket: TicketDetail }) => {
   const { can } = useMe();
   const { data } = useQuery({ ...siteChangesQuery(site), enabled: can('register.read') });
   const last = context.lastChange && { ...context.lastChange, id: context.lastChange.no };
-  const known = data?.items ?? (last ? [last] : []);
+  const known = data ?? (last ? [last] : []);
   return (
     <Stack gap={4}>
       {known
@@ -36,7 +36,7 @@ const Changes = ({ ticket: { site, context } }: { ticket: Ticket }) => {
 const links = (type: 'ticket' | 'migration' | 'upgrade', numbers: readonly string[]): ReactNode[] =>
   numbers.map((no) => <SubjectLink key={no} type={type} id={no} />);
 
-export const Surroundings = ({ ticket }: { ticket: Ticket }) => {
+export const Surroundings = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const nameOf = useNamesOn(ticket.no);
   const { openTickets, runningWork, interfaces, counterpart, lastChange } = ticket.context;

@@ -6,14 +6,14 @@ import { useQuery } from '@tanstack/react-query';
 import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { type Ticket, type TimelineEvent, timelineQuery } from '../queries.ts';
+import { type TicketDetail, type TimelineEvent, timelineQuery } from '../queries.ts';
 import { useNamesOn } from './names.ts';
 
 /** Somebody speaks, or something is noted: the eye should tell the two apart. */
 const speaks = ({ kind }: TimelineEvent): boolean =>
   ['opened', 'responded', 'update-posted', 'message-received', 'note-added'].includes(kind);
 
-export const Stream = ({ ticket }: { ticket: Ticket }) => {
+export const Stream = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const locale = useLocale();
   const nameOf = useNamesOn(ticket.no);

@@ -2,13 +2,12 @@ import { Paper, Stack } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useMemo } from 'react';
-import { ask } from '../../../api/http.ts';
+import { postForm } from '../../../api/client.ts';
+import { useMe } from '../../../api/me.ts';
 import { queries } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
-import { useMe } from '../../identity/me.ts';
-import type { Ticket } from '../queries.ts';
 import { newTicketForm } from './form.ts';
 
 export const NewTicketPage = () => {
@@ -27,7 +26,7 @@ export const NewTicketPage = () => {
         <FieldsForm
           form={form}
           button={t('newTicket.submit')}
-          send={(body, key) => ask<Ticket>('POST', '/v1/tickets', { body, key })}
+          send={(body, key) => postForm('/v1/tickets', { body, idempotencyKey: key })}
           onDone={({ no }) => {
             void client.invalidateQueries({ queryKey: queries.tickets.pathKey() });
             void navigate({ to: '/tickets/$no', params: { no } });

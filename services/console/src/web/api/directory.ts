@@ -3,8 +3,8 @@
 import type { Locale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { type Answers, queries } from '../../api/reporting.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale } from '../i18n/hooks.ts';
+import { type Answers, queries } from './reporting.ts';
 
 export type Directory = Answers['tickets']['directory'];
 export type Kind = keyof Directory;

@@ -2,12 +2,14 @@
 
 import { Anchor, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
-import { Problem } from '../../api/http.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { problemOf } from '../api/client.ts';
+import { useT } from '../i18n/hooks.ts';
 
 /** Numbers of the approvals; none where something else went wrong. */
-export const approvalsNeeded = (error: Error | null): readonly string[] =>
-  error instanceof Problem && error.code === 'approval.needed' ? (error.body.missing ?? []) : [];
+export const approvalsNeeded = (error: Error | null): readonly string[] => {
+  const problem = problemOf(error);
+  return problem?.code === 'approval.needed' ? (problem.missing ?? []) : [];
+};
 
 export const ApprovalNeeded = ({ numbers }: { numbers: readonly string[] }) => {
   const t = useT();

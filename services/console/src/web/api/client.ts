@@ -1,0 +1,46 @@
+/** The typed client of intake and notification, authenticated by the session cookie. */
+import {
+  ApiError,
+  type Client,
+  createClient,
+  type Input,
+  type Path,
+  type Result,
+} from '@perennial/client/client';
+import { languageHeader } from '../i18n/lang.ts';
+
+/** A network failure is an `ApiError` with status 0. */
+export const api: Client = createClient({
+  baseUrl: '',
+  fetch: (url, init) =>
+    fetch(url, { ...init, headers: { ...init.headers, ...languageHeader() } }).catch((error: unknown) => {
+      throw init.signal?.aborted ? error : new ApiError(0, undefined);
+    }),
+});
+
+type FormInput<P extends string> = Omit<Input<'post', P>, 'body'> & { body: object; idempotencyKey?: string };
+
+/** Posts the values of a form. They are whatever the user typed, so the service validates them, not the compiler. */
+export const postForm = api.post as unknown as <P extends Path<'post'>>(
+  path: P,
+  input: FormInput<P>,
+) => Promise<Result<'post', P>>;
+
+export const fetchAllPages = async <T>(
+  fetchPage: (position: { cursor?: string }) => Promise<{ items: T[]; nextCursor?: string }>,
+): Promise<T[]> => {
+  let page = await fetchPage({});
+  const items = [...page.items];
+  while (page.nextCursor !== undefined) {
+    page = await fetchPage({ cursor: page.nextCursor });
+    items.push(...page.items);
+  }
+  return items;
+};
+
+export const problemOf = (error: unknown): ApiError['problem'] =>
+  error instanceof ApiError ? error.problem : undefined;
+
+/** The reason for a change, for requests whose body cannot carry it. */
+export const reasonHeader = (reason: string | undefined): Record<string, string> =>
+  reason === undefined ? {} : { 'X-Reason': encodeURIComponent(reason) };

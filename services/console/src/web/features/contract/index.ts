@@ -1,0 +1,1 @@
+export { type Contract, contractsQuery } from './queries.ts';

@@ -1,0 +1,1 @@
+export { OversightQueue } from './queue.tsx';

@@ -1,0 +1,1 @@
+export { People } from './tab.tsx';

@@ -1,0 +1,1 @@
+export { RegisterImport } from './tab.tsx';

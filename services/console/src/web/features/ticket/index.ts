@@ -1,0 +1,3 @@
+export { ClockChip } from './clock-chip.tsx';
+export { clockMs, useLiveTickets } from './live.ts';
+export { TicketTable } from './table.tsx';

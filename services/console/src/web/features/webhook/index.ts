@@ -1,0 +1,2 @@
+export { webhooksQuery } from './queries.ts';
+export { Webhooks } from './tab.tsx';
