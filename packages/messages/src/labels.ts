@@ -3,22 +3,9 @@
  * formatter, so workflow code may import this module.
  */
 
-import { approval as approvalEn } from './en/labels/approval.ts';
-import { contract as contractEn } from './en/labels/contract.ts';
-import { migration as migrationEn } from './en/labels/migration.ts';
-import { run as runEn } from './en/labels/run.ts';
-import { ticket as ticketEn } from './en/labels/ticket.ts';
-import { upgrade as upgradeEn } from './en/labels/upgrade.ts';
+import { labels as en } from './en/labels/index.ts';
 import type { Locale } from './translate.ts';
-import { approval as approvalZh } from './zh-CN/labels/approval.ts';
-import { contract as contractZh } from './zh-CN/labels/contract.ts';
-import { migration as migrationZh } from './zh-CN/labels/migration.ts';
-import { run as runZh } from './zh-CN/labels/run.ts';
-import { ticket as ticketZh } from './zh-CN/labels/ticket.ts';
-import { upgrade as upgradeZh } from './zh-CN/labels/upgrade.ts';
-
-const en = { ...ticketEn, ...contractEn, ...approvalEn, ...runEn, ...migrationEn, ...upgradeEn };
-const zhCN = { ...ticketZh, ...contractZh, ...approvalZh, ...runZh, ...migrationZh, ...upgradeZh };
+import { labels as zhCN } from './zh-CN/labels/index.ts';
 
 /** To be merged into a catalogue, so that its `t` also names enum values. */
 export const labels = { en, 'zh-CN': zhCN };

@@ -127,7 +127,7 @@ test('a service that is away is a problem document that says what to do', async 
   expect(response.headers.get('retry-after')).toBe('2');
   expect(await response.json()).toMatchObject({
     code: 'flow.unavailable',
-    detail: expect.stringContaining('try again'),
+    detail: expect.stringMatching(/try again/i),
   });
 });
 

@@ -24,12 +24,12 @@ const policyWith = (nonce: string): string =>
     "manifest-src 'self'",
   ].join('; ');
 
-/** Paths of other services, the more special first. */
-const passed = ({ intake, reporting, notification }: Links): [service: string, patterns: string[]][] => [
-  [notification, ['/v1/deliveries/*', '/v1/dead-letters/*']],
-  [reporting, ['/v1/live/*', '/trpc/*', '/exports/*']],
-  [intake, ['/v1/*', '/auth/*', '/sign-in/*', '/accept/*', '/assets/*', '/docs/*', '/openapi.json/*']],
-];
+/** The paths of other services, the more specific first. */
+const proxied = [
+  ['notification', ['/v1/deliveries/*', '/v1/dead-letters/*']],
+  ['reporting', ['/v1/live/*', '/trpc/*', '/exports/*']],
+  ['intake', ['/v1/*', '/auth/*', '/sign-in/*', '/accept/*', '/assets/*', '/docs/*', '/openapi.json/*']],
+] as const;
 
 export const createConsole = async ({ links, upstream, folder, proxySecret }: ConsoleDeps): Promise<Hono> => {
   const page = await readFile(join(folder, 'index.html'), 'utf8');
@@ -40,8 +40,9 @@ export const createConsole = async ({ links, upstream, folder, proxySecret }: Co
   declareRoute(app, 'get', '/*', { public: 'the empty page; what fills it asks for itself' });
   app.get('/healthz', (c) => c.json({ status: 'ok' })).get('/readyz', (c) => c.json({ status: 'ready' }));
   // Their answers bring headers of their own.
-  for (const [service, patterns] of passed({ ...links, ...upstream }))
-    for (const pattern of patterns) app.all(pattern, passOn(service, proxySecret));
+  for (const [name, patterns] of proxied)
+    for (const pattern of patterns)
+      app.all(pattern, passOn(name, upstream?.[name] ?? links[name], proxySecret));
   app.use('/static/*', async (c, next) => {
     await next();
     // The name changes with the content.

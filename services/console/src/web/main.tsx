@@ -11,7 +11,7 @@ import { createRoot } from 'react-dom/client';
 import { queryClient } from './api/reporting.ts';
 import { router } from './app/router.tsx';
 import { cssVariables, theme } from './app/theme.ts';
-import { getLang, localeOf, onLangChange } from './i18n/lang.ts';
+import { loadLang, onLangChange, preferredLang } from './i18n/lang.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('the page has no place for the console');
@@ -34,14 +34,7 @@ document.fonts.addEventListener('loadingdone', () => {
   setTimeout(drawAgain, 500);
 });
 
-document.documentElement.lang = localeOf(getLang());
-onLangChange(() => {
-  document.documentElement.lang = localeOf(getLang());
-  // Responses contain translated errors and findings.
-  void queryClient.invalidateQueries();
-});
-
-createRoot(root).render(
+const app = (
   <StrictMode>
     <MantineProvider
       theme={theme}
@@ -53,5 +46,13 @@ createRoot(root).render(
         <RouterProvider router={router} />
       </QueryClientProvider>
     </MantineProvider>
-  </StrictMode>,
+  </StrictMode>
 );
+
+// Not a top-level await, which would split the entry into many chunks that compress worse.
+void loadLang(preferredLang()).then(() => {
+  // Responses contain translated errors and findings.
+  onLangChange(() => void queryClient.invalidateQueries());
+
+  createRoot(root).render(app);
+});

@@ -19,7 +19,7 @@ import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import { useMe } from '../api/me.ts';
 import { useLocale, useT } from '../i18n/hooks.ts';
-import { setLang } from '../i18n/lang.ts';
+import { chooseLang } from '../i18n/lang.ts';
 import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
@@ -86,7 +86,7 @@ export const Shell = () => {
               variant="subtle"
               size="compact-sm"
               lang={otherLocale}
-              onClick={() => setLang(otherLocale)}
+              onClick={() => void chooseLang(otherLocale)}
             >
               {t('shell.otherLanguage')}
             </Button>

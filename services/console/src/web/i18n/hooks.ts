@@ -1,12 +1,13 @@
 /** Hooks that return texts in the current language. The catalogues are in `@perennial/messages`. */
-import { consoleMessages } from '@perennial/messages/console';
-import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
+
+import { clockNames } from '@perennial/domain/sla/rules';
+import type { ConsoleTranslate } from '@perennial/messages/console';
 import type { Catalogue, Locale, Translate as TranslateOf } from '@perennial/messages/translate';
 import { useMemo, useSyncExternalStore } from 'react';
-import { getLang, type Lang, localeOf, onLangChange } from './lang.ts';
+import { getLanguage, type Lang, localeOf, onLangChange } from './lang.ts';
 import { pseudo } from './pseudo.ts';
 
-const useLang = (): Lang => useSyncExternalStore(onLangChange, getLang);
+const useLang = (): Lang => useSyncExternalStore(onLangChange, getLanguage).lang;
 
 export const useLocale = (): Locale => localeOf(useLang());
 
@@ -21,9 +22,11 @@ export const useMessages = <English extends Catalogue>(
   }, [messages, lang]);
 };
 
-export type Translate = ReturnType<typeof consoleMessages>;
+export type Translate = ConsoleTranslate;
 
-export const useT = (): Translate => useMessages(consoleMessages);
+const loadedMessages = (): Translate => getLanguage().t;
+
+export const useT = (): Translate => useMessages(loadedMessages);
 
 /** Picks the current language of a value that the API returns in both. */
 export const useLocalized = (): ((text: { zh: string; en: string }) => string) => {
@@ -31,10 +34,11 @@ export const useLocalized = (): ((text: { zh: string; en: string }) => string) =
   return ({ zh, en }) => (lang === 'zh-CN' ? zh : lang === 'en' ? en : pseudo(en));
 };
 
-/** For open sets of ids: one without a label is returned unchanged. */
-export const useLabelOrId = (group: LabelGroup): ((id: string) => string) => {
-  const localized = useLocalized();
-  return (id) => localized({ zh: labelOrId('zh-CN', group, id), en: labelOrId('en', group, id) });
+/** A clock that a contract defines itself keeps its own name. */
+export const useClockName = (): ((name: string) => string) => {
+  const t = useT();
+  return (name) => {
+    const known = clockNames.find((one) => one === name);
+    return known ? t(`clock.${known}`) : name;
+  };
 };
-
-export const useClockName = (): ((name: string) => string) => useLabelOrId('clock');

@@ -1,4 +1,5 @@
 /** The language of the console. The choice is stored in a cookie that the sign-in pages also read. */
+import { type ConsoleTranslate, loadConsoleMessages } from '@perennial/messages/console';
 import { type Locale, locales } from '@perennial/messages/translate';
 
 /** `pseudo` is accented, longer English that reveals untranslated text and layouts that break. */
@@ -10,7 +11,7 @@ export const localeOf = (lang: Lang): Locale => (lang === 'zh-CN' ? lang : 'en')
 
 const cookie = 'perennial_lang';
 
-const initialLang = (): Lang => {
+export const preferredLang = (): Lang => {
   const requested = new URLSearchParams(location.search).get('lang');
   const stored = document.cookie
     .split('; ')
@@ -19,20 +20,27 @@ const initialLang = (): Lang => {
   return [requested, stored].find(isLang) ?? (navigator.language.startsWith('zh') ? 'zh-CN' : 'en');
 };
 
+type Language = { lang: Lang; t: ConsoleTranslate };
+
 // Not React state, because requests read it too.
-let current: Lang | undefined;
+let current: Language | undefined;
 const listeners = new Set<() => void>();
 
-export const getLang = (): Lang => {
-  current ??= initialLang();
+export const getLanguage = (): Language => {
+  if (!current) throw new Error('Call loadLang before rendering the console.');
   return current;
 };
 
-export const setLang = (lang: Lang): void => {
+export const loadLang = async (lang: Lang): Promise<void> => {
+  current = { lang, t: await loadConsoleMessages(localeOf(lang)) };
+  document.documentElement.lang = localeOf(lang);
+  for (const listener of listeners) listener();
+};
+
+export const chooseLang = (lang: Lang): Promise<void> => {
   // biome-ignore lint/suspicious/noDocumentCookie: some supported browsers lack the Cookie Store API
   document.cookie = `${cookie}=${lang}; Path=/; Max-Age=31536000; SameSite=Lax`;
-  current = lang;
-  for (const listener of listeners) listener();
+  return loadLang(lang);
 };
 
 export const onLangChange = (listener: () => void): (() => void) => {
@@ -41,4 +49,6 @@ export const onLangChange = (listener: () => void): (() => void) => {
 };
 
 /** Makes the services answer in the console's language rather than the browser's. */
-export const languageHeader = (): Record<string, string> => ({ 'Accept-Language': localeOf(getLang()) });
+export const languageHeader = (): Record<string, string> => ({
+  'Accept-Language': localeOf(getLanguage().lang),
+});

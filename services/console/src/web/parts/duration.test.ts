@@ -1,4 +1,4 @@
-import { consoleMessages } from '@perennial/messages/console';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { formatDuration } from './duration.ts';
 
@@ -12,7 +12,7 @@ test.each([
   [86_400_000, '1 d', '1 天'],
   [90_000_000, '1 d 1 h', '1 天 1 小时'],
   [-61_000, '1 min', '1 分钟'],
-])('%i ms are %s, never rounded up', (ms, en, zh) => {
-  expect(formatDuration(ms, consoleMessages('en'))).toBe(en);
-  expect(formatDuration(ms, consoleMessages('zh-CN'))).toBe(zh);
+])('%i ms are %s, never rounded up', async (ms, en, zh) => {
+  expect(formatDuration(ms, await loadConsoleMessages('en'))).toBe(en);
+  expect(formatDuration(ms, await loadConsoleMessages('zh-CN'))).toBe(zh);
 });

@@ -3,10 +3,13 @@
 import { Button, Menu } from '@mantine/core';
 import { useLocalStorage } from '@mantine/hooks';
 import { Link, useRouterState } from '@tanstack/react-router';
-import { useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useT } from '../i18n/hooks.ts';
-import { Dialog } from './dialog.tsx';
-import { FieldsForm } from './form/form.tsx';
+
+// Forms are large, and the board does not need them for its first load.
+const NameViewDialog = lazy(async () => ({
+  default: (await import('./name-view-dialog.tsx')).NameViewDialog,
+}));
 
 type View = { name: string; href: string };
 
@@ -40,18 +43,14 @@ export const SavedViews = () => {
           )}
         </Menu.Dropdown>
       </Menu>
-      <Dialog opened={naming} onClose={() => setNaming(false)} title={t('views.saveCurrent')}>
-        <FieldsForm
-          form={{
-            fields: [{ kind: 'line', name: 'name', label: t('common.name') }],
-            bodyOf: ({ name = '' }): View => ({ name: name.trim(), href }),
-          }}
-          button={t('views.save')}
-          send={async (view) => setViews([...views.filter(({ name }) => name !== view.name), view])}
-          onDone={() => setNaming(false)}
-          onBack={() => setNaming(false)}
-        />
-      </Dialog>
+      {naming ? (
+        <Suspense>
+          <NameViewDialog
+            onSave={(name) => setViews([...views.filter((view) => view.name !== name), { name, href }])}
+            onClose={() => setNaming(false)}
+          />
+        </Suspense>
+      ) : null}
     </>
   );
 };

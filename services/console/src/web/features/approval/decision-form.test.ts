@@ -1,12 +1,12 @@
 /** What is asked for is what intake takes: held against its own schema. */
 import { challengeBody } from '@perennial/domain/approval/schema';
-import { consoleMessages } from '@perennial/messages/console';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { isOptional } from '../../parts/form/fields.ts';
 import type { Way } from './capacities.ts';
 import { askForm } from './decision-form.ts';
 
-const t = consoleMessages('en');
+const t = await loadConsoleMessages('en');
 const passkeys = [{ id: 'pk-0123456789abcdef', name: 'Laptop' }];
 const ways: Way[] = [
   { purpose: 'approve' },

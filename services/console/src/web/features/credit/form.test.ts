@@ -1,10 +1,10 @@
 import { creditCommands } from '@perennial/domain/credit/rules';
 import { creditBodies } from '@perennial/intake/features/credit/body';
-import { consoleMessages } from '@perennial/messages/console';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { creditForm } from './form.ts';
 
-const t = consoleMessages('en');
+const t = await loadConsoleMessages('en');
 
 test.each(creditCommands.flatMap((name) => ['', 'INV-7'].map((invoice) => [name, invoice] as const)))(
   'the form of %s with invoice "%s" makes a body that intake takes',

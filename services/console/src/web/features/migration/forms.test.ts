@@ -1,6 +1,6 @@
 /** What the forms send is what intake takes: held against its own schemas. */
 import { migrationBodies } from '@perennial/domain/migration/run/commands/schema';
-import { consoleMessages } from '@perennial/messages/console';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { formsOf } from './forms.ts';
 
@@ -8,7 +8,7 @@ const checklist = [
   { id: 'backup', title: 'A backup of tonight' },
   { id: 'users', title: 'Users know' },
 ];
-const forms = formsOf(consoleMessages('en'), { text: 'name: plan', checklist });
+const forms = formsOf(await loadConsoleMessages('en'), { text: 'name: plan', checklist });
 const typed = {
   reason: 'month end ',
   note: '',

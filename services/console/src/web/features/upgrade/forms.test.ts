@@ -1,11 +1,11 @@
 /** What the forms send is what intake takes: held against its own schemas. */
 import { upgradeBodies } from '@perennial/domain/upgrade/run/commands/schema';
 import { siteBodies } from '@perennial/domain/upgrade/site/commands/schema';
-import { consoleMessages } from '@perennial/messages/console';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { runForms, siteForms } from './forms.ts';
 
-const t = consoleMessages('en');
+const t = await loadConsoleMessages('en');
 const typed = { reason: 'the customer asks for it', note: '', when: 'now', until: '2026-12-20T04:00' };
 
 test.each(['start', 'pause', 'resume', 'abort', 'retry', 'rollback'] as const)('%s of an upgrade', (name) => {

@@ -2,12 +2,12 @@
 
 import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
-import { consoleMessages } from '@perennial/messages/console';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { type Field, instantOf, type Values } from '../../../parts/form/fields.ts';
 import { formsFor } from './forms.ts';
 
-const t = consoleMessages('en');
+const t = await loadConsoleMessages('en');
 
 const typed = (field: Field): string => {
   if (field.kind === 'choice') return field.initially ?? field.choices[0]?.value ?? '';

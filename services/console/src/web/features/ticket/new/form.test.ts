@@ -1,10 +1,10 @@
 import { openTicket } from '@perennial/domain/ticket/schema';
-import { consoleMessages } from '@perennial/messages/console';
+import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import type { Values } from '../../../parts/form/fields.ts';
 import { newTicketForm } from './form.ts';
 
-const t = consoleMessages('en');
+const t = await loadConsoleMessages('en');
 const typed: Values = {
   title: 'Picking list empty ',
   description: 'No orders since 08:40',

@@ -1,0 +1,21 @@
+import { labels } from '../labels/index.ts';
+import { admin } from './admin.ts';
+import { approval } from './approval.ts';
+import { common } from './common.ts';
+import { contract } from './contract.ts';
+import { migration } from './migration.ts';
+import { report } from './report.ts';
+import { ticket } from './ticket.ts';
+import { upgrade } from './upgrade.ts';
+
+export const catalogue = {
+  ...labels,
+  ...admin,
+  ...approval,
+  ...common,
+  ...contract,
+  ...migration,
+  ...report,
+  ...ticket,
+  ...upgrade,
+};
