@@ -72,7 +72,7 @@ export const alertTicketText = (
   };
 };
 
-/** Tells administrators of alerts that no ticket could be opened for. */
+/** Notifies administrators of alerts for which no ticket could be opened. */
 export const alertsRefusedText = (alerts: readonly Alert[], cause: string, locale: Locale): NoticeText => {
   const t = mailMessages(locale);
   return {

@@ -13,7 +13,7 @@ export type DigestFacts = {
   day: string;
   timeZone: string;
   now: number;
-  /** By time to breach, the most pressing first; `more` are not listed. */
+  /** Sorted by time to breach. `more` counts the tickets that are not listed. */
   tickets: readonly { no: string; title: string; level: string; dueAt: number | null }[];
   more: number;
   credits: readonly { id: string; customer: string }[];

@@ -1,4 +1,4 @@
-/** Serves the console's files and passes everything else on: one origin, one cookie, nothing of its own to keep. */
+/** Serves the console's static files and proxies API requests, so that the browser has one origin and one cookie. */
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,10 +9,10 @@ import { Hono } from 'hono';
 import type { Links } from './env.ts';
 import { passOn } from './proxy.ts';
 
-/** `folder`: what `build.ts` made. `proxySecret`: shown to the services, so that they believe forwarded addresses. */
+/** `folder` is the output of `build.ts`. `proxySecret` makes the services trust the forwarded client address. */
 export type ConsoleDeps = { links: Links; upstream?: Partial<Links>; folder: string; proxySecret?: string };
 
-/** Styles that Mantine writes into the page carry the nonce; scripts are files, and everything else is ours alone. */
+/** Mantine's inline styles need the nonce. Everything else must come from this origin. */
 const policyWith = (nonce: string): string =>
   [
     "default-src 'none'",
@@ -39,20 +39,20 @@ export const createConsole = async ({ links, upstream, folder, proxySecret }: Co
   declareRoute(app, 'get', '/links.json', { public: 'addresses; what they lead to asks for itself' });
   declareRoute(app, 'get', '/*', { public: 'the empty page; what fills it asks for itself' });
   app.get('/healthz', (c) => c.json({ status: 'ok' })).get('/readyz', (c) => c.json({ status: 'ready' }));
-  // Their answers bring headers of their own.
+  // Before the middleware below: proxied responses have their own headers.
   for (const [name, patterns] of proxied)
     for (const pattern of patterns)
       app.all(pattern, passOn(name, upstream?.[name] ?? links[name], proxySecret));
   app.use('/static/*', async (c, next) => {
     await next();
-    // The name changes with the content.
+    // File names contain a content hash.
     if (c.res.ok) c.res.headers.set('Cache-Control', 'public, max-age=31536000, immutable');
   });
   app.use(securityHeaders());
   app.use('/static/*', serveStatic({ root: folder, precompressed: true }));
   app.use('/static/*', async (c) => c.notFound());
   app.get('/links.json', (c) => c.json(links));
-  // Every address of the console is the one page: its router knows the rest.
+  // A single-page app: the browser's router handles every other path.
   app.get('/*', (c) => {
     const nonce = randomBytes(16).toString('base64');
     c.header('Content-Security-Policy', policyWith(nonce));

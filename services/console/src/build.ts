@@ -1,4 +1,4 @@
-/** The browser's part of the console, built by Vite where its sources are newer than what was built last. */
+/** Builds the browser code with Vite when its sources have changed. */
 import { chmod, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -17,7 +17,7 @@ const sources = [
   'services/console/src/build.ts',
 ];
 
-/** Once, for everybody who comes: the host sends what lies beside the file. */
+/** Compresses at build time, so that the host can serve the `.gz` files as they are. */
 const compress = async (folder: string): Promise<void> => {
   for (const name of await readdir(folder))
     if (/\.(js|css|svg)$/.test(name)) {
@@ -26,9 +26,9 @@ const compress = async (folder: string): Promise<void> => {
     }
 };
 
-/** Several may build at once, as the stacks of tests do: each builds aside, and a whole folder takes the place of the old one. */
+/** Builds may run concurrently, as in tests, so each builds in a temporary folder and then swaps it in. */
 const build = async (hash: string): Promise<void> => {
-  // Vite goes by it: started by a test, it would build in React's checks, which double what a browser loads.
+  // Under NODE_ENV=test, Vite would include React's development checks, which double the bundle.
   environment.NODE_ENV = 'production';
   const [{ build: bundle }, { default: react }] = await Promise.all([
     import('vite'),
@@ -52,14 +52,14 @@ const build = async (hash: string): Promise<void> => {
         chunkSizeWarningLimit: 700,
       },
     });
-    // Whoever serves it need not be who built it.
+    // The server may run as a different user.
     await compress(join(aside, 'static'));
     await chmod(aside, 0o755);
     await writeFile(join(aside, stamp), hash);
     const old = `${aside}-old`;
     await rename(built, old).catch(() => undefined);
     await rename(aside, built).catch(async (error: unknown) => {
-      // Another has just put the same there.
+      // A concurrent build may have installed the same output.
       if ((await builtFrom()) !== hash) throw error;
     });
     await rm(old, { recursive: true, force: true });

@@ -14,7 +14,7 @@ server.once('error', (error) => {
   process.stderr.write(`console failed to listen on ${host}:${port}: ${error.message}\n`);
   process.exit(1);
 });
-// Live boards stay open for as long as somebody looks at them.
+// Live boards keep their connections open indefinitely.
 process.on('SIGTERM', () => {
   server.close(() => process.exit(0));
   if ('closeAllConnections' in server) server.closeAllConnections();

@@ -1,7 +1,4 @@
-/**
- * The browser talks to one origin, the console's: what belongs to another service is passed on under the path it has
- * there, with the session's cookie and the page's origin. Streams stay streams.
- */
+/** Proxies a request to another service with its path, cookie and origin unchanged. Responses are streamed. */
 
 import { DomainError } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';

@@ -24,7 +24,7 @@ const bandText = ({ by }: FeeStep, { t, value }: FeeFormatter): string => {
   return `${from}${value(unit, by.value)}${by.below === undefined ? '' : ` < ${bound(by.below)}`}`;
 };
 
-/** Term, the measure it rests on, the figure in its band, and what that does to the fee. */
+/** One row per term: its name, its metric, the value within its band, and the adjustment. */
 export const feeSteps = ({ steps }: FeeAdjustment, fmt: FeeFormatter): string[][] =>
   steps.map((step) => {
     const { id, name = id, nameZh = name, by, milliPct } = step;
@@ -36,7 +36,7 @@ export const feeSteps = ({ steps }: FeeAdjustment, fmt: FeeFormatter): string[][
     ];
   });
 
-/** From the sum of the terms to the new fee: step, how it is reckoned, result. */
+/** One row per step from the sum of the terms to the new fee: name, calculation, result. */
 export const feeLines = (of: FeeAdjustment, { t, value }: FeeFormatter): string[][] => {
   const { annual, steps, sum, limits, milliPct, change, next } = of;
   const money = (amount: number): string => value('money', amount, annual.currency);

@@ -1,6 +1,6 @@
 import '@mantine/core/styles.css';
 import './app/console.css';
-// Only the pieces a page needs are fetched, and only where the machine has no Chinese font of its own.
+// Font subsets are fetched on demand, and only if the system has no Chinese font.
 import '@fontsource-variable/noto-sans-sc/wght.css';
 import { MantineProvider } from '@mantine/core';
 import { QueryClientProvider } from '@tanstack/react-query';
@@ -16,13 +16,13 @@ import { loadLang, onLangChange, preferredLang } from './i18n/lang.ts';
 const root = document.getElementById('root');
 if (root === null) throw new Error('the page has no place for the console');
 
-/** Styles that Mantine writes into the page are allowed by it. */
+/** The CSP nonce for Mantine's inline styles. */
 const nonce = document.querySelector<HTMLMetaElement>('meta[name=csp-nonce]')?.content ?? '';
-// A dialog that holds the page behind it still writes a style of its own.
+// The scroll lock of dialogs also writes an inline style.
 setNonce(nonce);
 
-// Chromium keeps the boxes it has drawn for words whose font had not come yet, until their font is described anew: by a
-// feature no font of ours has.
+// Chromium keeps the placeholder glyphs that it drew before a font loaded. Toggling an unused font feature forces a
+// repaint.
 let drawn = 0;
 const drawAgain = (): void => {
   drawn += 1;
@@ -30,7 +30,7 @@ const drawAgain = (): void => {
 };
 document.fonts.addEventListener('loadingdone', () => {
   drawAgain();
-  // Some words are still drawn by the old font at that moment.
+  // Some text still uses the fallback font at this point.
   setTimeout(drawAgain, 500);
 });
 

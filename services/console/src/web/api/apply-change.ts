@@ -1,8 +1,8 @@
 import type { DataTag, QueryClient, QueryKey } from '@tanstack/react-query';
 
 /**
- * Puts a change that was told into what has been read, without reading again. An answer that is on its way may be of the
- * moment before and gets the change, too: `change` has to leave alone what has it already.
+ * Applies a pushed change to cached data. A fetch in flight may predate the change and gets it too, so `change` must
+ * be idempotent.
  */
 export const applyChange = async <T, E>(
   client: QueryClient,
@@ -15,7 +15,7 @@ export const applyChange = async <T, E>(
   };
   apply();
   if (query?.state.fetchStatus !== 'fetching') return;
-  // A reading that fails brings nothing to change, and its page says why.
+  // A failed fetch has no data to change, and the page shows its error.
   const [{ status }] = await Promise.allSettled([query.promise]);
   if (status === 'fulfilled') apply();
 };

@@ -20,7 +20,7 @@ export const useDirectory = (): Directory => {
   return data ?? none;
 };
 
-/** What there is of one kind, by the names the reader knows; of people those of the vendor, who do its work. */
+/** The entries of one kind with localized names. People are limited to the vendor's staff. */
 export const useEntries = (kind: Kind): { id: string; name: string }[] => {
   const entries: readonly Entry[] = useDirectory()[kind];
   const locale = useLocale();
@@ -33,7 +33,7 @@ export const useEntries = (kind: Kind): { id: string; name: string }[] => {
   );
 };
 
-/** An id without an entry keeps itself: people see that something is there. */
+/** An unknown id is returned unchanged. */
 export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | undefined) => {
   const directory = useDirectory();
   const locale = useLocale();

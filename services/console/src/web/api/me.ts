@@ -17,7 +17,7 @@ export const meQuery = queryOptions({
     } catch (error) {
       if (error instanceof ApiError && error.status === 401) {
         toSignIn();
-        // The page is about to go: nothing is shown in between.
+        // Never resolves, so that nothing renders before the redirect.
         return new Promise<Me>(() => undefined);
       }
       throw error;

@@ -1,4 +1,4 @@
-/** Typed queries of reporting; what changes while somebody looks comes as server-sent events. */
+/** The tRPC client of the reporting service, and the query cache. */
 
 import { ApiError } from '@perennial/client/client';
 import type { AppRouter } from '@perennial/reporting/router/app-router';
@@ -17,7 +17,7 @@ import { toSignIn } from './sign-in.ts';
 
 export type Answers = inferRouterOutputs<AppRouter>;
 
-/** Of a refusal, whichever service gave it. */
+/** The HTTP status of an error from either client. */
 export const statusOf = (error: unknown): number | undefined => {
   if (error instanceof ApiError) return error.status;
   if (!(error instanceof TRPCClientError)) return undefined;
@@ -25,10 +25,10 @@ export const statusOf = (error: unknown): number | undefined => {
   return typeof status === 'number' ? status : undefined;
 };
 
-/** What a moment of patience may mend; a refusal stays one. */
+/** Only network and gateway errors are retried. */
 const mayPass = (error: unknown): boolean => [0, 502, 503, 504, undefined].includes(statusOf(error));
 
-// Whether a browser believes itself online says nothing about a service in its own house: ask, rather than wait in silence.
+// `navigator.onLine` says nothing about a service on the local network, so requests are never paused.
 const networkMode = 'always';
 
 export const queryClient = new QueryClient({

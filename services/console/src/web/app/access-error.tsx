@@ -1,4 +1,4 @@
-/** In place of everything, where it cannot be said who looks: why, and the way out to another account. */
+/** Shown if the current user cannot be loaded, with a button to sign out. */
 
 import { Button, Container, Stack, Text } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';

@@ -1,4 +1,4 @@
-/** The first page: the vendor's people see the board, a customer's what concerns them. */
+/** The home page: the board for the vendor's staff, the portal for customers. */
 import { Navigate } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
 import { useMe } from '../api/me.ts';
@@ -11,7 +11,7 @@ const Portal = lazy(async () => ({ default: (await import('../features/portal/pa
 export const HomePage = () => {
   const me = useMe();
   const { customer } = me;
-  // Whoever has nothing to do with tickets begins with what there is for them.
+  // Users who cannot read tickets start on their first menu entry.
   const [first] = menuFor(me);
   if (!me.can('ticket.read') && first) return <Navigate to={first.to} replace />;
   return <Suspense fallback={<Loading />}>{customer === undefined ? <Board /> : <Portal />}</Suspense>;

@@ -1,4 +1,4 @@
-/** Single keys that work everywhere but in a field. They can be switched off, for whoever speaks to the machine. */
+/** Single-key shortcuts, active outside form fields. Users of voice input can turn them off. */
 import { useHotkeys, useLocalStorage } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { useRef } from 'react';

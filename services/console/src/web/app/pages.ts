@@ -1,4 +1,4 @@
-/** The pages somebody can go to from anywhere, in the order of the menu, and who finds them there. */
+/** The menu entries, in order, with the permission that each needs. */
 import type { Action } from '@perennial/domain/access/matrix';
 import type { Me } from '../api/me.ts';
 
@@ -32,7 +32,6 @@ const menu: readonly MenuPage[] = [
   { name: 'admin', to: '/admin', needs: 'person.read', key: 'a', for: 'vendor' },
 ];
 
-/** What this reader finds in the menu. */
 export const menuFor = ({ customer, may }: Pick<Me, 'customer' | 'may'>): MenuPage[] => {
   const side = customer === undefined ? 'vendor' : 'customer';
   return menu.filter((page) => may.includes(page.needs) && (page.for ?? side) === side);

@@ -1,4 +1,4 @@
-/** Goes anywhere by typing: pages, commands, a ticket or run by its number, open tickets by their words. */
+/** The command palette: finds pages, records by number, and open tickets by title. */
 import { useT } from '../i18n/hooks.ts';
 import '@mantine/spotlight/styles.css';
 import {
@@ -14,7 +14,7 @@ import { useMe } from '../api/me.ts';
 import { queries } from '../api/reporting.ts';
 import { menuFor } from './pages.ts';
 
-/** What a whole number leads to. */
+/** The page for each format of record number. */
 const numbered = [
   [/^T-\d+$/i, '/tickets/'],
   [/^M-\d+$/i, '/migrations/'],
@@ -23,7 +23,7 @@ const numbered = [
 
 const shownTickets = 8;
 
-/** `asked`: how often it was; it opens each time. */
+/** `asked` counts the requests to open the palette; each increment opens it. */
 export const Palette = ({ asked }: { asked: number }) => {
   const t = useT();
   const me = useMe();
@@ -51,7 +51,7 @@ export const Palette = ({ asked }: { asked: number }) => {
     .filter(({ no, title }) => typed !== '' && `${no} ${title}`.toLowerCase().includes(typed))
     .slice(0, shownTickets)
     .map(({ no, title }) => action(no, `${no} · ${title}`, `/tickets/${no}`));
-  // Approvals are written with capitals in front alone.
+  // Only the first letter of a number is upper case.
   const no = query.trim().replace(/^[a-z]/, (letter) => letter.toUpperCase());
   const groups: SpotlightActionGroupData[] = [
     {

@@ -1,4 +1,4 @@
-/** Every address of the console. A page's code is fetched when somebody goes there; its state stands in the address. */
+/** The console's routes. Pages are loaded lazily and keep their state in the URL. */
 import { ApiError } from '@perennial/client/client';
 import {
   createRootRouteWithContext,
@@ -22,7 +22,7 @@ import { HomePage } from './home.tsx';
 import { Shell } from './shell.tsx';
 
 const root = createRootRouteWithContext<{ queryClient: typeof queryClient }>()({
-  // Nothing is shown before it is known to whom.
+  // Every page needs the current user.
   loader: ({ context }) => context.queryClient.ensureQueryData(meQuery),
   component: Shell,
   errorComponent: TurnedAway,
@@ -138,7 +138,7 @@ export const router = createRouter({
     admin,
   ]),
   context: { queryClient },
-  // A page is told what it knows how to read, and nothing else that stands in the address.
+  // Drops search parameters that a route does not declare.
   search: { strict: true },
   defaultPreload: 'intent',
   defaultPendingComponent: Loading,

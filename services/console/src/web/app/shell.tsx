@@ -1,4 +1,4 @@
-/** What surrounds every page: menu, language, light or dark, and who is signed in. */
+/** The frame of every page: menu, language, colour scheme and account. */
 
 import {
   ActionIcon,

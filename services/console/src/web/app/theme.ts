@@ -28,7 +28,7 @@ export const theme = createTheme({
   primaryShade: 7,
   variantColorResolver: (input) => {
     const colors = defaultVariantColorsResolver(input);
-    // Words on a tint of their own colour: Mantine's shades are too near to it.
+    // Mantine's text colour for the light variant has too little contrast.
     return input.variant === 'light' && input.color !== undefined
       ? { ...colors, color: readable(input.color) }
       : colors;
@@ -40,7 +40,7 @@ export const theme = createTheme({
   respectReducedMotion: true,
 });
 
-/** Quiet text and refusals have to be read, too: Mantine's own have a contrast of 3 to 4. */
+/** Mantine's dimmed and error colours have a contrast of only 3 to 4. */
 export const cssVariables: CSSVariablesResolver = () => ({
   variables: {},
   light: {

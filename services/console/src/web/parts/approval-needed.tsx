@@ -1,11 +1,11 @@
-/** What has to be signed before the same request takes effect; by asking for it, it was put before its signers. */
+/** Links to the approvals that a rejected request has opened. The request succeeds once they are signed. */
 
 import { Anchor, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { problemOf } from '../api/client.ts';
 import { useT } from '../i18n/hooks.ts';
 
-/** Numbers of the approvals; none where something else went wrong. */
+/** Returns the approval numbers, or none for any other error. */
 export const approvalsNeeded = (error: Error | null): readonly string[] => {
   const problem = problemOf(error);
   return problem?.code === 'approval.needed' ? (problem.missing ?? []) : [];

@@ -1,4 +1,4 @@
-/** Rows of one kind with the three states around them. */
+/** A table of query results, with loading, empty and error states. */
 import { Table } from '@mantine/core';
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';

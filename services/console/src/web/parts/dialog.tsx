@@ -1,4 +1,4 @@
-/** What opens above a page; its way out has a name for whoever does not see the cross. */
+/** A modal whose close button has an accessible name. */
 
 import { Modal, type ModalProps } from '@mantine/core';
 import { useT } from '../i18n/hooks.ts';

@@ -1,4 +1,4 @@
-/** Names and values, one pair a row; what has no value is left out. */
+/** A table of names and values. Rows without a value are left out. */
 import { Table } from '@mantine/core';
 import type { ReactNode } from 'react';
 

@@ -1,4 +1,4 @@
-/** Links within the console that know which pages there are and what stands in their addresses. */
+/** Mantine links with the router's type-checked `to` and `search`. */
 import { Anchor, type AnchorProps, Button, type ButtonProps } from '@mantine/core';
 import { createLink } from '@tanstack/react-router';
 import type { ComponentPropsWithRef } from 'react';

@@ -1,4 +1,4 @@
-/** Money comes in minor units of its currency, however many of them make one. */
+/** Formats an amount in minor units of its currency. */
 import { useLocale } from '../i18n/hooks.ts';
 
 export const useMoney = (): ((amount: number, currency: string) => string) => {

@@ -1,4 +1,4 @@
-/** Whole numbers as the reader's language groups their digits. */
+/** Formats numbers with digit grouping. */
 import { useLocale } from '../i18n/hooks.ts';
 
 const formats = { 'zh-CN': new Intl.NumberFormat('zh-CN'), 'en': new Intl.NumberFormat('en-GB') };

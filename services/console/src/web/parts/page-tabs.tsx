@@ -1,4 +1,4 @@
-/** Parts of a page behind tabs: a reader sees those they may use, and the address says which is open. */
+/** Tabs, limited to those that the user has permission for. */
 
 import { Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
@@ -12,7 +12,6 @@ export type Part = { needs: Action; content: ComponentType };
 type Props<T extends string> = {
   parts: Readonly<Record<T, Part>>;
   nameOf: (tab: T) => string;
-  /** In their order. */
   all: readonly T[];
   tab: T | undefined;
   onChange: (tab: T) => void;

@@ -1,8 +1,8 @@
-/** The page's name, what it says of itself, and on the right what can be done there. */
+/** The page heading, with badges and actions. Also sets the document title. */
 import { Group, Title } from '@mantine/core';
 import { type ReactNode, useEffect } from 'react';
 
-/** `own`: the record's own words, which no language changes. */
+/** `own` marks a title that is user data and must not be translated. */
 type Props = { title: string; own?: true; children?: ReactNode; actions?: ReactNode };
 
 export const PageTitle = ({ title, own, children, actions }: Props) => {

@@ -1,4 +1,4 @@
-/** The way of long-running work: which phases are behind it, where it stands, and how long each has taken. */
+/** The phases of a migration or upgrade, with elapsed and planned time. */
 
 import { Box, Text } from '@mantine/core';
 import type { PhaseProgressOf } from '@perennial/domain/flow/phase-progress';
@@ -11,7 +11,6 @@ import classes from './phase-line.module.css';
 type PhaseShown<P extends string> = Omit<PhaseProgressOf<P>, 'dueAt'> & { dueAt?: string };
 
 type Props<P extends string> = {
-  /** In their order. */
   phases: readonly P[];
   nameOf: (phase: P) => string;
   progress: { phase: P; phases: readonly PhaseShown<P>[]; outcome?: string };
@@ -28,7 +27,7 @@ export const PhaseLine = <P extends string>({ phases, nameOf, progress }: Props<
       style={{ '--phases': phases.length }}
     >
       {phases.map((phase) => {
-        // A phase may be entered again: its last time counts.
+        // A phase can be entered more than once. The last time counts.
         const run = progress.phases.findLast((one) => one.phase === phase);
         const current = progress.phase === phase && progress.outcome === undefined && run !== undefined;
         const late = run?.lateness === 'late' || run?.lateness === 'escalated';

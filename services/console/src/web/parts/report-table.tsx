@@ -1,4 +1,4 @@
-/** A titled table of the report, or the sentence that stands for an empty one. */
+/** A report's sections and tables. */
 import { Stack, Table, Text, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
 

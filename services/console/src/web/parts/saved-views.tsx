@@ -1,4 +1,4 @@
-/** Addresses under names of the reader's own. They are kept in this browser; a link takes a view to somebody else. */
+/** Named URLs of lists, kept in this browser's local storage. */
 
 import { Button, Menu } from '@mantine/core';
 import { useLocalStorage } from '@mantine/hooks';

@@ -1,14 +1,14 @@
-/** Reads what stands in an address. What cannot be read is left out: an old link shows more than it should, never an error. */
+/** Parses URL search parameters. Invalid values are ignored, so that an old link still opens. */
 
 const longest = 400;
 
 const textOf = (value: unknown): string | undefined => {
-  // The router reads a text of digits as a number.
+  // The router parses a string of digits as a number.
   const text = typeof value === 'number' ? `${value}` : value;
   return typeof text === 'string' && text !== '' && text.length <= longest ? text : undefined;
 };
 
-/** Those that are texts. */
+/** Keeps the values that are non-empty strings. */
 export const textIn = <K extends string>(given: Record<K, unknown>): { [N in K]?: string } => {
   const read: { [N in K]?: string } = {};
   for (const name in given) {

@@ -16,7 +16,7 @@ export const Loading = () => {
   );
 };
 
-/** `children`: what the reader can do so that there is something. */
+/** `children` is a hint on what to do. */
 export const Empty = ({ title, children }: { title: string; children?: ReactNode }) => (
   <Center mih={200}>
     <Stack align="center" gap="xs" maw={480}>

@@ -1,4 +1,4 @@
-/** Leads to what an approval, a credit or an event is about, where it has a page. */
+/** Links to a record if its type has a page. */
 import { Anchor } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 

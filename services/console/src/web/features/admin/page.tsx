@@ -1,4 +1,4 @@
-/** Administration, a tab for each part. */
+/** The administration page. Each tab belongs to its own feature. */
 
 import { Stack } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
@@ -36,7 +36,7 @@ export const AdminPage = () => {
   const { customer } = useMe();
   const { tab } = useSearch();
   const navigate = useNavigate();
-  // People of a customer may read some of it, and find that elsewhere.
+  // Customers' users may read some of this data, but on other pages.
   if (customer !== undefined) return <Failed error={new ApiError(403, undefined)} />;
   return (
     <Stack>

@@ -1,4 +1,4 @@
-/** Which part of the administration is shown, and what it is narrowed to. */
+/** URL search parameters of the administration page. */
 import { textIn } from '../../parts/search.ts';
 
 export const adminTabs = [

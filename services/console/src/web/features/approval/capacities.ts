@@ -1,4 +1,4 @@
-/** In which ways a reader can act on an approval now: for a seat of their own, for somebody else, or in an emergency. Pure. */
+/** The capacities in which a user can sign an approval now: own role, delegate, emergency approver or reviewer. */
 import type { Role } from '@perennial/domain/scope/rules';
 import type { Purpose } from '@perennial/domain/signature/rules';
 import type { Approval } from './queries.ts';
@@ -10,12 +10,12 @@ type Reader = { id: string; roles: readonly Role[] };
 const holdsOne = ({ roles }: Reader, wanted: readonly Role[] = []): boolean =>
   roles.some((role) => wanted.includes(role));
 
-/** `now`: epoch ms. The service judges again; this only keeps what would be refused off the page. */
+/** `now` is in epoch ms. The service checks again; this only hides options that it would reject. */
 export const waysFor = (approval: Approval, me: Reader, now: number): Way[] => {
   const { waitsForMe, missing, delegations, breakGlass, retrospective, signatures, policy, state, author } =
     approval;
   const isMissing = (role: Role): boolean => missing.some((seat) => seat.role === role);
-  // One that has begun waits for its review alone, whatever seats were left empty.
+  // Once execution has begun, only the review is pending, even if signatures are missing.
   const own: Way[] =
     state === 'pending' && waitsForMe && me.roles.some(isMissing) ? [{ purpose: 'approve' }] : [];
   const forOthers = delegations
@@ -47,7 +47,7 @@ export const waysFor = (approval: Approval, me: Reader, now: number): Way[] => {
 export const whyNots = ['closed', 'signedAndClosed', 'author', 'signed', 'role'] as const;
 export type WhyNot = (typeof whyNots)[number];
 
-/** Why nothing is asked of this reader. */
+/** Why the user cannot sign. */
 export const whyNot = ({ closed, author, signatures }: Approval, { id }: Reader): WhyNot => {
   const hasSigned = signatures.some(({ by, void: gone }) => by.id === id && gone === undefined);
   if (closed) return hasSigned ? 'signedAndClosed' : 'closed';

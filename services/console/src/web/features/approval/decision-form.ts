@@ -1,4 +1,4 @@
-/** What a signer chooses before the sheet is made: capacity, decision, reason, and how they prove who they are. Pure. */
+/** The first step of signing: capacity, decision, reason and authentication method. */
 
 import { type Translate } from '../../i18n/hooks.ts';
 import { type Choice, type Form, given, type Values } from '../../parts/form/fields.ts';

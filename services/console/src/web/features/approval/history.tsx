@@ -1,4 +1,4 @@
-/** What was asked for and decided about the same subject before: the signer decides in the light of it. */
+/** Earlier approvals of the same subject. */
 
 import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

@@ -1,4 +1,4 @@
-/** One approval: what it is about and the decision on one side; who signed, and what was decided before, on the other. */
+/** The page of one approval. */
 
 import { Badge, Code, Grid, Stack, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

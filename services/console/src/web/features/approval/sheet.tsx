@@ -1,4 +1,4 @@
-/** The sheet that is signed: the whole manifest as the service made it, its hash, and the proof of who signs it. */
+/** The second step of signing: shows the manifest and its hash, and authenticates the signer. */
 
 import { Alert, Button, Code, Group, Spoiler, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';

@@ -1,4 +1,4 @@
-/** Who has signed, who no longer counts, and whose signature is missing. */
+/** The signatures of an approval: given, void and missing. */
 
 import { Badge, Button, Group, Stack, Text, Timeline } from '@mantine/core';
 import { useState } from 'react';

@@ -1,4 +1,4 @@
-/** Signing in two steps: decide, then see exactly what is signed and prove who signs. */
+/** Signing takes two steps: decide, then review the manifest and authenticate. */
 
 import { Paper, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
@@ -29,7 +29,7 @@ export const Signing = ({ approval }: { approval: Approval }) => {
       </Title>
       {passkeys === undefined ? null : (
         <FieldsForm
-          // What was chosen from stands only as long as the choices do; the sheet stays while others sign.
+          // Resets the form when the capacities change. The dialog below stays open.
           key={JSON.stringify(ways)}
           form={form}
           button={t('decision.continue')}

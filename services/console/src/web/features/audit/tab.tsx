@@ -1,4 +1,4 @@
-/** The audit trail: found by record, person or deed, and recomputed on demand. */
+/** Searches and verifies the audit log. */
 
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
 import type { AuditVerification, Query } from '@perennial/client/client';
@@ -41,7 +41,7 @@ export const Audit = () => {
   const search = useSearch();
   const navigate = useNavigate();
   const { timeZone } = useMe();
-  // The log begins with the system: whoever looks without a question wants to know of today.
+  // Without a filter, show today's events rather than the oldest.
   const isAsked = [search.stream, search.actor, search.action, search.since].some(Boolean);
   const since = search.since ?? (isAsked ? undefined : todayIn(timeZone));
   const { stream, actor, action, cursor } = search;

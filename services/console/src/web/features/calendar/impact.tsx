@@ -1,4 +1,4 @@
-/** Which promises of open tickets move with a calendar, from when to when. */
+/** The due times of open tickets that a calendar change moves. */
 
 import { Stack, Table, Text } from '@mantine/core';
 import type { CalendarResult } from '@perennial/client/client';
@@ -58,7 +58,7 @@ export const ImpactTable = ({
   );
 };
 
-/** Of the last change of this calendar. */
+/** The impact of the calendar's last change. */
 export const LastImpact = ({ id }: { id: string }) => {
   const { data, error, refetch } = useQuery(impactQuery(id));
   if (error) return <Failed error={error} retry={() => void refetch()} />;

@@ -1,4 +1,4 @@
-/** A calendar's new version from a file: first what would move, then, with a reason, the change itself. */
+/** Imports a calendar file: first a preview of the impact, then, with a reason, the import itself. */
 
 import { Alert, Stack, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';

@@ -1,4 +1,4 @@
-/** Business calendars, each with the holidays of a year to take along, what its last change moved, and the next version from a file. */
+/** The list of business calendars. */
 
 import { Anchor, Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

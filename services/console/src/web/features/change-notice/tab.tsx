@@ -1,4 +1,4 @@
-/** What customers were told of changes to come: since when they know, and from when on the change may begin. */
+/** Change notices sent to customers, and their acknowledgements. */
 
 import { Badge } from '@mantine/core';
 import type { ChangeNotice } from '@perennial/client/client';

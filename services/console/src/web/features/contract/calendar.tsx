@@ -1,4 +1,4 @@
-/** The days on which the contract asks for something, the next first. */
+/** A contract's upcoming key dates. */
 
 import { Text, Timeline } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

@@ -1,4 +1,4 @@
-/** The contracts a reader may see: whose, for how long, and what they are worth. */
+/** The list of contracts. */
 
 import { Anchor, Card, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

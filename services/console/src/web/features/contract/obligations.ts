@@ -1,6 +1,6 @@
 /**
- * Days on which a contract asks for something: what of a service has to be delivered before its period ends, when other
- * promises begin, when it ends. Dates are YYYY-MM-DD in the contract's own time zone. Pure.
+ * A contract's key dates: when unused entitlements expire, SLA phases begin and the contract ends. Dates are YYYY-MM-
+ * DD in the contract's time zone.
  */
 
 import type { Contract, Entitlements } from '@perennial/client/client';
@@ -20,7 +20,6 @@ export const lastDayOf = (period: string): string => {
   return new Date(Date.UTC(Number(year), month, 0)).toISOString().slice(0, 10);
 };
 
-/** What is promised by number and not used: of these, somebody has to remind the customer. `today` as a date. */
 export const obligationsOf = (
   { phases = [], to }: Pick<Contract, 'phases' | 'to'>,
   items: Entitlements['items'],

@@ -1,4 +1,4 @@
-/** One contract: what is left of it, what it promises, what broken promises cost, and what comes next. */
+/** The page of one contract. */
 
 import { Grid, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

@@ -1,4 +1,4 @@
-/** What is promised at each level, stage by stage; the stage that holds today is marked. */
+/** The SLA targets of each level, by SLA phase. */
 
 import { Badge, Group, Stack, Table, Text, Title } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
@@ -10,7 +10,7 @@ import type { Contract } from './queries.ts';
 
 type Levels = Contract['levels'];
 
-/** What the vendor agreed inside is no promise to the customer. */
+/** Leaves out the vendor's internal targets (OLAs). */
 const Promises = ({ of }: { of: Partial<Levels> }) => {
   const t = useT();
   const duration = useDuration();

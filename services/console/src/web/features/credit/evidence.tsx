@@ -1,4 +1,4 @@
-/** What a credit rests on, in the order it was reckoned: the broken promise, the clause, the fee, the caps. */
+/** How a credit was calculated: the breach, the clause, the fee and the caps. */
 
 import { List, Text } from '@mantine/core';
 import type { CreditAmount } from '@perennial/client/client';

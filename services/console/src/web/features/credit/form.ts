@@ -2,7 +2,7 @@ import type { CreditCommandName } from '@perennial/domain/credit/rules';
 import { type Translate } from '../../i18n/hooks.ts';
 import { type Form, given } from '../../parts/form/fields.ts';
 
-/** Every step says why; where money moves, also where to. */
+/** Every command needs a reason. Those that settle money also take an invoice number. */
 export const creditForm = (name: CreditCommandName, t: Translate): Form => {
   const settles = name === 'apply' || name === 'reverse';
   return {

@@ -1,4 +1,4 @@
-/** What broken promises cost, with what each sum rests on, and the steps a reader may take about it. */
+/** The service credits of a contract, with their commands. */
 
 import { Anchor, Badge, Button, Card, Group, Stack, Text } from '@mantine/core';
 import type { CreditCommandName } from '@perennial/domain/credit/rules';

@@ -1,4 +1,4 @@
-/** Every notice with what became of it, newest first; one that was given up can be sent again. */
+/** The list of deliveries. Failed ones can be resent. */
 
 import { Badge, Group, Select, Stack, TextInput } from '@mantine/core';
 import type { Delivery, Query } from '@perennial/client/client';
@@ -60,7 +60,7 @@ export const Deliveries = () => {
   };
   const query = useQuery(deliveriesQuery({ ...asked, ...(cursor ? { cursor } : {}) }));
   const webhooks = useQuery({ ...webhooksQuery, enabled: can('register.read') });
-  /** The first page of what is asked now; an empty answer asks for any. */
+  /** Sets or clears a filter and returns to the first page. */
   const narrow = (name: keyof typeof asked, chosen: string | null): void => {
     const { [name]: _, ...rest } = asked;
     void navigate({ search: { tab: 'deliveries', ...rest, ...(chosen ? { [name]: chosen } : {}) } });

@@ -1,4 +1,4 @@
-/** Amounts of services as people count them; hours are held in milliseconds. */
+/** Formats an entitlement amount. Hours are stored in milliseconds. */
 
 import type { Entitlement } from '@perennial/domain/entitlement/rules';
 import { useT } from '../../i18n/hooks.ts';

@@ -1,4 +1,4 @@
-/** The services of the annual fee: what was used, what is set aside for work under way, and what is left. */
+/** A contract's entitlements: used, reserved and remaining. */
 
 import { Badge, Progress, Table, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

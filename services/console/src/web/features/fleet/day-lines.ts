@@ -1,4 +1,4 @@
-/** Windows and freezes cut into days, as a calendar draws them. Instants carry the offset of the site. Pure. */
+/** Splits windows and freezes into days. Instants carry the site's UTC offset. */
 import type { SiteWindows } from './queries.ts';
 
 export type DaySpan = {
@@ -15,7 +15,7 @@ export type DayLine = { day: string; spans: DaySpan[] };
 
 const dayMinutes = 1_440;
 
-/** By the wall clock that the instant is written in. */
+/** The local date and minute, read from the ISO text. */
 const wallOf = (iso: string): { day: string; minute: number } => ({
   day: iso.slice(0, 10),
   minute: Number(iso.slice(11, 13)) * 60 + Number(iso.slice(14, 16)),
@@ -48,7 +48,7 @@ const cut = (kind: DaySpan['kind'], { from, to, name }: Span): [day: string, spa
   return parts;
 };
 
-/** Days on which there is anything, in their order. */
+/** Only days with a window or freeze, in order. */
 export const dayLines = ({ windows, freezes }: Pick<SiteWindows, 'windows' | 'freezes'>): DayLine[] => {
   const parts = [
     ...freezes.flatMap((span) => cut('freeze', span)),

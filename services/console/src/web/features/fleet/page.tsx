@@ -1,4 +1,4 @@
-/** The fleet and its upgrades, a tab for each question: what goes on, what is installed, when it may change, who knows. */
+/** The upgrades page, with tabs for upgrades, versions, windows and change notices. */
 
 import { Stack } from '@mantine/core';
 import { getRouteApi } from '@tanstack/react-router';

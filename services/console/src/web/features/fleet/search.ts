@@ -1,4 +1,4 @@
-/** Which part of the fleet is shown, and what the list of upgrades is narrowed to. */
+/** URL search parameters of the upgrades page. */
 import { type UpgradeState, upgradeStates } from '@perennial/domain/upgrade/run/rules';
 import { textIn } from '../../parts/search.ts';
 

@@ -1,4 +1,4 @@
-/** The map of the fleet: a row for each site, a column for each product, against the version plan. */
+/** Installed versions by site and product, compared with the version plan. */
 
 import { Badge, Group, Stack, Table, Text } from '@mantine/core';
 import { versionStates } from '@perennial/domain/fleet/rules';

@@ -1,4 +1,4 @@
-/** When a site may be worked on in the weeks to come, and the freezes in between: a line for each day. */
+/** A site's maintenance windows and change freezes in the coming weeks. */
 
 import { Box, Group, Select, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
@@ -11,7 +11,7 @@ import { windowsQuery } from './queries.ts';
 import classes from './windows.module.css';
 
 const days = 42;
-/** In per cent of a day: what is narrower has room for its hours alone. */
+/** A span narrower than this percentage of a day shows only its times. */
 const shortest = 16;
 
 const { useSearch, useNavigate } = getRouteApi('/upgrades');

@@ -1,4 +1,4 @@
-/** API keys: made with a role and an end, their secret shown once, revoked at once. */
+/** The list of API keys. */
 
 import { Badge, Group, Stack } from '@mantine/core';
 import type { ApiKey } from '@perennial/client/client';

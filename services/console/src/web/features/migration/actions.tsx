@@ -1,4 +1,4 @@
-/** The commands this run would take now from this reader; what cannot be taken back stands last. */
+/** The commands that the user can give the migration now. Destructive ones come last. */
 
 import { Button, Group } from '@mantine/core';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
@@ -22,7 +22,7 @@ const order = [
   'abort',
 ] as const satisfies RunCommand[];
 
-/** What takes the run on. */
+/** Shown as primary buttons. */
 const onward: readonly RunCommand[] = ['start', 'resume', 'cutover', 'finish-hypercare'];
 const undoing: readonly RunCommand[] = ['rollback', 'abort'];
 

@@ -1,4 +1,4 @@
-/** What stands in the way, and the two ways on: do it again, or accept by signature what was found. */
+/** A migration's blockers. Each can be retried, and some accepted as a risk. */
 
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
@@ -10,7 +10,7 @@ import { type MigrationDetail, useMigrationCommand } from './queries.ts';
 
 type Blocker = MigrationDetail['blockers'][number];
 
-/** Whoever may not sign alone learns what has to be signed. */
+/** If this needs an approval, the response names it. */
 const Accept = ({ run, blocker: { table, finding } }: { run: MigrationDetail; blocker: Blocker }) => {
   const t = useT();
   const give = useMigrationCommand(run.no);

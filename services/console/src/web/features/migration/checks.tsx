@@ -1,7 +1,4 @@
-/**
- * What was compared and found: counts, checksums, rows that differ, invariants. Of rows it names how many and where,
- * never what stands in them.
- */
+/** The verification results of a migration. They never include row values. */
 
 import { Badge, SegmentedControl, Stack, Table, Text } from '@mantine/core';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';

@@ -1,4 +1,4 @@
-/** Go or no-go, and what became of it: signatures, countdown, freeze, flip, the window for the way back. */
+/** The approvals, countdown and results of the cutover. */
 
 import { Alert, Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
@@ -14,7 +14,7 @@ import type { MigrationDetail } from './queries.ts';
 const approvalColor = (state: MigrationDetail['approvals'][number]['state']): string =>
   state === 'approved' || state === 'executing' ? 'teal' : state === 'pending' ? 'orange' : 'gray';
 
-/** The two instants that everybody watches; nothing before and after them. */
+/** Counts down to the freeze, and then to its deadline. */
 const Countdown = ({ cutover }: { cutover: NonNullable<MigrationDetail['cutover']> }) => {
   const t = useT();
   const duration = useDuration();

@@ -1,15 +1,15 @@
-/** The columns that broke a rule, each with what the source sent; what is changed is sent, and nothing else. Pure. */
+/** The form to fix a quarantined row. It submits only the changed columns. */
 
 import type { Field, Form } from '../../parts/form/fields.ts';
 import type { QuarantinedRow } from './queries.ts';
 
 type Cell = QuarantinedRow['decoded'][string];
 
-/** Bytes that could not be read stand as their hex. */
+/** Undecodable bytes are shown in hex. */
 export const textIn = (cell: Cell | undefined): string | null =>
   cell === undefined || cell === null ? null : typeof cell === 'string' ? cell : `0x${cell.hex}`;
 
-/** A column's field must not be taken for the reason's. */
+/** The prefix avoids a clash with the `reason` field. */
 const fieldOf = (column: string): string => `column ${column}`;
 
 export const fixForm = (
@@ -19,7 +19,7 @@ export const fixForm = (
   const broken = [...new Set(reasons.flatMap(({ column }) => (column === undefined ? [] : [column])))].filter(
     (column) => column in decoded,
   );
-  // A rule about the whole row names no column: any of them may be what is wrong.
+  // A row-level rule names no column, so all columns are editable.
   const columns = broken.length > 0 ? broken : Object.keys(decoded);
   return {
     fields: [

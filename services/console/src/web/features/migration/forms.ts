@@ -1,7 +1,4 @@
-/**
- * A form for every command that concerns the whole run. What concerns one table or one finding is offered where that
- * stands. Pure.
- */
+/** The forms of commands on a whole migration. */
 
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
 import { type Translate } from '../../i18n/hooks.ts';
@@ -10,7 +7,7 @@ import { type Form, given } from '../../parts/form/fields.ts';
 
 export type RunCommand = Exclude<MigrationCommandName, 'retry' | 'accept-risk'>;
 
-/** `text`: as its author wrote it. */
+/** `text` is the plan's source. */
 export type PlanFacts = { text: string; checklist: readonly { id: string; title: string }[] };
 
 export const formsOf = (t: Translate, { text, checklist }: PlanFacts): Record<RunCommand, Form> => {

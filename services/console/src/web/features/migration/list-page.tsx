@@ -1,4 +1,4 @@
-/** Every run of a migration, the newest first, with how far its tables are. */
+/** The list of migrations. */
 
 import { Anchor, Badge, Group, Select, Stack, Table, Text } from '@mantine/core';
 import { runStates } from '@perennial/domain/migration/run/rules';

@@ -1,4 +1,4 @@
-/** What of the list of runs stands in its address. */
+/** URL search parameters of the migrations list. */
 import { type RunState, runStates } from '@perennial/domain/migration/run/rules';
 import { textIn } from '../../parts/search.ts';
 

@@ -1,4 +1,4 @@
-/** One run: where it stands and what it waits for at the top; its tables, held rows and checks below; live. */
+/** The page of one migration, updated live. */
 
 import { Anchor, Badge, Grid, Group, Paper, Stack, Tabs, Text } from '@mantine/core';
 import { phases } from '@perennial/domain/migration/plan/rules';

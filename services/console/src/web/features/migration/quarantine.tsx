@@ -1,4 +1,4 @@
-/** Rows that a rule has held back: what they hold, why they stay behind, and their two ends: mended, or left out. */
+/** Quarantined rows, which can be fixed or excluded. */
 
 import { Badge, Button, Card, Group, Select, Stack, Table, Text } from '@mantine/core';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';

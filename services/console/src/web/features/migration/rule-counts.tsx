@@ -1,4 +1,4 @@
-/** How many values the cleansing rules mended, warned of or refused: for whoever is about to sign. */
+/** How many values each cleansing rule fixed, flagged or rejected. */
 
 import { Table, Text } from '@mantine/core';
 import { useT } from '../../i18n/hooks.ts';

@@ -1,4 +1,4 @@
-/** Which part of a run is shown, and which of its rows. */
+/** URL search parameters of a migration's page. */
 import { type HeldRowState, heldRowStates } from '@perennial/domain/migration/row/rules';
 import { textIn } from '../../parts/search.ts';
 

@@ -1,4 +1,4 @@
-/** Copied, verified, sealed: three things that are known one after the other, and none of them says another. */
+/** A table's state. Copied, verified and sealed each get a badge as they are reached. */
 
 import { Badge, Group } from '@mantine/core';
 import type { TableState } from '@perennial/domain/migration/run/rules';

@@ -1,4 +1,4 @@
-/** How far each table is: what was read of it, how fast, how long still, and what is known of the copy. */
+/** The progress of each table. */
 
 import { Progress as Bar, Group, Table, Text, TextInput } from '@mantine/core';
 import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
@@ -13,7 +13,7 @@ import { Stages } from './stages.tsx';
 
 type TableRow = MigrationProgress['tables'][number];
 
-/** What is not known stands as a dash, never as zero. */
+/** An unknown value is shown as a dash, not as zero. */
 export const Share = ({
   of: { done, read, rows },
   name,

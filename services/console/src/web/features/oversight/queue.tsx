@@ -1,4 +1,4 @@
-/** Tickets drawn for review, until somebody who had no part in them has signed for each. */
+/** The QA review of sampled tickets. */
 
 import { Badge, Text } from '@mantine/core';
 import type { ReportInput } from '@perennial/domain/attainment/schema';

@@ -1,4 +1,4 @@
-/** Accounts with the roles of their persons: invited, granted for a time, revoked at once. */
+/** Accounts and their roles. */
 
 import { Badge, Group, Stack, Text } from '@mantine/core';
 import type { Account } from '@perennial/client/client';

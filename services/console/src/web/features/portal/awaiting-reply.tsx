@@ -1,4 +1,4 @@
-/** What the vendor waits for: a solution to be accepted or refused, a question to be answered. */
+/** Tickets that wait for the customer to reply or to accept a solution. */
 
 import { Anchor, Badge, Card, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
@@ -11,7 +11,7 @@ type Tickets = NonNullable<ReturnType<typeof useAnswers>['data']>['items'];
 
 const useAnswers = () => useQuery(queries.tickets.due.queryOptions({ state: ['resolved', 'waiting'] }));
 
-/** A ticket may also wait for a supplier or a window: that is not the customer's to end. */
+/** Leaves out tickets that are on hold for a supplier or a window. */
 const awaited = (tickets: Tickets): Tickets =>
   tickets.filter(
     ({ next, clocks }) => next.includes('accept') || clocks.some(({ pause }) => pause?.on === 'customer'),

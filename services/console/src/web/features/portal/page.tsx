@@ -1,4 +1,4 @@
-/** Where people of a customer begin: what waits for them, and what becomes of what they have reported. */
+/** The home page of customers' users. */
 
 import { Button, Grid, Stack, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

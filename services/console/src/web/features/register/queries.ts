@@ -16,7 +16,7 @@ export type RegisterImport = {
 
 export type { ImportResult };
 
-/** Intake tells a workbook from CSV by its bytes. */
+/** Intake detects a workbook from its content. */
 const typeOf = ({ name }: File): string =>
   /\.json$/i.test(name) ? 'application/json' : /\.ya?ml$/i.test(name) ? 'application/yaml' : 'text/csv';
 

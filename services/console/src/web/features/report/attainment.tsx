@@ -1,4 +1,4 @@
-/** How promises were kept by month, module and group: where the trouble lies. */
+/** SLA attainment by month, module and group. */
 import { Group, Progress, Select, SimpleGrid } from '@mantine/core';
 import { type Cut, cuts, type Kept as KeptRow } from '@perennial/domain/attainment/rules';
 import { keptBy } from '@perennial/domain/quarterly-report/rules';
@@ -50,7 +50,7 @@ export const Kept = ({ report: { kept } }: { report: Quarterly['report'] }) =>
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
-/** The same of every customer and contract, cut as its reader wants it. */
+/** SLA attainment across all customers and contracts. */
 export const KeptByAll = ({ period }: { period: string }) => {
   const tReport = useReportT();
   const search = useSearch();

@@ -1,4 +1,4 @@
-/** The records a figure is made of, each with what it adds, and a link to where it can be read. */
+/** The records behind a metric. */
 
 import { Button, Group, ScrollArea, Text } from '@mantine/core';
 import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
@@ -17,7 +17,7 @@ import { useFigureText, useReportT } from './format.ts';
 import { type Evidence as Answer, evidenceQuery, fileOf } from './queries.ts';
 
 type Row = Answer['items'][number];
-/** Shown where some row has the field. */
+/** A column is shown only if some row has the field. */
 type Column = { code: QuarterlyCode; field: keyof Row; cell: (row: Row) => ReactNode };
 
 const typeOf = (id: string): string => (/^T-\d+$/.test(id) ? 'ticket' : 'record');

@@ -1,4 +1,4 @@
-/** What the services used were worth, and how next year's fee follows from the figures, step by step. */
+/** The value of the services used, and the fee adjustment. */
 
 import { Grid, Text } from '@mantine/core';
 import { currencyOf } from '@perennial/domain/contract/currency';

@@ -1,4 +1,4 @@
-/** A card for each figure; it opens what the figure means and the records it is made of. */
+/** A card for each metric, which opens its definition and records. */
 
 import { Paper, SimpleGrid, Stack, Text, UnstyledButton } from '@mantine/core';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
@@ -87,7 +87,7 @@ const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: R
 type Props = {
   of: ReportInput;
   figures: readonly Figure[];
-  /** Id of the one that is looked into. */
+  /** The id of the metric whose dialog is open. */
   open: string | undefined;
   onOpen: (metric: string | undefined) => void;
 };

@@ -1,4 +1,4 @@
-/** What is done about the figures: entered here, with who answers for it and by when, and followed until it is done. */
+/** The improvement actions of a contract. */
 
 import { Badge, Group, Text } from '@mantine/core';
 import { improvementStates } from '@perennial/domain/improvement/rules';

@@ -1,4 +1,4 @@
-/** The quarter a contract owes a report for: each figure with its meaning and its records, and the files to send. */
+/** The page of a contract's quarterly report. */
 
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
 import { useMutation, useQuery } from '@tanstack/react-query';

@@ -1,6 +1,6 @@
-/** Quarters as contracts name them, by the contract's own calendar. Pure. */
+/** Report periods, in the contract's time zone. */
 
-/** The one a date (YYYY-MM-DD) lies in. */
+/** The quarter of a date (YYYY-MM-DD). */
 export const quarterOf = (date: string): string =>
   `${date.slice(0, 4)}-Q${Math.ceil(Number(date.slice(5, 7)) / 3)}`;
 
@@ -9,12 +9,12 @@ const before = (quarter: string): string => {
   return number === '1' ? `${Number(year) - 1}-Q4` : `${year}-Q${Number(number) - 1}`;
 };
 
-/** The years of some quarters: by the report of a whole year the next fee is settled. */
+/** Whole years have reports too, which determine the next fee. */
 export const yearsOf = (quarters: readonly string[]): string[] => [
   ...new Set(quarters.map((quarter) => quarter.slice(0, 4))),
 ];
 
-/** Those a contract has a report for, the running one first. */
+/** The quarters of the contract so far, newest first. */
 export const quartersOf = ({ from, to }: { from: string; to: string }, today: string): string[] => {
   const first = quarterOf(from);
   const quarters: string[] = [];

@@ -1,4 +1,4 @@
-/** The quarterly report of a contract, and what its figures mean. */
+/** Queries of the quarterly report. */
 import type { Cut } from '@perennial/domain/attainment/rules';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
@@ -9,7 +9,7 @@ export type Quarterly = Answers['reports']['quarterly'];
 export type Figure = Quarterly['report']['figures'][number];
 export type Metric = Answers['reports']['metrics'][number];
 
-/** It changes when somebody has changed a definition, which takes a release. */
+/** Definitions change only with a release. */
 export const metricsQuery = queryOptions({
   ...queries.reports.metrics.queryOptions(),
   staleTime: Number.POSITIVE_INFINITY,
@@ -17,13 +17,12 @@ export const metricsQuery = queryOptions({
 
 export type Evidence = Answers['reports']['evidence'];
 
-/** The records a figure is made of. */
 export const evidenceQuery = (of: ReportInput & { figure: Metric['id'] }) =>
   queries.reports.evidence.queryOptions(of);
 
 export type { Improvement as Action } from '@perennial/client/client';
 
-/** Improvement actions as they are now, whatever a sealed report says of them. */
+/** The current improvement actions, which may differ from those in a sealed report. */
 export const actionsQuery = (contract: string) =>
   queryOptions({
     queryKey: ['improvements', contract],
@@ -33,12 +32,12 @@ export const actionsQuery = (contract: string) =>
 
 export const quarterlyQuery = (of: ReportInput) => queries.reports.quarterly.queryOptions(of);
 
-/** Of all customers and contracts. */
+/** SLA attainment across all customers and contracts. */
 export const keptQuery = (of: { period: string; by: Cut }) => queries.sla.kept.queryOptions(of);
 
 export const fileFormats = ['pdf', 'html', 'json', 'xlsx', 'csv'] as const;
 
-/** `figure`: of a workbook or CSV, the records of this one alone. */
+/** `figure` limits a workbook or CSV file to one metric's records. */
 export const fileOf = (
   of: ReportInput & { figure?: string },
   format: (typeof fileFormats)[number],

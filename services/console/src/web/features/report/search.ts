@@ -1,4 +1,4 @@
-/** Which contract's report of which quarter, and the figure that is looked into. */
+/** URL search parameters of the reports page. */
 import { textIn } from '../../parts/search.ts';
 
 export type ReportsSearch = { contract?: string; period?: string; figure?: string; by?: string };

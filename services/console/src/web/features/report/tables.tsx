@@ -1,4 +1,4 @@
-/** What was promised and what became of it, and where faults come from. */
+/** The report's tables of SLA attainment, breaches and incidents. */
 
 import { Progress } from '@mantine/core';
 import type { Share } from '@perennial/domain/metrics/rules';

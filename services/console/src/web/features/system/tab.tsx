@@ -1,4 +1,4 @@
-/** What holds the system up, if anything does; read again every few seconds. */
+/** System health, polled every few seconds. */
 
 import { Badge, Card, SimpleGrid, Stack, Table, Text, Title } from '@mantine/core';
 import { queryOptions, useQuery } from '@tanstack/react-query';

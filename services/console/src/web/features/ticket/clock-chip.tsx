@@ -1,4 +1,4 @@
-/** What is left of the promise that breaks first, in open hours; or whom a paused ticket waits for. */
+/** The business time left on the most urgent clock, or why the ticket is paused. */
 
 import { Badge } from '@mantine/core';
 import type { Answers } from '../../api/reporting.ts';

@@ -1,4 +1,4 @@
-/** Narrows a board or a list; whatever is chosen stands in the address, so that a link shows the same. */
+/** The filters of the board and the list. They are stored in the URL. */
 
 import { Button, Chip, Group, Select } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';

@@ -1,4 +1,4 @@
-/** What changes at the service is shown while somebody looks: changed tickets arrive as server-sent events. */
+/** Live ticket updates, by server-sent events. */
 import { type QueryKey, useQueryClient } from '@tanstack/react-query';
 import { useSubscription } from '@trpc/tanstack-react-query';
 import { useRef } from 'react';
@@ -8,8 +8,8 @@ import { type Answers, queries } from '../../api/reporting.ts';
 type Card = Answers['tickets']['list']['items'][number];
 
 /**
- * `shown` is what the page has read. It is read again once the service listens: nothing tells of what changed before.
- * `live` is false while the connection is being found again.
+ * Refetches `shown` once the stream is connected, because earlier changes are not replayed. `live` is false while
+ * reconnecting.
  */
 export const useTicketChanges = (shown: QueryKey, onChange: (ticket: Card) => void): { live: boolean } => {
   const client = useQueryClient();
@@ -22,13 +22,13 @@ export const useTicketChanges = (shown: QueryKey, onChange: (ticket: Card) => vo
   return { live: status === 'pending' };
 };
 
-/** How often what is left of a promise is read again where nothing else changes: it is said in minutes. */
+/** The refetch interval of remaining times, which are shown in minutes. */
 export const clockMs = 60_000;
 
-/** Many changes at once, as after a new contract, are one look. */
+/** Coalesces a burst of changes (e.g. after a contract update) into one refetch. */
 const gatherMs = 250;
 
-/** Boards and lists are read again when a ticket has changed. */
+/** Refetches the ticket lists when a ticket changes. */
 export const useLiveTickets = (): { live: boolean } => {
   const client = useQueryClient();
   const waiting = useRef<ReturnType<typeof setTimeout>>(undefined);

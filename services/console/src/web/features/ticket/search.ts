@@ -1,4 +1,4 @@
-/** Which tickets are looked at, as it stands in an address: the board and the list share it. */
+/** URL search parameters shared by the board and the list. */
 import { type ClockState, clockStates } from '@perennial/domain/sla/rules';
 import { type Level, levels } from '@perennial/domain/ticket/rules';
 import { someOf, textIn } from '../../parts/search.ts';

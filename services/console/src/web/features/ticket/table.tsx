@@ -1,5 +1,3 @@
-/** Tickets in rows, in the order they come. */
-
 import { Anchor, Table, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';

@@ -1,4 +1,4 @@
-/** What is left of a promise, or by how much it was broken, in open hours. */
+/** Formats a clock's remaining or overdue business time. */
 
 import { useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';

@@ -1,4 +1,4 @@
-/** What stands in the way, here or at one site; a finding that may pass is let through with a reason. */
+/** The blockers of an upgrade or a site. Some can be accepted as a risk. */
 
 import { Alert, Stack, Text } from '@mantine/core';
 import { useFinding } from '../../i18n/findings.ts';

@@ -1,4 +1,4 @@
-/** What each command to an upgrade, or to one of its sites, asks for. Pure. */
+/** The forms of commands on an upgrade and its sites. */
 import { type Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
 import { type Form, given, instantOf } from '../../parts/form/fields.ts';

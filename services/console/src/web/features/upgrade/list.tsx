@@ -1,4 +1,4 @@
-/** Every upgrade, the newest first, with how many of its sites are through. */
+/** The list of upgrades. */
 
 import { Badge, Group, Select, Stack } from '@mantine/core';
 import { upgradeStates } from '@perennial/domain/upgrade/run/rules';

@@ -1,4 +1,4 @@
-/** Commands worth offering for an upgrade as it stands; whether one is taken is its workflow's to say. Pure. */
+/** The commands to offer in an upgrade's current state. The workflow has the final say. */
 
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
@@ -10,7 +10,7 @@ type Run = Pick<
   'outcome' | 'phases' | 'pausedAt' | 'abort' | 'rollback' | 'blockers' | 'waves'
 >;
 
-/** What lets a finding pass is offered beside it. */
+/** `accept` is offered next to each finding instead. */
 export type RunCommand = Exclude<PostedUpgradeCommand, 'accept'>;
 
 export const offeredFor = ({

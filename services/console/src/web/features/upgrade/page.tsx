@@ -1,4 +1,4 @@
-/** One upgrade as it moves: its phases, what it waits for, and its sites wave by wave. */
+/** The page of one upgrade, updated live. */
 
 import { Badge, Button, Group, Stack, Text } from '@mantine/core';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';

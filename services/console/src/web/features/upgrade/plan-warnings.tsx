@@ -1,4 +1,4 @@
-/** What the check of an upgrade's plan leaves to whoever signs it. */
+/** The warnings from the check of an upgrade's plan. */
 
 import { Alert, List, Text } from '@mantine/core';
 import { useLocale, useT } from '../../i18n/hooks.ts';

@@ -1,4 +1,4 @@
-/** One site on its way: a card in its wave, and all that was done and measured there when it is opened. */
+/** A site's card in its wave, and the dialog with its steps and checks. */
 
 import { Badge, Card, Group, Progress, Stack, Table, Text, UnstyledButton } from '@mantine/core';
 import { isGoingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
@@ -36,7 +36,7 @@ const HeldUp = ({ site: { heldUp } }: { site: SiteUpgrade }) => {
   );
 };
 
-/** What a site waits for, where that is no work of its own. */
+/** The site's blocker or next window, if it is waiting. */
 const Waiting = ({ site: { state, blockers, window } }: { site: SiteUpgrade }) => {
   const t = useT();
   const told = useFinding();
@@ -145,7 +145,7 @@ export const SiteCard = ({ site }: { site: SiteUpgrade }) => {
   const nameOf = useNameOf();
   const [open, setOpen] = useState(false);
   const stage = stageOf(site);
-  // There and back is what a rehearsal is for.
+  // A rollback is the expected end of a rehearsal.
   const isRehearsed = site.outcome === 'rolled-back' && site.rollback?.cause === 'rehearsed';
   const name = nameOf('sites', site.site) ?? site.site;
   const gates = site.steps.filter(({ undoneAt }) => undoneAt === undefined);

@@ -1,4 +1,4 @@
-/** Waves side by side, the rehearsal first: how each stands, and its sites. */
+/** The waves side by side, starting with the rehearsal. */
 
 import { Badge, Group, ScrollArea, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
@@ -11,7 +11,7 @@ import { SiteCard } from './site.tsx';
 
 type Wave = UpgradeDetail['waves'][number];
 
-/** When it should have ended, while it is under way. */
+/** The due time of a running wave. */
 const dueOfWave = (clock: Wave['clock']): number | undefined =>
   clock && clock.endedAt === undefined
     ? Date.parse(clock.startedAt) + clock.pausedMs + clock.plannedMs

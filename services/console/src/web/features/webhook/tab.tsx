@@ -1,4 +1,4 @@
-/** Addresses that are told of events: entered with a secret that is shown once, which can be changed. */
+/** The list of webhooks. */
 
 import { Badge, Group, Stack } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

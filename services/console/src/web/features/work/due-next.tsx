@@ -1,4 +1,4 @@
-/** The reader's own open tickets by time to breach; of a customer's people, their company's. */
+/** The user's open tickets by time to breach. Customers' users see their company's. */
 
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';

@@ -1,4 +1,4 @@
-/** What this person has to do next: sign, and work on what is due. */
+/** The user's pending approvals and tickets. */
 
 import { Grid, Group, SegmentedControl, Stack, Title } from '@mantine/core';
 import { getRouteApi } from '@tanstack/react-router';

@@ -1,4 +1,4 @@
-/** Which approvals are shown: those that wait for the reader, or every one that is open. */
+/** `show: 'all'` lists all pending approvals instead of the user's own. */
 export type WorkSearch = { show?: 'all' };
 
 export const workSearch = ({ show }: Record<string, unknown>): WorkSearch => (show === 'all' ? { show } : {});

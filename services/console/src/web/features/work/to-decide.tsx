@@ -1,4 +1,4 @@
-/** Fixes that wait for the reader's word alone; those that need signatures stand among the approvals. */
+/** Fixes that need only a lead's decision. Those that need signatures are listed as approvals. */
 
 import { Card, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

@@ -1,4 +1,4 @@
-/** A button that opens a form, and closes it once its answer has come. */
+/** A button that opens a form in a dialog. */
 import { Button, type ButtonProps } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
@@ -11,9 +11,9 @@ type Props<B extends object, T> = ButtonProps & {
   label: string;
   form: Form<B>;
   send: (body: B, key: string) => Promise<T>;
-  /** Shown in place of the form, as a secret that is told once; without it the form closes. */
+  /** Shown after a successful submit, e.g. a one-time secret. Without it the dialog closes. */
   answer?: (answer: T) => ReactNode;
-  /** What is read again afterwards. */
+  /** The query key to invalidate afterwards. */
   changes: readonly unknown[];
 };
 
@@ -47,7 +47,7 @@ type ContentProps<B extends object, T> = Pick<Props<B, T>, 'label' | 'form' | 's
   onDone: () => void;
 };
 
-/** Begins anew each time the dialog opens. */
+/** A separate component, so that its state resets whenever the dialog opens. */
 const DialogContent = <B extends object, T>({
   label,
   form,

@@ -1,4 +1,4 @@
-/** What a form asks for. Values are texts as people type them; `bodyOf` makes the command's body of them. */
+/** Form definitions. Values are the strings as typed; `bodyOf` turns them into a request body. */
 import type { Kind } from '../../api/directory.ts';
 
 export type Choice = { value: string; label: string };
@@ -16,17 +16,17 @@ type Common = {
 export type Field = Common &
   (
     | { kind: 'line' | 'text' | 'instant' | 'date' }
-    /** Typed without being shown; `code`: the six digits of an authenticator app. */
+    /** `code` is the six digits of an authenticator app. */
     | { kind: 'password' | 'code' }
     /** One customer, site, module, person or group. */
     | { kind: 'entry'; of: Kind }
-    /** Stored as soon as they are chosen; the value holds their hashes, a line each. */
+    /** Uploaded when chosen. The value is their hashes, one per line. */
     | { kind: 'files' }
     /** One file, which `onFile` gets; the value is its name. `accept`: endings, as `.csv,.json`. */
     | { kind: 'file'; accept: string; onFile: (file: File | null) => void }
-    /** `pick`: from a list that is too long to stand there. */
+    /** `choice` shows all options at once; `pick` is a searchable list. */
     | { kind: 'choice' | 'pick'; choices: readonly Choice[] }
-    /** Every one has to be ticked; the value holds those that are, a line each. */
+    /** All must be ticked. The value is the ticked ones, one per line. */
     | { kind: 'checks'; choices: readonly Choice[] }
   );
 
@@ -40,7 +40,7 @@ export type Form<B extends object = object> = {
 export const isOptional = ({ optional = false }: Field, values: Values): boolean =>
   typeof optional === 'function' ? optional(values) : optional;
 
-/** What was filled in, without what was left empty. */
+/** The named values, trimmed, without the empty ones. */
 export const given = (values: Values, ...names: string[]): Record<string, string> =>
   Object.fromEntries(
     names.flatMap((name) => {
@@ -49,7 +49,7 @@ export const given = (values: Values, ...names: string[]): Record<string, string
     }),
   );
 
-/** A wall time of the reader's machine, as an instant with its offset. */
+/** Converts the browser's local time to ISO-8601 with an offset. */
 export const instantOf = (local: string | undefined): string => {
   const at = new Date(local ?? '');
   if (Number.isNaN(at.getTime())) return local ?? '';

@@ -1,4 +1,4 @@
-/** A form of fields. What a service refuses is said at the field it is about, and nothing typed is lost. */
+/** Renders a form. Validation errors appear at their fields, and the input is kept. */
 
 import { Alert, Box, Button, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { FieldError } from '@perennial/client/client';
@@ -14,19 +14,19 @@ import { FieldInput } from './input.tsx';
 
 type Props<B extends object, T> = {
   form: Form<B>;
-  /** What the button says. */
+  /** The label of the submit button. */
   button: string;
-  /** `key`: one for each time somebody means it; trying again is the same request. */
+  /** `key` is the idempotency key. */
   send: (body: B, key: string) => Promise<T>;
   onDone: (answer: T) => void;
-  /** Leaves the form; without it there is no way back but the page's own. */
+  /** Adds a Back button. */
   onBack?: () => void;
 };
 
 const initial = (fields: readonly Field[]): Values =>
   Object.fromEntries(fields.map(({ name, initially = '' }) => [name, initially]));
 
-/** A fault is said at the field whose name its path ends with, or above the form where there is none. */
+/** An error belongs to a field if its path contains the field's name. */
 const faultOf = (faults: readonly FieldError[], { name }: Field): string | undefined =>
   faults.find(({ path }) => path.split('/').includes(name))?.message;
 
@@ -65,7 +65,7 @@ export const FieldsForm = <B extends object, T>({
 }: Props<B, T>) => {
   const t = useT();
   const [values, setValues] = useState(() => initial(fields));
-  // What is sent again after a failure is the same command; once something else is typed it is another.
+  // A retry reuses the idempotency key. Any edit makes a new one.
   const [key, setKey] = useState(() => crypto.randomUUID());
   const { mutate, isPending, error } = useMutation({ mutationFn: () => send(bodyOf(values), key) });
   const shown = fields.filter(({ when }) => when?.(values) ?? true);

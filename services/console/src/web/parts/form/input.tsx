@@ -49,7 +49,7 @@ const EntryInput = ({ of, ...props }: Props & { of: Kind }) => (
   <PickInput {...props} data={useEntries(of).map(({ id, name }) => ({ value: id, label: name }))} />
 );
 
-/** What could not be stored is said here, and none of the files is named then. */
+/** If one upload fails, no file is attached. */
 const FilesInput = ({ field, required, fault, onChange }: Props) => {
   const { mutate, error, isPending } = useMutation({
     mutationFn: (files: File[]) => Promise.all(files.map(storeFile)),
@@ -71,9 +71,9 @@ const FilesInput = ({ field, required, fault, onChange }: Props) => {
 };
 
 /**
- * Mantine's focus trap follows a Tab in a date with a timer that puts the focus on the next control. On a busy machine it
- * fires after a second Tab, and takes the focus from the form's button to "Back", where Enter discards what was typed.
- * The trap is not needed here: a dialog has its cross before every field, and a form its buttons behind.
+ * Mantine's focus trap handles Tab in a date field with a timer. On a busy machine the timer fires after a second Tab
+ * and moves the focus from the submit button to "Back", where Enter discards the input. The trap is not needed here,
+ * because a date is never the first or last control of a dialog.
  */
 const leaveTabToBrowser = (event: KeyboardEvent): void => {
   if (event.key === 'Tab') event.stopPropagation();

@@ -8,7 +8,7 @@ import { ClockChip } from '../clock-chip.tsx';
 
 export type TicketCard = Answers['tickets']['board']['columns'][number]['cards'][number];
 
-/** Drawn again only where the ticket itself has changed: a board has hundreds of them. */
+/** Memoized, because a board has hundreds of cards. */
 export const BoardCard = memo(({ ticket }: { ticket: TicketCard }) => {
   const nameOf = useNameOf();
   return (

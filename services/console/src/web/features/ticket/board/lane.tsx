@@ -5,7 +5,7 @@ import { BoardCard } from './card.tsx';
 import classes from './lane.module.css';
 import type { Column, Lane } from './lanes.ts';
 
-/** `isAligned`: with those of other lanes, so that each keeps its width. */
+/** `isAligned` keeps an empty column's width, so that it lines up with other lanes. */
 const BoardColumn = ({ column, isAligned }: { column: Column; isAligned: boolean }) => {
   const { state, total, cards } = column;
   const t = useT();

@@ -1,10 +1,10 @@
-/** The board cut into rows: one for all, or one for each customer; each has the same columns. Pure. */
+/** Splits the board into swimlanes: a single one, or one per customer. */
 import type { Answers } from '../../../api/reporting.ts';
 
 export type Column = Answers['tickets']['board']['columns'][number];
 export type Lane = { customer?: string; columns: Column[] };
 
-/** A customer's lane counts the cards that are shown; whatever lies beyond them is in nobody's lane. */
+/** A customer's lane counts only the cards that were loaded. */
 export const lanesOf = (columns: Column[], by: 'customer' | undefined): Lane[] => {
   if (by === undefined) return [{ columns }];
   const customers = [...new Set(columns.flatMap(({ cards }) => cards.map(({ customer }) => customer)))];

@@ -1,4 +1,4 @@
-/** The open tickets in columns by state, in each the one that breaches next at the top; live. */
+/** The live board: open tickets by state, sorted by time to breach. */
 
 import { Badge, Chip, Group, ScrollArea, Stack } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';

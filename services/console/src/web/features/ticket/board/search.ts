@@ -1,6 +1,6 @@
 import { type TicketFilter, ticketFilter } from '../search.ts';
 
-/** `lanes`: a row for each customer. `wall`: for a screen that hangs on a wall, read from afar and touched by nobody. */
+/** `lanes` groups by customer. `wall` is the wallboard mode. */
 export type BoardSearch = TicketFilter & { lanes?: 'customer'; wall?: true };
 
 export const boardSearch = (given: Record<string, unknown>): BoardSearch => ({

@@ -1,4 +1,4 @@
-/** The board after one ticket has changed, without asking for the others again. Pure. */
+/** Updates the board for one changed ticket without refetching. */
 import type { TicketFilter } from '../search.ts';
 import type { Column } from './lanes.ts';
 
@@ -11,7 +11,7 @@ const isWanted = (card: Card, { level, customer, site, module, assignee }: Ticke
   (module ?? card.module) === card.module &&
   (assignee === undefined || assignee === card.assignee);
 
-/** What breaches next stands at the top; whatever has no due instant now stands last. */
+/** Tickets without a due time sort last. */
 const toBreach = ({ urgent }: Card): number => urgent?.toBreachMs ?? Number.POSITIVE_INFINITY;
 
 const inserted = (cards: readonly Card[], card: Card): Card[] => {
@@ -19,10 +19,10 @@ const inserted = (cards: readonly Card[], card: Card): Card[] => {
   return at < 0 ? [...cards, card] : cards.toSpliced(at, 0, card);
 };
 
-/** A ticket beyond the cards that are shown was counted somewhere: the totals are exact again with the next reading. */
+/** Totals may be off for a ticket beyond the loaded cards, until the next refetch. */
 export const withCard = (columns: Column[], card: Card, filter: TicketFilter): Column[] => {
   const known = columns.flatMap(({ cards }) => cards).find(({ no }) => no === card.no);
-  // Told again after a lost connection.
+  // A stale event, replayed after a reconnect.
   if (known && known.rev > card.rev) return columns;
   return columns.map((column) => {
     const others = column.cards.filter(({ no }) => no !== card.no);

@@ -1,4 +1,4 @@
-/** The steps that are legal now, for this reader; each opens its form. */
+/** The commands that the user can give the ticket now. */
 
 import { Button, Group } from '@mantine/core';
 import { type PostedCommand, postedCommands, type TicketStateName } from '@perennial/domain/ticket/rules';
@@ -9,7 +9,7 @@ import { FieldsForm } from '../../../parts/form/form.tsx';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
 import { formsFor } from './forms.ts';
 
-/** What takes a ticket on from where it stands, the usual first. */
+/** The first available of these is the primary button. */
 const onward: Record<TicketStateName, readonly PostedCommand[]> = {
   'new': ['acknowledge', 'triage'],
   'triaged': ['acknowledge', 'respond'],

@@ -10,7 +10,7 @@ const colors = { running: 'teal', paused: 'gray', met: 'teal', breached: 'red', 
 
 type Clock = TicketDetail['clocks'][number];
 
-/** Kept or given up: what would be left of it says nothing any more. */
+/** The remaining time of such a clock is meaningless. */
 const isOver = ({ state }: Clock): boolean => state === 'met' || state === 'cancelled';
 
 const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
@@ -52,7 +52,7 @@ const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
   );
 };
 
-/** Promises that can still be kept stand first, the next one on top. */
+/** Open clocks first, by remaining time. */
 const byUrgency = (a: Clock, b: Clock): number =>
   Number(isOver(a)) - Number(isOver(b)) || a.remainingMs - b.remainingMs;
 

@@ -1,4 +1,4 @@
-/** What was reported, in the words of whoever did, with the files that came along. */
+/** The ticket's original description and attachments. */
 
 import { Anchor, Group, Paper, Text } from '@mantine/core';
 import { useT } from '../../../i18n/hooks.ts';

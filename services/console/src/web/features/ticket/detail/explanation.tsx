@@ -1,4 +1,4 @@
-/** Why a clock is due when it is due: every stretch that counted, paused or was closed, adding up to the elapsed time. */
+/** The calculation of a due time: each counted, paused and non-business period. */
 
 import { Table, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

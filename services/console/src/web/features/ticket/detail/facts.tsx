@@ -1,4 +1,4 @@
-/** What the ticket is about: where, who, and what it takes of the contract. */
+/** The ticket's properties. */
 
 import { Anchor, Stack } from '@mantine/core';
 import { useNameOf } from '../../../api/directory.ts';

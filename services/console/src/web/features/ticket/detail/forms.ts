@@ -1,4 +1,4 @@
-/** A form for every command a ticket takes; one that is missing is a compile error. */
+/** A form for each ticket command. A missing one is a compile error. */
 
 import {
   checkKinds,
@@ -23,7 +23,7 @@ const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) =
   values.map((value) => ({ value, label: labelOf(value) }));
 const levelChoices = levels.map((value): Choice => ({ value, label: value }));
 
-/** Three ways to speak of a change; `later` leaves it for closing. */
+/** The change record. `later` postpones it until closing. */
 const changeFields = (t: Translate): Field[] => {
   const isChange = ({ changed }: Values): boolean => changed === 'change';
   return [
@@ -112,7 +112,7 @@ const verify = (t: Translate): Form => {
   };
 };
 
-/** `isRequest`: a service request is sorted by the work it asks for, everything else by the kind of defect. */
+/** `isRequest`: service requests are classified by request type, other tickets by defect category. */
 const triage = (t: Translate, isRequest: boolean): Form => {
   const kind = isRequest ? 'requestKind' : 'class';
   return {

@@ -4,7 +4,10 @@ import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../../api/directory.ts';
 import { timelineQuery } from '../queries.ts';
 
-/** Undefined for whom nobody knows. A customer reads no register of the vendor's people: the timeline names who works for it. */
+/**
+ * Returns undefined for an unknown id. Customers cannot read the vendor's people, so names also come from the
+ * timeline.
+ */
 export const useNamesOn = (no: string): NameOf => {
   const nameOf = useNameOf();
   const { data: events = [] } = useQuery(timelineQuery(no));

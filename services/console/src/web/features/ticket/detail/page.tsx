@@ -1,4 +1,4 @@
-/** One ticket: what happened and what comes next on one side, its promises and facts on the other. */
+/** The page of one ticket. */
 
 import { Badge, Grid, Stack } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';

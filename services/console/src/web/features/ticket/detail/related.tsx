@@ -1,4 +1,4 @@
-/** What goes on around the ticket: other open work at the site, its latest changes, interfaces, and who answers for the module. */
+/** Related records: open tickets and recent changes at the site, interfaces and contacts. */
 
 import { Group, Stack, Text, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';

@@ -1,4 +1,4 @@
-/** Everything that happened, the newest first: messages, steps, notices and what clocks did, in one column. */
+/** The ticket's timeline, newest first. */
 
 import { Badge, Box, Group, Paper, Stack, Text } from '@mantine/core';
 import { eventText } from '@perennial/i18n/notice';
@@ -9,7 +9,7 @@ import { Failed, Loading } from '../../../parts/state.tsx';
 import { type TicketDetail, type TimelineEvent, timelineQuery } from '../queries.ts';
 import { useNamesOn } from './names.ts';
 
-/** Somebody speaks, or something is noted: the eye should tell the two apart. */
+/** Messages get a border, to set them apart from status events. */
 const speaks = ({ kind }: TimelineEvent): boolean =>
   ['opened', 'responded', 'update-posted', 'message-received', 'note-added'].includes(kind);
 

@@ -1,4 +1,4 @@
-/** Tickets in one list: the open ones by time to breach, or those that are closed. */
+/** The ticket list: open tickets by time to breach, or closed ones. */
 
 import { Group, SegmentedControl, Select, Stack, Text } from '@mantine/core';
 import { clockStates } from '@perennial/domain/sla/rules';
@@ -19,7 +19,7 @@ import type { TicketsSearch } from './search.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/tickets');
 
-/** Both answers hold tickets alike; only one of them is asked. */
+/** Only one of the two queries is enabled. */
 const useTickets = ({ closed, cursor, ...filter }: TicketsSearch) => {
   const open = useQuery({
     ...queries.tickets.due.queryOptions({ ...filter, limit: 500 }),

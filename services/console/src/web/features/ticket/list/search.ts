@@ -2,7 +2,7 @@ import type { ClockState } from '@perennial/domain/sla/rules';
 import { textIn } from '../../../parts/search.ts';
 import { slaIn, type TicketFilter, ticketFilter } from '../search.ts';
 
-/** `closed`: those that are closed or cancelled, page by page, in place of the open ones by time to breach. */
+/** `closed` lists closed and cancelled tickets, page by page. */
 export type TicketsSearch = TicketFilter & { sla?: ClockState; closed?: true; cursor?: string };
 
 export const ticketsSearch = (given: Record<string, unknown>): TicketsSearch => ({

@@ -1,4 +1,4 @@
-/** What a ticket has to say so that nobody asks back. The level follows from impact and urgency by the contract. Pure. */
+/** The form of a new ticket. The contract derives its level from impact and urgency. */
 
 import { requestKinds } from '@perennial/domain/ticket/rules';
 import { type Translate } from '../../../i18n/hooks.ts';
