@@ -33,6 +33,13 @@ export const upgrade = {
   'upgradeSite.rollbackReason': 'Rollback reason',
   'upgradeSite.check': 'Step or check',
   'upgradeSite.rehearsed': 'Upgrade and rollback rehearsed',
+  'upgradeSite.rolledBackByCheck': 'Rolled back automatically because a check failed: {checks}',
+  'upgradeSite.rolledBackUnattended': 'Rolled back automatically because a blocker was not resolved in time',
+  'upgradeSite.rolledBackByWindow': 'Rolled back automatically because the window was too short',
+  'upgradeSite.rolledBackInRehearsal': 'Planned rollback of the rehearsal',
+  'upgradeSite.stalledBy.upgrade': 'Waiting for {what} to finish at this site',
+  'upgradeSite.stalledBy.site': 'The site is not responding. Retrying: {what}',
+  'upgradeSite.stalledBy.worker': 'This step cannot run yet. Retrying: {what}',
   'upgradeSite.notStarted': 'Not started',
 
   'wave.title': 'Wave {n}',

@@ -36,6 +36,13 @@ export const upgrade = {
   'upgradeSite.rollbackReason': '回退原因',
   'upgradeSite.check': '步骤或检查',
   'upgradeSite.rehearsed': '升级与回退均已演练',
+  'upgradeSite.rolledBackByCheck': '{checks} 校验未通过，已自动回退',
+  'upgradeSite.rolledBackUnattended': '阻塞项未及时处理，已自动回退',
+  'upgradeSite.rolledBackByWindow': '无法在维护窗口内完成，已自动回退',
+  'upgradeSite.rolledBackInRehearsal': '按计划演练回退',
+  'upgradeSite.stalledBy.upgrade': '正在等待 {what} 在该站点结束',
+  'upgradeSite.stalledBy.site': '站点无响应，正在重试：{what}',
+  'upgradeSite.stalledBy.worker': '此步骤暂时无法执行，正在重试：{what}',
   'upgradeSite.notStarted': '尚未开始',
 
   'wave.title': '第 {n} 批',

@@ -2,13 +2,12 @@
 
 import { Badge, Card, Group, Progress, Stack, Table, Text, UnstyledButton } from '@mantine/core';
 import { isGoingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
-import { heldUpIn } from '@perennial/i18n/held-up';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useFinding } from '../../i18n/findings.ts';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { type Translate, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
@@ -26,12 +25,27 @@ const stageOf = (site: SiteUpgrade): SiteUpgrade['stage'] | 'rollback' | undefin
   return isGoingBack(site) ? 'rollback' : site.stage;
 };
 
+/** The stored reason of an automatic rollback is raw evidence, which the table of steps already shows. */
+const rollbackReason = ({ rollback, steps }: SiteUpgrade, t: Translate): string | undefined => {
+  if (!rollback || rollback.cause === 'person') return rollback?.reason;
+  if (rollback.cause === 'window') return t('upgradeSite.rolledBackByWindow');
+  if (rollback.cause === 'rehearsed') return t('upgradeSite.rolledBackInRehearsal');
+  const failed = steps.filter(
+    ({ verdict, stage, accepted }) => verdict === 'failed' && stage !== 'rollback' && !accepted,
+  );
+  const checks = [...new Set(failed.map(({ id }) => id))].join(', ');
+  return checks === ''
+    ? t('upgradeSite.rolledBackUnattended')
+    : t('upgradeSite.rolledBackByCheck', { checks });
+};
+
 const HeldUp = ({ site: { heldUp } }: { site: SiteUpgrade }) => {
-  const locale = useLocale();
+  const t = useT();
+  const told = useFinding();
   if (!heldUp) return null;
   return (
     <Text size="xs" span display="block" mt={4} style={{ overflowWrap: 'anywhere' }}>
-      {heldUpIn(locale, heldUp)}
+      {t(`upgradeSite.stalledBy.${heldUp.by}`, { what: told(heldUp.what) })}
     </Text>
   );
 };
@@ -119,7 +133,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
           ],
           [t('common.downtime'), site.downtimeMs > 0 ? duration(site.downtimeMs) : undefined],
           [t('upgradeSite.downSince'), site.downSince && <Instant at={site.downSince} />],
-          [t('upgradeSite.rollbackReason'), site.rollback?.reason],
+          [t('upgradeSite.rollbackReason'), rollbackReason(site, t)],
         ]}
       />
       <Steps site={site} />
