@@ -16,10 +16,10 @@ const ticket = {
 test('the statement names the ticket, the attempt, the place and the way back, in both languages', () => {
   const { 'zh-CN': zh, en } = fixStatement({ ...ticket, fix: { ...fix, rollback: { step: 'restore' } } });
   expect(en).toBe(
-    'I approve that fix 2 of ticket T-1001 (picking list empty) is applied to module inventory at site acme-shanghai: jobs replayed. Way back: automated step restore.',
+    'I approve applying fix 2 of ticket T-1001 (picking list empty) to module inventory at site acme-shanghai: jobs replayed. Rollback: automated step restore.',
   );
   for (const word of ['T-1001', '第 2 次', 'jobs replayed', 'restore']) expect(zh).toContain(word);
-  expect(fixStatement(ticket).en).toMatch(/No way back is given\.$/);
+  expect(fixStatement(ticket).en).toMatch(/No rollback plan is given\.$/);
 });
 
 test('a long proposal is cut in the sentence, and whole in what is signed', () => {

@@ -1,4 +1,5 @@
 /** What is signed when a fix is approved: its content, and the sentence the signer agrees to. */
+import { statementOf } from '@perennial/messages/statement';
 import type { Statement } from '../signature/rules.ts';
 import type { TicketRecord } from './record/rules.ts';
 
@@ -36,23 +37,16 @@ export const fixContent = ({
 const most = 500;
 const cut = (text: string): string => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
 
-const wayBack = ({ fix }: Proposal): Statement => {
+const rollbackOf = ({ fix }: Proposal): { kind: string; rollback: string } => {
   const rollback = fix?.rollback;
-  if (!rollback) return { 'zh-CN': '未给出回退办法。', 'en': 'No way back is given.' };
-  if ('step' in rollback)
-    return {
-      'zh-CN': `回退：自动步骤 ${rollback.step}。`,
-      'en': `Way back: automated step ${rollback.step}.`,
-    };
-  const text = cut(rollback.instructions);
-  return { 'zh-CN': `回退：${text}`, 'en': `Way back: ${text}` };
+  if (!rollback) return { kind: 'none', rollback: '' };
+  return 'step' in rollback
+    ? { kind: 'step', rollback: rollback.step }
+    : { kind: 'manual', rollback: cut(rollback.instructions) };
 };
 
 export const fixStatement = (ticket: Proposal): Statement => {
   const { no, title, site, module, fix } = ticket;
-  const [what, attempt, back] = [cut(fix?.summary ?? ''), fix?.attempt ?? 0, wayBack(ticket)];
-  return {
-    'zh-CN': `本人同意在站点 ${site} 的模块 ${module} 实施工单 ${no}（${title}）的第 ${attempt} 次修复方案：${what}。${back['zh-CN']}`,
-    'en': `I approve that fix ${attempt} of ticket ${no} (${title}) is applied to module ${module} at site ${site}: ${what}. ${back.en}`,
-  };
+  const params = { no, title, site, module, what: cut(fix?.summary ?? ''), attempt: fix?.attempt ?? 0 };
+  return statementOf((t) => t('fix', { ...params, ...rollbackOf(ticket) }));
 };

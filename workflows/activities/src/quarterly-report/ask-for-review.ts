@@ -3,6 +3,7 @@ import { pendingApproval } from '@perennial/domain/approval/pending';
 import { policies } from '@perennial/domain/approval/policies';
 import { reviewGate } from '@perennial/domain/quarterly-report/review';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { statementOf } from '@perennial/messages/statement';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { ApplicationFailure } from '@temporalio/activity';
 import { type ReportDeps, scopeOf } from './deps.ts';
@@ -21,10 +22,9 @@ export const askForReview =
       subject: { type: 'contract', id: contract },
       gate: reviewGate(period),
       title: `${title}, ${period}`.slice(0, 200),
-      statement: {
-        'zh-CN': `已审阅《${titleZh}》${period} 季度评估报告（${short}），同意发送给客户。`,
-        'en': `I have read the report of ${period} on ${title} (${short}) and agree that it is sent to the customer.`,
-      },
+      statement: statementOf((t, locale) =>
+        t('quarterlyReport', { title: locale === 'en' ? title : titleZh, period, hash: short }),
+      ),
       record: { type: 'quarterly-report', id: `${contract}.${period}`, version: review.attempt, hash },
       policy: policies.report,
       author: { id: systemActor.id, name: 'Perennial' },

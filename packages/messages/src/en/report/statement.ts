@@ -1,0 +1,17 @@
+export const statement = {
+  'change':
+    'I approve change {no} at {sites}: {title}. Impact: {impact}. Rollback plan: {rollbackPlan}.{kind, select, repeatable { For one year it may be repeated in the same way with only a lead’s signature.} repeat { It repeats the pre-approved change {model}.} other {}}',
+  'fix':
+    'I approve applying fix {attempt} of ticket {no} ({title}) to module {module} at site {site}: {what}. {kind, select, step {Rollback: automated step {rollback}.} manual {Rollback: {rollback}} other {No rollback plan is given.}}',
+  'migration.load': 'I approve loading the data into the new system according to plan {hash}: {title}.',
+  'migration.go-no-go':
+    'I have reviewed the verification results and approve the cutover according to plan {hash}: {title}.',
+  'migration.rollback-late':
+    'I approve rolling back to the old system after reverse replication has ended (plan {hash}). I understand that later writes must be transferred manually: {title}.',
+  'upgrade.plan':
+    'I have reviewed the rehearsal and approve upgrading the sites according to plan {hash}: {title}.',
+  'upgrade.pass-freeze':
+    'I approve the emergency upgrade during a change freeze according to plan {hash}: {title}.',
+  'quarterlyReport':
+    'I have reviewed the {period} report on {title} ({hash}) and approve sending it to the customer.',
+} as const;

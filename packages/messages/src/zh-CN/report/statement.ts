@@ -1,0 +1,16 @@
+import type { statement as en } from '../../en/report/statement.ts';
+import type { Translation } from '../../translate.ts';
+
+export const statement = {
+  'change':
+    '本人同意对 {sites} 实施变更 {no}：{title}。影响：{impact}。回退方案：{rollbackPlan}。{kind, select, repeatable {一年内可按相同方式重复实施，届时仅需一名组长签署。} repeat {与已获批准的变更 {model} 做法相同。} other {}}',
+  'fix':
+    '本人同意在站点 {site} 的模块 {module} 实施工单 {no}（{title}）的第 {attempt} 次修复方案：{what}。{kind, select, step {回退：自动步骤 {rollback}。} manual {回退：{rollback}} other {未提供回退方案。}}',
+  'migration.load': '同意按方案 {hash} 将数据载入新系统：{title}。',
+  'migration.go-no-go': '已审阅验证结果，同意按方案 {hash} 割接到新系统：{title}。',
+  'migration.rollback-late':
+    '同意在反向同步窗口关闭后回退到旧系统（方案 {hash}），知悉此后的写入须人工处理：{title}。',
+  'upgrade.plan': '已审阅演练结果，同意按方案 {hash} 升级所列站点：{title}。',
+  'upgrade.pass-freeze': '同意按方案 {hash} 在冻结期内紧急升级：{title}。',
+  'quarterlyReport': '已审阅《{title}》{period} 季度评估报告（{hash}），同意发送给客户。',
+} satisfies Translation<typeof en>;
