@@ -12,6 +12,11 @@ export const statement = {
     'I have reviewed the rehearsal and approve upgrading the sites according to plan {hash}: {title}.',
   'upgrade.pass-freeze':
     'I approve the emergency upgrade during a change freeze according to plan {hash}: {title}.',
+  'migration.rows':
+    'I approve excluding {count, plural, one {# quarantined row} other {# quarantined rows}} of {no} from the new system ({tables}): {reason}',
+  'migration.risk': 'I have reviewed this finding of {no} and accept the risk: {what}: {evidence}',
+  'overdraw':
+    'I agree that under contract {contract} one ticket, migration, upgrade or regulation update takes {unit, select, hours {{n, plural, one {# hour} other {# hours}}} days {{n, plural, one {# day} other {# days}}} other {{n, plural, one {# unit} other {# units}}}} of {service} in {period}, although the entitlement does not cover it. This can be used once.',
   'quarterlyReport':
     'I have reviewed the {period} report on {title} ({hash}) and approve sending it to the customer.',
 } as const;

@@ -12,5 +12,9 @@ export const statement = {
     '同意在反向同步窗口关闭后回退到旧系统（方案 {hash}），知悉此后的写入须人工处理：{title}。',
   'upgrade.plan': '已审阅演练结果，同意按方案 {hash} 升级所列站点：{title}。',
   'upgrade.pass-freeze': '同意按方案 {hash} 在冻结期内紧急升级：{title}。',
+  'migration.rows': '同意 {no} 中被隔离的 {count} 行不迁入新系统（{tables}）。理由：{reason}',
+  'migration.risk': '已知悉并接受 {no} 的以下验证结果：{what}：{evidence}',
+  'overdraw':
+    '本人同意：合同 {contract} 的服务 {service} 在 {period} 期内，可为一项工作（工单、迁移、升级或法规更新）提供 {unit, select, hours {{n} 小时} days {{n} 天} other {{n} 次}}，即使合同额度已用完。本批准只可使用一次。',
   'quarterlyReport': '已审阅《{title}》{period} 季度评估报告（{hash}），同意发送给客户。',
 } satisfies Translation<typeof en>;

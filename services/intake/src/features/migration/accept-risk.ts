@@ -1,5 +1,6 @@
 import { riskRecord } from '@perennial/domain/migration/run/risk';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { statementOf } from '@perennial/messages/statement';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -32,10 +33,7 @@ const toSign = ({ no, planHash }: MigrationRecord, blocker: Blocker | undefined)
     what: 'risk',
     record: riskRecord({ no, planHash, table, finding, evidence }),
     title: `${no}: accept ${what}`,
-    statement: {
-      'zh-CN': `已知悉并接受 ${no} 的以下验证结果：${what}：${evidence}`,
-      'en': `I know of this finding of ${no} and accept it: ${what}: ${evidence}`,
-    },
+    statement: statementOf((t) => t('migration.risk', { no, what, evidence })),
   };
 };
 

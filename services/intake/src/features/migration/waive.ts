@@ -2,6 +2,7 @@ import type { HeldRowName } from '@perennial/domain/migration/job/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { waiverRecord } from '@perennial/domain/migration/run/waiver';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { statementOf } from '@perennial/messages/statement';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -21,11 +22,10 @@ const countsOf = (rows: readonly HeldRowName[]): string =>
 const toSign = ({ no, planHash }: MigrationRecord, rows: HeldRowName[], reason: string): ToSign => ({
   what: 'rows',
   record: waiverRecord({ no, planHash, rows, reason }),
-  title: `${no}: leave out ${rows.length} rows (${countsOf(rows)})`,
-  statement: {
-    'zh-CN': `同意 ${no} 中被隔离的 ${rows.length} 行不迁入新系统（${countsOf(rows)}）。理由：${reason}`,
-    'en': `I agree that ${rows.length} rows held back by ${no} stay out of the new system (${countsOf(rows)}): ${reason}`,
-  },
+  title: `${no}: exclude ${rows.length} rows (${countsOf(rows)})`,
+  statement: statementOf((t) =>
+    t('migration.rows', { no, count: rows.length, tables: countsOf(rows), reason }),
+  ),
 });
 
 export const waiveRoute: Routes = (app, deps) => {
