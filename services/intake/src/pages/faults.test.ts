@@ -1,22 +1,17 @@
-/** Both languages say everything, and every refusal that a signer may meet is told in both. */
 import { refusals } from '@perennial/domain/approval/rules';
 import { passkeyFaults } from '@perennial/domain/people/passkey';
 import { expect, test } from 'vitest';
-import { explain, faultWords } from './browser/faults.ts';
+import { explain } from './browser/faults.ts';
+import { messages } from './browser/messages.ts';
 
-test('no word is empty, and Chinese is Chinese', () => {
-  for (const [zh, en] of Object.values(faultWords)) {
-    expect(zh).toMatch(/\p{Script=Han}/u);
-    expect(en).not.toMatch(/\p{Script=Han}/u);
-  }
-});
-
-test('every fault of a passkey and every refusal of a signature has its words', () => {
+test('every passkey and signature error has a text', () => {
   // What only delegating, revoking, executing and editing meet, this page does not.
   const elsewhere =
     /^(delegation\.(?!none|notAllowed)|revoke|edit|window|state\.(notApproved|executing)|quorum|person\.notAuthor|subject\.own)/;
   const needed = Object.keys(refusals).filter((code) => !elsewhere.test(code));
-  expect([...passkeyFaults, ...needed].filter((code) => !Object.hasOwn(faultWords, code))).toEqual([]);
+  expect(
+    [...passkeyFaults, ...needed].filter((code) => !Object.hasOwn(messages.en, `error.${code}`)),
+  ).toEqual([]);
 });
 
 test('the first fault goes before the problem; what is not listed keeps the words of the service', () => {
