@@ -179,7 +179,7 @@ test('installed globally: the demo, a PDF, the audit verifier and the site agent
   });
   await perennial(`audit export --period ${new Date().getUTCFullYear()} --out audit`);
   expect(await runAsUser(join(cwd, 'audit'), ['python3', 'verify.py', '.'])).toContain('verified');
-  expect(await perennial('audit verify --bundle audit')).toContain('verified');
+  expect(await perennial('audit verify --bundle audit')).toContain('Verified');
 
   await expect(runAsUser(cwd, [join(prefix, 'bin', 'perennial-site-agent')], own)).rejects.toThrow(
     'usage: perennial-site-agent',

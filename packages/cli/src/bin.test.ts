@@ -36,7 +36,7 @@ test('the program runs from any folder with its settings from the environment', 
 test('the exit code of a refusal is the exit code of the process', async () => {
   const { code, stderr } = await outcome(process.execPath, ['ticket', 'show', 'T-1001']);
   expect(code).toBe(2);
-  expect(stderr).toContain('address of intake');
+  expect(stderr).toContain('URL of intake');
 });
 
 const olderNode = (): string | undefined => {

@@ -5,7 +5,7 @@ const opener: Partial<Record<NodeJS.Platform, readonly [command: string, ...args
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
 
-/** Whether something took the address; on a machine without a desktop nothing does. */
+/** Returns false if there is no program to open the URL, as on a server. */
 export const openBrowser = (
   url: string,
   platform: NodeJS.Platform = process.platform,

@@ -8,9 +8,9 @@ export type Settings = {
   key?: string;
   /** Data folder of a local stack. */
   data?: string;
-  /** Of `login`; never an argument, which every process of the machine could read. */
+  /** For `login`. Never an argument, which every process on the machine could read. */
   password?: string;
-  /** Of the user's own; absent where the environment names no home. */
+  /** The user's configuration folder. Absent without a home folder. */
   configDir?: string;
   lang: 'zh-CN' | 'en';
   color: boolean;

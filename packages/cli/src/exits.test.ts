@@ -35,7 +35,7 @@ test.each([
   expect(result.code).toBe(exit);
   expect(result.out).toBe('');
   expect(result.err).toContain(`says ${code} (${code})`);
-  expect(result.err).toContain('request r-7');
+  expect(result.err).toContain('Request ID: r-7');
 });
 
 test('an illegal step prints the allowed ones and what is missing', async () => {
@@ -43,8 +43,8 @@ test('an illegal step prints the allowed ones and what is missing', async () => 
     problem(409, 'ticket.illegalTransition', { allowed: ['triage', 'assign'], missing: ['changeRecord'] }),
   );
   const { err } = await perennial('ticket', 'close', 'T-1001');
-  expect(err).toContain('allowed now: triage, assign');
-  expect(err).toContain('still missing: changeRecord');
+  expect(err).toContain('Allowed now: triage, assign');
+  expect(err).toContain('Still required: changeRecord');
 });
 
 test('invalid input prints every faulty field', async () => {
@@ -57,24 +57,46 @@ test('invalid input prints every faulty field', async () => {
   expect(err).toContain('  /impact: one of site, module\n  /title: at most 200');
 });
 
-test('a refusal is told in Chinese as far as its words are known; codes and names stay', async () => {
+test('a refusal is requested and shown in Chinese; codes and names stay', async () => {
   const missing = ['M-7.rows-1.1'];
-  const detail = 'the run has ended and takes nothing more';
+  const detail = '运行已结束，不再接受任何操作';
   api.reply(problem(409, 'migration.refused', { detail, missing }));
   const { err } = await perennial('--lang', 'zh-CN', 'migrate', 'retry', 'M-7');
-  expect(err).toBe('运行已结束，不再接受任何操作 (migration.refused)\n尚缺：M-7.rows-1.1\nrequest r-7\n');
+  expect(err).toBe('运行已结束，不再接受任何操作 (migration.refused)\n尚缺：M-7.rows-1.1\n请求编号：r-7\n');
+  expect(api.seen[0]?.headers['accept-language']).toBe('zh-CN');
+});
+
+test('--json asks for English under any system locale, unless --lang is given', async () => {
+  const inChina = terminal({ settings: { lang: 'zh-CN', color: false } });
+  api.reply({ body: { items: [] } });
+  for (const more of [[], ['--json'], ['--json', '--lang', 'zh-CN']])
+    await inChina('--intake', api.url, '--key', 'pk_test', 'ticket', 'list', ...more);
+  expect(api.seen.map(({ headers }) => headers['accept-language'])).toEqual(['zh-CN', 'en', 'zh-CN']);
+});
+
+test('a web page in place of the API is 1, and an ID that would change the route is 2', async () => {
+  api.reply({ body: '<html></html>' });
+  expect(await perennial('ticket', 'show', 'T-1')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('is not JSON'),
+  });
+  expect(await perennial('ticket', 'show', '..')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('An ID cannot be'),
+  });
+  expect(api.seen).toHaveLength(1);
 });
 
 test('a login that has ended is begun anew, whatever else a 401 asks for', async () => {
   api.reply(problem(401, 'auth.expired'));
-  expect((await perennial('ticket', 'list')).err).toContain('sign in again with `perennial login`');
+  expect((await perennial('ticket', 'list')).err).toContain('Sign in again with `perennial login`');
 });
 
 test('an answer that is no problem document still ends cleanly', async () => {
   api.reply({ status: 502, body: '<html>bad gateway</html>' });
   const { code, err } = await perennial('ticket', 'show', 'T-1001');
   expect(code).toBe(1);
-  expect(err).toBe('the server answered 502\n');
+  expect(err).toBe('The server responded with status 502.\n');
 });
 
 test('a service that is not there is 6, with a remedy and the key to repeat with', async () => {
@@ -92,7 +114,7 @@ test('a service that is not there is 6, with a remedy and the key to repeat with
     'try-1',
   );
   expect(code).toBe(6);
-  expect(err).toContain(`${gone.url} cannot be reached: connect ECONNREFUSED`);
+  expect(err).toContain(`Cannot connect to ${gone.url}: connect ECONNREFUSED`);
   expect(err).toContain('npm start');
   expect(err).toContain('--idempotency-key try-1');
 });
@@ -141,7 +163,7 @@ test('without --wait a 503 is not repeated, and --wait gives up when its time is
     'mine',
   );
   expect(code).toBe(6);
-  expect(err).toContain('idempotency key of this request: mine');
+  expect(err).toContain('--idempotency-key mine');
   expect(api.seen).toHaveLength(2);
 });
 

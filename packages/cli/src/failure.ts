@@ -12,19 +12,33 @@ export const exitCode = {
 
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 
-/** Ends the command: `lines` go to stderr; `answer` is what the API said, which `--json` prints as it is. */
+/** Ends the command. `lines` go to stderr. `json`, usually the API's response, goes to stdout with `--json`. */
 export class CliFailure extends Error {
   readonly code: ExitCode;
   readonly lines: string[];
-  readonly answer: string | undefined;
+  readonly json: string | undefined;
 
-  constructor(code: ExitCode, lines: string[], answer?: string, cause?: unknown) {
+  constructor(code: ExitCode, lines: string[], json?: string, cause?: unknown) {
     super(lines.join('\n'), { cause });
     this.name = 'CliFailure';
     this.code = code;
     this.lines = lines;
-    this.answer = answer;
+    this.json = json;
   }
 }
 
 export const usage = (...lines: string[]): CliFailure => new CliFailure(exitCode.usage, lines);
+
+export const failure = (...lines: string[]): CliFailure => new CliFailure(exitCode.other, lines);
+
+/** The message of the innermost cause. `fetch` itself only says "fetch failed". */
+export const causeOf = (error: unknown): string => {
+  if (!(error instanceof Error)) return String(error);
+  const inner = error.cause ?? (error instanceof AggregateError ? error.errors[0] : undefined);
+  return inner === undefined ? error.message : causeOf(inner);
+};
+
+/** For `.catch()`: turns a 404 into undefined. */
+export const unlessNotFound = (error: unknown): undefined => {
+  if (!(error instanceof CliFailure) || error.code !== exitCode.notFound) throw error;
+};

@@ -1,24 +1,24 @@
 import type { Settings } from './env.ts';
 import type { AskSecret } from './secrets.ts';
 
-/** Everything a command touches besides the network and the files it is told to read. */
+/** Everything a command uses besides the network and the files named on the command line. */
 export type Terminal = {
   out: (text: string) => void;
   err: (text: string) => void;
-  /** Undefined when the output is a file or a pipe. Asked anew for every drawing: windows change their size. */
+  /** The current window size. Undefined when the output is a file or a pipe. */
   screen: () => { columns: number; rows: number } | undefined;
-  /** Asks for what must not be seen, such as a password; absent where nobody can answer. */
+  /** Prompts for a hidden value, such as a password. Absent if there is no input. */
   secret?: AskSecret;
-  /** The same for what may have several lines: piped in, it is all there is. */
+  /** The same for a value of several lines: from a pipe, it reads all input. */
   secretText?: AskSecret;
-  /** Asks for one line that is seen; absent where no terminal is there to type it at. */
+  /** Prompts for one visible line. Absent without a terminal. */
   line?: AskSecret;
-  /** Shows an address to the person; false where there is no browser. */
+  /** Returns false if there is no browser. */
   openBrowser?: (url: string) => Promise<boolean>;
   settings: Settings;
   /** Where the search for `.devstack/ready.json` begins. */
   cwd: string;
-  /** IANA zone in which instants are shown. */
+  /** IANA zone in which times are shown. */
   timeZone: string;
   now: () => number;
   /** Fires on Ctrl-C. */

@@ -27,7 +27,7 @@ const at = (typed?: string) => {
     secretText: async () => 'value',
     ...(typed === undefined ? {} : { line }),
   });
-  const base = ['--intake', api.url, '--notification', api.url, '--key', 'pk_test'];
+  const base = ['--intake', api.url, '--notification', api.url, '--key', 'pk_test', '--json'];
   return (argv: string[]) => perennial(...base, ...argv);
 };
 
@@ -73,12 +73,12 @@ const wanted = {
     errors: [{ path: '/reason', code: 'required', message: 'it is there already; say why' }],
   },
 };
-const named = (argv: string[]) => `say why: perennial ${argv[0]} ${argv[1]} needs --reason TEXT\n`;
+const named = 'A reason is required. Add --reason TEXT.\n';
 
 test.each(always)('%s %s: without a terminal nothing is sent, and the flag is named', async (...argv) => {
   api.reply({});
-  expect(await at()(argv)).toEqual({ code: 2, out: '', err: named(argv) });
-  expect(await at()([...argv, '--reason', '  '])).toEqual({ code: 2, out: '', err: named(argv) });
+  expect(await at()(argv)).toEqual({ code: 2, out: '', err: named });
+  expect(await at()([...argv, '--reason', '  '])).toEqual({ code: 2, out: '', err: named });
   expect(api.seen).toEqual([]);
 });
 
@@ -88,7 +88,7 @@ test.each(always)('%s %s: at a terminal it is asked for, and what was typed is s
   expect(asked).toEqual(['Reason']);
   expect(sent()).toEqual(['人员离职']);
   api.reply({});
-  expect(await at(' ')(argv)).toMatchObject({ code: 2, err: named(argv) });
+  expect(await at(' ')(argv)).toMatchObject({ code: 2, err: named });
   expect(api.seen).toEqual([]);
 });
 
@@ -113,7 +113,7 @@ test.each(ifChanged)('%s %s: without a terminal the refusal names the flag', asy
   const { code, err } = await at()(argv);
   expect(code).toBe(2);
   expect(err).toContain('it is there already');
-  expect(err.endsWith(named(argv))).toBe(true);
+  expect(err.endsWith(named)).toBe(true);
   expect(api.seen).toHaveLength(1);
 });
 

@@ -1,39 +1,40 @@
-import { CommanderError } from 'commander';
+import { parseArgs } from 'node:util';
+import { CommanderError } from '@commander-js/extra-typings';
+import { locales } from '@perennial/messages/translate';
 import { CliFailure, type ExitCode, exitCode } from './failure.ts';
 import type { Terminal } from './io.ts';
-import { inertIo } from './output/inert.ts';
-import { refusalLine } from './output/refusal.ts';
-import type { Lang } from './output/words.ts';
+import { withReader } from './language.ts';
 import { createProgram } from './program.ts';
 
 const isAbort = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';
 
-/** Failures of operator commands; recognised by shape, so that those modules load only when they are used. */
+/** Failures of operator commands are recognised by shape, so that those modules load only when they are used. */
 const hasRemedy = (error: unknown): error is Error & { remedy: string } =>
   error instanceof Error && 'remedy' in error && typeof error.remedy === 'string';
 
-/** Runs one command line (without node and script) and returns the exit code; writes only to `terminal`. */
-export const run = async (argv: string[], terminal: Terminal): Promise<ExitCode> => {
-  const isJson = (): boolean => program.opts<{ json?: boolean }>().json === true;
-  const io = inertIo(terminal, isJson);
-  const program = createProgram(io);
+const execute = async (argv: string[], terminal: Terminal): Promise<ExitCode> => {
+  const { program, cli } = createProgram(terminal);
   try {
     await program.parseAsync(argv, { from: 'user' });
     return exitCode.ok;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? exitCode.ok : exitCode.usage;
     if (error instanceof CliFailure) {
-      if (isJson() && error.answer) io.out(error.answer.replace(/\n?$/, '\n'));
-      const lang = program.opts<{ lang?: Lang }>().lang ?? io.settings.lang;
-      io.err(`${error.lines.map((line) => refusalLine(line, lang)).join('\n')}\n`);
+      if (cli.flags.json && error.json) cli.out(error.json.replace(/\n?$/, '\n'));
+      cli.err(`${error.message}\n`);
       return error.code;
     }
-    if (hasRemedy(error)) {
-      io.err(`${error.message}\nremedy: ${error.remedy}\n`);
-      return exitCode.other;
-    }
-    if (io.signal.aborted && isAbort(error)) return exitCode.other;
-    io.err(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+    if (hasRemedy(error)) cli.err(`${error.message}\nremedy: ${error.remedy}\n`);
+    else if (!cli.signal.aborted || !isAbort(error))
+      cli.err(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
     return exitCode.other;
   }
+};
+
+/** Runs one command line (without node and the script) and returns the exit code. Writes only to `terminal`. */
+export const run = (argv: string[], terminal: Terminal): Promise<ExitCode> => {
+  // Help and usage errors need the language before commander has parsed the options.
+  const { lang } = parseArgs({ args: argv, strict: false, options: { lang: { type: 'string' } } }).values;
+  const locale = locales.find((one) => one === lang) ?? terminal.settings.lang;
+  return withReader({ locale, timeZone: () => terminal.timeZone }, () => execute(argv, terminal));
 };

@@ -11,7 +11,7 @@ test('lines that are piped in answer one question each, and nothing is asked alo
   );
   input.end('first\nsecond\n');
   expect([await ask('Password'), await ask('Code')]).toEqual(['first', 'second']);
-  await expect(ask('More')).rejects.toThrow('the input ended before: More');
+  await expect(ask('More')).rejects.toThrow('The input ended before a value was given for: More');
   expect(said).toEqual([]);
   close();
 });

@@ -1,8 +1,10 @@
-/** Secrets are typed without being seen, or piped in: one a line, in the order they are asked for. Never a flag. */
+/** Secrets are typed at a hidden prompt, or piped in one per line. They are never options. */
 import { createInterface, type Interface } from 'node:readline';
 import { Writable } from 'node:stream';
+import { failure } from './failure.ts';
+import { t } from './language.ts';
 
-/** @throws Error when the input ends before the line was given. */
+/** @throws CliFailure if the input ends first. */
 export type AskSecret = (question: string) => Promise<string>;
 
 type Input = NodeJS.ReadableStream & { isTTY?: boolean };
@@ -17,7 +19,7 @@ export const secretsFrom = (input: () => Input, err: (text: string) => void) => 
     const terminal = from.isTTY === true;
     if (terminal) err(`${question}: `);
     if (!lines) {
-      // What is typed is not shown, unless it was asked for openly.
+      // Input is echoed only for `askLine`.
       const output = new Writable({
         write: (chunk, _encoding, done) => {
           if (shown) err(String(chunk));
@@ -29,10 +31,10 @@ export const secretsFrom = (input: () => Input, err: (text: string) => void) => 
     }
     const { value, done } = await lines.next();
     if (terminal) err('\n');
-    if (done) throw new Error(`the input ended before: ${question}`);
+    if (done) throw failure(t('identity.inputEnded', { question }));
     return value;
   };
-  /** At a terminal one line; from a pipe everything, without the line end at its end. */
+  /** Reads one line at a terminal, or all of a pipe without its final line break. */
   const askText: AskSecret = async (question) => {
     const from = input();
     if (from.isTTY === true) return ask(question);
@@ -41,7 +43,7 @@ export const secretsFrom = (input: () => Input, err: (text: string) => void) => 
     const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(Buffer.concat(chunks));
     return text.replace(/\r?\n$/, '');
   };
-  /** One line that is no secret: it is shown as it is typed. */
+  /** Reads one line and echoes it. */
   const askLine: AskSecret = async (question) => {
     shown = true;
     try {

@@ -97,7 +97,7 @@ test('there is a login for every role, and each of them signs in', () => {
 test('invite, accept, sign in, enrol, work, revoke', async () => {
   const { administrator } = people;
   const login = ['login', '--email', administrator.email, '--totp', codeOf(administrator.totpSecret)];
-  expect(await perennial(login, administrator.password)).toContain(`signed in as ${administrator.email}`);
+  expect(await perennial(login, administrator.password)).toContain(`Signed in as ${administrator.email}`);
   expect(await perennial(['user', 'invite', 'liu-yang', '--reason', 'joins the desk'])).toContain(
     'liu-yang@vendor.example',
   );
@@ -155,5 +155,5 @@ test('invite, accept, sign in, enrol, work, revoke', async () => {
 
   await perennial(['user', 'revoke', 'liu-yang', granted.split(' ')[0] ?? '', '--reason', 'leaves the desk']);
   expect((await ask('GET', '/v1/tickets', { token })).status).toBe(403);
-  expect(await perennial(['logout'])).toContain('signed out');
+  expect(await perennial(['logout'])).toContain('Signed out');
 });

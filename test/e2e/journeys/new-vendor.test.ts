@@ -74,7 +74,7 @@ test('the manual takes a new vendor from an empty machine to a closed ticket', a
 
   // The enrolment used the current code, and a code works only once.
   const input = `${password}\n${totpCode(secret, Date.now() + 30_000)}\n`;
-  expect(await shell(colleagues, input)).toMatch(/signed in as zhang\.min@huaxin\.example.*updated 1.*pk_/s);
+  expect(await shell(colleagues, input)).toMatch(/Signed in as zhang\.min@huaxin\.example.*updated 1.*pk_/s);
 
   const [toClosure = ''] = shellBlocks('tickets.md');
   const shown = await shell(`export PERENNIAL_KEY=${keyInOutput}

@@ -93,13 +93,13 @@ test('validated, planned, started, signed', { timeout: 300_000 }, async () => {
   await writeFile(file, stringify(emergency));
   expect(await run(validate)).toContain('this emergency waits for the end of it');
   await writeFile(file, stringify({ ...emergency, approvals: { passFreeze: 'fleet' } }));
-  expect(await run(validate)).toContain('nothing found');
+  expect(await run(validate)).toContain('No problems found');
   expect(await run(plan)).toMatch(
     /1 +canary +([\d-]{10} [\d:]{8} +){2}demo-1\n2 +the rest +([\d-]{10} [\d:]{8} +){2}demo-2, demo-3/,
   );
   await run(start);
   // Nobody can sign before it was rehearsed, and what is asked for may take a moment to be there.
-  await insist(`${upgrade} show U-1001`, (answer) => answer.includes('waits for approval: U-1001.plan.1'));
+  await insist(`${upgrade} show U-1001`, (answer) => answer.includes('Awaiting approval: U-1001.plan.1'));
   // The plan, and that it passes the freeze: a code of the phone signs once.
   for (const command of [...approve, ...approve]) await insist(command);
 });
@@ -121,7 +121,7 @@ test('watched to its end, and reported', { timeout: 300_000 }, async () => {
   const [watch = '', show = ''] = typed.slice(-2);
   await run(watch);
   // The site with the fault, and the one that a person has turned back.
-  expect(await run(show)).toContain('2, 2 proven equal to before (100 %)');
+  expect(await run(show)).toContain('2, 2 verified (100 %)');
   const report: UpgradeReport = JSON.parse(await run(`${show} --json`));
   expect(report.state).toBe('closed');
   expect(report.phases.map(({ phase }) => phase)).toEqual(upgradePhases);

@@ -37,20 +37,20 @@ test('a CSV goes to the import as it is', async () => {
 });
 
 test('an Excel file has its own type, and a dry run says so to the API and to the reader', async () => {
-  api.reply({ body: { created: 2, updated: 0, unchanged: 0 } });
+  api.reply({ body: { created: 2, updated: 0, unchanged: 0, dryRun: true } });
   const { out } = await perennial('register', 'import', 'sites', 'Sites.XLSX', '--dry-run');
   expect(asked()).toBe('POST /v1/registers/sites/import?dryRun=true');
   expect(api.seen[0]?.headers['content-type']).toBe(
     'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   );
-  expect(out).toContain('(dry run)');
+  expect(out).toContain('Dry run: nothing was saved.');
 });
 
 test.each([
-  [['register', 'import', 'sites', 'missing.csv'], 'missing.csv cannot be read'],
-  [['register', 'import', 'sites', 'sites.pdf'], '.csv, .xlsx, .yaml'],
-  [['register', 'import', 'weather', 'sites.csv'], 'Allowed choices are customers'],
-  [['attach', 'missing.png'], 'cannot be read'],
+  [['register', 'import', 'sites', 'missing.csv'], 'Cannot read missing.csv'],
+  [['register', 'import', 'sites', 'sites.pdf'], '.csv, .xlsx, .tsv'],
+  [['register', 'import', 'weather', 'sites.csv'], 'Use one of: customers'],
+  [['attach', 'missing.png'], 'Cannot read'],
 ])('%j is refused before anything is sent', async (argv, why) => {
   api.reply({});
   const { code, err } = await perennial(...argv);
@@ -102,7 +102,7 @@ test('bulk replay needs --all or a filter, and no id beside them', async () => {
   const { out } = await perennial('delivery', 'replay', '--webhook', 'erp', '--reason', 'fixed');
   expect(asked()).toBe('POST /v1/deliveries/replay');
   expect(JSON.parse(api.seen[0]?.body ?? '')).toEqual({ webhook: 'erp', reason: 'fixed' });
-  expect(out).toBe('Deliveries queued again: 3\n');
+  expect(out).toBe('3 deliveries queued again.\n');
 });
 
 test('a new key: the secret alone goes to stdout', async () => {
@@ -128,7 +128,7 @@ test('a new key: the secret alone goes to stdout', async () => {
     expiresAt: '2026-04-05T01:00:00.000Z',
   });
   expect(out).toBe('pk_secret\n');
-  expect(err).toContain('this one time');
+  expect(err).toContain('will not be shown again');
 });
 
 test('keys are listed and revoked', async () => {

@@ -1,17 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { at, parseJson, textAt } from '../json.ts';
+import { parseJson } from '../json.ts';
 
 /** What the local stack wrote about itself. */
 export type LocalStack = {
   file: string;
-  intake: string;
-  reporting: string;
-  notification: string;
-  keys: Record<string, string>;
+  intake?: string;
+  reporting?: string;
+  notification?: string;
+  /** The demo keys by role. */
+  keys?: Record<string, string>;
 };
 
-const readIfThere = (file: string): string | undefined => {
+export const readIfExists = (file: string): string | undefined => {
   try {
     return readFileSync(file, 'utf8');
   } catch (error) {
@@ -24,18 +25,9 @@ const readIfThere = (file: string): string | undefined => {
 /** The stack of a data folder. Its `ready.json` exists only while it runs. */
 export const readLocalStack = (dir: string): LocalStack | undefined => {
   const file = join(dir, 'ready.json');
-  const text = readIfThere(file);
+  const text = readIfExists(file);
   if (text === undefined) return undefined;
-  const json = parseJson(text);
-  const keys = at(json, 'keys');
-  const names = keys !== null && typeof keys === 'object' ? Object.keys(keys) : [];
-  return {
-    file,
-    intake: textAt(json, 'intake'),
-    reporting: textAt(json, 'reporting'),
-    notification: textAt(json, 'notification'),
-    keys: Object.fromEntries(names.map((name) => [name, textAt(keys, name)])),
-  };
+  return { ...parseJson<LocalStack>(text), file };
 };
 
 /** The stack whose data folder is `from`, or `.devstack` in `from` or the nearest folder above it. */

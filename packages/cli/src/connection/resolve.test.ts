@@ -71,9 +71,9 @@ test('the command line goes before the environment, the environment before the s
 });
 
 test.each([
-  ['no address', {}, /address of intake is not known/],
-  ['an address that is none', { intake: 'localhost:4100' }, /not the address/],
-  ['no key', { intake: 'http://x' }, /there is no key/],
+  ['no address', {}, /URL of intake is not set/],
+  ['an address that is none', { intake: 'localhost:4100' }, /not an HTTP or HTTPS URL/],
+  ['no key', { intake: 'http://x' }, /No API key/],
 ])('%s is a usage failure with a remedy', (_, flags, why) => {
   const failing = () => connectionTo('intake', flags, io(tmpdir()));
   expect(failing).toThrow(CliFailure);

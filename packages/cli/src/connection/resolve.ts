@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { usage } from '../failure.ts';
 import type { Io } from '../io.ts';
+import { t } from '../language.ts';
 import { findLocalStack, type LocalStack, readLocalStack } from './ready-file.ts';
 import { savedSession } from './session-file.ts';
 
@@ -14,14 +15,11 @@ export type ConnectionFlags = {
   key?: string;
   /** Data folder of a local stack. */
   data?: string;
-  /** Whose demo key is used where no key is given. */
+  /** The role whose demo key is used if no key is given. */
   as?: string;
 };
 
 export type Connection = { base: string; key: string };
-
-const remedy = (name: ServiceName) =>
-  `give --${name} URL or PERENNIAL_${name.toUpperCase()}, or run this in the folder where \`perennial up\` runs, or give its --data DIR`;
 
 /** A folder that was named is never replaced by another stack nearby. */
 const localStack = (flags: ConnectionFlags, io: Io): LocalStack | undefined => {
@@ -33,41 +31,38 @@ const localStack = (flags: ConnectionFlags, io: Io): LocalStack | undefined => {
 const knownAddress = (name: ServiceName, flags: ConnectionFlags, io: Io): string | undefined =>
   flags[name] ?? (flags.data === undefined ? io.settings[name] : undefined) ?? localStack(flags, io)?.[name];
 
-const keyOf = (stack: LocalStack | undefined, as: string): string => {
-  if (stack === undefined || Object.keys(stack.keys).length === 0)
-    throw usage(
-      'there is no key: give --key KEY or PERENNIAL_KEY, or sign in with `perennial login`; `perennial init` prints the first key',
-    );
-  const key = Object.hasOwn(stack.keys, as) ? stack.keys[as] : undefined;
-  if (!key)
-    throw usage(`${stack.file} has no key for --as ${as}; it has: ${Object.keys(stack.keys).join(', ')}`);
-  return key;
+const demoKey = (stack: LocalStack | undefined, as: string): string => {
+  const keys = new Map(Object.entries(stack?.keys ?? {}));
+  if (!stack || keys.size === 0) throw usage(t('connection.noKey'));
+  const key = keys.get(as);
+  if (key) return key;
+  throw usage(t('connection.unknownRole', { file: stack.file, as, roles: [...keys.keys()].join(', ') }));
 };
 
-/** Where a service is: command line before environment before the local stack. */
+/** A service's URL from the command line, else the environment, else the local stack. */
 export const addressOf = (name: ServiceName, flags: ConnectionFlags, io: Io): string => {
   const base = knownAddress(name, flags, io);
+  if (base && URL.canParse(base) && /^https?:$/.test(new URL(base).protocol)) return base;
   const data = flags.data ?? io.settings.data;
-  if (!base && data !== undefined)
-    throw usage(`Perennial is not running in ${data}`, `start it with \`perennial up --data ${data}\``);
-  if (!base) throw usage(`the address of ${name} is not known`, remedy(name));
-  if (!URL.canParse(base) || !/^https?:$/.test(new URL(base).protocol))
-    throw usage(`"${base}" is not the address of a service`, remedy(name));
-  return base;
+  if (!base && data !== undefined) throw usage(t('connection.notRunning', { data }));
+  throw usage(
+    base ? t('connection.invalidUrl', { base }) : t('connection.noUrl', { name }),
+    t('connection.giveUrl', { name, variable: `PERENNIAL_${name.toUpperCase()}` }),
+  );
 };
 
-/** Who signed in at intake is known to every service; undefined where nobody did. */
+/** A session at intake is valid for every service. */
 const sessionToken = (flags: ConnectionFlags, io: Io): string | undefined => {
   if (io.settings.configDir === undefined) return undefined;
   const intake = knownAddress('intake', flags, io);
   return intake ? savedSession(io.settings.configDir, intake)?.token : undefined;
 };
 
-/** Command line before environment before `perennial login` before the local stack, each value by itself. */
+/** The key comes from the command line, else the environment, else `perennial login`, else the local stack. */
 export const connectionTo = (name: ServiceName, flags: ConnectionFlags, io: Io): Connection => {
   const base = addressOf(name, flags, io);
-  // Somebody who names a role means that role's demo key, whatever the environment holds.
+  // `--as` overrides the environment and the saved session.
   const given =
     flags.key ?? (flags.as === undefined ? (io.settings.key ?? sessionToken(flags, io)) : undefined);
-  return { base, key: given ?? keyOf(localStack(flags, io), flags.as ?? 'agent') };
+  return { base, key: given ?? demoKey(localStack(flags, io), flags.as ?? 'agent') };
 };

@@ -1,17 +1,17 @@
-/** Where a browser of this machine brings an answer to (RFC 8252): one request, at a port of its own, then nobody listens. */
+/** A one-time loopback listener for the browser's redirect after a sign-in (RFC 8252). */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 
 export type Loopback = {
   port: number;
-  /** The query of the first request that brings one. Rejects when `signal` fires. */
+  /** The query of the redirect. Rejects when `signal` fires. */
   answer: Promise<URLSearchParams>;
   close: () => Promise<void>;
 };
 
 const security = { 'content-security-policy': "default-src 'none'", 'referrer-policy': 'no-referrer' };
 
-/** `page`: what the browser shows then, in plain text. */
+/** `page` is the plain text that the browser shows afterwards. */
 export const listenOnLoopback = async (signal: AbortSignal, page: string): Promise<Loopback> => {
   // Importing it also loads Node's WebSocket client, which would slow down every command.
   const { createServer } = await import('node:http');
@@ -29,7 +29,7 @@ export const listenOnLoopback = async (signal: AbortSignal, page: string): Promi
   const stop = (): void => reject(signal.reason);
   signal.addEventListener('abort', stop, { once: true });
   if (signal.aborted) stop();
-  // Whoever closes before an answer has come waits for none.
+  // Avoids an unhandled rejection if the caller closes without waiting.
   promise.catch(() => undefined);
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');

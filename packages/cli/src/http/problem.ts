@@ -1,79 +1,97 @@
-import { CliFailure, type ExitCode, exitCode } from '../failure.ts';
-import { type Json, listAt, parseJson, textAt } from '../json.ts';
+/** Turns failed requests into messages and exit codes. */
 
-export const codeOf = (status: number): ExitCode => {
-  switch (status) {
-    case 400:
-    case 422:
-      return exitCode.usage;
-    case 401:
-    case 403:
-      return exitCode.auth;
-    case 404:
-      return exitCode.notFound;
-    case 409:
-      return exitCode.conflict;
-    case 429:
-      return exitCode.limit;
-    case 503:
-      return exitCode.unavailable;
-    default:
-      return exitCode.other;
-  }
+import type { FieldError, Problem } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
+import { CliFailure, causeOf, type ExitCode, exitCode } from '../failure.ts';
+import { parseJson } from '../json.ts';
+import { t } from '../language.ts';
+import { joined, labelled } from '../output/format.ts';
+
+const exitCodes: Partial<Record<number, ExitCode>> = {
+  400: exitCode.usage,
+  401: exitCode.auth,
+  403: exitCode.auth,
+  404: exitCode.notFound,
+  409: exitCode.conflict,
+  422: exitCode.usage,
+  429: exitCode.limit,
+  503: exitCode.unavailable,
 };
 
-const words = (list: Json[]): string => list.map(String).join(', ');
+/** By the code of the first fault, the code of the problem, or the status. */
+const hints = new Map<string | number | undefined, () => string>([
+  ['signature.stepUp', () => t('request.hint.stepUp')],
+  ['replayed-totp', () => t('request.hint.codeUsed')],
+  ['auth.expired', () => t('request.hint.expired')],
+  ['locked', () => t('request.hint.locked')],
+  [401, () => t('request.hint.unauthenticated')],
+  [403, () => t('request.hint.forbidden')],
+  [429, () => t('request.hint.rateLimited')],
+  [503, () => t('request.hint.unavailable')],
+]);
 
-const remedies: Partial<Record<number, string>> = {
-  401: 'pass a key with --key or PERENNIAL_KEY; keys end and can be revoked',
-  403: 'use a key of a role that may do this (locally: --as lead)',
-  429: 'wait a moment and repeat',
-  503: 'repeat with --wait 60; the same --idempotency-key never does it twice',
-};
+const retryHint = (key: string | undefined): string | false =>
+  key !== undefined && t('request.hint.idempotencyKey', { key });
 
-/** Where the status alone would send people the wrong way: by the code of the first fault, or of the problem. */
-const remediesByCode: Readonly<Record<string, string>> = {
-  'signature.stepUp': 'check the password; a code counts once, so wait for the next one',
-  'replayed-totp': 'this code was used before: wait for the next one',
-  'auth.expired': 'sign in again with `perennial login`, or pass a key with --key or PERENNIAL_KEY',
-  locked: 'too many attempts failed: the account is locked for 15 minutes; try again then',
-};
+/** `FILE:LINE PATH MESSAGE`, as compilers print errors. */
+export const faultLine = (
+  file: string,
+  { path, message, line }: Pick<FieldError, 'path' | 'message' | 'line'>,
+): string => oneLine(`${file}${line === undefined ? '' : `:${line}`} ${path || '/'} ${message}`);
 
-/** Turns a problem document (RFC 9457), or any other refusal, into what the person at the terminal needs. */
-export const failureOf = (status: number, body: string, idempotencyKey?: string): CliFailure => {
-  const problem = parseJson(body);
-  const code = textAt(problem, 'code');
-  const detail = textAt(problem, 'detail');
-  const faults = listAt(problem, 'errors')
-    .filter((fault) => textAt(fault, 'path') !== '' || textAt(fault, 'message') !== detail)
-    .map((fault) => `${textAt(fault, 'path') || '/'}: ${textAt(fault, 'message')}`);
-  // Where it only strings the faults together, they are said once.
-  const said = faults[0] !== undefined && detail.startsWith(faults[0].slice(0, 1_000)) ? '' : detail;
-  const title = said || textAt(problem, 'title') || detail || `the server answered ${status}`;
-  const lines = [`${title}${code ? ` (${code})` : ''}`];
-  for (const fault of faults) lines.push(`  ${fault}`);
-  const allowed = listAt(problem, 'allowed');
-  const missing = listAt(problem, 'missing');
-  if (allowed.length > 0) lines.push(`allowed now: ${words(allowed)}`);
-  if (missing.length > 0) lines.push(`still missing: ${words(missing)}`);
-  const fault = textAt(listAt(problem, 'errors')[0], 'code');
-  const remedy = remediesByCode[fault] ?? remediesByCode[code] ?? remedies[status];
-  if (remedy) lines.push(remedy);
-  if (status === 503 && idempotencyKey) lines.push(`idempotency key of this request: ${idempotencyKey}`);
-  const requestId = textAt(problem, 'requestId');
-  if (requestId) lines.push(`request ${requestId}`);
-  return new CliFailure(codeOf(status), lines, body);
-};
+/** The faults in the API response that caused a failure. */
+export const faultsIn = (error: unknown): FieldError[] =>
+  (error instanceof CliFailure && error.json !== undefined && faultsOf(parseJson<Problem>(error.json))) || [];
 
-/** No answer at all: the service is down, or the address is wrong. */
-export const unreachable = (address: string, why: string, cause: unknown, key?: string): CliFailure =>
-  new CliFailure(
-    exitCode.unavailable,
-    [
-      `${address} cannot be reached: ${why}`,
-      'is it running? `perennial up` or `npm start` starts everything locally; else give its address (--intake, --reporting, --notification)',
-      ...(key === undefined ? [] : [`repeat with --idempotency-key ${key} to be sure it happens once`]),
-    ],
-    undefined,
-    cause,
+const faultsOf = (problem: Partial<Problem> | undefined): FieldError[] =>
+  Array.isArray(problem?.errors) ? problem.errors : [];
+
+/** `file` is the name of the uploaded file that the faults refer to. */
+export const failureOf = (
+  status: number,
+  body: string,
+  { idempotencyKey, file }: { idempotencyKey?: string; file?: string } = {},
+): CliFailure => {
+  const problem = parseJson<Partial<Problem>>(body) ?? {};
+  const { title, detail = '', code, allowed = [], missing = [], requestId } = problem;
+  const all = faultsOf(problem);
+  const faults = all.filter(({ path, message }) => file !== undefined || path !== '' || message !== detail);
+  const [first] = faults;
+  const repeatsFaults =
+    first !== undefined &&
+    detail.includes(first.message.slice(0, 500)) &&
+    detail.startsWith(first.path || '/');
+  const summary = (repeatsFaults ? title : detail) || title || detail || t('request.status', { status });
+  const hint = hints.get(all[0]?.code) ?? hints.get(code) ?? hints.get(status);
+  const text = [
+    joined(' ', summary, code && `(${code})`),
+    ...faults.map((fault) =>
+      file === undefined ? `  ${labelled(fault.path || '/', fault.message)}` : faultLine(file, fault),
+    ),
+    allowed.length > 0 && t('request.allowed', { steps: allowed.join(', ') }),
+    missing.length > 0 && t('request.missing', { items: missing.join(', ') }),
+    hint?.(),
+    status === 503 && retryHint(idempotencyKey),
+    requestId && t('request.id', { requestId }),
+  ];
+  return new CliFailure(
+    exitCodes[status] ?? exitCode.other,
+    text.flatMap((line) => line || []),
+    body,
   );
+};
+
+/** No response at all: the service is down, or the URL is wrong. */
+export const unreachable = (url: string, error: unknown, idempotencyKey?: string): CliFailure => {
+  const text = [
+    t('request.unreachable', { url, cause: causeOf(error) }),
+    t('request.hint.unreachable'),
+    retryHint(idempotencyKey),
+  ];
+  return new CliFailure(
+    exitCode.unavailable,
+    text.flatMap((line) => line || []),
+    undefined,
+    error,
+  );
+};

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { pageColumns, placesOf, renderFitted, wrap } from './fit.ts';
+import { pageColumns, truncate, widthOf, wrap } from './fit.ts';
+import { table } from './table.ts';
 
 test('a Chinese character takes two places, a letter one', () => {
-  expect(placesOf('')).toBe(0);
-  expect(placesOf('P1 响应，')).toBe(9);
+  expect(widthOf('')).toBe(0);
+  expect(widthOf('P1 响应，')).toBe(9);
 });
 
 test.each([
@@ -25,20 +26,20 @@ test.each([
 ])('whatever the width, no line of %j is wider and no character is lost', (text) => {
   for (let width = 2; width < 30; width += 1) {
     const lines = wrap(text, width);
-    for (const line of lines) expect(placesOf(line)).toBeLessThanOrEqual(width);
+    for (const line of lines) expect(widthOf(line)).toBeLessThanOrEqual(width);
     expect(lines.join('').replaceAll(' ', '')).toBe(text.replaceAll(' ', ''));
   }
 });
 
-const widestOf = (text: string): number => Math.max(...text.split('\n').map(placesOf));
+const widestOf = (text: string): number => Math.max(...text.split('\n').map(widthOf));
 
 test('a table that fits is as wide as its cells', () => {
-  expect(renderFitted(['A', 'B'], [['x', 'yy']])).toBe('A  B\nx  yy');
+  expect(table([{ id: 'x', to: 'yyy' }])).toBe('ID  To\nx   yyy');
 });
 
 test('a table too wide goes on in the lines below, within the page, its first column whole', () => {
   const id = 'T-1001.12.a-rather-long-clause-id';
-  const text = renderFitted(['Id', 'Note', 'Other'], [[id, 'word '.repeat(40), '响应'.repeat(30)]]);
+  const text = table([{ id, note: 'word '.repeat(40), title: '响应'.repeat(30) }]);
   expect(widestOf(text)).toBeLessThanOrEqual(pageColumns);
   expect(text).toContain(id);
   expect(text.match(/word/g)).toHaveLength(40);
@@ -47,10 +48,16 @@ test('a table too wide goes on in the lines below, within the page, its first co
 
 test('what people copy is never broken, even where the page is too narrow for it', () => {
   const id = 'x'.repeat(120);
-  expect(renderFitted(['Id', 'Note'], [[id, 'n']])).toContain(id);
-  expect(widestOf(renderFitted(['Id', 'Note'], [[id, 'n']], []))).toBeLessThanOrEqual(pageColumns);
+  expect(table([{ id, note: 'n' }])).toContain(id);
+  expect(widestOf(table([{ id, note: 'n' }], []))).toBeLessThanOrEqual(pageColumns);
 });
 
 test('text from outside cannot move the cursor', () => {
-  expect(renderFitted(['A'], [['a\u001b[2Jb\nc']])).toBe('A\na [2Jb c');
+  expect(table([{ id: 'a\u001b[2Jb\nc' }])).toBe('ID\na [2Jb c');
+});
+
+test('a line is truncated by its width', () => {
+  expect(truncate('出库ab', 3)).toBe('出…');
+  expect(truncate('出库ab', 5)).toBe('出库…');
+  expect(truncate('出库ab', 6)).toBe('出库ab');
 });

@@ -1,5 +1,4 @@
-/** Tables that fit a terminal of 100 places: what is too wide goes on in the next line of its column. */
-import { plain, renderTable } from './table.ts';
+/** Measures, wraps and cuts text by its width in a terminal. */
 
 export const pageColumns = 100;
 const gap = 2;
@@ -9,16 +8,16 @@ const wide =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe4f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1faff}]/u;
 const apart = new RegExp(`(${wide.source})`, 'u');
 
-/** A Chinese character takes two places. */
-export const placesOf = (text: string): number =>
+/** A Chinese character takes two columns. */
+export const widthOf = (text: string): number =>
   [...text].reduce((sum, char) => sum + (wide.test(char) ? 2 : 1), 0);
 
-/** For a word no line can hold: after a slash where there is one, else wherever the width ends. */
+/** Breaks a word that is wider than a line, after a slash if possible. */
 const cutHard = (text: string, width: number): string[] => {
   const lines: string[] = [];
   let line = '';
   for (const char of text) {
-    if (line !== '' && placesOf(line + char) > width) {
+    if (line !== '' && widthOf(line + char) > width) {
       const end = line.lastIndexOf('/') + 1 || line.length;
       lines.push(line.slice(0, end));
       line = line.slice(end);
@@ -28,7 +27,7 @@ const cutHard = (text: string, width: number): string[] => {
   return [...lines, line];
 };
 
-/** Words, and single characters of a script that writes without blanks. */
+/** Words, and single Chinese characters. */
 const unitsOf = (text: string): string[] =>
   text.split(' ').flatMap((word, i) => {
     const units = word.split(apart).filter((unit) => unit !== '');
@@ -36,12 +35,12 @@ const unitsOf = (text: string): string[] =>
     return i === 0 ? units : [` ${first}`, ...rest];
   });
 
-/** Breaks at blanks and between Chinese characters, else wherever the width ends; loses nothing but blanks at a break. */
+/** Breaks lines at spaces and between Chinese characters. Only the spaces at a break are dropped. */
 export const wrap = (text: string, width: number): string[] => {
   const lines: string[] = [];
   let line = '';
   for (const unit of unitsOf(text)) {
-    if (placesOf(line + unit) <= width) {
+    if (widthOf(line + unit) <= width) {
       line += unit;
       continue;
     }
@@ -53,13 +52,13 @@ export const wrap = (text: string, width: number): string[] => {
   return [...lines, line];
 };
 
-const widest = (texts: string[]): number => texts.reduce((max, text) => Math.max(max, placesOf(text)), 0);
+const widest = (texts: string[]): number => texts.reduce((max, text) => Math.max(max, widthOf(text)), 0);
 
-/** The widest column gives way first, down to its heading. */
+/** The widest column shrinks first, down to the width of its heading. */
 const widthsOf = (headings: string[], rows: string[][], keep: ReadonlySet<number>): number[] => {
   const widths = headings.map((heading, i) => widest([heading, ...rows.map((row) => row[i] ?? '')]));
   const least = headings.map((heading, i) =>
-    keep.has(i) ? (widths[i] ?? 0) : Math.max(placesOf(heading), narrowest),
+    keep.has(i) ? (widths[i] ?? 0) : Math.max(widthOf(heading), narrowest),
   );
   const spare = (i: number) => (widths[i] ?? 0) - (least[i] ?? 0);
   let over = widths.reduce((sum, width) => sum + width, 0) + gap * (widths.length - 1) - pageColumns;
@@ -72,16 +71,26 @@ const widthsOf = (headings: string[], rows: string[][], keep: ReadonlySet<number
   return widths;
 };
 
-/** `keep` names columns that are never broken: what people copy. They may make the table wider than the page. */
-export const renderFitted = (headings: string[], rows: string[][], keep: readonly number[] = [0]): string => {
-  const clean = rows.map((row) => row.map(plain));
-  const widths = widthsOf(headings, clean, new Set(keep));
-  return renderTable(
-    headings,
-    clean.flatMap((row) => {
-      const cells = row.map((cell, i) => wrap(cell, widths[i] ?? pageColumns));
-      const height = Math.max(...cells.map((lines) => lines.length));
-      return Array.from({ length: height }, (_, line) => cells.map((lines) => lines[line] ?? ''));
-    }),
-  );
+/** Wraps the cells of a table to fit the page. `unwrapped` columns may make it wider. */
+export const fit = (headings: string[], rows: string[][], unwrapped: readonly number[] = [0]): string[][] => {
+  const widths = widthsOf(headings, rows, new Set(unwrapped));
+  return rows.flatMap((row) => {
+    const cells = row.map((cell, i) => wrap(cell, widths[i] ?? pageColumns));
+    const height = Math.max(...cells.map((lines) => lines.length));
+    return Array.from({ length: height }, (_, line) => cells.map((lines) => lines[line] ?? ''));
+  });
+};
+
+export const padded = (text: string, width: number): string =>
+  text + ' '.repeat(Math.max(0, width - widthOf(text)));
+
+/** Cuts a line that is too wide and ends it with `…`. */
+export const truncate = (text: string, columns: number): string => {
+  if (widthOf(text) <= columns) return text;
+  let line = '';
+  for (const char of text) {
+    if (widthOf(line + char) >= columns) break;
+    line += char;
+  }
+  return `${line}…`;
 };

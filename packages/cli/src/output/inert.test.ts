@@ -1,13 +1,15 @@
 import { awkwardTexts, controlsIn, squeezed } from '@perennial/testkit/awkward-text';
 import { afterAll, expect, test } from 'vitest';
 import { apiDouble } from '../testing/api-double.ts';
+import { aMigration, anUpgrade } from '../testing/runs.ts';
 import { terminal } from '../testing/terminal.ts';
+import { aTicket } from '../testing/ticket.ts';
 
 const api = await apiDouble();
 afterAll(() => api.close());
 const perennial = (...argv: string[]) => terminal()(...argv, '--intake', api.url, '--key', 'pk_test');
 
-const recordOf = (title: string) => ({ no: 'X-1', title, openedAt: '2026-01-05T09:00:00+08:00' });
+const recordOf = (title: string) => ({ ...aTicket(), ...aMigration(), ...anUpgrade(), title, atWork: [] });
 
 test.each(awkwardTexts)('$name: a title is shown as text, on one line', async ({ text, shown }) => {
   api.reply({ body: { ...recordOf(text), items: [recordOf(text)] } });

@@ -1,23 +1,32 @@
+/** Tables whose rows are objects, keyed by the codes of their headings. */
+
 import { oneLine } from '@perennial/domain/text/rules';
 import Table from 'cli-table3';
+import { type MessageCode, t } from '../language.ts';
+import { fit } from './fit.ts';
 
-const blank = {
+type HeadingOf<Code> = Code extends `heading.${infer Name}` ? Name : never;
+export type Heading = HeadingOf<MessageCode>;
+export type Row = { [Name in Heading]?: string | number | false | null };
+
+export const heading = (name: Heading): string => t(`heading.${name}`);
+
+const textOf = (cell: Row[Heading]): string => (cell === false ? '' : oneLine(String(cell ?? '')));
+
+const borderless = {
   ...{ 'top': '', 'top-mid': '', 'top-left': '', 'top-right': '' },
   ...{ 'bottom': '', 'bottom-mid': '', 'bottom-left': '', 'bottom-right': '' },
   ...{ 'left': '', 'left-mid': '', 'mid': '', 'mid-mid': '', 'right': '', 'right-mid': '', 'middle': '  ' },
 };
 
-/** One line per cell, and nothing in it that moves the cursor: titles come from outside. */
-export const plain = (text: string): string => oneLine(text);
-
-/** Columns under headings, aligned also with Chinese in the cells (a character takes two places). */
-export const renderTable = (headings: string[], rows: string[][]): string => {
+/** Aligns columns, also with Chinese text. Each cell becomes one line without control characters. */
+export const grid = (head: string[], rows: string[][]): string => {
   const table = new Table({
-    head: headings,
-    chars: blank,
+    head,
+    chars: borderless,
     style: { 'head': [], 'border': [], 'padding-left': 0, 'padding-right': 0 },
   });
-  for (const row of rows) table.push(row.map(plain));
+  for (const row of rows) table.push(row.map((cell) => oneLine(cell)));
   return table
     .toString()
     .split('\n')
@@ -25,9 +34,36 @@ export const renderTable = (headings: string[], rows: string[][]): string => {
     .join('\n');
 };
 
-/** Name and value per line; rows without a value are left out. */
-export const renderFacts = (facts: [name: string, value: string][]): string =>
-  renderTable(
+const columnsOf = (rows: readonly Row[]): Heading[] => Object.keys(rows[0] ?? {}) as Heading[];
+
+const cellsOf = (rows: readonly Row[], columns: Heading[]): string[][] =>
+  rows.map((row) => columns.map((column) => textOf(row[column])));
+
+/** One line per row, however wide. Empty without rows. */
+export const wideTable = (rows: readonly Row[]): string => {
+  const columns = columnsOf(rows);
+  return grid(columns.map(heading), cellsOf(rows, columns));
+};
+
+/** Wraps cells to fit the page, except the `unwrapped` columns (by default the first), which users copy. Empty without rows. */
+export const table = (rows: readonly Row[], unwrapped?: readonly Heading[]): string => {
+  const columns = columnsOf(rows);
+  const head = columns.map(heading);
+  return grid(
+    head,
+    fit(
+      head,
+      cellsOf(rows, columns),
+      unwrapped?.map((name) => columns.indexOf(name)),
+    ),
+  );
+};
+
+/** One name and value per line. Empty values are left out. */
+export const facts = (row: Row): string =>
+  grid(
     [],
-    facts.filter(([, value]) => value !== ''),
+    columnsOf([row]).flatMap((name) =>
+      textOf(row[name]) === '' ? [] : [[heading(name), textOf(row[name])]],
+    ),
   );

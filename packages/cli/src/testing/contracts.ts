@@ -32,6 +32,7 @@ export const aRun = (over: object = {}) => ({
   failed: 0,
   effectiveFrom: '2026-01-05T09:00:00+08:00',
   startedAt: '2026-01-05T09:00:01+08:00',
+  items: [],
   ...over,
 });
 
@@ -54,6 +55,8 @@ export const aCredit = (over: object = {}) => ({
   currency: 'CNY',
   alternative: { kind: 'upgrade-guarantee', note: 'P2 is answered as P1' },
   next: ['agree', 'dispute'],
+  evidence: [],
+  history: [],
   ...over,
 });
 

@@ -1,4 +1,6 @@
+import type { Locale } from '@perennial/messages/translate';
 import type { Terminal } from '../io.ts';
+import { withReader } from '../language.ts';
 import { run } from '../run.ts';
 
 export const now = Date.parse('2026-01-05T09:00:00+08:00');
@@ -28,3 +30,7 @@ export const terminal = (over: Partial<Terminal> = {}) => {
     return { code, ...said };
   };
 };
+
+/** Calls a renderer as a command would, in the time zone of `terminal`. */
+export const rendered = <T>(render: () => T, locale: Locale = 'en'): T =>
+  withReader({ locale, timeZone: () => 'Asia/Shanghai' }, render);

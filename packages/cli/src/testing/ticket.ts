@@ -12,6 +12,7 @@ export const aTicket = (over: object = {}) => ({
   assignee: 'li.wei',
   group: 'wms',
   context: {},
+  milestones: {},
   rev: 3,
   openedAt: '2026-01-05T00:40:00.000Z',
   clocks: [

@@ -79,7 +79,7 @@ test('approve shows the statement, asks for password and code, and sends back wh
       totp: '123456',
     },
   ]);
-  expect(asked.splice(0)).toEqual(['Password', 'Code']);
+  expect(asked.splice(0)).toEqual(['Password', 'Authenticator code']);
   expect(err).toMatchInlineSnapshot(`
     "I agree to the cutover.
 
@@ -89,18 +89,18 @@ test('approve shows the statement, asks for password and code, and sends back wh
     "
   `);
   expect(out).toMatchInlineSnapshot(`
-    "No         M-1.cutover.1
+    "Number     M-1.cutover.1
     State      approved
     Title      cut over to 9.0
     Customer   acme
     Statement  I agree to the cutover.
     Record     plan plan-1 v2 abababababab
-    Rule       two-of-three v1
+    Policy     two-of-three v1
     Author     安妮
     Missing    1 lead
     Due        2026-01-08 09:00:00
 
-    At                   Actor                    Role            Meaning   Id
+    Time                 Signer                   Role            Meaning   ID
     2026-01-05 09:00:00  雷明 (on behalf of qiu)  qa              approved  s-1
     2026-01-05 09:05:00  Owen                     customer-owner  revoked   s-2
     "
@@ -132,7 +132,7 @@ test.each([
   api.reply({ body: shown }, { body: { ...approval, retrospective } });
   typed.push('secret', '123456');
   const { code, out } = await perennial('approve', 'M-1.cutover.1', ...argv);
-  expect([code, out]).toEqual([0, expect.stringMatching(/Review +2026-01-06 09:00:00/)]);
+  expect([code, out]).toEqual([0, expect.stringMatching(/Review +due 2026-01-06 09:00:00/)]);
   expect(requests().at(-1)).toBe(`POST /v1/approvals/M-1.cutover.1/${verb}`);
   expect(bodies()[0]).toMatchObject({ purpose: verb });
 });
@@ -141,7 +141,7 @@ test('where nothing can be typed nothing is signed', async () => {
   api.reply({ body: challenge });
   const { code, err } = await terminal()('--intake', api.url, '--key', 'pk_test', 'approve', 'M-1.cutover.1');
   expect(code).toBe(2);
-  expect(err).toContain('pipe password and code in');
+  expect(err).toContain('Pipe in the password and the code');
   expect(requests()).toEqual(['POST /v1/approvals/M-1.cutover.1/challenge']);
 });
 
@@ -150,7 +150,7 @@ test('a signature the workflow has not taken up yet is said so', async () => {
   typed.push('secret', '123456');
   const { code, err } = await perennial('approve', 'M-1.cutover.1');
   expect(code).toBe(0);
-  expect(err).toContain('the signature is kept');
+  expect(err).toContain('Your signature is saved');
 });
 
 test('a refusal is a conflict that says why', async () => {
@@ -167,9 +167,9 @@ test('a refusal is a conflict that says why', async () => {
 });
 
 test.each([
-  ['replayed-totp', 'wait for the next one'],
+  ['replayed-totp', 'Wait for the next one'],
   ['locked', 'locked for 15 minutes'],
-  ['wrong-password', 'check the password'],
+  ['wrong-password', 'Check your password'],
 ])('a signer who is not proven is told what to do: %s', async (fault, remedy) => {
   const message = 'the signer could not be proven; nothing was signed';
   const errors = [{ path: '/password', code: fault, message }];
@@ -188,7 +188,7 @@ test('list, mine first of all', async () => {
   const { out } = await perennial('approvals', 'list', '--mine', '--subject', 'migration/M-1');
   expect(requests()).toEqual(['GET /v1/approvals?waitingFor=me&subject=migration%2FM-1']);
   expect(out).toMatchInlineSnapshot(`
-    "No             State     Customer  Title            Missing  Due
+    "Number         State     Customer  Title            Missing  Due
     M-1.cutover.1  approved  acme      cut over to 9.0  1 lead   2026-01-08 09:00:00
     "
   `);
@@ -239,7 +239,7 @@ test('--browser opens the page with the choices made, asks for nothing and sends
   expect(plain).toEqual({
     code: 0,
     out: 'http://localhost:4100/auth/step-up/M-1.cutover.1\n',
-    err: 'sign in the browser:\n',
+    err: 'Sign in your browser:\n',
   });
   await cli(...flags, '--reject', '--reason', 'no backup & no plan', '--role', 'qa', '--on-behalf-of', 'mo');
   expect(Object.fromEntries(new URL(opened[1] ?? '').searchParams)).toEqual({
@@ -259,7 +259,7 @@ test('where no browser opens the address is there to be copied', async () => {
   const flags = ['--intake', 'http://localhost:4100', 'approve', 'M-1.cutover.1', '--browser'];
   const { code, out, err } = await terminal({ openBrowser: async () => false })(...flags);
   expect([code, out]).toEqual([0, 'http://localhost:4100/auth/step-up/M-1.cutover.1\n']);
-  expect(err).toContain('open the address above yourself');
+  expect(err).toContain('Open the URL above yourself');
 });
 
 test('edited posts version, hash and words of the record; half a statement is not sent', async () => {

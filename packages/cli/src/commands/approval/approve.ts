@@ -1,102 +1,86 @@
-import type { Command } from 'commander';
-import { call, type GlobalFlags, globalFlags, print } from '../../call.ts';
+import type { Command } from '@commander-js/extra-typings';
+import type { Role } from '@perennial/domain/scope/rules';
+import type { Cli } from '../../cli.ts';
 import { addressOf } from '../../connection/resolve.ts';
-import { usage } from '../../failure.ts';
-import { path } from '../../http/send.ts';
-import type { Io } from '../../io.ts';
-import { at, type Json, textAt } from '../../json.ts';
-import { approvalSheet, statementText } from '../../output/approval.ts';
-import { langOf } from '../../output/page.ts';
-import { readerOf } from '../../output/reader.ts';
-import { say } from '../../output/words.ts';
-import { type StepUpChoices, stepUpUrl } from './step-up-url.ts';
+import { failure, usage } from '../../failure.ts';
+import type { BodyOf } from '../../http/api.ts';
+import { t } from '../../language.ts';
+import { parsed } from '../../options/common.ts';
+import { unchecked } from '../../options/parse.ts';
+import { approvalSheet, statementText } from './render.ts';
 
-type Flags = {
-  reject?: boolean;
-  reason?: string;
-  role?: string;
-  onBehalfOf?: string;
-  breakGlass?: boolean;
-  review?: boolean;
-  browser?: boolean;
+type Choices = BodyOf<'/v1/approvals/{no}/challenge'>;
+
+/** Opens the signing page with the choices filled in. The URL carries no key: the signer authenticates there. */
+const signInBrowser = async (cli: Cli, no: string, choices: Choices): Promise<void> => {
+  const base = addressOf('intake', cli.flags, cli).replace(/\/+$/, '');
+  const url = new URL(`${base}/auth/step-up/${encodeURIComponent(no)}`);
+  for (const [name, value] of Object.entries(choices)) {
+    const isDefault = (name === 'purpose' || name === 'verdict') && value === 'approve';
+    if (value !== undefined && !isDefault) url.searchParams.set(name, value);
+  }
+  cli.note(t('approval.signInBrowser'));
+  cli.printResult({ url: url.href }, () => url.href);
+  if (!(await cli.openBrowser?.(url.href))) cli.note(t('approval.noBrowser'));
 };
 
-const purposeOf = ({ breakGlass, review }: Flags): StepUpChoices['purpose'] =>
-  breakGlass ? 'break-glass' : review ? 'review' : 'approve';
-
-/** The rest of the API's answer is what was shown: it goes back as it came. */
-const answerTo = (challenge: Json | undefined, reason: string | undefined) => ({
-  challenge: textAt(challenge, 'challenge'),
-  verdict: textAt(challenge, 'manifest', 'verdict'),
-  meaning: textAt(challenge, 'manifest', 'meaning'),
-  ...(reason === undefined ? {} : { reason }),
-});
-
-const askFor = async (io: Io, flags: GlobalFlags): Promise<{ password: string; totp: string }> => {
-  if (!io.secret) throw usage('there is nowhere to type the password; pipe password and code in, one a line');
-  const lang = langOf(io, flags);
-  return { password: await io.secret(say(lang, 'password')), totp: await io.secret(say(lang, 'code')) };
+const signAtTerminal = async (cli: Cli, no: string, choices: Choices): Promise<void> => {
+  const { challenge, manifest } = (
+    await cli.intake.post('/v1/approvals/{no}/challenge', { no, body: choices })
+  ).body;
+  cli.err(`${statementText(manifest)}\n`);
+  if (!cli.secret) throw usage(t('approval.noPrompt'));
+  const body = {
+    challenge,
+    verdict: manifest.verdict,
+    meaning: manifest.meaning,
+    reason: choices.reason,
+    password: await cli.secret(t('identity.password')),
+    totp: await cli.secret(t('identity.code')),
+  };
+  const action = choices.purpose === 'break-glass' || choices.purpose === 'review' ? choices.purpose : 'sign';
+  const reply = await cli.intake.post(`/v1/approvals/{no}/${action}`, { no, body });
+  if (reply.status === 202) cli.note(t('approval.deferred'));
+  await cli.print(reply, approvalSheet);
 };
 
-/** Who signs there proves it there: no key goes with the address. */
-const signInBrowser = async (io: Io, flags: GlobalFlags, no: string, options: Flags): Promise<void> => {
-  const { reject = false, reason, role, onBehalfOf } = options;
-  const choices = { purpose: purposeOf(options), reject, reason, role, onBehalfOf };
-  const url = stepUpUrl(addressOf('intake', flags, io), no, choices);
-  const lang = langOf(io, flags);
-  if (!flags.json) io.err(`${say(lang, 'signHere')}:\n`);
-  io.out(`${flags.json ? JSON.stringify({ url }) : url}\n`);
-  const opened = (await io.openBrowser?.(url)) ?? false;
-  if (!opened && !flags.json) io.err(`${say(lang, 'noBrowser')}\n`);
-};
-
-/** `find` answers the approval that is meant by what was typed. */
-type Meant = { argument: string; find: (flags: GlobalFlags, typed: string) => Promise<string> };
-
-/** POST /v1/approvals/{no}/challenge, then /sign, /break-glass or /review */
-export const addApprove = (program: Command, io: Io, meant?: Meant): void => {
-  const command = program
+/** Adds `approve`. `approvalOf` returns the number of the approval that the argument refers to. */
+export const addApprove = (parent: Command, cli: Cli, approvalOf = async (no: string) => no): void => {
+  parent
     .command('approve')
-    .description(
-      'sign an approval: shows the statement, then asks for password and code (or reads them from a pipe)',
-    )
-    .argument('<no>', meant?.argument ?? 'as `approvals list` shows it')
-    .option('--reject', 'sign against it; needs --reason')
-    .option('--reason <text>', 'why')
-    .option('--role <role>', 'the role to sign in, where you hold several')
-    .option('--on-behalf-of <person>', 'whose delegation you use')
-    .option('--break-glass', 'approve alone in an emergency; needs --reason')
-    .option('--review', 'review an emergency approval')
-    .option('--browser', 'sign on a page, with a passkey or with password and code');
-  command.action(async (typed: string, options: Flags) => {
-    const { reject, reason, role, onBehalfOf, breakGlass, review } = options;
-    if ((reject || breakGlass) && reason === undefined) throw usage('say why: --reason TEXT');
-    if (breakGlass && (reject || review)) throw usage('--break-glass stands alone');
-    const flags = globalFlags(command);
-    const no = meant ? await meant.find(flags, typed) : typed;
-    if (options.browser) return signInBrowser(io, flags, no, options);
-    const purpose = purposeOf(options);
-    const asked = await call(io, flags, 'intake', {
-      method: 'POST',
-      path: path('v1', 'approvals', no, 'challenge'),
-      json: {
-        purpose,
-        verdict: reject ? 'reject' : 'approve',
-        ...(reason === undefined ? {} : { reason }),
-        ...(role === undefined ? {} : { role }),
-        ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
-      },
+    .argument('<no>')
+    .option('--reject')
+    .option('--reason <text>')
+    .addOption(parsed('--role <role>', unchecked<Role>))
+    .option('--on-behalf-of <person>')
+    .option('--break-glass')
+    .option('--review')
+    .option('--browser')
+    .action(async (no, { reject, reason, role, onBehalfOf, breakGlass, review, browser }) => {
+      if ((reject || breakGlass) && reason === undefined) throw usage(t('reason.required'));
+      if (breakGlass && (reject || review))
+        throw usage(t('usage.conflict', { name: '--break-glass', other: reject ? '--reject' : '--review' }));
+      const purpose = breakGlass ? 'break-glass' : review ? 'review' : 'approve';
+      const choices = { purpose, verdict: reject ? 'reject' : 'approve', reason, role, onBehalfOf } as const;
+      await (browser ? signInBrowser : signAtTerminal)(cli, await approvalOf(no), choices);
     });
-    // To stderr: what goes on to a pipe is the answer.
-    io.err(`${statementText(at(asked.json, 'manifest') ?? null, readerOf(io, flags))}\n`);
-    const json = { ...answerTo(asked.json, reason), ...(await askFor(io, flags)) };
-    const verb = purpose === 'approve' ? 'sign' : purpose;
-    const signed = await call(io, flags, 'intake', {
-      method: 'POST',
-      path: path('v1', 'approvals', no, verb),
-      json,
-    });
-    if (signed.status === 202 && !flags.json) io.err(`${say(langOf(io, flags), 'signedLater')}\n`);
-    print(io, flags, signed, () => approvalSheet(signed.json ?? null, readerOf(io, flags)));
-  });
+};
+
+type Listed = { no: string; state: string };
+
+/**
+ * The approval of a run that the user should sign next; a review can wait until the rest is signed. If none awaits this
+ * user, returns another pending one, so that the API explains why the user cannot sign.
+ */
+export const nextApproval = async (
+  cli: Cli,
+  type: string,
+  run: { no: string; approvals: Listed[] },
+): Promise<string> => {
+  const query = { waitingFor: 'me', subject: `${type}/${run.no}` } as const;
+  const mine = (await cli.intake.get('/v1/approvals', { query })).body.items;
+  const isPending = ({ state }: Listed): boolean => state === 'pending';
+  const next = mine.find(isPending) ?? mine[0] ?? run.approvals.find(isPending);
+  if (!next) throw failure(t('approval.nonePending', { no: run.no }));
+  return next.no;
 };

@@ -80,7 +80,7 @@ test.each([
   const out = join(folder.dir, 'evil');
   const { code, err } = await audit('export', '--period', '2026', '--out', out);
   expect(code).toBe(1);
-  expect(err).toContain('did not arrive whole');
+  expect(err).toContain('is incomplete or damaged');
   await expect(readFile(join(out, 'key.txt'))).rejects.toThrow('ENOENT');
 });
 
@@ -94,7 +94,7 @@ test('an archive that breaks off is none', async () => {
 
 test('what is no bundle is neither good nor bad', async () => {
   const { code, err } = await audit('verify', '--bundle', taken.dir);
-  expect([code, err]).toEqual([2, expect.stringContaining('cannot be judged: key.txt')]);
+  expect([code, err]).toEqual([2, expect.stringContaining('Cannot verify the bundle: key.txt')]);
   expect((await audit('verify', '--bundle', join(folder.dir, 'absent'))).code).toBe(2);
 });
 

@@ -22,15 +22,15 @@ beforeAll(async () => {
 });
 afterAll(() => rm(dir, { recursive: true }));
 
-/** No service is named, and none is asked: there is no key for one either. */
+/** No service is named, and none is asked: No API key for one either. */
 const verify = (...argv: string[]) => cli('audit', 'verify', '--bundle', dir, ...argv);
 
 test('a whole bundle ends with 0; without a trusted key its own is shown, to be compared', async () => {
   expect(await verify('--trust', key)).toMatchObject({
     code: 0,
-    out: 'verified: 300 events of bench, 2026; log of 300 events\n',
+    out: 'Verified 300 events of bench in 2026. The log has 300 events.\n',
   });
-  expect((await verify()).out).toContain(`signed by ${key}; compare`);
+  expect((await verify()).out).toContain(`Signed by ${key}. Compare`);
   expect(JSON.parse((await verify('--json')).out)).toMatchObject({ verdict: 'good', events: 300, key });
 });
 
@@ -44,7 +44,7 @@ test('after one changed byte the event is named, with 1, and it is whole again w
   const { code, err } = await verify('--trust', key);
   expect(code).toBe(1);
   expect(err).toBe(
-    `does not verify: leaf 1, line 2 of ${path}: the event there is not the one that was sealed\n`,
+    `Verification failed: leaf 1, line 2 of ${path}: the event there is not the one that was sealed\n`,
   );
   await put(path, whole);
   expect((await verify('--trust', key)).code).toBe(0);

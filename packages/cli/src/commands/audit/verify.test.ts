@@ -20,20 +20,20 @@ test('a log that fits ends with 0 and shows its newest checkpoint', async () => 
   const { code, out } = await verify();
   expect(code).toBe(0);
   expect(api.seen.map(({ method, path }) => `${method} ${path}`)).toEqual(['GET /v1/audit/verify']);
-  expect(out).toBe(`verified: 41 events, 2 not sealed yet\n${note}`);
+  expect(out).toBe(`Verified 41 events; 2 not yet signed into the log.\n${note}`);
 });
 
 test('a log that names what it lost with a restore is whole, and what it names is told', async () => {
   const text = 'restored from a backup: places 4 to 8 of the log were lost';
   api.reply({ body: { ok: true, size: 41, unsealed: 0, notes: [text], checkpoint: note } });
   const { code, out } = await verify();
-  expect([code, out]).toEqual([0, `verified: 41 events\n${text}\n${note}`]);
+  expect([code, out]).toEqual([0, `Verified 41 events.\n${text}\n${note}`]);
 });
 
 test('one record is asked for by its stream', async () => {
   api.reply({ body: { ok: true, events: 7 } });
   const { code, out } = await verify('--stream', 'ticket/T-1001');
-  expect([code, out]).toEqual([0, 'verified: 7 events\n']);
+  expect([code, out]).toEqual([0, 'Verified 7 events.\n']);
   expect(api.seen[0]?.path).toBe('/v1/audit/verify?stream=ticket%2FT-1001');
 });
 
@@ -42,7 +42,7 @@ test('the first event that does not fit is named, with 1', async () => {
   api.reply({ body: { ok: false, size: 41, unsealed: 0, bad } });
   const { code, err } = await verify();
   expect(code).toBe(1);
-  expect(err).toContain('does not verify: north/ticket/T-1001/3: its content is not what was sealed');
+  expect(err).toContain('Verification failed: north/ticket/T-1001/3: its content is not what was sealed');
 });
 
 test('an answer that does not say ok is not taken for good', async () => {
@@ -50,7 +50,7 @@ test('an answer that does not say ok is not taken for good', async () => {
   expect((await verify()).code).toBe(1);
 });
 
-test('a checkpoint kept from before goes along; one that cannot be read stops the command', async () => {
+test('a checkpoint kept from before goes along; one Cannot read that stops the command', async () => {
   const { dir, remove } = await folderWith({ 'kept.txt': note });
   api.reply({ body: { ok: true, size: 41, unsealed: 0 } });
   expect((await verify('--checkpoint', join(dir, 'kept.txt'))).code).toBe(0);

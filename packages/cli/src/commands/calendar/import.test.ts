@@ -75,10 +75,10 @@ test('a notice goes to the only calendar there is, and every due instant it move
   expect(api.seen[1]?.headers['content-type']).toBe('text/csv');
   expect(api.seen[1]?.body).toBe(csv);
   expect(out).toMatchInlineSnapshot(`
-    "Calendar              cn-office
-    Version               3
-    Contracts concerned   acme-2026 v4, bohai v2
-    Open tickets to move  2 (Run r-1)
+    "Calendar                cn-office
+    Version                 3
+    Affected contracts      acme-2026 v4, bohai v2
+    Tickets to recalculate  2 (run r-1)
 
     Ticket  Clock       Level  Old due              New due              Shift    State
     T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  planned
@@ -152,7 +152,7 @@ test('a dry run prints what would move, and asks for nothing more', async () => 
   expect(out).toContain(
     'T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  planned',
   );
-  expect(out).toMatch(/later 1 · earlier 0\n\ndry run, nothing is stored\n$/);
+  expect(out).toMatch(/later 1 · earlier 0\n\nDry run: nothing was saved.\n$/);
 });
 
 test('due instants are shown in the zone of the reader', async () => {
@@ -166,9 +166,7 @@ test('due instants are shown in the zone of the reader', async () => {
 test('what is there already changes nothing', async () => {
   api.reply({ body: applied({ created: false, contracts: [], run: undefined }) });
   const { out } = await perennial('calendar', 'apply', 'office.yaml', '--lang', 'zh-CN');
-  expect(out).toBe(
-    '日历              cn-office\n版本              3\n待处理的未结工单  没有需要处理的未结工单\n\n没有变化，版本不变\n',
-  );
+  expect(out).toBe('日历        cn-office\n版本        3\n待重算工单  无\n\n内容没有变化，未创建新版本。\n');
 });
 
 test('--wait follows the run before the list is printed, and failed tickets end with 1', async () => {
@@ -177,7 +175,7 @@ test('--wait follows the run before the list is printed, and failed tickets end 
     { status: 201, body: applied() },
     { body: aRun({ state: 'done', done: 1, failed: 1 }) },
     { body: { ...aRun(), items: [failed] } },
-    { body: { run: aRun(), items: [failed], totals: {} } },
+    { body: { run: aRun(), items: [failed], totals: anImpact().totals } },
   );
   const { code, out, err } = await perennial('calendar', 'apply', 'office.yaml', '--wait', '600');
   expect(code).toBe(1);
@@ -189,7 +187,7 @@ test('--wait follows the run before the list is printed, and failed tickets end 
   ]);
   expect(out).toContain('failed: gone');
   expect(err).toBe(
-    'Run r-1: 1 / 2, 1 failed done\nrun r-1: 1 of 2 tickets failed\n  T-1001 resolution: gone\n',
+    'Run r-1: 1 / 2, 1 failed done\nRun r-1: 1 of 2 tickets failed\n  T-1001 resolution: gone\n',
   );
 });
 
@@ -208,7 +206,7 @@ test('with several calendars a notice needs to be told which; they are named', a
   api.reply({ body: { items: [{ id: 'cn-office' }, { id: 'de-berlin' }] } });
   const { code, err } = await perennial('calendar', 'import', 'notice.csv');
   expect(code).toBe(2);
-  expect(err).toBe('which calendar? give --calendar with one of: cn-office, de-berlin\n');
+  expect(err).toBe('There are several calendars. Choose one with --calendar: cn-office, de-berlin\n');
   expect(asked()).toEqual(['GET /v1/calendars']);
 });
 
@@ -228,14 +226,14 @@ test('a refusal names file and line', async () => {
 });
 
 test.each([
-  [['missing.csv'], 'missing.csv cannot be read: ENOENT'],
+  [['missing.csv'], 'Cannot read missing.csv: ENOENT'],
   [['notice.csv', '--add', '--replace'], 'cannot be used with'],
-  [['notice.pdf'], 'give a file that ends in .yaml, .yml, .csv'],
+  [['notice.pdf'], 'must end in one of .yaml, .yml, .json, .csv'],
   [['other.json'], 'neither a calendar (it has no `week`) nor a holiday notice'],
-  [['broken.json'], 'broken.json is not JSON'],
-  [['office.yaml', '--title', 'x'], '--title is for a holiday notice'],
-  [['office.yaml', '--calendar', 'x'], '--calendar is for a holiday notice'],
-  [['notice.csv', '--year', 'next'], 'Give a whole number'],
+  [['broken.json'], 'broken.json is not a JSON'],
+  [['office.yaml', '--title', 'x'], '--title applies only to holiday notices'],
+  [['office.yaml', '--calendar', 'x'], '--calendar applies only to holiday notices'],
+  [['notice.csv', '--year', 'next'], 'Use a whole number'],
 ])('import %j is refused before anything is sent', async (argv, why) => {
   api.reply({});
   const { code, err } = await perennial('calendar', 'import', ...argv);

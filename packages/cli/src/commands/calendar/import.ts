@@ -1,92 +1,75 @@
-import { type Command, Option } from 'commander';
-import { call, type GlobalFlags, globalFlags, print } from '../../call.ts';
+import { Option } from '@commander-js/extra-typings';
+import type { AddCommands, Cli } from '../../cli.ts';
 import { usage } from '../../failure.ts';
-import { type Answer, path } from '../../http/send.ts';
-import type { Io } from '../../io.ts';
-import { textAt } from '../../json.ts';
-import { calendarAppliedText } from '../../output/calendar-applied.ts';
-import { impactTable } from '../../output/impact.ts';
-import { readerOf } from '../../output/reader.ts';
-import { say } from '../../output/words.ts';
-import { addReason, ifChanged, withReason } from '../../reason.ts';
-import { addFileOptions, type FileFlags } from '../file/options.ts';
-import { sendFile } from '../file/send.ts';
-import { wholeNumber } from '../read.ts';
-import { followRun } from '../run/follow.ts';
-import { type CalendarDocument, readCalendarDocument } from './kind.ts';
-import { pickCalendar } from './pick.ts';
+import { asUtf8, decode, documentTypes, importCommand, readUpload, tableTypes } from '../../files/read.ts';
+import type { NamedFile, Reply } from '../../http/send.ts';
+import { parseJson } from '../../json.ts';
+import { t } from '../../language.ts';
+import { integer } from '../../options/common.ts';
+import { withReason } from '../../options/reason.ts';
+import { paragraphs } from '../../output/format.ts';
+import { impactText } from '../run/render.ts';
+import { awaitRun } from '../run/wait.ts';
+import { type ImportResult, importedSheet } from './render.ts';
 
-type Source = { title?: string; issuer?: string; date?: string; number?: string; url?: string };
-type Notice = FileFlags & { calendar?: string; year?: number; sheet?: string; add?: true; replace?: true };
-type Flags = Source & Notice & { reason?: string; dryRun?: boolean };
-
-/** POST /v1/calendars, or for a notice POST /v1/calendars/{id}/holidays */
-const sendCalendar = async (
-  io: Io,
-  flags: GlobalFlags,
-  file: CalendarDocument,
-  typed: Flags,
-): Promise<Answer> => {
-  const { calendar, dryRun, reason, encoding, dateOrder, ...notice } = typed;
-  const change = { dryRun: dryRun ? true : undefined, encoding, dateOrder };
-  if (file.kind === 'notice') {
-    const id = await pickCalendar(io, flags, calendar, 'give --calendar with');
-    return sendFile(
-      io,
-      flags,
-      path('v1', 'calendars', id, 'holidays'),
-      file,
-      { ...change, ...notice },
-      reason,
-    );
-  }
-  const [stray] = Object.keys({ ...(calendar === undefined ? {} : { calendar }), ...notice });
-  if (stray !== undefined)
-    throw usage(`${file.name} is a calendar and says what it is: --${stray} is for a holiday notice`);
-  return sendFile(io, flags, '/v1/calendars', file, change, reason);
+/** The ID of the only calendar. @throws CliFailure telling the user to choose one with `option`. */
+export const onlyCalendar = async (cli: Cli, option: string): Promise<string> => {
+  const ids = (await cli.intake.get('/v1/calendars')).body.items.map(({ id }) => id);
+  const [only, ...others] = ids;
+  if (only === undefined) throw usage(t('calendar.none'));
+  if (others.length > 0) throw usage(t('calendar.several', { option, ids: ids.join(', ') }));
+  return only;
 };
 
-const importFile = async (io: Io, command: Command, name: string, typed: Flags): Promise<void> => {
-  const flags = globalFlags(command);
-  const dryRun = typed.dryRun ?? false;
-  const reader = readerOf(io, flags);
-  const file = await readCalendarDocument(io, name);
-  const answer = await withReason(io, flags, { command, typed: typed.reason }, (reason) =>
-    sendCalendar(io, flags, file, { ...typed, ...(reason === undefined ? {} : { reason }) }),
-  );
-  print(io, flags, answer, () => calendarAppliedText(answer.json, reader, { dryRun }));
-  const run = textAt(answer.json, 'run', 'id');
-  const failure = run !== '' && flags.wait !== undefined ? await followRun(io, flags, run) : undefined;
-  if (!flags.json && (dryRun || run !== '')) {
-    const id = textAt(answer.json, 'calendar', 'id');
-    const impact = dryRun
-      ? answer
-      : await call(io, flags, 'intake', { method: 'GET', path: path('v1', 'calendars', id, 'impact') });
-    io.out(`\n${impactTable(impact.json, reader)}\n${dryRun ? `\n${say(reader.lang, 'dryRun')}\n` : ''}`);
-  }
-  if (failure) throw failure;
+/** Whether a file is a holiday notice, as opposed to a calendar. The API validates its content. */
+const isNotice = ({ name, bytes, type }: NamedFile): boolean => {
+  if (type !== 'application/json') return type !== 'application/yaml';
+  const json = parseJson(decode(bytes));
+  if (json === undefined) throw usage(t('calendar.notJson', { name }));
+  if ('week' in json || 'tz' in json) return false;
+  if (Array.isArray(json) || 'days' in json || ('holidays' in json && 'source' in json)) return true;
+  throw usage(t('calendar.unknownKind', { name }));
 };
 
-/** `import` takes both kinds of file; `apply` is its other name. */
-export const addCalendarImport = (calendar: Command, io: Io): void => {
-  const command = calendar
-    .command('import')
+export const addCalendarImport: AddCommands = (parent, cli) => {
+  const { intake } = cli;
+  importCommand(parent, 'import')
     .alias('apply')
-    .description("apply a calendar file, or next year's holiday notice, and list every due instant it moves")
-    .argument('<file>', 'calendar: .yaml, .yml or .json; notice: .csv, .xlsx, .ics or .json')
-    .option('--calendar <id>', 'calendar the notice is for; default the only one there is')
-    .option('--year <year>', 'year of the notice; default that of its dates', wholeNumber)
-    .option('--add', "add the notice's dates to its year; by default they replace the year's dates")
-    .addOption(
-      new Option('--replace', 'replace the year even if it loses most of its dates').conflicts('add'),
-    )
-    .option('--sheet <name>', 'sheet of a workbook; default: the first visible one with known headings')
-    .option('--title <text>', "the notice's title")
-    .option('--issuer <text>', 'who issued it')
-    .option('--date <date>', 'when it was issued, YYYY-MM-DD')
-    .option('--number <text>', "the notice's number")
-    .option('--url <url>', 'where it can be read')
-    .option('--dry-run', 'show what would move and store nothing');
-  addReason(addFileOptions(command), ifChanged);
-  command.action((name: string, typed: Flags) => importFile(io, command, name, typed));
+    .argument('<file>')
+    .option('--calendar <id>')
+    .addOption(integer('--year <year>'))
+    .option('--add')
+    .addOption(new Option('--replace').conflicts('add'))
+    .option('--sheet <name>')
+    .option('--title <text>')
+    .option('--issuer <text>')
+    .option('--date <date>')
+    .option('--number <text>')
+    .option('--url <url>')
+    .option('--dry-run')
+    .option('--reason <text>')
+    .action(async (name, { reason: given, dryRun, encoding, dateOrder, ...noticeOptions }) => {
+      const raw = await readUpload(cli, name, { ...documentTypes, ...tableTypes, '.ics': 'text/calendar' });
+      const file = raw.type === 'application/json' ? asUtf8(raw) : raw;
+      const [option] = Object.keys(noticeOptions);
+      if (option !== undefined && !isNotice(file)) throw usage(t('calendar.noticeOption', { name, option }));
+      const { calendar, ...notice } = noticeOptions;
+      const id = isNotice(file) ? (calendar ?? (await onlyCalendar(cli, '--calendar'))) : undefined;
+      const query = { dryRun, encoding, dateOrder };
+      const reply = await withReason<Reply<ImportResult>>(cli, given, (reason) =>
+        id === undefined
+          ? intake.post('/v1/calendars', { file, query, reason })
+          : intake.post('/v1/calendars/{id}/holidays', { id, file, query: { ...query, ...notice }, reason }),
+      );
+      const result = reply.body;
+      await cli.print(reply, () => importedSheet(result, dryRun));
+      const problem = await awaitRun(cli, result.run);
+      if (!cli.flags.json && (dryRun || result.run)) {
+        const impact = dryRun
+          ? result
+          : (await intake.get('/v1/calendars/{id}/impact', { id: result.calendar.id })).body;
+        cli.out(`\n${paragraphs(impactText(impact), dryRun && t('output.dryRun'))}\n`);
+      }
+      if (problem) throw problem;
+    });
 };

@@ -28,7 +28,7 @@ test('list shows each calendar with the notices it follows', async () => {
   const { out } = await perennial('calendar', 'list', '--lang', 'zh-CN');
   expect(asked()).toEqual(['GET /v1/calendars']);
   expect(out).toMatchInlineSnapshot(`
-    "日历       版本  名称                时区           假日通知
+    "日历       版本  名称                时区           节假日安排
     cn-office  2     中国办公时间        Asia/Shanghai  cn 2026 v1
     de         2     China office hours  Asia/Shanghai
     "
@@ -46,7 +46,7 @@ test('show prints the week and every dated exception by date, those of every yea
     Time zone        Asia/Shanghai
     Holiday notices  cn 2026 v1
 
-    Day  Open
+    Day  Business hours
     Mon  09:00-12:00, 13:00-18:00
     Tue  closed
     Wed  closed
@@ -55,13 +55,13 @@ test('show prints the week and every dated exception by date, those of every yea
     Sat  closed
     Sun  closed
 
-    Date        Kind        Open         Name
-    12-24       every year
-    2026-01-01  holiday                  New Year's Day
-    2026-02-14  make-up     09:00-18:00  Make-up working day
-    2026-03-02  break       09:00-10:00
-    2026-06-30  special     09:00-20:00  Closing of books
-    2027-01-01  holiday                  New Year's Day
+    Date        Kind                    Business hours  Name
+    12-24       annual holiday
+    2026-01-01  holiday                                 New Year's Day
+    2026-02-14  make-up working day     09:00-18:00     Make-up working day
+    2026-03-02  break                   09:00-10:00
+    2026-06-30  special business hours  09:00-20:00     Closing of books
+    2027-01-01  holiday                                 New Year's Day
     "
   `);
 });
@@ -71,16 +71,20 @@ test('show of one year leaves the other years out', async () => {
   const { out } = await perennial('calendar', 'show', 'cn-office', '--year', '2027', '--lang', 'zh-CN');
   expect(asked()).toEqual(['GET /v1/calendars/cn-office']);
   expect(out.trimEnd().split('\n').slice(-3)).toEqual([
-    '日期        种类      营业时间  名称',
-    '12-24       每年假日',
-    '2027-01-01  假日                元旦',
+    '日期        类型            工作时间  名称',
+    '12-24       每年固定休息日',
+    '2027-01-01  节假日                    元旦',
   ]);
 });
 
 test('a calendar without exceptions says so', async () => {
-  api.reply({ body: aCalendar({ spec: { tz: 'UTC', week: {} } }) });
+  api.reply({
+    body: aCalendar({
+      spec: { tz: 'UTC', week: {}, holidays: [], annualHolidays: [], specialDays: [], breaks: [] },
+    }),
+  });
   expect((await perennial('calendar', 'show', 'x')).out).toMatch(
-    /Mon {2}closed[\s\S]*\n\nnothing to show\n$/,
+    /Mon {2}closed[\s\S]*\n\nNo holidays or special days.\n$/,
   );
 });
 
@@ -98,13 +102,18 @@ test('impact of a calendar nothing has moved yet', async () => {
   api.reply({ body: { items: [], totals: { tickets: 0, clocks: 0, later: 0, earlier: 0 } } });
   const { out } = await perennial('calendar', 'impact', 'cn-office');
   expect(asked()).toEqual(['GET /v1/calendars/cn-office/impact']);
-  expect(out).toBe('preview: what the newest version would move\n\nno clock gets another due instant\n');
+  expect(out).toBe(
+    'Preview: the effect of moving open tickets to the latest version\n\nNo due times change.\n',
+  );
 });
 
 test('impact with several calendars names them', async () => {
   api.reply({ body: { items: [{ id: 'a' }, { id: 'b' }] } });
   const { code, err } = await perennial('calendar', 'impact');
-  expect({ code, err }).toEqual({ code: 2, err: 'which calendar? name one of: a, b\n' });
+  expect({ code, err }).toEqual({
+    code: 2,
+    err: 'There are several calendars. Choose one with <id>: a, b\n',
+  });
 });
 
 const ics = 'BEGIN:VCALENDAR\r\nSUMMARY:元旦\r\nEND:VCALENDAR\r\n';
@@ -121,7 +130,7 @@ test('export prints the iCalendar file to the byte, in the language of the reade
 test('export --out writes the file and says how much', async () => {
   api.reply(asCalendar);
   const { out } = await perennial('calendar', 'export', 'cn-office', '--year', '2026', '--out', 'cn.ics');
-  expect(out).toBe(`cn.ics: written (${Buffer.byteLength(ics)} bytes)\n`);
+  expect(out).toBe(`Wrote cn.ics (${Buffer.byteLength(ics)} bytes)\n`);
   expect(await readFile(join(folder.dir, 'cn.ics'), 'utf8')).toBe(ics);
   const asJson = await perennial(
     'calendar',
@@ -141,14 +150,14 @@ test('a folder that is not there is named, with exit code 2', async () => {
   const argv = ['export', 'cn-office', '--year', '2026', '--out', join('no', 'such', 'cn.ics')];
   const { code, err } = await perennial('calendar', ...argv);
   expect(code).toBe(2);
-  expect(err).toContain(`${join('no', 'such', 'cn.ics')} cannot be written: ENOENT`);
+  expect(err).toContain(`Cannot write ${join('no', 'such', 'cn.ics')}: ENOENT`);
 });
 
 test('export needs a year', async () => {
   api.reply({});
   const { code, err } = await perennial('calendar', 'export', 'cn-office');
   expect(code).toBe(2);
-  expect(err).toContain("required option '--year <year>' not specified");
+  expect(err).toContain('--year <year> is required');
   expect(api.seen).toEqual([]);
 });
 

@@ -1,18 +1,60 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addPostedStep } from '../post-step.ts';
-import { acknowledgeOptions } from './acknowledge.ts';
-import { addNoticeList } from './list.ts';
-import { noticeSheet } from './sheet.ts';
-import { addNoticeShow } from './show.ts';
+import type { ChangeNotice } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
+import type { AddCommands } from '../../cli.ts';
+import { bilingual } from '../../language.ts';
+import { formatTime, joined, paragraphs } from '../../output/format.ts';
+import { facts, heading, table } from '../../output/table.ts';
 
-export const addNotices = (program: Command, io: Io): void => {
-  const notice = program.command('notice').description('what customers were told of changes to come');
-  for (const add of [addNoticeList, addNoticeShow]) add(notice, io);
-  addPostedStep(
-    notice,
-    io,
-    { at: 'change-notices', example: 'N-1001', sheet: noticeSheet },
-    { name: 'acknowledge', help: 'the customer knows of it', options: acknowledgeOptions },
+export const noticesTable = (notices: ChangeNotice[]): string =>
+  table(
+    notices.map((notice) => ({
+      no: notice.no,
+      customer: notice.customer,
+      subject: notice.subject.id,
+      earliestStart: notice.calledOffAt ? heading('cancelled') : formatTime(notice.earliestStart),
+      acknowledgeBy: formatTime(notice.acknowledgeBy),
+      acknowledged: formatTime(notice.acknowledged?.at),
+      title: bilingual(notice.title),
+    })),
   );
+
+const noticeSheet = (notice: ChangeNotice): string =>
+  paragraphs(
+    `${notice.no} ${oneLine(bilingual(notice.title))}`,
+    facts({
+      customer: notice.customer,
+      subject: notice.subject.id,
+      sites: notice.sites.join(', '),
+      impact: notice.impact,
+      earliestStart: formatTime(notice.earliestStart),
+      acknowledgeBy: formatTime(notice.acknowledgeBy),
+      acknowledged: joined(' ', formatTime(notice.acknowledged?.at), notice.acknowledged?.note),
+      escalated: formatTime(notice.escalatedAt),
+      cancelled: formatTime(notice.calledOffAt),
+    }),
+  );
+
+export const addChangeNotices: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const notice = program.command('notice');
+
+  notice
+    .command('list')
+    .option('--customer <id>')
+    .option('--silent')
+    .option('--cursor <cursor>')
+    .action((query) => cli.printPage(intake.get('/v1/change-notices', { query }), noticesTable));
+
+  notice
+    .command('show')
+    .argument('<no>')
+    .action((no) => cli.print(intake.get('/v1/change-notices/{no}', { no }), noticeSheet));
+
+  notice
+    .command('acknowledge')
+    .argument('<no>')
+    .option('--note <text>')
+    .action((no, body) =>
+      cli.print(intake.post('/v1/change-notices/{no}/acknowledge', { no, body }), noticeSheet),
+    );
 };

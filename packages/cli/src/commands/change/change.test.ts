@@ -20,6 +20,9 @@ const change = {
   title: 'Pick what expires first',
   sites: ['acme-shanghai'],
   approval: 'C-1001.change.1',
+  modules: [],
+  items: [],
+  checks: [],
   next: ['withdraw'],
 };
 const sentBody = () => JSON.parse(api.seen[0]?.body ?? '');
@@ -52,7 +55,7 @@ test('whatever is missing is told at once, before anything is sent', async () =>
   const { code, err } = await perennial('change', 'open', '--kind', 'configuration', '--title', 't');
   expect(code).toBe(2);
   for (const flag of ['--risk', '--reason', '--site', '--impact', '--rollback-plan'])
-    expect(err).toMatch(new RegExp(`^${flag} .* is missing: `, 'm'));
+    expect(err).toMatch(new RegExp(`^${flag} .* is required: `, 'm'));
   expect(api.seen).toEqual([]);
 });
 
@@ -84,6 +87,7 @@ test('announce says when it may begin, and a notice is acknowledged by its numbe
     customer: 'acme',
     subject: { type: 'change', id: 'C-1001' },
     title: { zh: '先到期先出', en: 'Pick what expires first' },
+    sites: [],
     earliestStart: '2026-01-07T09:00:00.000+08:00',
   };
   api.reply({ body: { items: [notice] } });

@@ -58,14 +58,14 @@ test('apply sends the bytes of the file under its type, and prints version, run 
   });
   expect(api.seen[0]?.headers['idempotency-key']).toBeDefined();
   expect(out).toMatchInlineSnapshot(`
-    "Contract              acme-2026
-    Version               4
-    Customer              acme
-    Title                 Service contract
-    In force from         2026-07-01 00:00:00
-    Open tickets to move  2 (Run r-1)
+    "Contract                acme-2026
+    Version                 4
+    Customer                acme
+    Title                   Service contract
+    Effective from          2026-07-01 00:00:00
+    Tickets to recalculate  2 (run r-1)
 
-    What changes
+    Changes
     Path                               Old  New
     /levels/P1/clocks/response/target  1h   30m
     "
@@ -85,7 +85,7 @@ test('day and dry run travel in the query, the reason in a header; a .json file 
   ];
   const { code, out } = await perennial('contract', 'apply', 'acme.json', ...argv);
   expect(code).toBe(0);
-  expect(asked()).toEqual(['POST /v1/contracts?dryRun=true&effectiveFrom=2026-07-01']);
+  expect(asked()).toEqual(['POST /v1/contracts?effectiveFrom=2026-07-01&dryRun=true']);
   expect(api.seen[0]?.headers['x-reason']).toBe('review%20of%20May');
   expect(api.seen[0]?.headers['content-type']).toBe('application/json');
   expect(out).toMatchInlineSnapshot(`
@@ -99,13 +99,13 @@ test('day and dry run travel in the query, the reason in a header; a .json file 
     路径                               原值  新值
     /levels/P1/clocks/response/target  1h    30m
 
-    工单    时钟        级别  原截止               新截止               变动     状态
-    T-1001  resolution  P1    2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  planned
-    T-1002  workaround  P2    2026-02-24 11:30:00  -                             planned
+    工单    时钟            级别  原截止时间           新截止时间           变动        状态
+    T-1001  解决            P1    2026-02-24 11:30:00  2026-02-25 11:30:00  +1天00小时  待重算
+    T-1002  修复或临时措施  P2    2026-02-24 11:30:00  -                                待重算
 
-    涉及工单 2 · 时钟 2 · 推后 1 · 提前 0
+    工单 2 · 时钟 2 · 推后 1 · 提前 0
 
-    试算，未保存
+    试运行，未保存任何内容。
     "
   `);
 });
@@ -120,19 +120,19 @@ test('an instant may be given, also as a span from now; .YML is YAML', async () 
 test('a file that says what is there already changes nothing and says so', async () => {
   api.reply({ body: applied({ created: false, diff: [], run: undefined }) });
   const { out } = await perennial('contract', 'apply', 'acme.yaml');
-  expect(out).toContain('nothing changed; the version stays');
+  expect(out).toContain('Nothing changed, so no new version was created.');
   expect(out).not.toContain('Open tickets to move');
 });
 
 test('a first version moves no ticket', async () => {
   api.reply({ status: 201, body: applied({ diff: [], run: undefined }) });
-  expect((await perennial('contract', 'apply', 'acme.yaml')).out).toContain('no open ticket has to move');
+  expect((await perennial('contract', 'apply', 'acme.yaml')).out).toMatch(/Tickets to recalculate +none/);
 });
 
 test('a dry run that moves no clock says so', async () => {
   api.reply({ body: applied({ items: [], totals: { tickets: 0, clocks: 0, later: 0, earlier: 0 } }) });
   const { out } = await perennial('contract', 'apply', 'acme.yaml', '--dry-run');
-  expect(out).toContain('no clock gets another due instant');
+  expect(out).toContain('No due times change.');
 });
 
 test('a refusal names file and line of every fault, and keeps code and request', async () => {
@@ -150,7 +150,7 @@ test('a refusal names file and line of every fault, and keeps code and request',
       'the request is not valid (request.invalid)',
       'acme.yaml:12 /levels/P1 is missing: give an object',
       'acme.yaml / there is no customer acme',
-      'request r-7\n',
+      'Request ID: r-7\n',
     ].join('\n'),
   );
   const asJson = await perennial('contract', 'apply', 'acme.yaml', '--json');
@@ -166,12 +166,12 @@ test('a refusal of the caller, not of the file, stays as it is', async () => {
 });
 
 test.each([
-  [['missing.yaml'], 'missing.yaml cannot be read: ENOENT'],
-  [['acme.txt'], 'acme.txt: give a file that ends in .yaml, .yml, .json'],
-  [['acme.yaml', '--effective-from', '2026-02-30'], 'a date that exists'],
-  [['acme.yaml', '--effective-from', 'soon'], 'ISO-8601 with an offset'],
-  [['--wait', 'acme.yaml'], 'then write --wait last'],
-  [[], "missing required argument 'file'"],
+  [['missing.yaml'], 'Cannot read missing.yaml: ENOENT'],
+  [['acme.txt'], 'acme.txt: the file name must end in one of .yaml, .yml, .json'],
+  [['acme.yaml', '--effective-from', '2026-02-30'], 'a valid date'],
+  [['acme.yaml', '--effective-from', 'soon'], 'ISO 8601 with an offset'],
+  [['--wait', 'acme.yaml'], 'put --wait last'],
+  [[], 'Missing argument <file>'],
 ])('apply %j is refused before anything is sent', async (argv, why) => {
   api.reply({});
   const { code, err } = await perennial('contract', 'apply', ...argv);
@@ -221,7 +221,7 @@ test('tickets that failed end with exit code 1, each named with its error, from 
   const { code, err } = await perennial('contract', 'apply', 'acme.yaml', '--wait');
   expect(code).toBe(1);
   expect(asked().slice(2)).toEqual(['GET /v1/runs/r-1?limit=500', 'GET /v1/runs/r-1?limit=500&cursor=c2']);
-  expect(err).toContain('run r-1: 1 of 2 tickets failed\n  T-1002 resolution: the workflow is gone\n');
+  expect(err).toContain('Run r-1: 1 of 2 tickets failed\n  T-1002 resolution: the workflow is gone\n');
 });
 
 test('a run that is not done within the seconds of --wait goes on by itself: exit code 1 and how to see it', async () => {
@@ -229,7 +229,7 @@ test('a run that is not done within the seconds of --wait goes on by itself: exi
   const { code, err } = await perennial('contract', 'apply', 'acme.yaml', '--wait', '0');
   expect(code).toBe(1);
   expect(api.seen).toHaveLength(2);
-  expect(err).toContain('run r-1 is not done yet (1 / 2); it goes on by itself');
+  expect(err).toContain('Run r-1 is still running (1 / 2) and continues in the background');
   expect(err).toContain('perennial run show r-1');
 });
 

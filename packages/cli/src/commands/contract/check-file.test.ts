@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { FileFlags } from '../file/options.ts';
-import { checkFile } from './check-file.ts';
+import { checkFile, type FileOptions } from './check-file.ts';
 
 const example = readFileSync(new URL('../../../examples/annual-contract.yaml', import.meta.url), 'utf8');
-const check = (file: string | Buffer, flags?: FileFlags) =>
+const check = (file: string | Buffer, flags?: FileOptions) =>
   checkFile({ name: 'c.yaml', bytes: new Uint8Array(Buffer.from(file)), type: 'application/yaml' }, flags);
 const clean = check(example);
 

@@ -1,27 +1,31 @@
 import { checkContract, contractFaults } from '@perennial/domain/contract/check';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
+import { localize } from '@perennial/messages/localize';
 import { decodeText } from '@perennial/tabular/decode';
 import { parseDocument } from '@perennial/tabular/document';
 import { TableError } from '@perennial/tabular/error';
 import { usage } from '../../failure.ts';
-import type { NamedFile } from '../file/kinds.ts';
-import type { FileFlags } from '../file/options.ts';
+import type { NamedFile } from '../../http/send.ts';
+import { locale } from '../../language.ts';
+import { labelled } from '../../output/format.ts';
+
+export type FileOptions = { encoding?: string; dateOrder?: 'dmy' | 'mdy' };
 
 const textOf = ({ name, bytes }: NamedFile, encoding: string | undefined): string => {
   try {
     return decodeText(bytes, encoding);
   } catch (error) {
-    throw error instanceof TableError ? usage(`${name}: ${error.message}`) : error;
+    throw error instanceof TableError ? usage(labelled(name, localize(error.text, locale()))) : error;
   }
 };
 
 export const checkFile = (
   file: NamedFile,
-  { encoding, dateOrder }: FileFlags = {},
+  { encoding, dateOrder }: FileOptions = {},
 ): ReturnType<typeof checkContract> => {
   const json = file.type === 'application/json';
-  const parsed = parseDocument(textOf(file, encoding), { json, check: contractFaults, dateOrder });
-  if ('errors' in parsed) return parsed;
-  const checked = checkContract(parsed.value);
-  return 'errors' in checked ? { errors: withLines(checked.errors, parsed.lineOf) } : checked;
+  const document = parseDocument(textOf(file, encoding), { json, check: contractFaults, dateOrder });
+  if ('errors' in document) return document;
+  const checked = checkContract(document.value);
+  return 'errors' in checked ? { errors: withLines(checked.errors, document.lineOf) } : checked;
 };

@@ -1,27 +1,66 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addContractApply } from './apply.ts';
+import type { AddCommands } from '../../cli.ts';
+import { printExample } from '../../files/example.ts';
+import { importCommand, invalidFile, localFaults, readUpload } from '../../files/read.ts';
+import { t } from '../../language.ts';
+import { integer, parsed } from '../../options/common.ts';
+import { dateOrInstant } from '../../options/parse.ts';
+import { withReason } from '../../options/reason.ts';
+import { labelled, paragraphs } from '../../output/format.ts';
+import { addEntitlements } from '../entitlement/index.ts';
+import { impactSheet } from '../run/render.ts';
+import { awaitRun } from '../run/wait.ts';
 import { addContractDiff } from './diff.ts';
-import { addContractEntitlements } from './entitlements.ts';
-import { addContractExample } from './example.ts';
-import { addContractImpact } from './impact.ts';
-import { addContractList } from './list.ts';
-import { addContractShow } from './show.ts';
-import { addContractValidate } from './validate.ts';
-import { addContractVersions } from './versions.ts';
+import { appliedSheet, contractsTable, versionsTable } from './render.ts';
+import { calendarsIn, contractSheet } from './sheet.ts';
 
-export const addContracts = (program: Command, io: Io): void => {
-  const contract = program.command('contract').description('contracts: check, apply, compare, what is left');
-  for (const add of [
-    addContractValidate,
-    addContractApply,
-    addContractList,
-    addContractShow,
-    addContractVersions,
-    addContractDiff,
-    addContractImpact,
-    addContractEntitlements,
-    addContractExample,
-  ])
-    add(contract, io);
+export const addContracts: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const contract = program.command('contract');
+  const command = (name: string) => contract.command(name).argument('<id>');
+
+  // Offline, so the file is not checked against master data and calendars.
+  importCommand(contract, 'validate')
+    .argument('<file>')
+    .action(async (file, options) => {
+      const { checkFile } = await import('./check-file.ts');
+      const checked = checkFile(await readUpload(cli, file), options);
+      if ('errors' in checked) throw invalidFile(cli, file, await localFaults(cli, checked.errors));
+      const terms = checked.contract;
+      cli.printResult({ file, valid: true, calendars: calendarsIn(terms), contract: terms }, () =>
+        paragraphs(contractSheet(terms), labelled(file, t('plan.valid'))),
+      );
+    });
+
+  importCommand(contract, 'apply')
+    .argument('<file>')
+    .addOption(parsed('--effective-from <when>', (text) => dateOrInstant(text, cli.now())))
+    .option('--dry-run')
+    .option('--reason <text>')
+    .action(async (name, { reason: given, ...query }) => {
+      const file = await readUpload(cli, name);
+      const reply = await withReason(cli, given, (reason) =>
+        intake.post('/v1/contracts', { file, query, reason }),
+      );
+      await cli.print(reply, (result) => appliedSheet(result, query.dryRun));
+      const problem = await awaitRun(cli, reply.body.run);
+      if (problem) throw problem;
+    });
+
+  contract.command('list').action(() => cli.printPage(intake.get('/v1/contracts'), contractsTable));
+
+  command('show')
+    .addOption(integer('--version <n>'))
+    .action((id, query) => cli.print(intake.get('/v1/contracts/{id}', { id, query }), contractSheet));
+
+  command('versions').action((id) =>
+    cli.printPage(intake.get('/v1/contracts/{id}/versions', { id }), versionsTable),
+  );
+
+  addContractDiff(contract, cli);
+
+  command('impact').action((id) => cli.print(intake.get('/v1/contracts/{id}/impact', { id }), impactSheet));
+
+  addEntitlements(contract, cli);
+
+  contract.command('example').action(() => printExample(cli, 'annual-contract.yaml'));
 };

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { registers } from '@perennial/domain/register/schema';
 import { openWorld, type World } from '@perennial/intake/testing/world';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pageColumns, placesOf } from '../../output/fit.ts';
+import { pageColumns, widthOf } from '../../output/fit.ts';
 import { folderWith } from '../../testing/files.ts';
 import { type Served, serve } from '../../testing/serve.ts';
 import { terminal } from '../../testing/terminal.ts';
@@ -47,7 +47,7 @@ afterAll(async () => {
 const fine = async (...argv: string[]): Promise<string> => {
   const { code, out, err } = await perennial(...argv);
   expect({ argv, code, err }).toEqual({ argv, code: 0, err: '' });
-  for (const line of out.split('\n')) expect(placesOf(line)).toBeLessThanOrEqual(pageColumns);
+  for (const line of out.split('\n')) expect(widthOf(line)).toBeLessThanOrEqual(pageColumns);
   return out;
 };
 
@@ -62,13 +62,13 @@ test('so are those an upgrade begins with; a fault of a list has its line', asyn
     'sites: created 3, updated 0, unchanged 0\n',
   );
   expect(await fine('release', 'add', 'release.yaml')).toContain('erp@8.5.0');
-  expect(await fine('upgrade', 'validate', '--offline', 'upgrade.yaml')).toContain('nothing found');
+  expect(await fine('upgrade', 'validate', '--offline', 'upgrade.yaml')).toContain('No problems found.');
   const faulty = join(folder.dir, 'faulty.yaml');
   await writeFile(faulty, '- id: a\n  name: A\n  customer: acme\n  target:\n    kind: scrpt\n- id: b\n');
   const { code, err } = await perennial('register', 'import', 'sites', 'faulty.yaml');
   expect(code).toBe(2);
-  expect(err).toMatch(/^faulty\.yaml:5 \/0\/target\/kind use one of script, agent, compose$/m);
-  expect(err).toMatch(/^faulty\.yaml:6 \/1\/customer is missing: give text$/m);
+  expect(err).toMatch(/^faulty\.yaml:5 \/0\/target\/kind Use one of: script, agent, compose\.$/m);
+  expect(err).toMatch(/^faulty\.yaml:6 \/1\/customer This field is required/m);
 });
 
 test.each(Object.keys(registers))('the template of %s imports as printed, and as JSON', async (name) => {
@@ -94,29 +94,28 @@ test.each(Object.keys(registers))('the template of %s imports as printed, and as
 test('an import shows the changed fields and what it ignored; --replace resets the others', async () => {
   await writeFile(join(folder.dir, 'phone.csv'), '序号,工号,姓名,手机号\n1,li.wei,Li Wei,13800000001\n');
   expect(await fine('register', 'import', 'people', 'phone.csv', '--dry-run')).toBe(
-    'people: created 0, updated 1, unchanged 0 (dry run)\nChanged fields:\n  li.wei contacts.phone: (empty) -> "13800000001"\nNot imported:\n  unknown column "序号" was ignored\n',
+    'people: created 0, updated 1, unchanged 0\nChanged fields:\n  li.wei contacts.phone: (empty) -> "13800000001"\nNot imported:\n  unknown column "序号" was ignored\nDry run: nothing was saved.\n',
   );
   expect(
     await fine('register', 'import', 'people', 'phone.csv', '--dry-run', '--replace', '--lang', 'zh-CN'),
-  ).toContain('li.wei manager: "zhao.min" -> （空）');
+  ).toContain('li.wei manager："zhao.min" -> （空）');
 });
 
 test('the shipped files are taken: calendar, contract, the example notice', async () => {
   expect(await fine('calendar', 'apply', 'cn-office.yaml')).toMatch(/^Version +1$/m);
-  expect(await fine('contract', 'diff', 'annual-contract.yaml')).toContain('there is no such contract yet');
-  expect(await fine('contract', 'apply', 'annual-contract.yaml', '--dry-run')).toContain('nothing is stored');
+  expect(await fine('contract', 'diff', 'annual-contract.yaml')).toContain(
+    'This contract does not exist yet',
+  );
+  expect(await fine('contract', 'apply', 'annual-contract.yaml', '--dry-run')).toContain('nothing was saved');
   expect(await fine('contract', 'apply', 'annual-contract.yaml', '--reason', 'first')).toMatch(
     /^Version +1$/m,
   );
-  expect(await fine('contract', 'apply', 'annual-contract.yaml')).toContain('nothing changed');
-  expect(await fine('contract', 'diff', 'annual-contract.yaml')).toBe('no difference\n');
+  expect(await fine('contract', 'apply', 'annual-contract.yaml')).toContain('Nothing changed');
+  expect(await fine('contract', 'diff', 'annual-contract.yaml')).toBe('No differences.\n');
   const dry = await fine('calendar', 'import', 'holidays-2040.csv', '--dry-run');
-  expect(dry).toMatch(/^Contracts concerned +acme-annual v2$/m);
+  expect(dry).toMatch(/^Affected contracts +acme-annual v2$/m);
   const bare = await perennial('calendar', 'import', 'holidays-2040.csv');
-  expect([bare.code, bare.err.split('\n').at(-2)]).toEqual([
-    2,
-    'say why: perennial calendar import needs --reason TEXT',
-  ]);
+  expect([bare.code, bare.err.split('\n').at(-2)]).toEqual([2, 'A reason is required. Add --reason TEXT.']);
   const done = await fine(
     'calendar',
     'import',
@@ -128,7 +127,7 @@ test('the shipped files are taken: calendar, contract, the example notice', asyn
     '--reason',
     'the notice is out',
   );
-  expect(done).toMatch(/^Contracts concerned +acme-annual v2$/m);
+  expect(done).toMatch(/^Affected contracts +acme-annual v2$/m);
 });
 
 test('everything that is read is there', async () => {
@@ -139,7 +138,7 @@ test('everything that is read is there', async () => {
   );
   await fine('calendar', 'impact');
   expect(await fine('contract', 'list')).toMatch(/^acme-annual +2 /m);
-  expect(await fine('contract', 'show', 'acme-annual')).toMatch(/^Calendars named +cn-office v2$/m);
+  expect(await fine('contract', 'show', 'acme-annual')).toMatch(/^Calendars +cn-office v2$/m);
   expect(await fine('contract', 'versions', 'acme-annual')).toMatch(/^1 .* first$/m);
   expect(await fine('contract', 'diff', 'acme-annual')).toContain('cn-office version 2');
   await fine('contract', 'impact', 'acme-annual');
@@ -155,7 +154,7 @@ test('everything that is read is there', async () => {
       '--state',
       'proposed,agreed',
     ),
-  ).toBe('nothing to show\n');
+  ).toBe('No results.\n');
 });
 
 test('an amendment that lies ahead names its run, and --wait does not wait for its day', async () => {
@@ -166,7 +165,7 @@ test('an amendment that lies ahead names its run, and --wait does not wait for i
   expect(code).toBe(0);
   expect(out).toMatch(/^\/levels\/P1\/updateEvery +2h +3h$/m);
   expect(err).toContain('2026-07-01 00:00:00');
-  const [, run = ''] = /\(Run (\S+)\)/.exec(out) ?? [];
+  const [, run = ''] = /\(run (\S+)\)/.exec(out) ?? [];
   expect(await fine('run', 'show', run)).toMatch(/^State +waiting$/m);
 });
 

@@ -54,18 +54,18 @@ test('show prints a stored contract, its calendars with their versions', async (
   expect(asked()).toEqual(['GET /v1/contracts/acme-2026?version=3']);
   expect(api.seen[0]?.headers['idempotency-key']).toBeUndefined();
   expect(out).toMatchInlineSnapshot(`
-    "Contract         acme-2026
-    Version          3
-    Customer         acme
-    Title            Service contract
-    In force from    2026-01-01 00:00:00
-    From             2026-01-01
-    To               2026-12-31
-    Time zone        Asia/Shanghai
-    Annual fee       CNY 1,200,000.00
-    Closes after     120h
-    Reopens within   336h
-    Calendars named  cn-office v2
+    "Contract           acme-2026
+    Version            3
+    Customer           acme
+    Title              Service contract
+    Effective from     2026-01-01 00:00:00
+    From               2026-01-01
+    To                 2026-12-31
+    Time zone          Asia/Shanghai
+    Annual fee         CNY 1,200,000.00
+    Closes after       120h
+    Can reopen within  336h
+    Calendars          cn-office v2
 
     Level  Clock         Kind  Target  Hours                              Phase
     P1     response      sla   1h30m   24x7                               base
@@ -85,7 +85,7 @@ test('a contract of another customer is 4', async () => {
   api.reply({ status: 404, body: { code: 'notFound', detail: 'Contract bohai does not exist.' } });
   const { code, err } = await perennial('contract', 'show', 'bohai');
   expect(code).toBe(4);
-  expect(err).toContain('Contract bohai (notFound) does not exist.');
+  expect(err).toContain('Contract bohai does not exist. (notFound)');
 });
 
 test('list shows the newest version of each with its fee', async () => {
@@ -123,7 +123,7 @@ test('versions show since when each holds, who made it and why', async () => {
   const { out } = await perennial('contract', 'versions', 'acme-2026');
   expect(asked()).toEqual(['GET /v1/contracts/acme-2026/versions']);
   expect(out).toMatchInlineSnapshot(`
-    "Version  In force from        Created              Actor     Reason
+    "Version  Effective from       Created              Actor     Reason
     1        2026-01-01 00:00:00  2025-12-20 10:00:00  zhao.min
     2        2026-07-01 00:00:00  2026-05-20 10:00:00  zhao.min  yearly review
     "
@@ -153,7 +153,7 @@ test.each([
     'GET /v1/contracts/acme-2026/versions',
     `GET /v1/contracts/acme-2026/diff?${query}`,
   ]);
-  expect(out).toBe('no difference\n');
+  expect(out).toBe('No differences.\n');
 });
 
 test('a first version has nothing to be compared with', async () => {
@@ -174,20 +174,22 @@ test('diff of a file is what a dry run of applying it would change', async () =>
 test('diff of a file nobody has applied says that it would be version 1', async () => {
   const planned = { body: { contract: { id: 'acme-2026', version: 1 }, diff: [] } };
   api.reply(planned, { status: 404, body: { code: 'notFound' } });
-  expect((await perennial('contract', 'diff', 'acme.yaml')).out).toContain('there is no such contract yet');
+  expect((await perennial('contract', 'diff', 'acme.yaml')).out).toContain(
+    'This contract does not exist yet',
+  );
   expect(asked()).toEqual(['POST /v1/contracts?dryRun=true', 'GET /v1/contracts/acme-2026']);
   api.reply(planned, { body: contract });
-  expect((await perennial('contract', 'diff', 'acme.yaml')).out).toBe('no difference\n');
+  expect((await perennial('contract', 'diff', 'acme.yaml')).out).toBe('No differences.\n');
   api.reply(planned, { status: 500, body: { code: 'internal' } });
   expect((await perennial('contract', 'diff', 'acme.yaml')).code).toBe(1);
 });
 
 test.each([
   [['diff', 'acme.yaml', '--from', '1'], 'acme.yaml is a file'],
-  [['diff', 'gone.yaml'], 'gone.yaml cannot be read'],
-  [['diff', 'acme-2026', '--from', 'first'], 'Give a whole number'],
-  [['show', 'acme-2026', '--version', 'x'], 'Give a whole number'],
-  [['entitlements', 'acme-2026', '--at', 'yesterday'], 'ISO-8601 with an offset'],
+  [['diff', 'gone.yaml'], 'Cannot read gone.yaml'],
+  [['diff', 'acme-2026', '--from', 'first'], 'Use a whole number'],
+  [['show', 'acme-2026', '--version', 'x'], 'Use a whole number'],
+  [['entitlements', 'acme-2026', '--at', 'yesterday'], 'ISO 8601 with an offset'],
 ])('%j is refused before anything is sent', async (argv, why) => {
   api.reply({});
   const { code, err } = await perennial('contract', ...argv);
@@ -203,14 +205,14 @@ test('impact shows the last run with every clock it moved', async () => {
   const { out } = await perennial('contract', 'impact', 'acme-2026');
   expect(asked()).toEqual(['GET /v1/contracts/acme-2026/impact']);
   expect(out).toMatchInlineSnapshot(`
-    "Run            r-1
-    Source         contract/acme-2026
-    Reason         contract-changed
-    State          done
-    Done           2 / 2
-    In force from  2026-01-05 09:00:00
-    Started        2026-01-05 09:00:01
-    Ended          2026-01-05 09:00:09
+    "Run             r-1
+    Source          contract/acme-2026
+    Reason          contract changed
+    State           done
+    Progress        2 / 2
+    Effective from  2026-01-05 09:00:00
+    Started         2026-01-05 09:00:01
+    Ended           2026-01-05 09:00:09
 
     Ticket  Clock       Level  Old due              New due              Shift    State
     T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  planned
@@ -224,7 +226,7 @@ test('impact shows the last run with every clock it moved', async () => {
 test('impact without a run is a preview and says so', async () => {
   api.reply({ body: anImpact() });
   const { out } = await perennial('contract', 'impact', 'acme-2026');
-  expect(out).toMatch(/^preview: what the newest version would move\n\nTicket/);
+  expect(out).toMatch(/^Preview: the effect of moving open tickets to the latest version\n\nTicket/);
 });
 
 const use = (over: object) => ({
@@ -259,7 +261,7 @@ test('entitlements show what is left of each service, hours as hours', async () 
   );
   expect(asked()).toEqual(['GET /v1/contracts/acme-2026/entitlements?at=2026-03-02T10%3A00%3A00%2B08%3A00']);
   expect(out).toMatchInlineSnapshot(`
-    "Service            Period   Unit       Limit      Reserved  Drawn  Free       Billed  At zero
+    "Service            Period   Unit       Limit      Reserved  Used   Remaining  Billed  Overage
     Training           2026     days       6          1         2      3          0       bill
     Customization and  2026-Q1  hours      40h        0         1h30m  38h30m     0       bill
     interfaces
@@ -277,7 +279,7 @@ test.each([
   ['impact', 'acme-2026'],
   ['entitlements', 'acme-2026'],
 ])('contract %s %s with --json prints the answer as it came', async (...argv) => {
-  const body = '{ "items":[],  "rev":1.0 }';
+  const body = '{ "items":[], "diff":[], "contract":{},  "rev":1.0 }';
   api.reply({ body });
   expect(await perennial('contract', ...argv, '--json')).toEqual({ code: 0, out: `${body}\n`, err: '' });
 });
@@ -294,6 +296,6 @@ test('show tells how next year’s fee follows from the reports', async () => {
   const { out } = await perennial('--lang', 'en', 'contract', 'show', 'acme-2026');
   expect(out).toMatch(/kept +SLA attainment +-3 %, ≥ 95: 0 %/);
   expect(out).toMatch(/solved +Resolution time +\+0\.5 %, ≥ 8h: -1 %/);
-  expect(out).toMatch(/wages +agreed +\+2 %/);
+  expect(out).toMatch(/wages +fixed by the contract +\+2 %/);
   expect(out).toMatch(/at most +\+3 %/);
 });

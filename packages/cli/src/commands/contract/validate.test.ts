@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pageColumns, placesOf } from '../../output/fit.ts';
+import { pageColumns, widthOf } from '../../output/fit.ts';
 import { folderWith } from '../../testing/files.ts';
 import { terminal } from '../../testing/terminal.ts';
 
@@ -37,8 +37,8 @@ afterAll(() => folder.remove());
 test('a sound file says what it holds, in tables that fit the page', async () => {
   const { code, out, err } = await perennial('contract', 'validate', 'annual.yaml');
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  for (const line of out.split('\n')) expect(placesOf(line)).toBeLessThanOrEqual(pageColumns);
-  expect(out).toMatch(/^Calendars named +cn-office$/m);
+  for (const line of out.split('\n')) expect(widthOf(line)).toBeLessThanOrEqual(pageColumns);
+  expect(out).toMatch(/^Calendars +cn-office$/m);
   expect(out).toMatch(
     /^P1 +platform-vendor +supplier +2 working days, end of day +cn-office +core-modules$/m,
   );
@@ -49,14 +49,14 @@ test('a sound file says what it holds, in tables that fit the page', async () =>
   expect(out).toMatch(/^Credit caps +CNY 10,000\.00 \/ month, CNY 60,000\.00 \/ year$/m);
   expect(out).toMatch(/^p2-workaround +P2, workaround +CNY 2,000\.00/m);
   expect(out).toMatch(/^inventory +li-wei +王芳/m);
-  expect(out).toContain('annual.yaml: the contract file is sound');
+  expect(out).toContain('annual.yaml: No problems found.');
 });
 
 test('in Chinese it uses the customers’ own words', async () => {
   const { out } = await perennial('contract', 'validate', 'annual.yaml', '--lang', 'zh-CN');
-  for (const line of out.split('\n')) expect(placesOf(line)).toBeLessThanOrEqual(pageColumns);
+  for (const line of out.split('\n')) expect(widthOf(line)).toBeLessThanOrEqual(pageColumns);
   expect(out).toMatch(/^标题 +2026 年度 ERP 系统服务合同$/m);
-  expect(out).toMatch(/^customization +功能定制与接口对接 +40 小时 \/ 季 +bill/m);
+  expect(out).toMatch(/^customization +功能定制与接口对接 +40 小时 \/ 季度 +另行计费/m);
   expect(out).toMatch(/^whole-system +2026-07-01 +2026-12-31 +全部 +standard, premium +第二阶段：全系统$/m);
 });
 
@@ -77,7 +77,7 @@ test('all faults come at once, in the order of the file, each as FILE:LINE PATH 
   const order = found.map((line) => Number(/:(\d+) /.exec(line)?.[1]));
   expect(order).toEqual([...order].sort((a, b) => a - b));
   expect(found.every((line) => line.split(' ').length > 3)).toBe(true);
-  expect(err).toBe(`faulty.yaml: ${found.length} faults\n`);
+  expect(err).toBe(`faulty.yaml: ${found.length} errors\n`);
 });
 
 test('with --json the faults are JSON', async () => {
@@ -89,6 +89,7 @@ test('with --json the faults are JSON', async () => {
     path: '/from',
     code: 'invalid_format',
     message: 'Use a valid date in the format YYYY-MM-DD.',
+    messageCode: 'input.date',
     line: 3,
   });
 });
@@ -117,8 +118,8 @@ test('an empty file is no contract', async () => {
 });
 
 test.each([
-  ['missing.yaml', 'missing.yaml cannot be read: ENOENT'],
-  ['notes.txt', 'give a file that ends in .yaml, .yml, .json'],
+  ['missing.yaml', 'Cannot read missing.yaml: ENOENT'],
+  ['notes.txt', 'must end in one of .yaml, .yml, .json'],
 ])('%s is refused with exit code 2', async (file, why) => {
   const { code, out, err } = await perennial('contract', 'validate', file);
   expect({ code, out }).toEqual({ code: 2, out: '' });

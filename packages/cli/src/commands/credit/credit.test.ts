@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pageColumns, placesOf } from '../../output/fit.ts';
+import { pageColumns, widthOf } from '../../output/fit.ts';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { aCredit, creditEvidence } from '../../testing/contracts.ts';
 import { terminal } from '../../testing/terminal.ts';
@@ -49,7 +49,7 @@ test('list passes its filters on; ids stay whole and the table fits the page', a
   expect(asked()).toEqual([
     'GET /v1/credits?contract=acme-2026&period=2026-Q1&state=proposed%2Cagreed&limit=2&cursor=c1',
   ]);
-  for (const line of out.split('\n')) expect(placesOf(line)).toBeLessThanOrEqual(pageColumns);
+  for (const line of out.split('\n')) expect(widthOf(line)).toBeLessThanOrEqual(pageColumns);
   expect(out).toMatchInlineSnapshot(`
     "Credit                                        State     Level  Clock     Due       Overrun  Amount
     T-1001.12.p1-response                         proposed  P1     response  2026-03-  1h 30m   CNY
@@ -60,19 +60,19 @@ test('list passes its filters on; ids stay whole and the table fits the page', a
                                                                              10:00:00
     "
   `);
-  expect(err).toBe('there is more; go on with --cursor c2\n');
+  expect(err).toBe('For the next page, add --cursor c2\n');
 });
 
 test('no credit is said so', async () => {
   api.reply({ body: { items: [] } });
-  expect((await perennial('credit', 'list', '--lang', 'zh-CN')).out).toBe('没有记录\n');
+  expect((await perennial('credit', 'list', '--lang', 'zh-CN')).out).toBe('暂无记录。\n');
 });
 
 test('show gives the breach, the clause, the fee and the cap a credit rests on, and what became of it', async () => {
   api.reply({ body: aCredit({ evidence: creditEvidence, history }) });
   const { out } = await perennial('credit', 'show', 'T-1001.12.p1-response');
   expect(asked()).toEqual(['GET /v1/credits/T-1001.12.p1-response']);
-  for (const line of out.split('\n')) expect(placesOf(line)).toBeLessThanOrEqual(pageColumns);
+  for (const line of out.split('\n')) expect(widthOf(line)).toBeLessThanOrEqual(pageColumns);
   expect(out).toMatchInlineSnapshot(`
     "Credit       T-1001.12.p1-response
     State        proposed
@@ -86,22 +86,22 @@ test('show gives the breach, the clause, the fee and the cap a credit rests on, 
     Period       2026-03
     Amount       CNY 2,000.00
     Before caps  CNY 3,000.00
-    Capped by    month
+    Capped per   month
     Alternative  P2 is answered as P1
     Next steps   agree dispute
 
     Kind    Evidence
-    breach  T-1001 P1 response inventory Due 2026-03-02 10:00:00 Overrun 1h 30m
+    breach  T-1001 P1 response inventory due 2026-03-02 10:00:00 Overrun 1h 30m
             ticket/demo-vendor/T-1001/12
-    clause  acme-2026 v3 p1-response: 1 % month fee + CNY 500.00 / 1h
+    clause  acme-2026 v3 p1-response: 1 % of the monthly fee + CNY 500.00 / 1h
     fee     Annual fee CNY 1,200,000.00
     cap     2026-03: CNY 8,000.00 / CNY 10,000.00
 
-    At                   Actor     From          To        Reason
-    2026-03-03 09:00:00  王芳      proposed      disputed  we had called before
+    Time                 Actor     Old state     New state  Reason
+    2026-03-03 09:00:00  王芳      proposed      disputed   we had called before
     2026-03-04 09:00:00  zhao.min  disputed      agreed
-    2026-03-31 09:00:00  zhao.min  agreed        applied   R-2026-031
-    2026-03-31 09:05:00  zhao.min  reversal-due  reversed  next-fee
+    2026-03-31 09:00:00  zhao.min  agreed        applied    R-2026-031
+    2026-03-31 09:05:00  zhao.min  reversal-due  reversed   next-fee
     "
   `);
 });
@@ -117,21 +117,21 @@ test('in Chinese, without caps, history or alternative', async () => {
   const { out } = await perennial('credit', 'show', 'T-1001.12.p1-response', '--lang', 'zh-CN');
   expect(out).toMatchInlineSnapshot(`
     "抵扣        T-1001.12.p1-response
-    状态        proposed
+    状态        待确认
     客户        acme
     合同        acme-2026 v3
     条款        p1-response
     工单        T-1001
-    时钟        P1 response
-    截止        2026-03-02 10:00:00
-    超时        1h 30m
-    周期        2026-03
+    时钟        P1 首次响应
+    截止时间    2026-03-02 10:00:00
+    超时时长    1小时30分
+    期间        2026-03
     金额        CNY 2,000.00
     可执行步骤  agree dispute
 
-    种类    依据
-    breach  T-1001 P1 response inventory 截止 2026-03-02 10:00:00 超时 1h 30m
-            ticket/demo-vendor/T-1001/12
+    类型  依据
+    超时  T-1001 P1 首次响应 inventory 截止 2026-03-02 10:00:00 超时时长 1小时30分
+          ticket/demo-vendor/T-1001/12
     "
   `);
 });
@@ -163,15 +163,15 @@ test.each([
 });
 
 test.each([
-  [['dispute', 'x'], 'say why: perennial credit dispute needs --reason TEXT'],
-  [['waive', 'x'], 'say why: perennial credit waive needs --reason TEXT'],
-  [['apply', 'x'], 'apply takes either --invoice NO or --next-fee'],
-  [['apply', 'x', '--invoice', '1', '--next-fee'], 'apply takes either --invoice NO or --next-fee'],
-  [['reverse', 'x'], 'reverse takes either'],
-  [['choose', 'x'], 'say why: perennial credit choose needs --reason TEXT'],
-  [['list', '--state', 'proposed,lost'], 'Allowed are proposed, agreed'],
+  [['dispute', 'x'], 'A reason is required. Add --reason TEXT.'],
+  [['waive', 'x'], 'A reason is required. Add --reason TEXT.'],
+  [['apply', 'x'], 'Give either --invoice NO or --next-fee'],
+  [['apply', 'x', '--invoice', '1', '--next-fee'], 'Give either --invoice NO or --next-fee'],
+  [['reverse', 'x'], 'Give either'],
+  [['choose', 'x'], 'A reason is required. Add --reason TEXT.'],
+  [['list', '--state', 'proposed,lost'], 'one or more of proposed, agreed'],
   [['list', '--period', '2026-13'], '2026, 2026-Q1 or 2026-03'],
-  [['show'], "missing required argument 'id'"],
+  [['show'], 'Missing argument <id>'],
 ])('%j is refused before anything is sent', async (argv, why) => {
   api.reply({});
   const { code, err } = await perennial('credit', ...argv);
@@ -185,7 +185,7 @@ test('a step the credit does not take now is 5 and names those it takes', async 
   api.reply({ status: 409, body });
   const { code, err } = await perennial('credit', 'agree', 'x', '--reason', 'y');
   expect(code).toBe(5);
-  expect(err).toContain('allowed now: reverse');
+  expect(err).toContain('Allowed now: reverse');
 });
 
 test.each([

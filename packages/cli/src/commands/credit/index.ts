@@ -1,10 +1,52 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addCreditDecisions } from './decide.ts';
-import { addCreditList } from './list.ts';
-import { addCreditShow } from './show.ts';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { creditCommands, creditStates } from '@perennial/domain/credit/rules';
+import type { AddCommands } from '../../cli.ts';
+import { usage } from '../../failure.ts';
+import { t } from '../../language.ts';
+import { pagedCommand, parsed } from '../../options/common.ts';
+import { withRequiredReason } from '../../options/reason.ts';
+import { creditSheet, creditsTable } from './render.ts';
 
-export const addCredits = (program: Command, io: Io): void => {
-  const credit = program.command('credit').description('service credits for breaches');
-  for (const add of [addCreditList, addCreditShow, addCreditDecisions]) add(credit, io);
+const states = (text: string): string => {
+  if (text.split(',').every((given) => creditStates.some((state) => state === given))) return text;
+  throw new InvalidArgumentError(t('credit.stateFormat', { states: creditStates.join(', ') }));
+};
+
+const period = (text: string): string => {
+  if (/^\d{4}(-Q[1-4]|-(0[1-9]|1[0-2]))?$/.test(text)) return text;
+  throw new InvalidArgumentError(t('credit.periodFormat'));
+};
+
+export const addCredits: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const credit = program.command('credit');
+
+  pagedCommand(credit, 'list')
+    .option('--contract <id>')
+    .addOption(parsed('--period <period>', period))
+    .addOption(parsed('--state <state>', states))
+    .action((query) => cli.printPage(intake.get('/v1/credits', { query }), creditsTable));
+
+  credit
+    .command('show')
+    .argument('<id>')
+    .action((id) => cli.print(intake.get('/v1/credits/{id}', { id }), creditSheet));
+
+  for (const name of creditCommands) {
+    const command = credit.command(name).argument('<id>').option('--reason <text>');
+    const decide = async (id: string, options: { reason?: string; invoice?: string; nextFee?: true }) => {
+      const body = await withRequiredReason(cli, options);
+      await cli.print(intake.post(`/v1/credits/{id}/${name}`, { id, body }), creditSheet);
+    };
+    if (name !== 'apply' && name !== 'reverse') command.action(decide);
+    else
+      command
+        .option('--invoice <no>')
+        .option('--next-fee')
+        .action((id, options) => {
+          if ((options.invoice === undefined) === (options.nextFee === undefined))
+            throw usage(t('usage.eitherOr', { name: '--invoice NO', other: '--next-fee' }));
+          return decide(id, options);
+        });
+  }
 };

@@ -1,49 +1,55 @@
-import type { Command } from 'commander';
-import { call, globalFlags } from '../../call.ts';
-import type { Io } from '../../io.ts';
-import { textAt } from '../../json.ts';
-import { renderFitted } from '../../output/fit.ts';
-import { printPage } from '../../output/page.ts';
-import { headingsOf, readerOf } from '../../output/reader.ts';
-import { addVersionPlan } from './plan.ts';
+import type { FleetPlanEntry, FleetSite } from '@perennial/client/client';
+import type { AddCommands } from '../../cli.ts';
+import { bilingual, named } from '../../language.ts';
+import { table } from '../../output/table.ts';
 
-type Flags = { customer?: string; product?: string; drift?: boolean; cursor?: string };
+const fleetTable = (sites: FleetSite[]): string =>
+  table(
+    sites.map(({ site, product, installed, planned, state, ticket, next }) => ({
+      site,
+      product,
+      installed,
+      planned: planned?.version,
+      state: named('versionState', state),
+      ticket,
+      nextVersion: next && `${next.version} ${next.on}`,
+    })),
+  );
 
-/** GET /v1/fleet */
-export const addFleet = (program: Command, io: Io): void => {
-  const command = program
+const planTable = (entries: FleetPlanEntry[]): string =>
+  table(
+    entries.map(({ on, customer, product, version, sites, note }) => {
+      const sitesWith = (done: boolean): string =>
+        sites.flatMap(({ site, state }) => ((state === 'done') === done ? site : [])).join(', ');
+      return {
+        date: on,
+        customer,
+        product,
+        planned: version,
+        upgradedSites: sitesWith(true),
+        pendingSites: sitesWith(false),
+        note: bilingual(note),
+      };
+    }),
+  );
+
+export const addFleet: AddCommands = (program, cli) => {
+  const fleet = program
     .command('fleet')
-    .description('what is installed at each site, against the version plan')
-    .option('--customer <id>', 'sites of one customer')
-    .option('--product <id>', 'one product')
-    .option('--drift', 'only what is not as planned')
-    .option('--cursor <cursor>', 'next page, as the page before says');
-  command.action(async ({ customer, product, drift, cursor }: Flags) => {
-    const flags = globalFlags(command);
-    const query = { customer, product, drift: drift ? 'true' : undefined, cursor };
-    const answer = await call(io, flags, 'intake', { method: 'GET', path: '/v1/fleet', query });
-    printPage(io, flags, answer, (items) =>
-      renderFitted(
-        headingsOf(readerOf(io, flags), [
-          'site',
-          'product',
-          'installed',
-          'planned',
-          'state',
-          'ticket',
-          'comes',
-        ]),
-        items.map((item) => [
-          textAt(item, 'site'),
-          textAt(item, 'product'),
-          textAt(item, 'installed'),
-          textAt(item, 'planned', 'version'),
-          textAt(item, 'state'),
-          textAt(item, 'ticket'),
-          `${textAt(item, 'next', 'version')} ${textAt(item, 'next', 'on')}`.trim(),
-        ]),
+    .option('--customer <id>')
+    .option('--product <id>')
+    .option('--drift')
+    .option('--cursor <cursor>')
+    .action((query) => cli.printPage(cli.intake.get('/v1/fleet', { query }), fleetTable));
+
+  // Commander gives `--customer` to `fleet`, which declares it too.
+  fleet
+    .command('plan')
+    .option('--customer <id>')
+    .action(() =>
+      cli.printPage(
+        cli.intake.get('/v1/fleet/plan', { query: { customer: fleet.opts().customer } }),
+        planTable,
       ),
     );
-  });
-  addVersionPlan(command, io);
 };

@@ -46,7 +46,7 @@ test('a drawn ticket is signed for, and the queue says by whom', async () => {
     ...['report', 'review', 'T-1001', ...of, '--verdict', 'finding', '--note', 'held without a word'],
   );
   expect(reviewBody.parse(sent())).toMatchObject({ ticket: 'T-1001', verdict: 'finding' });
-  expect(out).toContain('T-1001 finding');
+  expect(out).toContain('T-1001 Issue found');
   const marks = [{ kind: 'held', at: 1 }];
   const tickets = [
     { ticket: 'T-1001', marks, review: { by: 'qiu', verdict: 'finding' } },
@@ -54,6 +54,6 @@ test('a drawn ticket is signed for, and the queue says by whom', async () => {
   ];
   api.reply({ body: { result: { data: { tickets } } } });
   const queue = await perennial('report', 'oversight', ...of);
-  expect(queue.out).toMatch(/T-1001 +held +finding +qiu/);
-  expect(queue.out).toMatch(/T-2 +held +to be reviewed/);
+  expect(queue.out).toMatch(/T-1001 +Put on hold +Issue found +qiu/);
+  expect(queue.out).toMatch(/T-2 +Put on hold +Awaiting review/);
 });

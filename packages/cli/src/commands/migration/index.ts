@@ -1,55 +1,97 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addApproveRun } from '../approval/approve-run.ts';
-import { addEditPlan } from './edit-plan.ts';
+import { runStates } from '@perennial/domain/migration/run/rules';
+import type { AddCommands } from '../../cli.ts';
+import { planFiles, planUpload } from '../../files/plan.ts';
+import { t } from '../../language.ts';
+import { choice, pagedCommand } from '../../options/common.ts';
+import { requireReason } from '../../options/reason.ts';
+import { labelled, lines, paragraphs } from '../../output/format.ts';
+import { addWatch } from '../../output/live.ts';
+import { heading } from '../../output/table.ts';
+import { addApprove, nextApproval } from '../approval/approve.ts';
 import { addMigrateInit } from './init.ts';
 import { addLaterWrites } from './later-writes.ts';
-import { addMigrateList } from './list.ts';
-import { addMigratePlan } from './plan.ts';
-import { addMigrateProve } from './prove.ts';
+import { renderMigration, renderMigrationLine } from './progress.ts';
+import { addProve } from './prove.ts';
 import { addQuarantine } from './quarantine.ts';
-import { addMigrateReport } from './report.ts';
-import { addMigrateRetry } from './retry.ts';
-import { addMigrateShow } from './show.ts';
-import { addMigrateStart } from './start.ts';
-import { addMigrateSteps } from './step.ts';
-import { addMigrateValidate } from './validate.ts';
-import { addMigrateWatch } from './watch.ts';
+import { downtimeText, migrationSheet, migrationsTable, previewSheet, ruleCountsSheet } from './render.ts';
+import { addMigrationReport } from './report.ts';
+import { addMigrationSteps } from './steps.ts';
 
-const usualCourse = `
-The usual course:
-  secret put OLD, secret put NEW                    the addresses of both databases, encrypted
-  migrate init --source secret:OLD --target secret:NEW --site SITE --out plan.yaml
-  migrate validate plan.yaml                        mend the draft until nothing is wrong with it
-  migrate start plan.yaml                           rehearses it first; nothing is loaded before it is approved
-  migrate watch M-1001, migrate show M-1001         how far it is; what is in the way, with the command for it
-  migrate quarantine list M-1001                    rows that did not fit: fix, retry or waive them, then migrate retry
-  migrate approve M-1001                            by those whom the plan names
-  migrate cutover M-1001                            up to the end of hypercare, migrate rollback goes back
-  migrate finish-hypercare M-1001, migrate report M-1001
-Before the cut-over, migrate abort undoes everything.`;
+export const addMigrations: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const migrate = program.command('migrate');
+  const command = (name: string) => migrate.command(name).argument('<no>');
+  const plans = planFiles(cli, {
+    loadParser: async () => (await import('@perennial/domain/migration/plan/read')).parsePlan,
+    check: (file) => intake.post('/v1/migrations/check', { file }),
+    create: (file, idempotencyKey) => intake.post('/v1/migrations', { file, idempotencyKey }),
+  });
 
-export const addMigrate = (program: Command, io: Io): void => {
-  const migrate = program
-    .command('migrate')
-    .description('data migrations: from the plan to the way back')
-    .addHelpText('after', usualCourse);
-  for (const add of [
-    addMigrateInit,
-    addMigrateValidate,
-    addMigratePlan,
-    addMigrateStart,
-    addMigrateList,
-    addMigrateShow,
-    addMigrateWatch,
-    addApproveRun('migration'),
-    addEditPlan,
-    addMigrateRetry,
-    addMigrateSteps,
-    addQuarantine,
-    addLaterWrites,
-    addMigrateProve,
-    addMigrateReport,
-  ])
-    add(migrate, io);
+  addMigrateInit(migrate, cli);
+
+  plans.addValidate(migrate, ({ summary }) =>
+    summary.downtime ? labelled(heading('downtime'), downtimeText(summary)) : '',
+  );
+
+  migrate
+    .command('plan')
+    .argument('<file>')
+    .action((name) =>
+      plans.check(name, ({ summary }, findings) =>
+        paragraphs(previewSheet(summary), lines(findings, t('migration.preview'))),
+      ),
+    );
+
+  migrate
+    .command('start')
+    .argument('<plan>')
+    .option('--ticket <no>')
+    .option('--open-only')
+    .action(async (plan, { openOnly, ...links }) => {
+      const { no, idempotencyKey } = await plans.runOf(plan, /^M-\d+$/, links);
+      if (openOnly) return cli.print(intake.get('/v1/migrations/{no}', { no }), migrationSheet);
+      await cli.print(
+        intake.post('/v1/migrations/{no}/start', { no, body: {}, idempotencyKey }),
+        migrationSheet,
+      );
+      cli.note(t('migration.follow', { no }));
+    });
+
+  pagedCommand(migrate, 'list')
+    .addOption(choice('--state <state>', runStates))
+    .option('--site <id>')
+    .option('--customer <id>')
+    .action((query) => cli.printPage(intake.get('/v1/migrations', { query }), migrationsTable));
+
+  command('show')
+    .option('--all-tables')
+    .action((no, { allTables }) =>
+      cli.print(intake.get('/v1/migrations/{no}', { no }), (run) =>
+        paragraphs(migrationSheet(run, allTables), ruleCountsSheet(run)),
+      ),
+    );
+
+  addWatch(migrate, cli, '/v1/migrations/{no}/progress', {
+    sheet: renderMigration,
+    line: renderMigrationLine,
+  });
+
+  addApprove(migrate, cli, async (no) =>
+    nextApproval(cli, 'migration', (await intake.get('/v1/migrations/{no}', { no })).body),
+  );
+
+  command('edit-plan')
+    .argument('<file>')
+    .option('--reason <text>')
+    .action(async (no, name, options) => {
+      const plan = await plans.read(name);
+      const reason = await requireReason(cli, options.reason);
+      await cli.print(
+        intake.post('/v1/migrations/{no}/edit-plan', { no, file: planUpload(plan, { reason }), reason }),
+        migrationSheet,
+      );
+    });
+
+  for (const add of [addMigrationSteps, addQuarantine, addLaterWrites, addProve, addMigrationReport])
+    add(migrate, cli);
 };

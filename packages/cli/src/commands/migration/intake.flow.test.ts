@@ -40,7 +40,7 @@ test('a plan is drafted, held against both databases and shown, and nothing is s
   await ok('ann', 'validate', '--offline', 'draft.yaml');
   await ok('ann', 'validate', 'plan.yaml');
   expect(await ok('ann', 'plan', 'plan.yaml')).toContain('nothing was written');
-  expect(await ok('ann', 'list')).toContain('nothing to show');
+  expect(await ok('ann', 'list')).toContain('No results.');
 });
 
 test('a run goes its way by commands alone', async () => {

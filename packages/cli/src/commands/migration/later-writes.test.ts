@@ -32,8 +32,8 @@ test('each is shown with its key, what was done and why it stayed', async () => 
   expect(api.seen[0]?.path).toBe('/v1/migrations/M-1/later-writes?table=items');
   const lines = out.replaceAll(/ +/g, ' ');
   expect(lines).toMatch(/id=7 items held written .* name: too long/);
-  expect(lines).toMatch(/id=8 items listed deleted .* nothing carries it back/);
-  expect(lines).toMatch(/bins listed table emptied/);
+  expect(lines).toMatch(/id=8 items listed deleted .* the table has no reverse mapping/);
+  expect(lines).toMatch(/bins listed table truncated/);
   expect([code, err]).toEqual([0, expect.stringContaining('--cursor c')]);
 });
 
@@ -46,7 +46,7 @@ test('the file holds all pages, a column for each of the tables’, and no formu
     '/v1/migrations/M-1/later-writes?limit=500&cursor=c',
   ]);
   const [head = '', ...rows] = readFileSync(join(cwd, 'left.csv'), 'utf8').trimEnd().split('\n');
-  expect(head).toMatch(/^\uFEFFTable,State,Change,At,Because,id,name,no,note$/);
+  expect(head).toMatch(/^\uFEFFTable,State,Change,Time,Reason,id,name,no,note$/);
   expect(rows[0]).toMatch(/^items,held,written,.*,name: too long,7,long,,$/);
   expect(rows[1]).toMatch(/,,,1,'=1\+1$/);
 });

@@ -1,66 +1,70 @@
+/** Post-cutover writes: rows that users wrote in the new system and that the old one lacks. */
+
+import type { LaterWrite } from '@perennial/client/client';
 import { laterWriteStates } from '@perennial/domain/migration/back/rules';
-import { type Command, Option } from 'commander';
-import { stringify } from 'csv-stringify/sync';
-import { call, type GlobalFlags, globalFlags } from '../../call.ts';
-import { path } from '../../http/send.ts';
-import type { Io } from '../../io.ts';
-import { at, type Json, listAt, textAt } from '../../json.ts';
-import { laterWriteCells, laterWriteHeadings, laterWritesTable } from '../../output/later-writes.ts';
-import { printPage } from '../../output/page.ts';
-import { headingsOf, readerOf } from '../../output/reader.ts';
-import type { Reader } from '../../output/ticket.ts';
-import { writeOut } from '../file/write.ts';
-import { wholeNumber } from '../read.ts';
+import type { AddCommands } from '../../cli.ts';
+import { writeOut } from '../../files/write.ts';
+import { allPages } from '../../http/api.ts';
+import { named, t } from '../../language.ts';
+import { choice, pagedCommand } from '../../options/common.ts';
+import { formatTime } from '../../output/format.ts';
+import { heading, table } from '../../output/table.ts';
+import { rejectionText } from './quarantine.ts';
 
-type Query = { table?: string; state?: string; limit?: number; cursor?: string };
-
-const page = (io: Io, flags: GlobalFlags, no: string, query: Query) =>
-  call(io, flags, 'intake', { method: 'GET', path: path('v1', 'migrations', no, 'later-writes'), query });
-
-const everything = async (io: Io, flags: GlobalFlags, no: string, query: Query): Promise<Json[]> => {
-  const items: Json[] = [];
-  for (let cursor = query.cursor; ; ) {
-    const asked = { ...query, limit: 500, ...(cursor === undefined ? {} : { cursor }) };
-    const answer = await page(io, flags, no, asked);
-    items.push(...listAt(answer.json, 'items'));
-    cursor = textAt(answer.json, 'nextCursor') || undefined;
-    if (cursor === undefined) return items;
-  }
+const changeText = ({ row, key }: LaterWrite): string => {
+  if (row !== null) return t('migration.rowWritten');
+  return t(Object.keys(key).length === 0 ? 'migration.tableTruncated' : 'migration.rowDeleted');
 };
 
-/** Of a row that was deleted its key is left. */
-const valuesOf = (write: Json): Json => at(write, 'row') ?? at(write, 'key') ?? {};
+const columns = ['table', 'state', 'change', 'time', 'reason'] as const;
 
-/** A column for each of the tables' own; a spreadsheet computes nothing that a user has typed. */
-const csvOf = (writes: Json[], reader: Reader): string => {
-  const own = [...new Set(writes.flatMap((write) => Object.keys(Object(valuesOf(write)))))];
-  const rows = writes.map((write) => [
-    ...laterWriteCells(write, reader),
-    ...own.map((name) => textAt(valuesOf(write), name)),
-  ]);
-  return stringify([[...headingsOf(reader, laterWriteHeadings), ...own], ...rows], {
-    bom: true,
-    escape_formulas: true,
+const rowOf = (write: LaterWrite): Record<(typeof columns)[number], string> => ({
+  table: write.table,
+  state: named('postCutoverWrite', write.state),
+  change: changeText(write),
+  time: formatTime(write.notedAt),
+  reason:
+    write.state === 'listed' ? t('migration.notReplicated') : write.reasons.map(rejectionText).join('; '),
+});
+
+/** The key may wrap: a row without one is identified by all its values. */
+const writesTable = (writes: LaterWrite[]): string =>
+  table(
+    writes.map((write) => ({
+      key: Object.entries(write.key)
+        .map(([column, value]) => `${column}=${value ?? ''}`)
+        .join(' '),
+      ...rowOf(write),
+    })),
+    ['time'],
+  );
+
+/** Adds a column for each of the tables' own. A deleted row has only its key. */
+const csvOf = async (writes: LaterWrite[]): Promise<string> => {
+  const { stringify } = await import('csv-stringify/sync');
+  const valuesOf = ({ row, key }: LaterWrite) => new Map(Object.entries(row ?? key));
+  const names = [...new Set(writes.flatMap((write) => [...valuesOf(write).keys()]))];
+  const rows = writes.map((write) => {
+    const values = valuesOf(write);
+    return [...Object.values(rowOf(write)), ...names.map((name) => values.get(name) ?? '')];
   });
+  return stringify([[...columns.map(heading), ...names], ...rows], { bom: true, escape_formulas: true });
 };
 
-/** GET /v1/migrations/{no}/later-writes */
-export const addLaterWrites = (migrate: Command, io: Io): void => {
-  const command = migrate
-    .command('later-writes')
-    .description('rows written in the new system since the cut-over that are not in the old one, and why')
-    .argument('<no>', 'e.g. M-1001')
-    .option('--table <name>', 'as the plan names it')
-    .addOption(new Option('--state <state>', 'held and listed unless given').choices(laterWriteStates))
-    .option('--csv <file>', 'all of them, to be carried over by hand')
-    .option('--limit <n>', 'rows per page', wholeNumber)
-    .option('--cursor <cursor>', 'next page, as the page before says');
-  command.action(async (no: string, { csv, ...query }: Query & { csv?: string }) => {
-    const flags = globalFlags(command);
-    const reader = readerOf(io, flags);
-    if (csv !== undefined)
-      return writeOut(io, flags, csv, csvOf(await everything(io, flags, no, query), reader));
-    const answer = await page(io, flags, no, query);
-    printPage(io, flags, answer, (items) => laterWritesTable(items, reader));
-  });
+export const addLaterWrites: AddCommands = (migrate, cli) => {
+  pagedCommand(migrate, 'later-writes')
+    .argument('<no>')
+    .option('--table <name>')
+    .addOption(choice('--state <state>', laterWriteStates))
+    .option('--csv <file>')
+    .action(async (no, { csv, ...query }) => {
+      const page = (paging = {}) =>
+        cli.intake.get('/v1/migrations/{no}/later-writes', { no, query: { ...query, ...paging } });
+      if (csv === undefined) return cli.printPage(page(), writesTable);
+      await writeOut(
+        cli,
+        csv,
+        await csvOf(await allPages((cursor) => page({ limit: 500, cursor }), query.cursor)),
+      );
+    });
 };

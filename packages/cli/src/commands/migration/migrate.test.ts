@@ -9,6 +9,7 @@ import { aPlan, fresh, legacy } from '@perennial/domain/migration/testing/a-migr
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type ApiDouble, apiDouble, type Reply } from '../../testing/api-double.ts';
+import { aMigration } from '../../testing/runs.ts';
 import { terminal } from '../../testing/terminal.ts';
 
 let api: ApiDouble;
@@ -30,14 +31,14 @@ const file = (name: string, text: string): string => {
   return name;
 };
 const planFile = file('plan.yaml', `# agreed\n${stringify(aPlan())}`);
-const run = {
+const run = aMigration({
   no: 'M-1001',
   title: 'Move Acme',
   state: 'running',
   phase: 'load',
   customer: 'acme',
   site: 's',
-};
+});
 const finding = {
   ...{ level: 'error', path: '/tables/0/to', code: 'unknown', line: 12 },
   ...{ message: 'there is no table itme', remedy: 'write item' },
@@ -51,7 +52,7 @@ test('a plan saved by Notepad is read by its mark; one whose encoding it does no
   expect((await perennial('validate', '--offline', 'marked.yaml')).code).toBe(0);
   expect(await perennial('validate', '--offline', 'gbk.yaml')).toMatchObject({
     code: 2,
-    err: expect.stringContaining('gbk.yaml is not UTF-8: save it as UTF-8'),
+    err: expect.stringContaining('gbk.yaml is not UTF-8. Save it as UTF-8'),
   });
 });
 
@@ -100,10 +101,10 @@ test('init says where the tables are when the schema has none', async () => {
   api.reply({ body: { ...legacy(), tables: [], elsewhere: ['Old App'] } });
   const { code, err } = await perennial('init', '--source', 'env:OLD', '--target', 'env:NEW');
   expect(code).toBe(2);
-  expect(err).toContain('give --source-schema "Old App"');
+  expect(err).toContain('Add --source-schema "Old App"');
   api.reply({ body: { ...legacy(), engine: 'files', tables: [] } });
   const empty = await perennial('init', '--kind', 'files', '--source', 'env:OLD', '--target', 'env:NEW');
-  expect(empty.err).toContain('the folder of the source holds no file that is read');
+  expect(empty.err).toContain('The source folder has no readable files');
 });
 
 test('init pairs tables that are named, and knows only those there are', async () => {
@@ -115,7 +116,10 @@ test('init pairs tables that are named, and knows only those there are', async (
   expect(JSON.parse((await init(`${others[0]}=${made}`)).out).tables).toContainEqual(
     expect.objectContaining({ from: others[0], to: made }),
   );
-  expect(await init(`${old}x=${made}`)).toMatchObject({ code: 2, err: expect.stringContaining(`"${old}"?`) });
+  expect(await init(`${old}x=${made}`)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(`Did you mean ${old}?`),
+  });
 });
 
 test('init takes no credential, and does not repeat one', async () => {
@@ -130,7 +134,7 @@ test('init takes no credential, and does not repeat one', async () => {
   expect(code).toBe(2);
   expect(sent()).toEqual([]);
   expect(out + err).not.toContain('hunter2');
-  expect(err).toContain('--source: name it as secret:NAME');
+  expect(err).toContain('--source takes secret:NAME');
 });
 
 const faulty = () => file('bad.yaml', stringify({ ...aPlan(), sites: 'acme', verify: { level: 'L9' } }));
@@ -161,7 +165,7 @@ test('with faults of the text come those that the databases have against the res
 });
 
 test('validate asks intake for all the rest, prints findings with lines, and fails on errors only', async () => {
-  api.reply({ body: { planHash: 'a', findings: [finding, warning] } });
+  api.reply({ body: { planHash: 'a', summary: {}, findings: [finding, warning] } });
   const bad = await perennial('validate', planFile);
   expect(bad.code).toBe(1);
   expect(api.seen[0]).toMatchObject({
@@ -171,9 +175,9 @@ test('validate asks intake for all the rest, prints findings with lines, and fai
   });
   expect(api.seen[0]?.headers['content-type']).toBe('application/yaml');
   expect(bad.out).toContain('plan.yaml:12 /tables/0/to error unknown: there is no table itme: write item');
-  api.reply({ body: { planHash: 'a', findings: [warning] } });
+  api.reply({ body: { planHash: 'a', summary: {}, findings: [warning] } });
   expect((await perennial('validate', planFile)).code).toBe(0);
-  api.reply({ body: { planHash: 'a', findings: [] } });
+  api.reply({ body: { planHash: 'a', summary: {}, findings: [] } });
   expect((await perennial('--lang', 'zh-CN', 'validate', planFile)).code).toBe(0);
 });
 
@@ -181,7 +185,7 @@ test('a plan in JSON goes as the field of a body', async () => {
   api.reply({ body: { findings: [] } });
   await perennial('validate', file('plan.json', JSON.stringify(aPlan())));
   expect(bodyOf()).toEqual({ plan: JSON.stringify(aPlan()) });
-  expect((await perennial('validate', '--offline', 'plan.json')).out).toBe('plan.json: nothing found\n');
+  expect((await perennial('validate', '--offline', 'plan.json')).out).toBe('plan.json: No problems found.\n');
 });
 
 test('plan shows tables, waves, time and what is lost, and says that nothing was written', async () => {
@@ -216,7 +220,7 @@ test('plan shows tables, waves, time and what is lost, and says that nothing was
     '1: units → 2: items',
   ])
     expect(out.replaceAll(/\s+/g, ' ')).toContain(shown);
-  expect(out).toContain('a preview: nothing was written');
+  expect(out).toContain('Preview only: nothing was written');
   expect(out).toMatch(/Downtime +about 0m 25s \+ lots/);
   api.reply({ body: { findings: [], summary } });
   expect((await perennial('validate', planFile)).out).toContain('Downtime: about 0m 25s + lots');
@@ -283,7 +287,7 @@ test.each(['pause', 'abort', 'rollback'])('%s is not sent without a reason', asy
   api.reply({ body: run });
   const { code, err } = await perennial(name, 'M-1');
   expect([code, sent()]).toEqual([2, []]);
-  expect(err).toContain(`say why: perennial migrate ${name} needs --reason TEXT`);
+  expect(err).toContain(`A reason is required. Add --reason TEXT.`);
 });
 
 test('a refusal is 5, no answer 6', async () => {
@@ -313,7 +317,7 @@ test('list and show', async () => {
   const throttle = { lanes: 1, rowsPerSecond: 5_000 };
   api.reply({ body: { ...run, blockers, tables, throttle, author: { name: 'Ann' } } });
   const show = await perennial('--lang', 'zh-CN', 'show', 'M-1001');
-  for (const shown of ['阻碍', 'L1 differs', '1,234', '已读', 'Ann', '5,000 行/秒'])
+  for (const shown of ['阻塞项', 'L1 differs', '1,234', '已读', 'Ann', '5,000 行/秒'])
     expect(show.out).toContain(shown);
 });
 
@@ -322,15 +326,15 @@ test('show says which system is in service, once a cut-over has changed it', asy
   const backOut = { reason: 'smoke', at: '2026-01-05T12:01:00+08:00' };
   const shown = async (over: object): Promise<string | undefined> => {
     api.reply({ body: { ...run, ...over } });
-    return /In service +(.*)/.exec((await perennial('show', 'M-1001')).out)?.[1]?.trim();
+    return /Live system +(.*)/.exec((await perennial('show', 'M-1001')).out)?.[1]?.trim();
   };
   expect(await shown({ cutover: { undo: ['unfreeze'] } })).toBeUndefined();
-  expect(await shown({ cutover: flipped })).toBe('the new system');
-  expect(await shown({ cutover: { ...flipped, backOut } })).toBe('the new system');
-  expect(await shown({ cutover: { ...flipped, backOut, undo: ['unfreeze'] } })).toBe('the old system');
+  expect(await shown({ cutover: flipped })).toBe('new system');
+  expect(await shown({ cutover: { ...flipped, backOut } })).toBe('new system');
+  expect(await shown({ cutover: { ...flipped, backOut, undo: ['unfreeze'] } })).toBe('old system');
   const rollback = (...done: string[]) => ({ cutover: flipped, rollback: { done } });
-  expect(await shown(rollback('carry-back', 'freeze-target'))).toBe('the new system');
-  expect(await shown(rollback('carry-back', 'freeze-target', 'unflip'))).toBe('the old system');
+  expect(await shown(rollback('carry-back', 'freeze-target'))).toBe('new system');
+  expect(await shown(rollback('carry-back', 'freeze-target', 'unflip'))).toBe('old system');
 });
 
 test('show says when the phase is late, not when the run looks again', async () => {
@@ -363,13 +367,13 @@ test('show says how many values the rules mended, warned of and rejected, and in
   const { out } = await perennial('show', 'M-1001');
   const told = out.replaceAll(/ +/g, ' ');
   for (const shown of [
-    'What the rules did (Rehearsal 2)',
+    'Rule results (rehearsal 2)',
     'items trim name 1,234 0 5',
     'items old whole row 0 67 0',
   ])
     expect(told).toContain(shown);
   api.reply({ body: { ...run, ruleCounts: { load: 'load', items: [] } } });
-  expect((await perennial('show', 'M-1001')).out).not.toContain('What the rules did');
+  expect((await perennial('show', 'M-1001')).out).not.toContain('Rule results');
 });
 
 test('a run that waits for its cut-over says by which command, and that others have to give it', async () => {
@@ -378,9 +382,9 @@ test('a run that waits for its cut-over says by which command, and that others h
   const command = 'perennial migrate cutover M-1001 --done a b';
   api.reply({ body: { ...ready, next: ['cutover'] } });
   const theirs = await perennial('show', 'M-1001');
-  expect([theirs.out.includes(command), theirs.out.includes('by somebody who')]).toEqual([true, false]);
+  expect([theirs.out.includes(command), theirs.out.includes('by someone who')]).toEqual([true, false]);
   api.reply({ body: { ...ready, next: [] } });
-  expect((await perennial('show', 'M-1001')).out).toContain(`${command} (by somebody who neither signed`);
+  expect((await perennial('show', 'M-1001')).out).toContain(`${command} (by someone who neither signed`);
   api.reply({ body: { ...ready, approvals: [{ ...approvals[0], state: 'pending' }], next: [] } });
   expect((await perennial('show', 'M-1001')).out).not.toContain('cutover');
 });
@@ -403,7 +407,7 @@ test('rows that a rehearsal holds back say so, and what to do before the load', 
   const { code, out, err } = await perennial('quarantine', 'list', 'M-1', '--rehearsal', '2');
   expect(sent()).toEqual(['GET /v1/migrations/M-1/quarantine?rehearsal=2']);
   expect([code, out.includes('a/b/3/7')]).toEqual([0, true]);
-  expect(err).toMatch(/^Rehearsal 2: .*migrate edit-plan/);
+  expect(err).toMatch(/rehearsal 2; .*migrate edit-plan/);
 });
 
 test('another plan goes with its reason, as text and as JSON', async () => {
@@ -486,7 +490,7 @@ test('of many rows that went well it is told how many there are, and the others 
 });
 
 test('rows are tried again as they were sent; those that are still held back are named, and it ends with 1', async () => {
-  const rejections = [{ rule: 'target.23503', message: 'sales: cust = 9 is not in "cust"' }];
+  const rejections = [{ rule: 'target.23503', message: 'sales："cust" 中没有 cust = 9' }];
   const items = [
     { id: 'sales/1/1', kind: 'fixed' },
     { id: 'sales/1/2', kind: 'still-rejected', rejections },
@@ -495,8 +499,8 @@ test('rows are tried again as they were sent; those that are still held back are
   const of = ['quarantine', 'retry', 'M-1', 'sales/1/1', 'sales/1/2', '--reason', 'the customers are there'];
   const { code, out, err } = await perennial('--lang', 'zh-CN', ...of);
   expect(sent()).toEqual(['POST /v1/migrations/M-1/quarantine/retry']);
-  expect([code, err]).toEqual([1, '其中 1 行仍被隔离\n']);
-  expect(out).toContain('sales/1/2: 仍不符合\n  target.23503 sales："cust" 中没有 cust = 9');
+  expect([code, err]).toEqual([1, '仍有 1 行处于隔离状态。\n']);
+  expect(out).toContain('sales/1/2：仍未通过校验\n  target.23503 sales："cust" 中没有 cust = 9');
   api.reply({ body: { items: items.slice(0, 1) } });
   expect(await perennial(...of)).toMatchObject({
     code: 0,
@@ -506,7 +510,7 @@ test('rows are tried again as they were sent; those that are still held back are
 
 test('retry takes up every table that is in the way, each once', async () => {
   const blockers = ['items', 'lots', 'items'].map((table) => ({ table, step: 'verifyTable', reason: 'r' }));
-  api.reply({ body: { ...run, blockers } }, { body: run }, { body: run });
+  api.reply({ body: { ...run, blockers } }, { body: { ...run, blockers: [blockers[1]] } }, { body: run });
   expect((await perennial('retry', 'M-1', '--note', 'mended')).code).toBe(0);
   expect([bodyOf(1), bodyOf(2)]).toEqual([
     { table: 'items', note: 'mended' },
@@ -532,17 +536,17 @@ test('rows are waived by table and rule, all pages of them', async () => {
 test('in Chinese findings, states and what to do are Chinese, too', async () => {
   const unmapped = {
     ...finding,
-    message: 'the target has no table "itmes": did you mean "items"?',
-    remedy: 'correct the name',
+    message: '目标库没有表“itmes”。',
+    remedy: '请更正名称。',
   };
-  api.reply({ body: { findings: [unmapped] } });
+  api.reply({ body: { summary: {}, findings: [unmapped] } });
   const checked = await perennial('--lang', 'zh-CN', 'validate', planFile);
-  expect(checked.out).toContain('错误 unknown: 目标库没有表“itmes”：是否指“items”？：请更正名称');
+  expect(checked.out).toContain('错误 unknown：目标库没有表“itmes”。请更正名称。');
   expect(checked.err).toContain('1 个错误');
   const blockers = [
     {
       ...{ step: 'verifyTable', table: 'items', finding: 'L0.held-back', waivable: true },
-      reason: 'rows are held back (5 by not-null); fix or waive them',
+      reason: '有行被隔离',
     },
     { step: 'copy', table: 'lots', reason: 'its workflow ended', waivable: false },
     { step: 'checkReverse', table: 'bins', finding: 'L0.back.held', reason: 'r', waivable: true },
@@ -551,13 +555,13 @@ test('in Chinese findings, states and what to do are Chinese, too', async () => 
   api.reply({ body: { ...run, state: 'blocked', phase: 'verify', blockers } });
   const { out } = await perennial('--lang', 'zh-CN', 'show', 'M-1001');
   for (const shown of [
-    '等待处理',
+    '待处理',
     '验证 items：有行被隔离',
     'quarantine list M-1001 --table items',
     'retry M-1001 --table lots',
     'later-writes M-1001 --table bins',
     'accept-risk M-1001 --finding L0.back.held --table bins',
-    '本次运行不会再次复制该表',
+    '本次迁移不会再次复制该表',
     'abort M-1001 --reason',
   ])
     expect(out).toContain(shown);
@@ -574,6 +578,8 @@ const report = (over: { table?: object; plan?: object; trail?: object; document?
   trail: { events: 12, ...over.trail },
 });
 const proof = (verdict: string) => ({
+  differences: [],
+  faults: [],
   verdict,
   results: [{ level: 'L1', id: 'checksum', table: 'items', verdict, evidence: 'sums' }],
 });
@@ -583,13 +589,13 @@ test('prove computes again what the report says and has both databases measured'
   const { code, out } = await perennial('prove', 'M-1');
   expect(sent()).toEqual(['GET /v1/migrations/M-1/report', 'POST /v1/migrations/M-1/prove']);
   expect(code).toBe(0);
-  expect(out).toContain('✓ balanced: 10 = 9 + 1 + 0');
+  expect(out).toContain('✓ row counts balance: 10 = 9 + 1 + 0');
   expect(out).toMatch(/proven\n$/);
 });
 
 test('what cannot be measured any more is neither proven nor refuted, and says what to do', async () => {
   const why = 'the old system is in service again: perennial migrate report M-1 --verify FILE';
-  api.reply({ body: report() }, { body: { verdict: 'inconclusive', results: [], why } });
+  api.reply({ body: report() }, { body: { ...proof('inconclusive'), results: [], why } });
   const { code, out, err } = await perennial('prove', 'M-1');
   expect([code, out.trimEnd().split('\n').slice(-2)]).toEqual([1, [why, 'INCONCLUSIVE']]);
   expect(err).toContain('M-1: INCONCLUSIVE');

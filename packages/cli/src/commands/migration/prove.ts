@@ -1,135 +1,121 @@
+/** `migrate prove`: recomputes what the report claims instead of trusting it. */
 import { createHash } from 'node:crypto';
+import type { MigrationReport, Proof } from '@perennial/client/client';
 import { accountsOf } from '@perennial/domain/migration/accounts/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import { findingIn } from '@perennial/i18n/findings/told';
-import type { Command } from 'commander';
-import { call, type GlobalFlags, globalFlags } from '../../call.ts';
-import { CliFailure, exitCode } from '../../failure.ts';
-import { path } from '../../http/send.ts';
-import type { Io } from '../../io.ts';
-import { at, type Json, listAt, numberAt, textAt } from '../../json.ts';
-import { resultsTable, shownCount } from '../../output/migration.ts';
-import { named } from '../../output/named.ts';
-import { readerOf } from '../../output/reader.ts';
-import { say, type Word } from '../../output/words.ts';
+import type { AddCommands } from '../../cli.ts';
+import { failure } from '../../failure.ts';
+import { type MessageCode, named, t } from '../../language.ts';
+import { formatCount, joined, labelled, lines, paragraphs, shortHash } from '../../output/format.ts';
+import { heading, table } from '../../output/table.ts';
 
-/** The report by itself: that it has its hash, and the trail the same. */
-const sealClaim = (document: Json): Claim => {
-  const hash = createHash('sha256')
-    .update(canonicalize(at(document, 'report') ?? null))
-    .digest('hex');
-  const [said, recorded] = [textAt(document, 'hash'), textAt(document, 'trail', 'recorded')];
-  const detail = hash.slice(0, 12);
-  if (hash !== said) return { holds: false, word: 'sealBroken', detail };
-  if (recorded === '' && at(document, 'sealedAt') === undefined)
-    return { holds: true, word: 'notSealed', detail };
-  return { holds: hash === recorded, word: hash === recorded ? 'sealHolds' : 'sealBroken', detail };
+type NameOf<Code> = Code extends `migration.claim.${infer Name}` ? Name : never;
+
+/** `--json` prints these names. */
+export type ClaimName = NameOf<MessageCode>;
+
+/** `holds` is undefined if there is nothing to check. */
+type Claim = { claim: ClaimName; holds: boolean | undefined; detail: string };
+
+export const sha256 = (data: string | Uint8Array): string => createHash('sha256').update(data).digest('hex');
+
+const claimOf = (holds: boolean, [yes, no]: [ClaimName, ClaimName], detail: string): Claim => ({
+  claim: holds ? yes : no,
+  holds,
+  detail,
+});
+
+const balanceClaim = ({ run }: MigrationReport): Claim => {
+  const { total, tables } = accountsOf(run.tables);
+  const wrong = tables.flatMap(({ name, balanced }) => (balanced ? [] : name));
+  const sum = `${formatCount(total.read)} = ${[total.written, total.quarantined, total.merged].map(formatCount).join(' + ')}`;
+  const detail = joined(' ', sum, wrong.length > 0 && `(${wrong.join(', ')})`);
+  return tables.length === 0
+    ? { claim: 'nothingLoaded', holds: undefined, detail }
+    : claimOf(total.balanced, ['balanced', 'unbalanced'], detail);
 };
 
-const numbersClaim = (proof: Json): Claim => {
-  const differing = [
-    ...listAt(proof, 'differences').map(
-      (one) =>
-        `${textAt(one, 'path')} ${JSON.stringify(at(one, 'reported'))} <> ${JSON.stringify(at(one, 'recomputed'))}`,
-    ),
-    ...listAt(proof, 'faults').map((fault) => textAt(fault)),
-  ];
-  const holds = differing.length === 0;
-  return { holds, word: holds ? 'numbersHold' : 'numbersDiffer', detail: differing.join('\n  ') };
+const planClaim = ({ plan, run }: MigrationReport): Claim => {
+  const hash = sha256(canonicalize(plan?.plan ?? null));
+  return claimOf(hash === plan?.hash && hash === run.planHash, ['planHolds', 'planChanged'], shortHash(hash));
 };
 
-/** `holds`: undefined where there is nothing to judge. */
-type Claim = { holds: boolean | undefined; word: Word; detail: string };
-
-const markOf = ({ holds }: Claim): string => (holds === undefined ? '–' : holds ? '✓' : '✗');
-
-const countOf = (table: Json, name: string): number => numberAt(table, name) ?? Number.NaN;
-
-/** Computed here, from what the report shows; what it says of itself is not believed. */
-const claimsOf = (report: Json): Claim[] => {
-  const tables = listAt(report, 'run', 'tables').map((table) => ({
-    name: textAt(table, 'name'),
-    read: countOf(table, 'read'),
-    written: countOf(table, 'written'),
-    quarantined: countOf(table, 'quarantined'),
-    merged: countOf(table, 'merged'),
-  }));
-  const { total, tables: accounts } = accountsOf(tables);
-  const wrong = accounts.filter(({ balanced }) => !balanced).map(({ name }) => name);
-  const hash = createHash('sha256')
-    .update(canonicalize(at(report, 'plan', 'plan') ?? null))
-    .digest('hex');
-  const planHolds = hash === textAt(report, 'plan', 'hash') && hash === textAt(report, 'run', 'planHash');
-  const trailHolds =
-    at(report, 'trail', 'brokenAt') === undefined && (numberAt(report, 'trail', 'events') ?? 0) > 0;
-  const figures = (['read', 'written', 'quarantined', 'merged'] as const).map((key) =>
-    shownCount(total[key]),
+const auditClaim = ({ trail }: MigrationReport): Claim =>
+  claimOf(
+    trail.brokenAt === undefined && trail.events > 0,
+    ['trailHolds', 'trailBroken'],
+    trail.why ?? String(trail.events),
   );
-  return [
-    {
-      holds: tables.length === 0 ? undefined : total.balanced,
-      word: tables.length === 0 ? 'nothingLoaded' : total.balanced ? 'balanced' : 'unbalanced',
-      detail: `${figures[0]} = ${figures.slice(1).join(' + ')}${wrong.length > 0 ? ` (${wrong.join(', ')})` : ''}`,
-    },
-    { holds: planHolds, word: planHolds ? 'planHolds' : 'planChanged', detail: hash.slice(0, 12) },
-    {
-      holds: trailHolds,
-      word: trailHolds ? 'trailHolds' : 'trailBroken',
-      detail: textAt(report, 'trail', 'why') || textAt(report, 'trail', 'events'),
-    },
+
+const numbersClaim = ({ differences, faults }: Proof): Claim => {
+  const wrong = [
+    ...differences.map(
+      ({ path, reported, recomputed }) =>
+        `${path} ${JSON.stringify(reported)} <> ${JSON.stringify(recomputed)}`,
+    ),
+    ...faults,
   ];
+  return claimOf(wrong.length === 0, ['numbersHold', 'numbersDiffer'], wrong.join('\n  '));
 };
 
-/** Reading both databases in full takes longer than one request may; it is repeated until the worker has finished. */
-const deepWaitS = 3_600;
-
-const ask = async (
-  io: Io,
-  flags: GlobalFlags,
-  no: string,
-  deep: boolean,
-): Promise<[report: Json, proof: Json]> => {
-  const of = (what: string) => path('v1', 'migrations', no, what);
-  const report = await call(io, flags, 'intake', { method: 'GET', path: of('report') });
-  const patient = deep ? { ...flags, wait: flags.wait || deepWaitS } : flags;
-  const proof = await call(io, patient, 'intake', {
-    method: 'POST',
-    path: of('prove'),
-    json: deep ? { deep } : {},
-  });
-  return [report.json ?? null, proof.json ?? null];
+/** The report must match its own hash and, once sealed, the hash in the audit log. */
+const sealClaim = ({ document }: MigrationReport): Claim => {
+  const hash = sha256(canonicalize(document.report ?? null));
+  const { recorded } = document.trail;
+  if (hash === document.hash && !recorded && document.sealedAt === undefined)
+    return { claim: 'notSealed', holds: true, detail: shortHash(hash) };
+  return claimOf(hash === document.hash && hash === recorded, ['sealHolds', 'sealBroken'], shortHash(hash));
 };
 
-/** GET /v1/migrations/{no}/report and POST .../prove: every number again. Anything but `passed` throughout is exit code 1. */
-export const addMigrateProve = (migrate: Command, io: Io): void => {
-  const command = migrate
+const claimText = ({ claim, holds, detail }: Claim): string =>
+  `${holds === undefined ? '–' : holds ? '✓' : '✗'} ${labelled(t(`migration.claim.${claim}`), detail)}`;
+
+const resultsTable = ({ results }: Proof): string =>
+  table(
+    results.map((one) => ({
+      level: one.level,
+      check: one.id,
+      table: one.table,
+      result: named('verdict', one.verdict),
+      evidence: one.evidence,
+    })),
+  );
+
+/** Reading both databases in full takes longer than one request may, so the request is repeated until it is done. */
+const deepWaitSeconds = 3_600;
+
+export const addProve: AddCommands = (migrate, cli) => {
+  migrate
     .command('prove')
-    .description('compute every number of the report again, and have a worker measure both databases again')
-    .argument('<no>', 'e.g. M-1001')
-    .option(
-      '--deep',
-      'also compare every row of the source with the target, trusting neither ledger nor change capture',
-    );
-  command.action(async (no: string, { deep = false }: { deep?: boolean }) => {
-    const flags = globalFlags(command);
-    const reader = readerOf(io, flags);
-    const [report, proof] = await ask(io, flags, no, deep);
-    const claims = [...claimsOf(report), numbersClaim(proof), sealClaim(at(report, 'document') ?? null)];
-    const proven = claims.every(({ holds }) => holds === true) && textAt(proof, 'verdict') === 'passed';
-    const lines = claims.map(
-      (claim) =>
-        `${markOf(claim)} ${say(reader.lang, claim.word)}${claim.detail === '' ? '' : `: ${claim.detail}`}`,
-    );
-    const why = textAt(proof, 'why');
-    const refuted =
-      claims.some(({ holds }) => holds === false) || textAt(proof, 'verdict') !== 'inconclusive';
-    const verdict = `${say(reader.lang, 'verdict')}: ${named(reader.lang, 'verdict', textAt(proof, 'verdict'))}`;
-    const end = say(reader.lang, proven ? 'proven' : refuted ? 'notProven' : 'inconclusive');
-    io.out(
-      flags.json
-        ? `${JSON.stringify({ no, proven, claims: claims.map(({ word, ...one }) => ({ claim: word, ...one })), proof })}\n`
-        : `${resultsTable(listAt(proof, 'results'), reader)}\n\n${[...lines, verdict, ...(why === '' ? [] : [findingIn(reader.lang, why)]), end].join('\n')}\n`,
-    );
-    if (!proven) throw new CliFailure(exitCode.other, [`${no}: ${end}`]);
-  });
+    .argument('<no>')
+    .option('--deep')
+    .action(async (no, body) => {
+      const { body: report } = await cli.intake.get('/v1/migrations/{no}/report', { no });
+      const waitSeconds = body.deep && (cli.flags.wait || deepWaitSeconds);
+      const { body: proof } = await cli.intake.post('/v1/migrations/{no}/prove', { no, body, waitSeconds });
+      const claims = [
+        balanceClaim(report),
+        planClaim(report),
+        auditClaim(report),
+        numbersClaim(proof),
+        sealClaim(report),
+      ];
+      const proven = claims.every(({ holds }) => holds) && proof.verdict === 'passed';
+      const refuted = claims.some(({ holds }) => holds === false) || proof.verdict !== 'inconclusive';
+      const conclusion = t(
+        proven ? 'migration.proven' : refuted ? 'migration.notProven' : 'migration.inconclusive',
+      );
+      cli.printResult({ no, proven, claims, proof }, () =>
+        paragraphs(
+          resultsTable(proof),
+          lines(
+            ...claims.map(claimText),
+            labelled(heading('result'), named('verdict', proof.verdict)),
+            proof.why,
+            conclusion,
+          ),
+        ),
+      );
+      if (!proven) throw failure(labelled(no, conclusion));
+    });
 };

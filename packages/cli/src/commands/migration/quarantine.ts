@@ -1,91 +1,135 @@
+import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import type { QuarantinedRow, Rejection } from '@perennial/client/client';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
-import { type Command, InvalidArgumentError, Option } from 'commander';
-import { call, globalFlags, print } from '../../call.ts';
-import { CliFailure, exitCode, usage } from '../../failure.ts';
-import { path } from '../../http/send.ts';
-import type { Io } from '../../io.ts';
-import { listAt, textAt } from '../../json.ts';
-import { heldTable, rejectionLine } from '../../output/migration.ts';
-import { langOf, printPage } from '../../output/page.ts';
-import { readerOf } from '../../output/reader.ts';
-import { say } from '../../output/words.ts';
-import { addReason, reasonFor } from '../../reason.ts';
-import { wholeNumber } from '../read.ts';
-import { rowOf } from './held-rows.ts';
-import { addSettleRows } from './settle-rows.ts';
+import type { AddCommands } from '../../cli.ts';
+import { CliFailure, exitCode, failure, usage } from '../../failure.ts';
+import { allPages } from '../../http/api.ts';
+import { named, t } from '../../language.ts';
+import { choice, integer, pagedCommand } from '../../options/common.ts';
+import { requireReason } from '../../options/reason.ts';
+import { labelled, lines } from '../../output/format.ts';
+import { table } from '../../output/table.ts';
+import { retryHint } from './blockers.ts';
+import { rehearsalOf } from './render.ts';
 
-type Query = {
-  table?: string;
-  rule?: string;
-  state?: string;
-  rehearsal?: number;
-  limit?: number;
-  cursor?: string;
+/** `items/3/17`. A table's name may itself contain a slash. */
+const rowOf = (id: string) => {
+  const [, table, chunk, ordinal] = /^(.+)\/(\d{1,9})\/(\d{1,15})$/.exec(id) ?? [];
+  if (table === undefined) throw usage(t('migration.rowFormat', { id }));
+  return { table, chunk: Number(chunk), ordinal: Number(ordinal) };
 };
 
-type Values = Record<string, string | null>;
-
-const setting = (text: string, before: Values): Values => {
+const assignment = (text: string, before: Record<string, string> | undefined): Record<string, string> => {
   const end = text.indexOf('=');
-  if (end < 1) throw new InvalidArgumentError('Write COLUMN=VALUE.');
+  if (end < 1) throw new InvalidArgumentError(t('migration.setFormat'));
   return { ...before, [text.slice(0, end)]: text.slice(end + 1) };
 };
 
-/** GET /v1/migrations/{no}/quarantine */
-const addList = (quarantine: Command, io: Io): void => {
-  const command = quarantine
-    .command('list')
-    .description('rows that are held back, with rule and values')
-    .argument('<no>', 'e.g. M-1001')
-    .option('--table <name>', 'as the plan names it')
-    .option('--rule <id>', 'held back by this rule')
-    .addOption(new Option('--state <state>', 'state').choices(heldRowStates))
-    .option('--rehearsal <number>', 'unless given the load, and before it the last rehearsal', wholeNumber)
-    .option('--limit <n>', 'rows per page', wholeNumber)
-    .option('--cursor <cursor>', 'next page, as the page before says');
-  command.action(async (no: string, query: Query) => {
-    const flags = globalFlags(command);
-    const of = { method: 'GET', path: path('v1', 'migrations', no, 'quarantine'), query } as const;
-    const answer = await call(io, flags, 'intake', of);
-    const reader = readerOf(io, flags);
-    printPage(io, flags, answer, (items) => heldTable(items, reader));
-    const [, rehearsal] = /^rehearsal-(\d+)$/.exec(textAt(answer.json, 'load')) ?? [];
-    // Beside the rows, which may go into a pipe.
-    if (rehearsal !== undefined && !flags.json)
-      io.err(`${say(reader.lang, 'ofRehearsal')} ${rehearsal}: ${say(reader.lang, 'mendRules')}\n`);
-  });
+export const rejectionText = ({ column, message }: Rejection): string => labelled(column, message);
+
+const valueText = (value: QuarantinedRow['decoded'][string]): string =>
+  value === null ? 'NULL' : typeof value === 'object' ? `0x${value.hex}` : value;
+
+const rowsTable = (rows: QuarantinedRow[]): string =>
+  table(
+    rows.map(({ id, state, reasons, decoded }) => ({
+      id,
+      state: named('quarantineState', state),
+      rules: reasons.map(({ rule }) => rule).join(', '),
+      reason: reasons.map(rejectionText).join('; '),
+      values: Object.entries(decoded)
+        .map(([name, value]) => `${name}=${valueText(value)}`)
+        .join(' '),
+    })),
+  );
+
+type Outcome = { id: string; kind: string; rejections?: Rejection[] };
+
+const outcomeText = ({ id, kind, rejections = [] }: Outcome): string =>
+  lines(
+    labelled(id, named('quarantineState', kind)),
+    ...rejections.map((one) => `  ${one.rule} ${rejectionText(one)}`),
+  );
+
+/** With more than 20 rows, those without rejections are only counted by table. */
+const outcomesText = (outcomes: Outcome[]): string => {
+  const isCounted = ({ rejections = [] }: Outcome): boolean =>
+    outcomes.length > 20 && rejections.length === 0;
+  const counted = Map.groupBy(outcomes.filter(isCounted), ({ id, kind }) =>
+    outcomeText({ id: rowOf(id).table, kind }),
+  );
+  return lines(
+    ...[...counted].map(([line, rows]) => `${line} (${rows.length})`),
+    ...outcomes.filter((one) => !isCounted(one)).map(outcomeText),
+  );
 };
 
-/** POST /v1/migrations/{no}/quarantine/fix */
-const addFix = (quarantine: Command, io: Io): void => {
-  const command = quarantine
+const stillQuarantined = (count: number): CliFailure => failure(t('migration.stillQuarantined', { count }));
+
+export const addQuarantine: AddCommands = (migrate, cli) => {
+  const { intake } = cli;
+  const quarantine = migrate.command('quarantine');
+
+  pagedCommand(quarantine, 'list')
+    .argument('<no>')
+    .option('--table <name>')
+    .option('--rule <id>')
+    .addOption(choice('--state <state>', heldRowStates))
+    .addOption(integer('--rehearsal <number>'))
+    .action(async (no, query) => {
+      const reply = await intake.get('/v1/migrations/{no}/quarantine', { no, query });
+      await cli.printPage(reply, rowsTable);
+      const rehearsal = rehearsalOf(reply.body.load);
+      if (rehearsal) cli.note(t('migration.rehearsalRows', { rehearsal }));
+    });
+
+  quarantine
     .command('fix')
-    .description('correct values of one row and write it; no other row is touched')
-    .argument('<no>', 'e.g. M-1001')
-    .argument('<row>', 'as `quarantine list` shows it: items/3/17')
-    .option('--set <column=value>', 'a corrected value by the source’s column; may be repeated', setting, {})
-    .option('--null <column...>', 'columns that hold nothing', []);
-  addReason(command);
-  type Typed = { set: Values; null: string[]; reason?: string };
-  command.action(async (no: string, name: string, { set, null: empty, reason }: Typed) => {
-    const values: Values = { ...set, ...Object.fromEntries(empty.map((column) => [column, null])) };
-    if (Object.keys(values).length === 0)
-      throw usage('say what is corrected: --set COLUMN=VALUE or --null COLUMN');
-    const row = rowOf(name);
-    const flags = globalFlags(command);
-    const json = { row, values, reason: await reasonFor(io, flags, command, reason) };
-    const of = { method: 'POST', path: path('v1', 'migrations', no, 'quarantine', 'fix'), json } as const;
-    const answer = await call(io, flags, 'intake', of);
-    const rejections = listAt(answer.json, 'rejections').map(
-      (one) => `  ${textAt(one, 'rule')} ${rejectionLine(one, langOf(io, flags))}`,
-    );
-    print(io, flags, answer, () => [`${name}: ${textAt(answer.json, 'kind')}`, ...rejections].join('\n'));
-    if (textAt(answer.json, 'kind') !== 'fixed')
-      throw new CliFailure(exitCode.other, [`${name} is still held back`]);
-  });
-};
+    .argument('<no>')
+    .argument('<row>')
+    .addOption(new Option('--set <column=value>').argParser(assignment))
+    .option('--null <column...>')
+    .option('--reason <text>')
+    .action(async (no, id, { set, null: nulls = [], reason }) => {
+      const values = { ...set, ...Object.fromEntries(nulls.map((column) => [column, null])) };
+      if (Object.keys(values).length === 0) throw usage(t('migration.nothingToFix'));
+      const body = { row: rowOf(id), values, reason: await requireReason(cli, reason) };
+      const reply = await intake.post('/v1/migrations/{no}/quarantine/fix', { no, body });
+      await cli.print(reply, (outcome) => outcomeText({ ...outcome, id }));
+      if (reply.body.kind !== 'fixed') throw failure(t('migration.notFixed', { id }));
+    });
 
-export const addQuarantine = (migrate: Command, io: Io): void => {
-  const quarantine = migrate.command('quarantine').description('rows that were not written, and why');
-  for (const add of [addList, addFix, addSettleRows]) add(quarantine, io);
+  for (const name of ['waive', 'retry'] as const)
+    quarantine
+      .command(name)
+      .argument('<no>')
+      .argument('[rows...]')
+      .option('--table <name>')
+      .option('--rule <id>')
+      .option('--reason <text>')
+      .action(async (no, ids, { reason: given, ...filter }) => {
+        if (Object.keys(filter).length > 0 === ids.length > 0) throw usage(t('migration.rowsOrFilter'));
+        const listed = ids.map(rowOf);
+        const reason = await requireReason(cli, given);
+        const page = (cursor?: string) =>
+          intake.get('/v1/migrations/{no}/quarantine', {
+            no,
+            query: { ...filter, state: 'open', limit: 200, cursor },
+          });
+        const rows = listed.length > 0 ? listed : (await allPages(page)).map(({ id }) => rowOf(id));
+        if (rows.length === 0) throw new CliFailure(exitCode.notFound, [t('migration.noMatchingRows')]);
+        const reply = await intake.post(`/v1/migrations/{no}/quarantine/${name}`, {
+          no,
+          body: { rows, reason },
+        });
+        const outcomes: Outcome[] = reply.body.items;
+        await cli.print(reply, () => outcomesText(outcomes));
+        const count = (kind: string): number => outcomes.filter((one) => one.kind === kind).length;
+        if (count('unknown') > 0)
+          throw new CliFailure(exitCode.notFound, [
+            t('migration.notQuarantined', { count: count('unknown') }),
+          ]);
+        if (count('still-rejected') > 0) throw stillQuarantined(count('still-rejected'));
+        cli.note(retryHint(no));
+      });
 };

@@ -46,16 +46,21 @@ test.each([
 ])('%j saves %s', async (argv, file, path) => {
   api.reply({ body: { any: 'bytes' } });
   const { code, out } = await perennial(...argv);
-  expect([code, out]).toEqual([0, `The report is in ${file}\n`]);
+  expect([code, out]).toEqual([0, `Saved the report as ${file}\n`]);
   expect(api.seen[0]?.path).toBe(`${path}?run=M-1001&lang=en`);
   expect(readFileSync(join(cwd, file), 'utf8')).toContain('bytes');
   rmSync(cwd, { recursive: true });
 });
 
 test.each([
-  ['the JSON itself', 'r.json', text, 'it is the sealed report'],
-  ['the same JSON laid out for people', 'r.json', JSON.stringify(sealed, null, 2), 'it is the sealed report'],
-  ['a PDF that was issued', 'r.pdf', '%PDF a copy', 'this very file was issued here: pdf'],
+  ['the JSON itself', 'r.json', text, 'this is the sealed report'],
+  [
+    'the same JSON laid out for people',
+    'r.json',
+    JSON.stringify(sealed, null, 2),
+    'this is the sealed report',
+  ],
+  ['a PDF that was issued', 'r.pdf', '%PDF a copy', 'this exact file was issued by this installation: pdf'],
 ])('%s is genuine', async (_, name, content, says) => {
   api.reply(answer());
   const { code, out } = await perennial('M-1001', '--verify', copy(name, content));

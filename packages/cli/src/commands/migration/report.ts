@@ -1,38 +1,70 @@
-import type { Command } from 'commander';
-import { type GlobalFlags, globalFlags } from '../../call.ts';
-import { usage } from '../../failure.ts';
-import { download } from '../../http/download.ts';
-import type { Io } from '../../io.ts';
-import { langOf } from '../../output/page.ts';
-import { say } from '../../output/words.ts';
-import { type FormatFlags, formatOf, formatOption } from '../file/report-format.ts';
-import { verifyReport } from './verify-report.ts';
+import type { MigrationReport } from '@perennial/client/client';
+import { differencesOf } from '@perennial/domain/migration/report/differences';
+import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import type { AddCommands, Cli } from '../../cli.ts';
+import { failure, usage } from '../../failure.ts';
+import { decode, readBytes } from '../../files/read.ts';
+import { formatOf, reportFormats, reportSaved } from '../../files/write.ts';
+import { download } from '../../http/reporting.ts';
+import { parseJson } from '../../json.ts';
+import { locale, t } from '../../language.ts';
+import { choice } from '../../options/common.ts';
+import { labelled, lines } from '../../output/format.ts';
+import { type ClaimName, sha256 } from './prove.ts';
 
-type Flags = FormatFlags & { verify?: string };
+type Verdict = { genuine: boolean; judged: ClaimName; detail: string };
 
-const save = async (io: Io, flags: GlobalFlags, no: string, asked: Flags): Promise<void> => {
-  const lang = langOf(io, flags);
-  const format = formatOf(asked);
-  const file = asked.out ?? `${no}-${lang}.${format}`;
-  await download(io, flags, `/exports/migration.${format}`, { run: no, lang }, file);
-  io.out(
-    flags.json ? `${JSON.stringify({ no, format, lang, file })}\n` : `${say(lang, 'reportSaved')} ${file}\n`,
-  );
+/** Compares a copy with the audit log, by the hash of the file or of its JSON. */
+const verdictOf = (
+  bytes: Uint8Array,
+  copy: object | undefined,
+  { trail }: MigrationReport['document'],
+): Verdict => {
+  if (trail.brokenAt !== undefined) return { genuine: false, judged: 'trailBroken', detail: trail.why ?? '' };
+  const file = sha256(bytes);
+  const hash = copy ? sha256(canonicalize(copy)) : file;
+  if (hash === trail.recorded) return { genuine: true, judged: 'reportGenuine', detail: hash };
+  const issued = trail.issued.find((one) => one.file === file);
+  return issued
+    ? { genuine: true, judged: 'reportIssued', detail: `${issued.format}, ${issued.at}` }
+    : { genuine: false, judged: 'reportForged', detail: file };
 };
 
-/** GET /exports/migration.{pdf,html,json} of reporting; `--verify` holds a copy against the trail. */
-export const addMigrateReport = (migrate: Command, io: Io): void => {
-  const command = migrate
+const verify = async (cli: Cli, given: string | undefined, file: string): Promise<void> => {
+  const bytes = await readBytes(cli, file);
+  const copy = parseJson<{ no?: string }>(decode(bytes));
+  const no = given ?? copy?.no;
+  if (!no) throw usage(t('migration.verifyNeedsNumber', { file }));
+  const { document } = (await cli.intake.get('/v1/migrations/{no}/report', { no })).body;
+  const verdict = verdictOf(bytes, copy, document);
+  const found = (
+    copy && verdict.judged === 'reportForged' ? differencesOf(copy, document.report ?? null) : []
+  ).map((one) => ({
+    path: one.path,
+    copy: JSON.stringify(one.reported),
+    recorded: JSON.stringify(one.recomputed),
+  }));
+  const summary = t(`migration.claim.${verdict.judged}`);
+  const differences = found.map((one) => `${one.path}: ${one.copy}, on record ${one.recorded}`);
+  cli.printResult({ no, ...verdict, differences }, () =>
+    lines(labelled(summary, verdict.detail), ...found.map((one) => t('migration.difference', one))),
+  );
+  if (!verdict.genuine) throw failure(labelled(file, summary));
+};
+
+export const addMigrationReport: AddCommands = (migrate, cli) => {
+  migrate
     .command('report')
-    .description('the report of a run as a file to be signed and filed; or whether a copy of it is genuine')
-    .argument('[no]', 'e.g. M-1001; of a JSON copy it is known')
-    .addOption(formatOption())
-    .option('--out <file>', 'where to; the number and the language unless given')
-    .option('--verify <file>', 'compare a copy (PDF, HTML or JSON) with what the audit trail has on record');
-  command.action(async (no: string | undefined, asked: Flags) => {
-    const flags = globalFlags(command);
-    if (asked.verify !== undefined) return verifyReport(io, flags, no, asked.verify);
-    if (no === undefined) throw usage('name the run: perennial migrate report M-1001');
-    return save(io, flags, no, asked);
-  });
+    .argument('[no]')
+    .addOption(choice('--format <format>', reportFormats))
+    .option('--out <file>')
+    .option('--verify <file>')
+    .action(async (no, options) => {
+      if (options.verify !== undefined) return verify(cli, no, options.verify);
+      if (no === undefined) throw usage(t('usage.missingArgument', { name: 'no' }));
+      const format = formatOf(options, reportFormats);
+      const file = options.out ?? `${no}-${locale()}.${format}`;
+      await download(cli, `migration.${format}`, { run: no }, file);
+      cli.printResult({ no, format, lang: locale(), file }, reportSaved);
+    });
 };

@@ -14,6 +14,9 @@ const watch = (argv: string[], over: Over = {}) =>
   terminal(over)('--intake', api.url, '--key', 'pk_test', 'migrate', 'watch', 'M-1', ...argv);
 const run = (read: number, outcome?: string) => ({
   ...{ no: 'M-1', title: 'Move Acme', state: outcome ?? 'running', phase: 'load', tables: [], phases: [] },
+  blockers: [],
+  waitingFor: [],
+  heldUp: [],
   total: { read, rows: 100, done: read / 100, rate: 0, leftMs: null, quarantined: 0 },
   ...(outcome === undefined ? {} : { outcome }),
 });
@@ -67,7 +70,7 @@ test('a lost connection is taken up again, and nothing is taken for an end', asy
   const { code, out, err } = await watch([]);
   expect([code, calls]).toEqual([0, 2]);
   expect(out).toContain('100.0%');
-  expect(err).toContain('the connection was lost');
+  expect(err).toContain('Connection lost');
 });
 
 test('--json prints each event as it came, --once how far it is', async () => {

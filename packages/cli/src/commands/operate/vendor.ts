@@ -1,12 +1,71 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addCustomers } from '../customer/add.ts';
-import { addWebhooks } from '../webhook.ts';
-import { addInit, addRecoverAdmin } from './init.ts';
+/** Commands that give a vendor its administrator. They need the store and the master key, not a login. */
 
-export const vendorCommands: readonly ((program: Command, io: Io) => void)[] = [
-  addInit,
-  addRecoverAdmin,
-  addCustomers,
-  addWebhooks,
-];
+import type { AddCommands } from '../../cli.ts';
+import { t } from '../../language.ts';
+import { withRequiredReason } from '../../options/reason.ts';
+import { formatTime, labelled, lines, paragraphs } from '../../output/format.ts';
+import { heading } from '../../output/table.ts';
+import { dataCommand } from './stack.ts';
+
+// The labels `invitation` and `key` are the same in every language, so that scripts can find them.
+const invitationText = ({
+  invitation,
+  invitationExpiresAt,
+}: Record<'invitation' | 'invitationExpiresAt', string | null>): string =>
+  invitation
+    ? `invitation: ${invitation}\n  ${t('operate.invitation', { time: formatTime(invitationExpiresAt) })}`
+    : t('operate.noInvitation');
+
+const keyText = ({ key, keyExpiresAt }: Record<'key' | 'keyExpiresAt', string | null>): string =>
+  key
+    ? paragraphs(
+        `key: ${key}\n  ${t('operate.key', { time: formatTime(keyExpiresAt) })}`,
+        labelled(heading('nextStep'), 'perennial customer add --id ID --name NAME --site SITE'),
+      )
+    : t('operate.noKey');
+
+export const addVendor: AddCommands = (program, cli) => {
+  const command = (name: string) =>
+    dataCommand(program, name)
+      .option('--vendor <id>')
+      .option('--admin-name <name>')
+      .option('--admin-email <address>');
+  const target = async () =>
+    (await import('@perennial/operator/target')).resolveTarget({ cwd: cli.cwd, data: cli.flags.data });
+
+  command('init')
+    .option('--name <name>')
+    .action(async (options) => {
+      const { checkOptions } = await import('../../options/check.ts');
+      const given = checkOptions((await import('@perennial/domain/vendor/schema')).newVendor, options);
+      const { initVendor } = await import('@perennial/operator/vendor/init');
+      cli.printResult(await initVendor(await target(), given), (result) => {
+        const { created, vendor, adminEmail: email } = result;
+        const summary = t(created ? 'operate.vendorCreated' : 'operate.vendorExists', { vendor });
+        return paragraphs(
+          lines(summary, email && t('operate.administrator', { email })),
+          invitationText(result),
+          keyText(result),
+        );
+      });
+    });
+
+  command('recover-admin')
+    .option('--reason <text>')
+    .action(async (options) => {
+      const { checkOptions } = await import('../../options/check.ts');
+      const given = checkOptions(
+        (await import('@perennial/domain/vendor/schema')).adminRecovery,
+        await withRequiredReason(cli, options),
+      );
+      const { recoverAdmin } = await import('@perennial/operator/vendor/recover-admin');
+      cli.printResult(await recoverAdmin(await target(), given), (result) =>
+        paragraphs(
+          t(result.accountReset ? 'operate.accountReset' : 'operate.administrator', {
+            email: result.adminEmail,
+          }),
+          invitationText(result),
+        ),
+      );
+    });
+};

@@ -1,8 +1,6 @@
 import type { RegisterName } from '@perennial/domain/register/schema';
-import type { Command } from 'commander';
-import { globalFlags } from '../../call.ts';
-import type { Io } from '../../io.ts';
-import { printExample } from '../file/example.ts';
+import type { AddCommands } from '../../cli.ts';
+import { printExample } from '../../files/example.ts';
 import { registerArgument } from './names.ts';
 
 type Template = Record<string, string | number | boolean | string[]>;
@@ -112,14 +110,18 @@ const rowOf = (template: Template): object => {
   return row;
 };
 
-export const addRegisterExample = (register: Command, io: Io): void => {
-  const command = register
+export const addRegisterExample: AddCommands = (register, cli) => {
+  register
     .command('example')
-    .description('print a template to import: CSV, or commented YAML for sites (with --json in JSON)')
-    .addArgument(registerArgument().argOptional().default('sites'));
-  command.action(async (name: RegisterName) => {
-    if (name === 'sites') return printExample(io, command, 'sites.yaml');
-    const template = templates[name];
-    io.out(globalFlags(command).json ? `${JSON.stringify([rowOf(template)], null, 2)}\n` : csvOf(template));
-  });
+    .addArgument(
+      registerArgument()
+        .argOptional()
+        .default('sites' as const),
+    )
+    .action((name) => {
+      if (name === 'sites') return printExample(cli, 'sites.yaml');
+      cli.out(
+        cli.flags.json ? `${JSON.stringify([rowOf(templates[name])], null, 2)}\n` : csvOf(templates[name]),
+      );
+    });
 };

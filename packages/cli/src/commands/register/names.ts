@@ -1,6 +1,8 @@
-/** The registers of the API. Typed against the domain, whose module would bring its validators along at run time. */
+/** The names of the registers. Only their type is imported, because the domain's module would load its validators. */
+
+import { Argument } from '@commander-js/extra-typings';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import { Argument } from 'commander';
+import { keysOf } from '../../options/body.ts';
 
 const names = {
   customers: true,
@@ -17,4 +19,4 @@ const names = {
   'alert-severities': true,
 } satisfies Record<RegisterName, true>;
 
-export const registerArgument = () => new Argument('<register>').choices(Object.keys(names));
+export const registerArgument = () => new Argument('<register>').choices(keysOf(names));

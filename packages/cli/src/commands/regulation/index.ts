@@ -1,72 +1,116 @@
-import type { documentDoneBody } from '@perennial/domain/regulation/schema';
-import type { Command } from 'commander';
-import { call, globalFlags, print } from '../../call.ts';
-import { path } from '../../http/send.ts';
-import type { Io } from '../../io.ts';
-import { textAt } from '../../json.ts';
-import { renderFitted } from '../../output/fit.ts';
-import { printPage } from '../../output/page.ts';
-import { headingsOf, readerOf } from '../../output/reader.ts';
-import { type BodyOption, bodyOptions } from '../body.ts';
-import { inLang } from '../release/table.ts';
-import { addRegulationAdd } from './add.ts';
-import { traceSheet } from './sheet.ts';
+import { InvalidArgumentError } from '@commander-js/extra-typings';
+import type { Regulation, RegulationDetail } from '@perennial/client/client';
+import { riskClasses } from '@perennial/domain/change/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import type { AddCommands } from '../../cli.ts';
+import type { BodyOf } from '../../http/api.ts';
+import { bilingual, named, t } from '../../language.ts';
+import { type BodyOptions, bodyOptions, required } from '../../options/body.ts';
+import { barSeparated } from '../../options/parse.ts';
+import { formatTime, joined, labelled, lines, paragraphs } from '../../output/format.ts';
+import { dueText } from '../../output/live.ts';
+import { facts, table } from '../../output/table.ts';
 
-/** GET /v1/regulations */
-const addList = (regulation: Command, io: Io): void => {
-  const command = regulation.command('list').description('by the day they take effect');
-  command.action(async () => {
-    const flags = globalFlags(command);
-    const answer = await call(io, flags, 'intake', { method: 'GET', path: '/v1/regulations' });
-    const reader = readerOf(io, flags);
-    printPage(io, flags, answer, (items) =>
-      renderFitted(
-        headingsOf(reader, ['id', 'inForce', 'completed', 'title']),
-        items.map((item) => [
-          ...['id', 'effectiveOn', 'completedAt'].map((field) => textAt(item, field)),
-          inLang(item, reader, 'title'),
-        ]),
+const documentOf = (text: string) => {
+  const [id, title, owner, ...rest] = barSeparated(text);
+  if (id && title && owner && rest.length === 0) return { id, title, owner };
+  throw new InvalidArgumentError(t('change.documentFormat'));
+};
+
+const releaseOf = (text: string) => {
+  const [product, version] = text.split('@');
+  if (product && version) return { product, version };
+  throw new InvalidArgumentError(t('change.releaseFormat'));
+};
+
+const addOptions: BodyOptions<BodyOf<'/v1/regulations'>> = {
+  'id': required('--id <id>'),
+  'title.zh': required('--zh <title>'),
+  'title.en': required('--en <title>'),
+  'source': required('--source <text>'),
+  'effectiveOn': required('--in-force <date>'),
+  'customers': { flags: '--customer <id>', repeat: true },
+  'change.risk': { flags: '--risk <class>', choices: riskClasses },
+  'change.impact': required('--impact <text>'),
+  'change.rollbackPlan': required('--rollback-plan <text>'),
+  'release': { flags: '--release <release>', parse: releaseOf },
+  'documents': { flags: '--document <what>', repeat: true, parse: documentOf },
+  'readers': { flags: '--reader <person>', repeat: true },
+};
+
+const regulationsTable = (items: Regulation[]): string =>
+  table(
+    items.map(({ id, effectiveOn, completedAt, title }) => ({
+      id,
+      effectiveFrom: effectiveOn,
+      completed: formatTime(completedAt),
+      title: bilingual(title),
+    })),
+  );
+
+const traceSheet = (trace: RegulationDetail): string => {
+  const state = (done: boolean): string => t(done ? 'change.done' : 'change.open');
+  const changeOf = (customer: string) => trace.changes.find((one) => one.customer === customer)?.no;
+  return paragraphs(
+    `${trace.id} ${oneLine(bilingual(trace.title))}`,
+    facts({
+      due: formatTime(trace.clock.dueAt),
+      state: named('clockState', trace.clock.state),
+      openItems: trace.open,
+    }),
+    table(
+      trace.sites.map(({ site, customer, change, release, adopted }) => ({
+        site,
+        change: joined(' ', changeOf(customer), named('changeState', change)),
+        release: named('installState', release),
+        state: state(adopted),
+      })),
+    ),
+    table(
+      trace.documents.map(({ id, title, owner, done }) => ({
+        document: id,
+        title,
+        owner,
+        state: state(done !== undefined),
+      })),
+    ),
+    table(
+      trace.readers.map(({ person, read }) => ({
+        person,
+        training: trace.reading.course,
+        state: state(read),
+      })),
+    ),
+  );
+};
+
+export const addRegulations: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const regulation = program.command('regulation');
+
+  const add = regulation.command('add');
+  const body = bodyOptions(add, cli, addOptions);
+  add.action(() =>
+    cli.print(intake.post('/v1/regulations', { body: body() }), ({ id, dueAt, changes }) =>
+      lines(`${id} ${dueText(dueAt)}`, ...changes.map(({ no, customer }) => `${no} ${customer}`)),
+    ),
+  );
+
+  regulation.command('list').action(() => cli.printPage(intake.get('/v1/regulations'), regulationsTable));
+
+  regulation
+    .command('trace')
+    .argument('<id>')
+    .action((id) => cli.print(intake.get('/v1/regulations/{id}', { id }), traceSheet));
+
+  regulation
+    .command('document-done')
+    .argument('<id>')
+    .argument('<document>')
+    .requiredOption('--note <text>')
+    .action((id, document, body) =>
+      cli.print(intake.post('/v1/regulations/{id}/documents/{document}/done', { id, document, body }), () =>
+        labelled(`${id} ${document}`, t('change.done')),
       ),
     );
-  });
-};
-
-/** GET /v1/regulations/{id} */
-const addTrace = (regulation: Command, io: Io): void => {
-  const command = regulation
-    .command('trace')
-    .description('how far each site is, what is open, and what is left until the deadline')
-    .argument('<id>', 'e.g. udi-3');
-  command.action(async (id: string) => {
-    const flags = globalFlags(command);
-    const answer = await call(io, flags, 'intake', { method: 'GET', path: path('v1', 'regulations', id) });
-    print(io, flags, answer, () => traceSheet(answer.json ?? null, readerOf(io, flags)));
-  });
-};
-
-const note: readonly BodyOption<(typeof documentDoneBody)['_input']>[] = [
-  { to: 'note', flags: '--note <text>', help: 'which version of it, and where it lies', required: true },
-];
-
-/** POST /v1/regulations/{id}/documents/{document}/done */
-const addDocumentDone = (regulation: Command, io: Io): void => {
-  const command = regulation
-    .command('document-done')
-    .description('a document says what the regulation wants')
-    .argument('<id>', 'e.g. udi-3')
-    .argument('<document>', 'as `trace` names it');
-  const body = bodyOptions(command, note, io.now);
-  command.action(async (id: string, document: string) => {
-    const flags = globalFlags(command);
-    const at = path('v1', 'regulations', id, 'documents', document, 'done');
-    const answer = await call(io, flags, 'intake', { method: 'POST', path: at, json: body() });
-    print(io, flags, answer, () => `${id} ${document}`);
-  });
-};
-
-export const addRegulations = (program: Command, io: Io): void => {
-  const regulation = program
-    .command('regulation')
-    .description('changes of regulations, until every site has adopted them');
-  for (const add of [addRegulationAdd, addList, addTrace, addDocumentDone]) add(regulation, io);
 };

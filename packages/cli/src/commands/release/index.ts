@@ -1,17 +1,53 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addExample } from '../file/example.ts';
-import { addReleaseAdd } from './add.ts';
-import { addReleaseCheck } from './check.ts';
-import { addReleaseList } from './list.ts';
-import { addReleaseShow } from './show.ts';
-import { addReleaseWithdraw } from './withdraw.ts';
+import type { Release } from '@perennial/client/client';
+import type { AddCommands } from '../../cli.ts';
+import { printExample } from '../../files/example.ts';
+import { readDocument } from '../../files/read.ts';
+import { parsed } from '../../options/common.ts';
+import { unchecked } from '../../options/parse.ts';
+import { requireReason, withReason } from '../../options/reason.ts';
+import { attach } from '../attachment/index.ts';
+import { compatibilityTable, releaseSheet, releasesTable } from './render.ts';
 
-export const addReleases = (program: Command, io: Io): void => {
-  const release = program
-    .command('release')
-    .description('versions of products, and which sites can take them');
-  addExample(release, io, { name: 'release.yaml', help: 'a commented release in YAML to start from' });
-  for (const add of [addReleaseAdd, addReleaseList, addReleaseShow, addReleaseCheck, addReleaseWithdraw])
-    add(release, io);
+export const addReleases: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const release = program.command('release');
+  const command = (name: string) => release.command(name).argument('<release>');
+
+  release.command('example').action(() => printExample(cli, 'release.yaml'));
+
+  release
+    .command('add')
+    .argument('<file>')
+    .option('--sbom <file>')
+    .option('--reason <text>')
+    .action(async (name, options) => {
+      const file = await readDocument(cli, name);
+      const sbom = options.sbom === undefined ? undefined : (await attach(cli, options.sbom)).body.sha256;
+      const reply = withReason(cli, options.reason, (reason) =>
+        intake.post('/v1/releases', { file, query: { sbom }, reason }),
+      );
+      await cli.print(reply, (one) => releasesTable([one]));
+    });
+
+  release
+    .command('list')
+    .option('--product <id>')
+    .addOption(parsed('--kind <kind>', unchecked<Release['kind']>))
+    .addOption(parsed('--state <state>', unchecked<Release['state']>))
+    .action((query) => cli.printPage(intake.get('/v1/releases', { query }), releasesTable));
+
+  command('show').action((id) => cli.print(intake.get('/v1/releases/{id}', { id }), releaseSheet));
+
+  command('check')
+    .option('--site <id>')
+    .action((id, query) =>
+      cli.printPage(intake.get('/v1/releases/{id}/compatibility', { id, query }), compatibilityTable),
+    );
+
+  command('withdraw')
+    .option('--reason <text>')
+    .action(async (id, { reason }) => {
+      const body = { reason: await requireReason(cli, reason) };
+      await cli.print(intake.post('/v1/releases/{id}/withdraw', { id, body }), (one) => releasesTable([one]));
+    });
 };

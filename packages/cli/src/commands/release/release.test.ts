@@ -23,6 +23,13 @@ const release = {
   title: { zh: '批次追溯', en: 'Lot tracing' },
   notes: { zh: '说明', en: 'Notes' },
   platforms: [{ name: 'postgresql', range: '>=14' }],
+  interfaces: [],
+  dependsOn: [],
+  artefacts: [],
+  migrations: [],
+  training: [],
+  knownIssues: [],
+  regulations: [],
 };
 
 test('add sends the file as it is, and shows faults by its lines', async () => {
@@ -57,13 +64,12 @@ test('list and show speak the reader’s language', async () => {
   };
   api.reply({ body: { ...release, components } });
   expect((await perennial('release', 'show', 'erp@1.3.0', '--lang', 'en')).out).toMatch(
-    /Components since 1\.2\.0 +zlib 1\.2 → 1\.3/,
+    /Component changes since 1\.2\.0: zlib 1\.2 → 1\.3/,
   );
 });
 
 test('check shows each site with its findings and what to do', async () => {
-  const zh = { message: '现为 0.9.0', remedy: '请先升级到 1.0.0' };
-  const findings = [{ level: 'error', code: 'from', message: 'has 0.9.0', remedy: 'bring it to 1.0.0', zh }];
+  const findings = [{ level: 'error', code: 'from', message: 'has 0.9.0', remedy: 'bring it to 1.0.0' }];
   const items = [
     { site: 'acme-shanghai', compatible: false, findings },
     { site: 'acme-suzhou', compatible: true, findings: [] },
@@ -72,10 +78,6 @@ test('check shows each site with its findings and what to do', async () => {
   const { out } = await perennial('release', 'check', 'erp@1.3.0', '--lang', 'en');
   expect(out).toMatch(/acme-shanghai +✗ +error: has 0.9.0 +bring it to 1.0.0/);
   expect(out).toMatch(/acme-suzhou +✓/);
-  api.reply({ body: { items } });
-  expect((await perennial('release', 'check', 'erp@1.3.0', '--lang', 'zh-CN')).out).toContain(
-    '请先升级到 1.0.0',
-  );
 });
 
 test('withdraw says why', async () => {

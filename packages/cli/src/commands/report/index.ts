@@ -1,11 +1,41 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addEvidence } from './evidence.ts';
-import { addFigures } from './figures.ts';
-import { addOversight, addReview } from './oversight.ts';
-import { addQuarterly } from './quarterly.ts';
+import { Argument } from '@commander-js/extra-typings';
+import { metricIds } from '@perennial/domain/metrics/rules';
+import type { AddCommands } from '../../cli.ts';
+import { formatOf, reportFormats, reportSaved } from '../../files/write.ts';
+import { download, query } from '../../http/reporting.ts';
+import { locale } from '../../language.ts';
+import { choice, periodCommand } from '../../options/common.ts';
+import { addOversight } from '../oversight/index.ts';
+import { evidenceSheet, metricsSheet } from './metrics.ts';
 
-export const addReports = (program: Command, io: Io): void => {
-  const report = program.command('report').description('reports the contract owes');
-  for (const add of [addQuarterly, addFigures, addEvidence, addOversight, addReview]) add(report, io);
+const formats = [...reportFormats, 'xlsx', 'csv'] as const;
+
+export const addReports: AddCommands = (program, cli) => {
+  const report = program.command('report');
+
+  periodCommand(report, 'quarterly')
+    .addOption(choice('--format <format>', formats))
+    .option('--out <file>')
+    .option('--seal')
+    .action(async ({ contract, period, seal, ...options }) => {
+      const format = formatOf(options, formats);
+      const file = options.out ?? `${contract}-${period}-${locale()}.${format}`;
+      if (seal) await cli.intake.post('/v1/reports/quarterly', { body: { contract, period } });
+      await download(cli, `quarterly.${format}`, { contract, period }, file);
+      cli.printResult({ contract, period, format, lang: locale(), file }, reportSaved);
+    });
+
+  periodCommand(report, 'figures').action(async (input) =>
+    cli.printResult(await query(cli, 'reports.quarterly', input), metricsSheet),
+  );
+
+  periodCommand(report, 'evidence')
+    .addArgument(new Argument('<figure>').choices(metricIds))
+    .action(async (figure, input) =>
+      cli.printResult(await query(cli, 'reports.evidence', { ...input, figure }), (evidence) =>
+        evidenceSheet(figure, evidence),
+      ),
+    );
+
+  addOversight(report, cli);
 };

@@ -29,7 +29,7 @@ const asked = ['--contract', 'acme-2026', '--period', '2026Q3'];
 test('it is saved under the names it was asked by', async () => {
   api.reply({ body: { any: 'bytes' } });
   const { code, out } = await perennial(...asked);
-  expect([code, out]).toEqual([0, 'The report is in acme-2026-2026Q3-en.pdf\n']);
+  expect([code, out]).toEqual([0, 'Saved the report as acme-2026-2026Q3-en.pdf\n']);
   expect(api.seen.map(({ path }) => path)).toEqual([
     '/exports/quarterly.pdf?contract=acme-2026&period=2026Q3&lang=en',
   ]);
@@ -67,7 +67,7 @@ test('the terminal shows the figures, and the fee they lead to', async () => {
   api.reply({ body: { result: { data: { report: { figures, feeAdjustment } } } } });
   const { out } = await report('figures', ...asked);
   expect(out).toMatch(/sla-attainment +SLA attainment +95\.000 % +1/);
-  expect(out).toContain('not measured yet');
+  expect(out).toContain('not measured');
   expect(out).toMatch(/kept +SLA attainment +95\.000 % +-1\.5 %/);
   expect(out).toMatch(/CNY 9,850\.00 +-1\.5 %/);
 });
@@ -76,7 +76,7 @@ test('a figure opens its records, and one nobody knows is refused here', async (
   const items = [{ id: 'T-1001', at: 1_767_582_000_000, level: 'P1', amount: 3_600_000 }];
   api.reply({ body: { result: { data: { items, total: 7 } } } });
   const { out } = await report('evidence', 'first-response-time', ...asked);
-  expect(out).toMatch(/Record +When +Level +Amount/);
+  expect(out).toMatch(/Record +Time +Level +Value/);
   expect(out).toMatch(/T-1001 +2026-01-05 .* +P1 +1h 00m/);
   expect(out).toContain('1 / 7');
   expect((await report('evidence', 'mood', ...asked)).code).toBe(2);

@@ -24,20 +24,20 @@ test('show prints a page of a run, how far it is and what to type for the rest',
   expect(code).toBe(0);
   expect(asked()).toEqual(['GET /v1/runs/r-1?limit=2&cursor=c1']);
   expect(out).toMatchInlineSnapshot(`
-    "Run            r-1
-    Source         contract/acme-2026
-    Reason         contract-changed
-    State          running
-    Done           1 / 2, 1 failed
-    In force from  2026-01-05 09:00:00
-    Started        2026-01-05 09:00:01
+    "Run             r-1
+    Source          contract/acme-2026
+    Reason          contract changed
+    State           running
+    Progress        1 / 2, 1 failed
+    Effective from  2026-01-05 09:00:00
+    Started         2026-01-05 09:00:01
 
     Ticket  Clock       Level  Old due              New due              Shift    State
     T-1001  resolution  P1     2026-02-24 11:30:00  2026-02-25 11:30:00  +1d 00h  done: closed meanwhile
     T-1002  resolution  P1     2026-02-24 11:30:00  2026-02-24 10:30:00  -1h 00m  failed: gone
     "
   `);
-  expect(err).toBe('there is more; go on with --cursor c2\n');
+  expect(err).toBe('For the next page, add --cursor c2\n');
 });
 
 test('without --wait a failed ticket is shown, and showing it is no failure', async () => {
@@ -60,7 +60,7 @@ test('with --wait failed tickets are 1, after the run was shown', async () => {
   const { code, out, err } = await perennial('run', 'show', 'r-1', '--wait');
   expect(code).toBe(1);
   expect(out).toContain('failed: gone');
-  expect(err).toContain('run r-1: 1 of 2 tickets failed\n  T-1002 resolution: gone\n');
+  expect(err).toContain('Run r-1: 1 of 2 tickets failed\n  T-1002 resolution: gone\n');
 });
 
 test('with --wait a service that is away for a moment is asked again', async () => {

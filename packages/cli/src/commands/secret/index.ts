@@ -1,12 +1,50 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addSecretDelete } from './delete.ts';
-import { addSecretList } from './list.ts';
-import { addSecretPut } from './put.ts';
+import type { Secret } from '@perennial/client/client';
+import type { AddCommands, Cli } from '../../cli.ts';
+import { causeOf, usage } from '../../failure.ts';
+import { t } from '../../language.ts';
+import { requireReason, withReason } from '../../options/reason.ts';
+import { formatTime } from '../../output/format.ts';
+import { wideTable } from '../../output/table.ts';
 
-export const addSecrets = (program: Command, io: Io): void => {
-  const secret = program
-    .command('secret')
-    .description('what sites, migrations and upgrades name as secret:NAME; values go in and never come out');
-  for (const add of [addSecretPut, addSecretList, addSecretDelete]) add(secret, io);
+const secretsTable = (secrets: Secret[]): string =>
+  wideTable(secrets.map(({ name, createdAt, by }) => ({ name, time: formatTime(createdAt), actor: by })));
+
+/** Never from an argument, which would show in the shell's history and the process list. */
+const readValue = async (cli: Cli): Promise<string> => {
+  if (!cli.secretText) throw usage(t('identity.noSecretPrompt'));
+  const value = await cli.secretText(t('identity.secretValue')).catch((error: unknown) => {
+    throw usage(t('identity.secretUnreadable', { cause: causeOf(error) }));
+  });
+  if (value === '') throw usage(t('identity.secretEmpty'));
+  return value;
+};
+
+export const addSecrets: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const secret = program.command('secret');
+
+  secret
+    .command('put')
+    .argument('<name>')
+    .option('--reason <text>')
+    .action(async (name, options) => {
+      const value = await readValue(cli);
+      const reply = withReason(cli, options.reason, (reason) =>
+        intake.post('/v1/secrets', { body: { name, value, reason } }),
+      );
+      await cli.print(reply, (one) => secretsTable([one]));
+    });
+
+  secret.command('list').action(() => cli.printPage(intake.get('/v1/secrets'), secretsTable));
+
+  secret
+    .command('delete')
+    .argument('<name>')
+    .option('--reason <text>')
+    .action(async (name, { reason }) =>
+      cli.print(
+        intake.delete('/v1/secrets/{name}', { name, reason: await requireReason(cli, reason) }),
+        (one) => secretsTable([one]),
+      ),
+    );
 };

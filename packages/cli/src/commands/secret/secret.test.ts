@@ -25,7 +25,7 @@ test('put asks for the value, sends it as it is, and does not show it', async ()
   typed = ' line one\nline two ';
   const { code, out, err } = await perennial('secret', 'put', 'ACME_ERP');
   expect(code).toBe(0);
-  expect(asked).toEqual(['Value of the secret']);
+  expect(asked).toEqual(['Secret value']);
   expect(sent()).toEqual(['POST /v1/secrets']);
   expect(JSON.parse(api.seen[0]?.body ?? '')).toEqual({ name: 'ACME_ERP', value: typed });
   expect(out).toContain('ACME_ERP');
@@ -64,10 +64,10 @@ test('rotate-data posts the reason and prints the new key alone', async () => {
 });
 
 test.each([
-  [['secret', 'put', 'ACME_ERP', 'the-value'], 'too many arguments'],
-  [['secret', 'put'], "missing required argument 'name'"],
-  [['secret', 'delete', 'ACME_ERP'], 'say why: perennial secret delete needs --reason TEXT'],
-  [['key', 'rotate-data'], 'say why: perennial key rotate-data needs --reason TEXT'],
+  [['secret', 'put', 'ACME_ERP', 'the-value'], 'Too many arguments'],
+  [['secret', 'put'], 'Missing argument <name>'],
+  [['secret', 'delete', 'ACME_ERP'], 'A reason is required. Add --reason TEXT.'],
+  [['key', 'rotate-data'], 'A reason is required'],
 ])('%j is refused before anything is sent', async (argv, why) => {
   api.reply({});
   const { code, err } = await perennial(...argv);
@@ -80,7 +80,7 @@ test('a value that is no text is refused before anything is sent', async () => {
   api.reply({});
   const broken = terminal({ secretText: () => Promise.reject(new TypeError('not UTF-8')) });
   const { code, err } = await broken('--intake', api.url, '--key', 'pk_test', 'secret', 'put', 'X');
-  expect([code, err]).toEqual([2, 'the value cannot be read: not UTF-8\n']);
+  expect([code, err]).toEqual([2, 'Cannot read the value: not UTF-8\n']);
   expect(api.seen).toEqual([]);
 });
 
@@ -88,8 +88,8 @@ test('an empty value, and none at all, are refused before anything is sent', asy
   api.reply({});
   typed = '';
   const empty = await perennial('secret', 'put', 'ACME_ERP');
-  expect([empty.code, empty.err]).toEqual([2, 'the value is empty; nothing was put\n']);
+  expect([empty.code, empty.err]).toEqual([2, 'The value is empty. Nothing was saved.\n']);
   const deaf = await terminal()('--intake', api.url, '--key', 'pk_test', 'secret', 'put', 'ACME_ERP');
-  expect([deaf.code, deaf.err]).toEqual([2, 'there is nowhere to type the value; pipe it in\n']);
+  expect([deaf.code, deaf.err]).toEqual([2, 'Cannot prompt for the value. Pipe it in.\n']);
   expect(api.seen).toEqual([]);
 });

@@ -1,9 +1,44 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addSecurityList } from './list.ts';
-import { addSecurityReview } from './review.ts';
+import type { SecurityEvent } from '@perennial/client/client';
+import { securityKinds, securityStates } from '@perennial/domain/security-event/rules';
+import type { AddCommands } from '../../cli.ts';
+import { named } from '../../language.ts';
+import { choice, pagedCommand } from '../../options/common.ts';
+import { requireReason } from '../../options/reason.ts';
+import { formatTime } from '../../output/format.ts';
+import { table } from '../../output/table.ts';
 
-export const addSecurity = (program: Command, io: Io): void => {
-  const security = program.command('security').description('security events and their review');
-  for (const add of [addSecurityList, addSecurityReview]) add(security, io);
+const eventsTable = (events: SecurityEvent[]): string =>
+  table(
+    events.map(({ id, at, kind, count, actor, about, state, detail }) => ({
+      id,
+      time: formatTime(at),
+      kind: named('securityEvent', kind),
+      count,
+      actor: actor.id,
+      subject: about,
+      state: named('securityState', state),
+      details: Object.entries(detail)
+        .map(([name, value]) => `${name}=${value}`)
+        .join(' '),
+    })),
+  );
+
+export const addSecurityEvents: AddCommands = (program, cli) => {
+  const security = program.command('security');
+
+  pagedCommand(security, 'list')
+    .addOption(choice('--state <state>', securityStates))
+    .addOption(choice('--kind <kind>', securityKinds))
+    .action((query) => cli.printPage(cli.intake.get('/v1/security-events', { query }), eventsTable));
+
+  security
+    .command('review')
+    .argument('<id>')
+    .option('--reason <text>')
+    .action(async (id, { reason }) => {
+      const body = { reason: await requireReason(cli, reason) };
+      await cli.print(cli.intake.post('/v1/security-events/{id}/review', { id, body }), (one) =>
+        eventsTable([one]),
+      );
+    });
 };

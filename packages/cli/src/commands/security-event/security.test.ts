@@ -43,10 +43,10 @@ test('review posts the reason and shows the event', async () => {
 });
 
 test.each([
-  [['review', 'x'], 'say why: perennial security review needs --reason TEXT'],
-  [['review', '--reason', 'x'], "missing required argument 'id'"],
-  [['list', '--kind', 'earthquake'], 'Allowed choices are lockout'],
-  [['list', '--state', 'gone'], 'Allowed choices are open, reviewed'],
+  [['review', 'x'], 'A reason is required. Add --reason TEXT.'],
+  [['review', '--reason', 'x'], 'Missing argument <id>'],
+  [['list', '--kind', 'earthquake'], 'Use one of: lockout'],
+  [['list', '--state', 'gone'], 'Use one of: open, reviewed'],
 ])('%j is refused before anything is sent', async (argv, why) => {
   api.reply({});
   const { code, err } = await perennial('security', ...argv);
@@ -56,7 +56,10 @@ test.each([
 });
 
 test('whoever it is about is told so', async () => {
-  api.reply({ status: 403, body: { code: 'auth.forbidden', detail: 'the event is about you' } });
+  api.reply({
+    status: 403,
+    body: { code: 'auth.forbidden', detail: 'This event is about you, so someone else must review it.' },
+  });
   const { code, err } = await perennial('security', 'review', 'x', '--reason', 'fine');
   expect(code).toBe(3);
   expect(err).toContain('This event is about you, so someone else must review it.');

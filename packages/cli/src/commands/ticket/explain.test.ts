@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { exactDuration } from '../../output/explain.ts';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';
+import { exactDuration } from './explain.ts';
 
 let api: ApiDouble;
 const cli = terminal();
@@ -83,17 +83,17 @@ test('explain prints the ledger: what counted, what did not and why, and the sum
     "T-1001  as of 2026-02-24 10:20:00
 
     workaround  sla  P2  running  Due 2026-02-24 11:50:00
-    Target 4:00:00  Elapsed 2:30:00  Left 1:30:00  Policy acme-2026 v3 core  Calendar cn-office v2
-    From                 To                   What                                                   Counted  Total
+    Target 4:00:00  Elapsed 2:30:00  Remaining 1:30:00  Contract acme-2026 v3 core  Calendar cn-office v2
+    From                 To                   Description                                            Counted  Total    Note
     2026-02-14 16:30:00  2026-02-14 18:00:00  Make-up working day for Spring Festival                1:30:00  1:30:00
-    2026-02-14 18:00:00  2026-02-15 00:00:00  out of hours                                                    1:30:00
+    2026-02-14 18:00:00  2026-02-15 00:00:00  outside business hours                                          1:30:00
     2026-02-15 00:00:00  2026-02-24 00:00:00  holiday: Spring Festival                                        1:30:00
-    2026-02-24 09:00:00  2026-02-24 10:00:00  open hours                                             1:00:00  2:30:00
+    2026-02-24 09:00:00  2026-02-24 10:00:00  business hours                                         1:00:00  2:30:00
     2026-02-24 10:00:00  2026-02-24 10:20:00  paused: waiting for the customer (lot number, li-wei)           2:30:00
-    2026-02-24 10:20:00  2026-02-24 11:50:00  open hours                                             1:30:00  4:00:00  ahead
+    2026-02-24 10:20:00  2026-02-24 11:50:00  business hours                                         1:30:00  4:00:00  projected
 
-    Revision  At                   Because  Old due              New due  Actor
-    2         2026-02-24 10:00:00  paused   2026-02-24 11:30:00           li-wei
+    Revision  Time                 Reason  Old due              New due  Actor
+    2         2026-02-24 10:00:00  paused  2026-02-24 11:30:00           li-wei
     "
   `);
 });
@@ -102,7 +102,7 @@ test('in Chinese the days carry their Chinese names', async () => {
   api.reply({ body: answer });
   const { out } = await perennial('ticket', 'explain', 'T-1001', '--lang', 'zh-CN');
   expect(out).toContain('春节调休上班');
-  expect(out).toContain('节假日: 春节');
+  expect(out).toContain('节假日：春节');
   expect(out).toContain('等待客户 (lot number, li-wei)');
   expect(out).toMatch(/计时 +累计/);
   expect(out).toContain('预计');
@@ -116,7 +116,7 @@ test('one clock and an earlier instant are asked for as they are given', async (
   expect(api.seen[0]?.path).toBe(
     '/v1/tickets/T-1001/explain?clock=workaround&asOf=2026-02-20T12%3A00%3A00%2B08%3A00',
   );
-  expect(out).toBe('T-1001  as of 2026-02-20 12:00:00\nnothing to show\n');
+  expect(out).toBe('T-1001  as of 2026-02-20 12:00:00\n\nNo results.\n');
 });
 
 test('a paused clock says that its due instant is not known, and kinds of a newer API are shown as they come', async () => {
@@ -124,7 +124,7 @@ test('a paused clock says that its due instant is not known, and kinds of a newe
   const odd = entry('02-24T10:00:00', '02-24T10:20:00', 'closed', 0, 0, { closed: { kind: 'flood' } });
   api.reply({ body: { ...answer, clocks: [{ ...clock, dueAt: null, entries: [odd], revisions: [] }] } });
   const { out } = await perennial('ticket', 'explain', 'T-1001');
-  expect(out).toContain('not known while paused');
+  expect(out).toContain('unknown while paused');
   expect(out).toContain('flood');
 });
 
@@ -134,7 +134,7 @@ test('--json is the answer as it came; a bad instant never leaves the terminal',
   api.reply({ body: answer });
   const { code, err } = await perennial('ticket', 'explain', 'T-1001', '--as-of', 'yesterday');
   expect(code).toBe(2);
-  expect(err).toContain('ISO-8601');
+  expect(err).toContain('ISO 8601');
   expect(api.seen).toEqual([]);
 });
 

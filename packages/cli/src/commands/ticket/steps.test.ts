@@ -4,7 +4,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';
 import { aTicket } from '../../testing/ticket.ts';
-import type { steps } from './steps.ts';
 
 let api: ApiDouble;
 const cli = terminal();
@@ -15,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => api.close());
 
-const table: [name: keyof typeof steps, argv: string[], body: object][] = [
+const table: [name: (typeof postedCommands)[number], argv: string[], body: object][] = [
   ['acknowledge', ['acknowledge'], {}],
   [
     'triage',
@@ -156,15 +155,15 @@ test.each(table)(
 );
 
 test.each([
-  [['triage', 'T-1001', '--class', 'weather'], 'Allowed choices are configuration'],
+  [['triage', 'T-1001', '--class', 'weather'], 'Use one of: configuration'],
   [['respond', 'T-1001', '--plan', 'x'], '--next'],
-  [['respond', 'T-1001', '--plan', 'x', '--next', 'only words'], 'WHAT | OWNER | BY'],
-  [['respond', 'T-1001', '--plan', 'x', '--next', 'a | b | tomorrow'], 'ISO-8601'],
+  [['respond', 'T-1001', '--plan', 'x', '--next', 'only words'], 'WHAT | OWNER | DUE'],
+  [['respond', 'T-1001', '--plan', 'x', '--next', 'a | b | tomorrow'], 'ISO 8601'],
   [['verify', 'T-1001', '--check', 'data'], 'KIND=pass'],
   [['triage', 'T-1001', '--hours', '1.5'], 'whole number'],
-  [['start'], "missing required argument 'no'"],
-  [['start', 'T-1001', '--nonsense'], 'unknown option'],
-  [['dance', 'T-1001'], 'unknown command'],
+  [['start'], 'Missing argument <no>'],
+  [['start', 'T-1001', '--nonsense'], 'Unknown option'],
+  [['dance', 'T-1001'], 'Unknown command'],
 ])('%j is refused before anything is sent', async (argv, why) => {
   api.reply({ body: aTicket() });
   const { code, err } = await perennial('ticket', ...argv);

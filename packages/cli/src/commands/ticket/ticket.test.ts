@@ -56,7 +56,7 @@ test('202 is success, with a word that the workflow starts later', async () => {
   api.reply({ status: 202, body: aTicket() });
   const { code, err } = await perennial(...open);
   expect(code).toBe(0);
-  expect(err).toContain('as soon as Temporal answers');
+  expect(err).toContain('as soon as Temporal is available');
 });
 
 test('list passes its filters on and shows the most urgent clock of each ticket', async () => {
@@ -84,20 +84,20 @@ test('list passes its filters on and shows the most urgent clock of each ticket'
   );
   expect(code).toBe(0);
   expect(api.seen[0]?.path).toBe(
-    '/v1/tickets?state=triaged&level=P1&customer=acme&assignee=li.wei&sla=running&limit=2&cursor=c1',
+    '/v1/tickets?state=triaged&level=P1&customer=acme&sla=running&limit=2&cursor=c1&assignee=li.wei',
   );
   expect(out).toMatchInlineSnapshot(`
-    "No      Level  State    SLA              Left     Site           Module     Assignee  Title
-    T-1001  P1     triaged  triage breached  -5m 00s  acme-shanghai  inventory  li.wei    出库单为空
-    T-1002  P1     triaged                            acme-shanghai  inventory  li.wei    出库单为空
+    "Number  Level  State    SLA              Remaining  Site           Module     Assignee  Title
+    T-1001  P1     triaged  triage breached  -5m 00s    acme-shanghai  inventory  li.wei    出库单为空
+    T-1002  P1     triaged                              acme-shanghai  inventory  li.wei    出库单为空
     "
   `);
-  expect(err).toBe('there is more; go on with --cursor c2\n');
+  expect(err).toBe('For the next page, add --cursor c2\n');
 });
 
 test('an empty list says so', async () => {
   api.reply({ body: { items: [] } });
-  expect((await perennial('ticket', 'list', '--lang', 'zh-CN')).out).toBe('没有记录\n');
+  expect((await perennial('ticket', 'list', '--lang', 'zh-CN')).out).toBe('暂无记录。\n');
 });
 
 test('show gives facts, clocks and next steps under Chinese headings when asked', async () => {
@@ -105,35 +105,32 @@ test('show gives facts, clocks and next steps under Chinese headings when asked'
   const { out } = await perennial('ticket', 'show', 'T-1001', '--lang', 'zh-CN');
   expect(api.seen[0]?.path).toBe('/v1/tickets/T-1001');
   expect(out).toMatchInlineSnapshot(`
-    "T-1001  P1  triaged  出库单为空
+    "T-1001  P1  已分类  出库单为空
 
     客户        acme
     站点        acme-shanghai
     模块        inventory
     处理人      li.wei
     维护组      wms
-    提出时间    2026-01-05 08:40:00
-    描述        picking list empty since 08:40
+    创建时间    2026-01-05 08:40:00
+    说明        picking list empty since 08:40
     可执行步骤  triage respond
-    链接        http://ui/t
+    工作流      http://ui/t
 
-    时钟      种类  状态      开始                 截止                 目标     已用     剩余     修订
-    response  sla   running   2026-01-05 08:40:00  2026-01-05 09:40:00  1h 00m   20m 00s  40m 00s  1
-    triage    ola   breached  2026-01-05 08:40:00  2026-01-05 08:55:00  15m 00s  20m 00s  -5m 00s  1
+    时钟      类型  状态    开始时间             截止时间             目标       已用      剩余      修订
+    首次响应  SLA   计时中  2026-01-05 08:40:00  2026-01-05 09:40:00  1小时00分  20分00秒  40分00秒  1
+    分类定级  OLA   已超时  2026-01-05 08:40:00  2026-01-05 08:55:00  15分00秒   20分00秒  -5分00秒  1
     "
   `);
 });
 
-test.each([[aTicket().clocks], [{ clocks: aTicket().clocks }], [{ items: aTicket().clocks }]])(
-  'clocks are shown however the answer wraps them',
-  async (body) => {
-    api.reply({ body });
-    const { out } = await perennial('ticket', 'clocks', 'T-1001');
-    expect(api.seen[0]?.path).toBe('/v1/tickets/T-1001/clocks');
-    expect(out.split('\n').filter(Boolean)).toHaveLength(3);
-    expect(out).toContain('-5m 00s');
-  },
-);
+test('clocks lists each clock with its time left', async () => {
+  api.reply({ body: { items: aTicket().clocks } });
+  const { out } = await perennial('ticket', 'clocks', 'T-1001');
+  expect(api.seen[0]?.path).toBe('/v1/tickets/T-1001/clocks');
+  expect(out.split('\n').filter(Boolean)).toHaveLength(3);
+  expect(out).toContain('-5m 00s');
+});
 
 test('timeline shows who did what when, and text from outside cannot move the cursor', async () => {
   const data = { text: 'a\u001b[2Jb\nc' };

@@ -1,35 +1,110 @@
-import type { Command } from 'commander';
-import type { Io } from '../../io.ts';
-import { addApproveRun } from '../approval/approve-run.ts';
-import { addExample } from '../file/example.ts';
-import { addUpgradeList } from './list.ts';
-import { addUpgradePlan } from './plan.ts';
-import { upgradePlans } from './plans.ts';
-import { addUpgradeReplan } from './replan.ts';
-import { addUpgradeReport } from './report.ts';
-import { addUpgradeShow } from './show.ts';
-import { addUpgradeStart } from './start.ts';
-import { addUpgradeSteps } from './step.ts';
-import { addUpgradeWatch } from './watch.ts';
+import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
+import type { AddCommands } from '../../cli.ts';
+import { printExample } from '../../files/example.ts';
+import { planFiles, planUpload } from '../../files/plan.ts';
+import { reportSaved, saveFile } from '../../files/write.ts';
+import { choice, pagedCommand } from '../../options/common.ts';
+import { requireReason } from '../../options/reason.ts';
+import { lines, paragraphs } from '../../output/format.ts';
+import { addWatch } from '../../output/live.ts';
+import { addApprove, nextApproval } from '../approval/approve.ts';
+import { windowsText } from './blockers.ts';
+import { renderUpgrade, renderUpgradeLine } from './progress.ts';
+import {
+  scheduleSheet,
+  siteSheet,
+  sitesTable,
+  upgradeReportSheet,
+  upgradeSheet,
+  upgradesTable,
+  warningsSheet,
+} from './render.ts';
+import { addUpgradeSteps } from './steps.ts';
 
-export const addUpgrade = (program: Command, io: Io): void => {
-  const upgrade = program.command('upgrade').description('version upgrades across sites, and the way back');
-  addExample(upgrade, io, { name: 'upgrade.yaml', help: 'a commented plan in YAML to start from' });
-  upgradePlans.addValidate(
-    upgrade,
-    io,
-    'check a plan against the registers: all findings with line and remedy; stores nothing',
-  );
-  for (const add of [
-    addUpgradePlan,
-    addUpgradeStart,
-    addUpgradeList,
-    addUpgradeShow,
-    addUpgradeWatch,
-    addApproveRun('upgrade'),
-    addUpgradeSteps,
-    addUpgradeReplan,
-    addUpgradeReport,
-  ])
-    add(upgrade, io);
+export const addUpgrades: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const upgrade = program.command('upgrade');
+  const command = (name: string) => upgrade.command(name).argument('<no>');
+  const plans = planFiles(cli, {
+    loadParser: async () => (await import('@perennial/domain/upgrade/plan/read')).parseUpgradePlan,
+    check: (file) => intake.post('/v1/upgrades/check', { file }),
+    create: (file, idempotencyKey) => intake.post('/v1/upgrades', { file, idempotencyKey }),
+  });
+
+  upgrade.command('example').action(() => printExample(cli, 'upgrade.yaml'));
+
+  plans.addValidate(upgrade);
+
+  upgrade
+    .command('plan')
+    .argument('<file>')
+    .action((name) => plans.check(name, (check, findings) => lines(scheduleSheet(check), findings)));
+
+  upgrade
+    .command('start')
+    .argument('<plan>')
+    .option('--change <no>')
+    .option('--ticket <no>')
+    .option('--open-only')
+    .action(async (plan, { openOnly, ...links }) => {
+      const { no, idempotencyKey } = await plans.runOf(plan, /^U-\d+$/, links);
+      await cli.print(
+        openOnly
+          ? intake.get('/v1/upgrades/{no}', { no })
+          : intake.post('/v1/upgrades/{no}/start', { no, body: {}, idempotencyKey }),
+        upgradeSheet,
+      );
+    });
+
+  pagedCommand(upgrade, 'list')
+    .addOption(choice('--state <state>', upgradeStates))
+    .option('--release <id>')
+    .action((query) => cli.printPage(intake.get('/v1/upgrades', { query }), upgradesTable));
+
+  command('show')
+    .option('--sites')
+    .option('--site <id>')
+    .action(async (no, { sites, site }) => {
+      if (site !== undefined)
+        return cli.print(intake.get('/v1/upgrades/{no}/sites/{site}', { no, site }), siteSheet);
+      if (sites) return cli.printPage(intake.get('/v1/upgrades/{no}/sites', { no }), sitesTable);
+      const reply = await intake.get('/v1/upgrades/{no}', { no });
+      // Sites can still be rolled back after the upgrade has ended.
+      const isIdle = cli.flags.json || (reply.body.outcome !== undefined && reply.body.sites.open === 0);
+      const active = isIdle ? [] : (await intake.get('/v1/upgrades/{no}/progress', { no })).body.atWork;
+      await cli.print(reply, (run) => paragraphs(upgradeSheet(run, active), windowsText(active, cli.now())));
+    });
+
+  addWatch(upgrade, cli, '/v1/upgrades/{no}/progress', { sheet: renderUpgrade, line: renderUpgradeLine });
+
+  addApprove(upgrade, cli, async (no) => {
+    const { body: run } = await intake.get('/v1/upgrades/{no}', { no });
+    // The signer must see the warnings before the statement.
+    const warnings = warningsSheet(run.warnings);
+    if (warnings) cli.err(`${warnings}\n\n`);
+    return nextApproval(cli, 'upgrade', run);
+  });
+
+  addUpgradeSteps(upgrade, cli);
+
+  command('replan')
+    .argument('<file>')
+    .option('--reason <text>')
+    .action(async (no, name, options) => {
+      const plan = await plans.read(name);
+      const reason = await requireReason(cli, options.reason);
+      await cli.print(
+        intake.post('/v1/upgrades/{no}/replan', { no, file: planUpload(plan, { reason }), reason }),
+        upgradeSheet,
+      );
+    });
+
+  command('report')
+    .option('--out <file>')
+    .action(async (no, { out }) => {
+      const reply = await intake.get('/v1/upgrades/{no}/report', { no });
+      if (out === undefined) return cli.print(reply, upgradeReportSheet);
+      await saveFile(cli, out, `${out.endsWith('.json') ? reply.text : upgradeReportSheet(reply.body)}\n`);
+      cli.printResult({ no, file: out }, reportSaved);
+    });
 };

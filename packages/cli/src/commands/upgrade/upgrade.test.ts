@@ -5,6 +5,7 @@ import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
+import { anUpgrade } from '../../testing/runs.ts';
 import { terminal } from '../../testing/terminal.ts';
 
 let api: ApiDouble;
@@ -25,7 +26,7 @@ writeFileSync(join(cwd, 'plan.yaml'), stringify(aPlan()));
 writeFileSync(join(cwd, 'bad.yaml'), stringify({ ...aPlan(), risk: 'none' }));
 
 const counts = { 'total': 5, 'open': 1, 'done': 3, 'rolled-back': 1, 'skipped': 0, 'failed': 0 };
-const run = {
+const run = anUpgrade({
   ...{ no: 'U-1001', title: 'erp-1.1: erp 1.1.0', state: 'running', phase: 'rollout' },
   ...{
     release: { product: 'erp', version: '1.1.0' },
@@ -35,18 +36,17 @@ const run = {
   },
   ...{ sites: counts, approvals: [{ no: 'U-1001.plan.1', state: 'pending' }], blockers: [] },
   waves: [{ number: 1, name: 'canary', state: 'done', sites: counts }],
-};
+});
 const finding = {
   ...{ level: 'error', path: '/select/sites/0', code: 'unknown', line: 12 },
-  ...{ message: 'there is no site acm', remedy: 'write acme' },
-  zh: { message: '没有站点 acm', remedy: '请改为 acme' },
+  ...{ message: '没有站点 acm', remedy: '请改为 acme' },
 };
 
 test('validate tells every finding in the reader’s language and fails on errors', async () => {
   api.reply({ body: { findings: [finding], waves: [] } });
   const { code, out } = await perennial('--lang', 'zh-CN', 'validate', 'plan.yaml');
   expect([code, sent()]).toEqual([1, ['POST /v1/upgrades/check']]);
-  expect(out).toContain('plan.yaml:12 /select/sites/0 错误 unknown: 没有站点 acm: 请改为 acme');
+  expect(out).toContain('plan.yaml:12 /select/sites/0 错误 unknown：没有站点 acm：请改为 acme');
   const offline = await perennial('validate', '--offline', 'bad.yaml');
   expect([offline.code, offline.out]).toEqual([1, expect.stringMatching(/^bad\.yaml:\d+ \/risk /m)]);
 });
@@ -58,7 +58,7 @@ test('plan shows which sites come in which wave, and how soon', async () => {
   api.reply({ body: { findings: [], waves, components } });
   const { out } = await perennial('plan', 'plan.yaml');
   expect(out).toMatch(
-    /1 +canary +2026-01-05 \S+ +2026-01-10 \S+ +a, b\nAt the earliest.*\nComponents since 1\.0\.0: \+zlib 1\.3/,
+    /1 +canary +2026-01-05 \S+ +2026-01-10 \S+ +a, b\nThese are the earliest.*\nComponent changes since 1\.0\.0: \+zlib 1\.3/,
   );
 });
 
@@ -92,7 +92,7 @@ test.each([
     { until: expect.stringMatching(/Z$/), reason: 'r' },
   ],
 ])('%j goes where it belongs', async (argv, path, body) => {
-  api.reply({ body: run });
+  api.reply({ body: { ...run, steps: [] } });
   expect((await perennial(...argv)).code).toBe(0);
   expect(sent()).toEqual([`POST ${path}`]);
   expect(bodyOf()).toEqual(body);
@@ -138,7 +138,7 @@ test('show says why a step at a site does not go on', async () => {
   const ahead = ['bohai', 'wuxi'].map((id) => ({ site: id, state: 'parked', blockers: [], window }));
   api.reply({ body: run }, { body: { atWork: [site, ...ahead] } });
   const { out } = await perennial('show', 'U-1001');
-  expect(out).toContain('acme: waits for U-1000');
+  expect(out).toContain('acme: waiting for U-1000');
   expect(out).toMatch(/bohai, wuxi: window opens 2099-01-05/);
   api.reply({ body: { ...site, steps: [] } });
   expect((await perennial('--lang', 'zh-CN', 'show', 'U-1001', '--site', 'acme')).out).toContain(
@@ -157,18 +157,14 @@ const warnings = {
   ],
 };
 
-test('whoever signs reads the warnings of the plan’s check before, in either language', async () => {
+test('whoever signs reads the warnings of the plan’s check first', async () => {
   const warned = { body: { ...run, warnings } };
   api.reply(warned, { body: { atWork: [] } });
   const { out } = await perennial('show', 'U-1001');
   expect(out).toContain(
     '- with which versions labels of acme works is not known: try it at the staging site',
   );
-  expect(out).toContain('+ 2 more');
-  api.reply(warned, { body: { atWork: [] } });
-  expect((await perennial('--lang', 'zh-CN', 'show', 'U-1001')).out).toContain(
-    '- acme 的定制 labels 适用于哪些版本未知: 请在预演站点上试用',
-  );
+  expect(out).toContain('… 2 more');
   api.reply(warned, { body: { items: [] } }, { status: 403, body: { code: 'auth.forbidden', status: 403 } });
   expect((await perennial('approve', 'U-1001')).err).toContain('labels of acme');
 });
@@ -187,7 +183,7 @@ test('approve finds what waits for a signature, and says so where nothing does',
   expect(sent()).toEqual([...asked, 'POST /v1/approvals/U-1001.plan.1/challenge']);
   api.reply({ body: { ...run, approvals: [] } }, none);
   const { code, err } = await perennial('approve', 'U-1001');
-  expect([code, err]).toEqual([1, expect.stringContaining('waits for no signature')]);
+  expect([code, err]).toEqual([1, expect.stringContaining('has no pending approval')]);
 });
 
 test('of several approvals, approve takes the one that waits for this person', async () => {
@@ -206,6 +202,7 @@ test('of several approvals, approve takes the one that waits for this person', a
 
 const report = {
   ...{ no: 'U-1001', title: 'erp 1.1.0', state: 'closed', planHash: 'ab', planVersion: 1, sites: counts },
+  author: { name: 'Ann' },
   warnings: [warnings],
   approvals: [
     {
@@ -234,11 +231,11 @@ const report = {
 test('the report is read in either language, and filed as it is', async () => {
   api.reply({ body: report });
   const { out } = await perennial('--lang', 'en', 'report', 'U-1001');
-  expect(out).toContain('1, 1 proven equal to before (100 %)');
+  expect(out).toContain('1, 1 verified (100 %)');
   expect(out).toContain('labels of acme');
   expect(out).toMatch(/acme +acme +rolled-back +1\.0\.0 .*passed: a column is missing/);
   api.reply({ body: report });
-  expect((await perennial('--lang', 'zh-CN', 'report', 'U-1001')).out).toContain('邱实 (qa)');
+  expect((await perennial('--lang', 'zh-CN', 'report', 'U-1001')).out).toContain('邱实 (质量负责人');
   api.reply({ body: report });
   await perennial('report', 'U-1001', '--out', 'filed.json');
   expect(JSON.parse(readFileSync(join(cwd, 'filed.json'), 'utf8'))).toEqual(report);

@@ -30,4 +30,29 @@ export const approval = {
   'gate.rollback-late': 'Late rollback',
   'gate.rows': 'Exclusion of rows',
   'gate.risk': 'Risk acceptance',
+
+  'approvalVerdict.approve': 'Approve',
+  'approvalVerdict.reject': 'Reject',
+
+  'voidReason.revoked': 'Revoked',
+  'voidReason.record-changed': 'Voided by an edit',
+
+  'securityState.open': 'Open',
+  'securityState.reviewed': 'Reviewed',
+
+  'securityEvent.lockout': 'Account locked',
+  'securityEvent.denied': 'Access denied',
+  'securityEvent.key-created': 'Key created',
+  'securityEvent.key-used-after-revocation': 'Revoked key used',
+  'securityEvent.key-used-after-expiry': 'Expired key used',
+  'securityEvent.grant': 'Role changed',
+  'securityEvent.reset': 'Credential reset',
+  'securityEvent.identity-provider': 'Identity provider changed',
+  'securityEvent.sign-in-refused': 'Sign-in rejected',
+  'securityEvent.break-glass': 'Break-glass approval',
+  'securityEvent.signature-refused': 'Signature rejected',
+  'securityEvent.passkey-counter': 'Possibly cloned passkey',
+  'securityEvent.erasure': 'Erasure',
+  'securityEvent.agent-refused': 'Site agent rejected',
+  'securityEvent.integrity-failure': 'Integrity failure',
 } as const;

@@ -46,4 +46,24 @@ export const contract = {
 
   'reviewVerdict.in-order': 'Compliant',
   'reviewVerdict.finding': 'Issue found',
+
+  'clockKind.sla': 'SLA',
+  'clockKind.ola': 'OLA',
+  'clockKind.supplier': 'Supplier',
+  'clockKind.regulatory': 'Regulatory',
+
+  'recalculationState.planned': 'Planned',
+  'recalculationState.waiting': 'Scheduled',
+  'recalculationState.running': 'Running',
+  'recalculationState.done': 'Completed',
+  'recalculationState.failed': 'Failed',
+
+  'zeroRule.refuse': 'Refuse',
+  'zeroRule.bill': 'Bill',
+  'zeroRule.approval': 'Require approval',
+
+  'creditEvidence.breach': 'Breach',
+  'creditEvidence.clause': 'Clause',
+  'creditEvidence.fee': 'Fee',
+  'creditEvidence.cap': 'Cap',
 } as const;

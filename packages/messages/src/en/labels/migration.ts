@@ -86,4 +86,7 @@ export const migration = {
   'databaseObject.rule': 'rules',
   'databaseObject.policy': 'policies',
   'databaseObject.event': 'events',
+
+  'loadMode.copy': 'Copy',
+  'loadMode.upsert': 'Upsert',
 } as const;

@@ -47,4 +47,46 @@ export const upgrade = {
   'versionState.ahead': 'Ahead',
   'versionState.missing': 'Not installed',
   'versionState.unplanned': 'No planned version',
+
+  'changeKind.upgrade': 'Upgrade',
+  'changeKind.configuration': 'Configuration',
+  'changeKind.interface': 'Interface',
+  'changeKind.data-fix': 'Data fix',
+
+  'changeState.open': 'Open',
+  'changeState.approving': 'Awaiting approval',
+  'changeState.approved': 'Approved',
+  'changeState.executing': 'In progress',
+  'changeState.verifying': 'Verifying',
+  'changeState.closed': 'Closed',
+  'changeState.rolled-back': 'Rolled back',
+  'changeState.rejected': 'Rejected',
+  'changeState.withdrawn': 'Withdrawn',
+  'changeState.missing': 'No change',
+
+  'riskClass.standard': 'Standard',
+  'riskClass.normal': 'Normal',
+  'riskClass.major': 'Major',
+  'riskClass.emergency': 'Emergency',
+
+  'rollbackResult.equal': 'Fully restored',
+  'rollbackResult.different': 'Not fully restored',
+  'rollbackResult.unknown': 'Unknown',
+
+  'effectiveness.effective': 'Effective',
+  'effectiveness.not-effective': 'Not effective',
+
+  'releaseKind.security': 'Security',
+  'releaseKind.feature': 'Feature',
+  'releaseKind.regulation': 'Regulatory',
+
+  'releaseState.draft': 'Draft',
+  'releaseState.released': 'Released',
+  'releaseState.withdrawn': 'Withdrawn',
+
+  'installState.installed': 'Installed',
+  'installState.missing': 'Not installed',
+
+  'freezeKind.month-end': 'Month end',
+  'freezeKind.holidays': 'Holidays',
 } as const;

@@ -33,4 +33,29 @@ export const approval = {
   'gate.rollback-late': '超期回退',
   'gate.rows': '排除隔离行',
   'gate.risk': '接受风险',
+
+  'approvalVerdict.approve': '同意',
+  'approvalVerdict.reject': '驳回',
+
+  'voidReason.revoked': '已撤回',
+  'voidReason.record-changed': '因记录修改而作废',
+
+  'securityState.open': '待复核',
+  'securityState.reviewed': '已复核',
+
+  'securityEvent.lockout': '账号锁定',
+  'securityEvent.denied': '越权访问',
+  'securityEvent.key-created': '创建密钥',
+  'securityEvent.key-used-after-revocation': '使用已吊销的密钥',
+  'securityEvent.key-used-after-expiry': '使用已过期的密钥',
+  'securityEvent.grant': '角色变更',
+  'securityEvent.reset': '重置凭据',
+  'securityEvent.identity-provider': '身份提供方变更',
+  'securityEvent.sign-in-refused': '登录被拒',
+  'securityEvent.break-glass': '紧急批准',
+  'securityEvent.signature-refused': '签名被拒',
+  'securityEvent.passkey-counter': '通行密钥疑似被复制',
+  'securityEvent.erasure': '删除个人信息',
+  'securityEvent.agent-refused': '站点代理被拒',
+  'securityEvent.integrity-failure': '完整性校验失败',
 } satisfies Translation<typeof en>;

@@ -49,4 +49,24 @@ export const contract = {
 
   'reviewVerdict.in-order': '符合规定',
   'reviewVerdict.finding': '发现问题',
+
+  'clockKind.sla': 'SLA',
+  'clockKind.ola': 'OLA',
+  'clockKind.supplier': '供应商',
+  'clockKind.regulatory': '法规',
+
+  'recalculationState.planned': '待重算',
+  'recalculationState.waiting': '等待生效',
+  'recalculationState.running': '进行中',
+  'recalculationState.done': '已完成',
+  'recalculationState.failed': '失败',
+
+  'zeroRule.refuse': '拒绝',
+  'zeroRule.bill': '另行计费',
+  'zeroRule.approval': '须审批',
+
+  'creditEvidence.breach': '超时',
+  'creditEvidence.clause': '条款',
+  'creditEvidence.fee': '服务费',
+  'creditEvidence.cap': '上限',
 } satisfies Translation<typeof en>;

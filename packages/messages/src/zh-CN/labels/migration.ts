@@ -89,4 +89,7 @@ export const migration = {
   'databaseObject.rule': '规则',
   'databaseObject.policy': '行级安全策略',
   'databaseObject.event': '定时事件',
+
+  'loadMode.copy': '复制',
+  'loadMode.upsert': '插入或更新',
 } satisfies Translation<typeof en>;

@@ -50,4 +50,46 @@ export const upgrade = {
   'versionState.ahead': '高于计划版本',
   'versionState.missing': '未安装',
   'versionState.unplanned': '未设定计划版本',
+
+  'changeKind.upgrade': '版本升级',
+  'changeKind.configuration': '配置',
+  'changeKind.interface': '接口',
+  'changeKind.data-fix': '数据修复',
+
+  'changeState.open': '待提交审批',
+  'changeState.approving': '审批中',
+  'changeState.approved': '已批准',
+  'changeState.executing': '实施中',
+  'changeState.verifying': '验证中',
+  'changeState.closed': '已关闭',
+  'changeState.rolled-back': '已回退',
+  'changeState.rejected': '已驳回',
+  'changeState.withdrawn': '已撤回',
+  'changeState.missing': '未建变更',
+
+  'riskClass.standard': '标准',
+  'riskClass.normal': '一般',
+  'riskClass.major': '重大',
+  'riskClass.emergency': '紧急',
+
+  'rollbackResult.equal': '已完全恢复',
+  'rollbackResult.different': '未完全恢复',
+  'rollbackResult.unknown': '无法确认',
+
+  'effectiveness.effective': '有效',
+  'effectiveness.not-effective': '无效',
+
+  'releaseKind.security': '安全补丁',
+  'releaseKind.feature': '功能版本',
+  'releaseKind.regulation': '法规版本',
+
+  'releaseState.draft': '草稿',
+  'releaseState.released': '已发布',
+  'releaseState.withdrawn': '已撤回',
+
+  'installState.installed': '已安装',
+  'installState.missing': '未安装',
+
+  'freezeKind.month-end': '月末',
+  'freezeKind.holidays': '节假日',
 } satisfies Translation<typeof en>;

@@ -24,7 +24,7 @@ const viewOf = ({ tenant: _, asked, confirmed, cancelled, doneAt, ...erasure }: 
 
 /** Before it is confirmed: with what has to be handed over first. */
 const planned = (person: string, erasure: Erasure | undefined, obstacles: Obstacle[]) => ({
-  ...(erasure === undefined ? { person, state: 'none' } : viewOf(erasure)),
+  ...(erasure === undefined ? { person, state: 'none' as const } : viewOf(erasure)),
   obstacles,
 });
 

@@ -76,7 +76,7 @@ export const erasureSchema = model('Erasure', {
 });
 
 export const erasurePreviewSchema = model('ErasurePreview', {
-  state: z.string(),
+  state: z.enum(['none', ...erasureStates]),
   doneAt: instant.optional(),
   cancelled: erasureDecisionSchema.optional(),
   confirmed: erasureDecisionSchema.optional(),

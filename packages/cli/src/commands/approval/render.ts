@@ -1,0 +1,65 @@
+import type { Approval, SignatureManifest } from '@perennial/client/client';
+import { locale, named, t } from '../../language.ts';
+import { formatTime, paragraphs, shortHash, versioned } from '../../output/format.ts';
+import { dueText } from '../../output/live.ts';
+import { facts, table } from '../../output/table.ts';
+
+const missingText = ({ missing }: Approval): string =>
+  missing.map(({ count, role }) => `${count} ${named('role', role)}`).join(', ');
+
+const recordText = (record: Approval['record']): string =>
+  `${record.type} ${versioned(record)} ${shortHash(record.hash)}`;
+
+export const approvalsTable = (approvals: Approval[]): string =>
+  table(
+    approvals.map((one) => ({
+      no: one.no,
+      state: named('approvalState', one.state),
+      customer: one.customer,
+      title: one.title,
+      missingSignatures: missingText(one),
+      due: formatTime(one.deadline),
+    })),
+  );
+
+/** What the signer is about to sign. */
+export const statementText = (manifest: SignatureManifest): string =>
+  paragraphs(
+    manifest.statement[locale()],
+    facts({
+      signer: `${manifest.signer.name} (${named('role', manifest.signer.role)})`,
+      onBehalfOf: manifest.onBehalfOf?.name,
+      meaning: `${named('meaning', manifest.meaning)} / ${named('approvalVerdict', manifest.verdict)}`,
+      reason: manifest.reason,
+      record: recordText(manifest.record),
+    }),
+  );
+
+export const approvalSheet = (approval: Approval): string => {
+  const emergency = approval.breakGlass ?? approval.retrospective;
+  return paragraphs(
+    facts({
+      no: approval.no,
+      state: named('approvalState', approval.state),
+      title: approval.title,
+      customer: approval.customer,
+      statement: approval.statement[locale()],
+      record: recordText(approval.record),
+      policy: versioned(approval.policy),
+      author: approval.author.name,
+      missingSignatures: missingText(approval),
+      due: formatTime(approval.deadline),
+      breakGlass: approval.breakGlass?.reason,
+      review: emergency?.review?.by.name ?? dueText(emergency?.reviewDueAt),
+    }),
+    table(
+      approval.signatures.map(({ at, by, onBehalfOf, role, meaning, id, void: voided }) => ({
+        time: formatTime(at),
+        signer: onBehalfOf ? t('approval.signedFor', { signer: by.name, person: onBehalfOf.id }) : by.name,
+        role: named('role', role),
+        meaning: voided ? named('voidReason', voided.why) : named('meaning', meaning),
+        id,
+      })),
+    ),
+  );
+};

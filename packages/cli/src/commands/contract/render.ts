@@ -1,0 +1,48 @@
+import type { Contract, ContractDetail, ContractResult, ContractVersion } from '@perennial/client/client';
+import { inLanguage, t } from '../../language.ts';
+import { formatMoney, formatTime, lines, paragraphs } from '../../output/format.ts';
+import { facts, heading, type Row, table } from '../../output/table.ts';
+import { impactText, startedRunText } from '../run/render.ts';
+import { diffTable } from './diff.ts';
+
+export const titleOf = ({ title, titleZh }: Terms): string => inLanguage(title, titleZh);
+
+export const feeOf = ({ annualFee }: Terms): string => formatMoney(annualFee?.amount, annualFee?.currency);
+
+export const identityOf = (contract: Terms): Row => ({
+  contract: contract.id,
+  version: contract.version,
+  customer: contract.customer,
+  title: titleOf(contract),
+  effectiveFrom: formatTime(contract.effectiveFrom),
+});
+
+export const contractsTable = (contracts: Contract[]): string =>
+  table(
+    contracts.map((one) => {
+      const { id, version, customer, from, to } = one;
+      return { contract: id, version, customer, from, to, annualFee: feeOf(one), title: titleOf(one) };
+    }),
+  );
+
+export const versionsTable = (versions: ContractVersion[]): string =>
+  table(
+    versions.map(({ version, effectiveFrom, createdAt, actor, reason }) => ({
+      version,
+      effectiveFrom: formatTime(effectiveFrom),
+      created: formatTime(createdAt),
+      actor,
+      reason,
+    })),
+  );
+
+export const appliedSheet = (result: ContractResult, dryRun: boolean | undefined): string => {
+  const identity = identityOf(result.contract);
+  const changes = result.diff.length > 0 && lines(heading('changes'), diffTable(result.diff));
+  if (dryRun) return paragraphs(facts(identity), changes, impactText(result), t('output.dryRun'));
+  if (result.created === false) return paragraphs(facts(identity), t('contract.unchanged'));
+  return paragraphs(facts({ ...identity, ticketsToRecalculate: startedRunText(result.run) }), changes);
+};
+
+/** A stored contract, or one read from a file, which has no version yet. */
+export type Terms = Omit<ContractDetail, 'version'> & { version?: number };

@@ -1,0 +1,102 @@
+import type { Credit, CreditDetail } from '@perennial/client/client';
+import { named, t } from '../../language.ts';
+import {
+  formatDuration,
+  formatMoney,
+  formatTime,
+  formatValue,
+  joined,
+  labelled,
+  paragraphs,
+  versioned,
+} from '../../output/format.ts';
+import { dueText } from '../../output/live.ts';
+import { facts, heading, table } from '../../output/table.ts';
+import { creditAmountText, overrunText } from '../contract/sheet.ts';
+
+export const creditsTable = (credits: Credit[]): string =>
+  table(
+    credits.map(({ id, state, level, clock, dueAt, overrunMs, amount, currency }) => ({
+      credit: id,
+      state: named('creditState', state),
+      level,
+      clock: named('clock', clock),
+      due: formatTime(dueAt),
+      overrun: formatDuration(overrunMs),
+      amount: formatMoney(amount, currency),
+    })),
+  );
+
+const evidenceText = (one: CreditDetail['evidence'][number], currency: string): string => {
+  switch (one.kind) {
+    case 'breach': {
+      const overrun = `${heading('overrun')} ${formatDuration(one.overrunMs)}`;
+      return joined(
+        ' ',
+        one.ticket,
+        one.level,
+        named('clock', one.clock),
+        one.module,
+        dueText(one.dueAt),
+        overrun,
+        one.event,
+      );
+    }
+    case 'clause': {
+      const amount = joined(
+        ' + ',
+        creditAmountText(one.clause.amount, currency),
+        overrunText(one.clause, currency),
+      );
+      return labelled(`${one.contract} v${one.version} ${one.clause.id}`, amount);
+    }
+    case 'fee':
+      return `${heading('annualFee')} ${formatMoney(one.annual, one.currency)}`;
+    case 'cap':
+      return labelled(
+        one.period,
+        `${formatMoney(one.usedBefore, currency)} / ${formatMoney(one.cap, currency)}`,
+      );
+    default:
+      return formatValue(one);
+  }
+};
+
+export const creditSheet = (credit: CreditDetail): string => {
+  const { currency, capped } = credit;
+  return paragraphs(
+    facts({
+      credit: credit.id,
+      state: named('creditState', credit.state),
+      customer: credit.customer,
+      contract: versioned(credit.contract),
+      clause: credit.clause,
+      ticket: credit.ticket,
+      clock: `${credit.level} ${named('clock', credit.clock)}`,
+      due: formatTime(credit.dueAt),
+      overrun: formatDuration(credit.overrunMs),
+      period: credit.month,
+      amount: formatMoney(credit.amount, currency),
+      beforeCaps: capped && formatMoney(credit.uncapped, currency),
+      cappedPer: capped && t(`contract.per.${capped}`),
+      alternative: credit.alternative?.note,
+      guarantee: credit.guarantee,
+      nextSteps: credit.next.join(' '),
+    }),
+    table(
+      credit.evidence.map((one) => ({
+        kind: named('creditEvidence', one.kind),
+        evidence: evidenceText(one, currency),
+      })),
+    ),
+    table(
+      credit.history.map(({ at, actor, from, to, reason, settlement }) => ({
+        time: formatTime(at),
+        actor: actor.name ?? actor.id,
+        oldState: named('creditState', from),
+        newState: named('creditState', to),
+        reason: reason ?? (typeof settlement === 'object' ? settlement.invoice : settlement),
+      })),
+    ),
+  );
+};

@@ -1,0 +1,47 @@
+import type { EntitlementUse } from '@perennial/client/client';
+import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
+import { label } from '@perennial/messages/labels';
+import type { AddCommands } from '../../cli.ts';
+import { locale, named, t } from '../../language.ts';
+import { time } from '../../options/common.ts';
+import { table } from '../../output/table.ts';
+
+type Use = Pick<
+  EntitlementUse,
+  'service' | 'period' | 'unit' | 'limit' | 'reserved' | 'drawn' | 'free' | 'billed'
+> & { atZero?: string };
+
+export const entitlementsTable = (uses: readonly Use[]): string =>
+  table(
+    uses.map(({ service, period, unit, limit, reserved, drawn, free, billed, atZero }) => {
+      // The API counts hours in milliseconds.
+      const amount = (value: number | null): string =>
+        value === null
+          ? t('contract.unit.unlimited')
+          : unit === 'hours' && value !== 0
+            ? formatTerm(value)
+            : String(value);
+      return {
+        service: label(locale(), 'service', service),
+        period,
+        unit: t(`contract.unit.${unit}`),
+        limit: amount(limit),
+        reserved: amount(reserved),
+        used: amount(drawn),
+        remaining: amount(free),
+        billed: amount(billed),
+        ...(atZero && { whenUsedUp: limit !== null && named('zeroRule', atZero) }),
+      };
+    }),
+    ['period'],
+  );
+
+export const addEntitlements: AddCommands = (contract, cli) => {
+  contract
+    .command('entitlements')
+    .argument('<id>')
+    .addOption(time('--at <instant>', cli))
+    .action((id, query) =>
+      cli.printPage(cli.intake.get('/v1/contracts/{id}/entitlements', { id, query }), entitlementsTable),
+    );
+};

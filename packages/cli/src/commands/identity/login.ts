@@ -1,0 +1,81 @@
+import type { AddCommands, Cli } from '../../cli.ts';
+import { addressOf } from '../../connection/resolve.ts';
+import { forgetSession, savedSession, saveSession } from '../../connection/session-file.ts';
+import { CliFailure, exitCode, usage } from '../../failure.ts';
+import { type Reply, send } from '../../http/send.ts';
+import { t } from '../../language.ts';
+import { withBrowser } from './login-oidc.ts';
+
+type SignIn = Reply<{ token?: string; twoFactorRedirect?: boolean }>;
+
+const withPassword = async (cli: Cli, base: string, email: string): Promise<SignIn> => {
+  const password = cli.settings.password ?? (await cli.secret?.(t('identity.password')));
+  if (password === undefined) throw usage(t('identity.noPassword'));
+  const reply: SignIn = await send({
+    method: 'POST',
+    base,
+    path: '/auth/sign-in/email',
+    body: { email, password },
+    signal: cli.signal,
+  });
+  if (reply.body.twoFactorRedirect) return reply;
+  throw new CliFailure(exitCode.auth, [t('identity.noSecondFactor', { base })]);
+};
+
+/** Continues the sign-in that the cookies of `first` identify. */
+const withCode = async (
+  cli: Cli,
+  base: string,
+  first: SignIn,
+  given: string | undefined,
+): Promise<SignIn> => {
+  const code = given ?? (await cli.secret?.(t('identity.code')));
+  if (code === undefined) throw usage(t('identity.noCode'));
+  const headers = { cookie: first.cookies.map((one) => one.split(';')[0]).join('; ') };
+  return send({
+    method: 'POST',
+    base,
+    path: '/auth/two-factor/verify-totp',
+    body: { code },
+    headers,
+    signal: cli.signal,
+  });
+};
+
+export const addLogin: AddCommands = (program, cli) => {
+  const { configDir } = cli.settings;
+
+  program
+    .command('login')
+    .option('--email <address>')
+    .option('--totp <code>')
+    .option('--oidc <provider>')
+    .action(async ({ email, totp, oidc }) => {
+      const name = email ?? oidc;
+      if (name === undefined || (email !== undefined && oidc !== undefined))
+        throw usage(t('usage.eitherOr', { name: '--email', other: '--oidc' }));
+      if (configDir === undefined) throw usage(t('identity.noConfigDir'));
+      const base = addressOf('intake', cli.flags, cli);
+      const first: SignIn = await (oidc === undefined ? withPassword : withBrowser)(cli, base, name);
+      const { body } = first.body.twoFactorRedirect ? await withCode(cli, base, first, totp) : first;
+      saveSession(configDir, base, { token: body.token ?? '', email: name });
+      cli.out(`${t(oidc === undefined ? 'identity.signedIn' : 'identity.signedInWith', { name, base })}\n`);
+    });
+
+  program.command('logout').action(async () => {
+    const base = addressOf('intake', cli.flags, cli);
+    const session = savedSession(configDir, base);
+    if (configDir === undefined || session === undefined) throw usage(t('identity.notSignedIn', { base }));
+    // The token is deleted only after the service has ended the session.
+    await send({
+      method: 'POST',
+      base,
+      path: '/auth/sign-out',
+      key: session.token,
+      body: {},
+      signal: cli.signal,
+    });
+    forgetSession(configDir, base);
+    cli.out(`${t('identity.signedOut', { name: session.email, base })}\n`);
+  });
+};

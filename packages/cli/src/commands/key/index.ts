@@ -1,0 +1,60 @@
+import type { ApiKey } from '@perennial/client/client';
+import { roles } from '@perennial/domain/scope/rules';
+import type { AddCommands } from '../../cli.ts';
+import { named, t } from '../../language.ts';
+import { choice, time } from '../../options/common.ts';
+import { requireReason } from '../../options/reason.ts';
+import { formatTime } from '../../output/format.ts';
+import { wideTable } from '../../output/table.ts';
+
+const keysTable = (keys: ApiKey[]): string =>
+  wideTable(
+    keys.map(({ id, name, role, customer, prefix, expiresAt, revokedAt }) => ({
+      id,
+      name,
+      role: named('role', role),
+      customer,
+      prefix,
+      expires: formatTime(expiresAt),
+      revoked: formatTime(revokedAt),
+    })),
+  );
+
+export const addKeys: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const key = program.command('key');
+
+  key
+    .command('create')
+    .requiredOption('--name <text>')
+    .addOption(choice('--role <role>', roles).makeOptionMandatory())
+    .option('--customer <id>')
+    .option('--person <id>')
+    .addOption(time('--expires <when>', cli).makeOptionMandatory())
+    .action(async ({ expires: expiresAt, ...options }) => {
+      await cli.print(intake.post('/v1/keys', { body: { ...options, expiresAt } }), ({ secret }) => secret);
+      cli.note(t('identity.keyShownOnce'));
+    });
+
+  key.command('list').action(() => cli.printPage(intake.get('/v1/keys'), keysTable));
+
+  key
+    .command('revoke')
+    .argument('<id>')
+    .option('--reason <text>')
+    .action(async (id, { reason }) =>
+      cli.print(intake.delete('/v1/keys/{id}', { id, reason: await requireReason(cli, reason) }), (one) =>
+        keysTable([one]),
+      ),
+    );
+
+  key
+    .command('rotate-data')
+    .option('--reason <text>')
+    .action(async ({ reason }) =>
+      cli.print(
+        intake.post('/v1/data-keys/rotate', { body: { reason: await requireReason(cli, reason) } }),
+        ({ id }) => id,
+      ),
+    );
+};

@@ -1,0 +1,42 @@
+/** What blocks a migration, with the commands that resolve it. */
+import type { Migration, MigrationBlocker } from '@perennial/client/client';
+import { labelOrId } from '@perennial/messages/labels';
+import { locale, named, t } from '../../language.ts';
+import { joined, labelled, lines } from '../../output/format.ts';
+import { heading } from '../../output/table.ts';
+
+export const blockerText = ({ step, table, reason }: MigrationBlocker): string => {
+  const name = labelOrId(locale(), 'migrationStep', step);
+  return labelled(joined(' ', name === step ? named('migrationPhase', step) : name, table), reason);
+};
+
+export const retryHint = (no: string): string => t('migration.thenRetry', { no });
+
+const hasQuarantinedRows = ({ finding }: MigrationBlocker): boolean => finding === 'L0.held-back';
+
+const remediesOf = (no: string, blocker: MigrationBlocker): string[] => {
+  const { step, table, finding = '' } = blocker;
+  const command = (name: string, ...rest: string[]): string =>
+    joined(' ', `perennial migrate ${name} ${no}`, ...rest);
+  const forTable = table ? `--table ${table}` : '';
+  if (hasQuarantinedRows(blocker)) return [command('quarantine list', forTable, '--state open')];
+  if (finding.startsWith('quarantine.') || step === 'checkLoad' || step === 'smoke')
+    return [command('edit-plan', 'FILE --reason TEXT')];
+  // Found during the freeze: a table without change capture has changed since it was copied.
+  if (step === 'lastDelta' && finding.endsWith('.source'))
+    return [t('migration.copiedOnce'), command('retry', forTable), command('abort', '--reason TEXT')];
+  if (!blocker.waivable) return [command('retry', forTable)];
+  const accept = command('accept-risk', `--finding ${finding}`, forTable);
+  // Rows that would be left behind should be reviewed before the risk is accepted.
+  return finding.startsWith('L0.back.') ? [command('later-writes', forTable), accept] : [accept];
+};
+
+export const blockersSheet = ({ no, blockers }: Migration): string =>
+  lines(
+    blockers.length > 0 && heading('blockers'),
+    ...blockers.flatMap((one) => [
+      `! ${blockerText(one)}`,
+      ...remediesOf(no, one).map((remedy) => `    ${remedy}`),
+    ]),
+    blockers.some(hasQuarantinedRows) && retryHint(no),
+  );

@@ -1,0 +1,126 @@
+/** `migrate init`: a worker describes both databases or drafts the target, and the plan is drafted here. */
+import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { nearest } from '@perennial/domain/input/nearest';
+import { draftPlan } from '@perennial/domain/migration/draft/draft';
+import { selectTables } from '@perennial/domain/migration/draft/select';
+import type { ConnectionName, Encoding } from '@perennial/domain/migration/plan/rules';
+import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { selectionOf } from '@perennial/domain/migration/target/selection';
+import type { Cli } from '../../cli.ts';
+import { type CliFailure, usage } from '../../failure.ts';
+import { writeOut } from '../../files/write.ts';
+import { t } from '../../language.ts';
+
+type Options = Record<Side, string> &
+  Partial<Record<'sourceSchema' | 'targetSchema' | 'timeZone' | 'site' | 'name' | 'out', string>> &
+  Partial<Record<'pair' | 'include' | 'exclude', string[]>> &
+  Partial<Record<'createTarget' | 'loadOnly' | 'replace', true>> & {
+    kind: 'postgres' | 'mysql' | 'files';
+    encoding?: Encoding;
+  };
+type Side = 'source' | 'target';
+
+/** Commander's own error would repeat the value, which may be a credential. */
+const connectionOf = (text: string, side: Side): ConnectionName => {
+  const [, kind, name] = /^(secret|env):([A-Za-z0-9_][A-Za-z0-9._-]{0,62})$/.exec(text) ?? [];
+  if (name === undefined) throw usage(t('migration.connectionFormat', { side }));
+  return kind === 'env' ? `env:${name}` : `secret:${name}`;
+};
+
+const unknownTable = (message: string, name: string, { tables }: SchemaInfo): CliFailure => {
+  const names = tables.map((table) => table.name);
+  const suggestion = nearest(name, names);
+  if (suggestion !== undefined) return usage(message, t('usage.suggestion', { suggestion }));
+  return names.length > 12
+    ? usage(message)
+    : usage(message, t('option.choices', { choices: names.join(', ') }));
+};
+
+/** Maps target tables to source tables, from pairs such as `cust=customer`. */
+const pairsOf = (pairs: string[], from: SchemaInfo, to: SchemaInfo): Map<string, string> => {
+  const existing = (side: Side, schema: SchemaInfo, name: string): string => {
+    if (schema.tables.some((table) => table.name === name)) return name;
+    throw unknownTable(t('migration.pairUnknown', { side, name }), name, schema);
+  };
+  return new Map(
+    pairs.map((pair) => {
+      const [source, target, ...rest] = pair.split('=');
+      if (!source || !target || rest.length > 0) throw usage(t('migration.pairFormat', { pair }));
+      return [existing('target', to, target), existing('source', from, source)];
+    }),
+  );
+};
+
+/** The usual cause of an empty side is that its tables are in another schema. */
+const requireTables = (
+  side: Side,
+  schema: string | undefined,
+  { tables, engine, elsewhere = [] }: SchemaInfo,
+): void => {
+  if (tables.length > 0) return;
+  if (engine === 'files') throw usage(t('migration.noFiles'));
+  const [first] = elsewhere;
+  throw usage(
+    schema === undefined ? t('migration.noTables', { side }) : t('migration.noTablesIn', { side, schema }),
+    first === undefined
+      ? t('migration.createTables', { side })
+      : t('migration.otherSchemas', { side, first, schemas: elsewhere.join(', ') }),
+  );
+};
+
+export const draft = async (cli: Cli, options: Options): Promise<void> => {
+  const { kind, encoding, timeZone, sourceSchema, targetSchema, site, name, out, createTarget } = options;
+  const { pair = [], include = [], exclude = [], loadOnly = false } = options;
+  if (out !== undefined && !options.replace && existsSync(resolve(cli.cwd, out)))
+    throw usage(t('migration.fileExists', { out }));
+  const source = {
+    connection: connectionOf(options.source, 'source'),
+    ...(encoding && { encoding }),
+    ...(sourceSchema !== undefined && kind !== 'files' && { schema: sourceSchema }),
+  };
+  const target = {
+    connection: connectionOf(options.target, 'target'),
+    ...(targetSchema !== undefined && { schema: targetSchema }),
+  };
+  if (createTarget && pair.length > 0)
+    throw usage(t('usage.conflict', { name: '--pair', other: '--create-target' }));
+  const ends = { source: { kind, ...source }, target: { kind: 'postgres' as const, ...target } };
+
+  // Each request needs its own idempotency key, even if the user gave one.
+  const introspect = async (body: Partial<typeof ends>): Promise<SchemaInfo> => {
+    const reply = await cli.intake.post('/v1/migrations/introspect', { body, idempotencyKey: randomUUID() });
+    const { views = [], ...schema } = reply.body;
+    return { ...schema, tables: [...schema.tables, ...views] };
+  };
+
+  const from = await introspect({ source: ends.source });
+  requireTables('source', sourceSchema, from);
+  const selected = selectTables(from, { source: ends.source }, { include, exclude });
+  const [pattern] = selected.unmatched;
+  if (pattern !== undefined) throw unknownTable(t('migration.patternUnmatched', { pattern }), pattern, from);
+  if (selected.source.tables.length === 0) throw usage(t('migration.nothingSelected'));
+
+  const body = { ...ends, ...selectionOf(selected.source) };
+  const created =
+    createTarget &&
+    (await cli.intake.post('/v1/migrations/draft-target', { body, idempotencyKey: randomUUID() })).body;
+  const to = created?.target ?? (await introspect({ target: ends.target }));
+  requireTables('target', targetSchema, to);
+
+  const pairs = pairsOf(pair, selected.source, to);
+  const { plan, text } = draftPlan(selected.source, to, {
+    created,
+    exclude: selected.exclude,
+    loadOnly,
+    source,
+    target,
+    timeZone,
+    site,
+    name,
+    pairs,
+  });
+  if (out === undefined) cli.printResult(plan, () => text);
+  else await writeOut(cli, out, text);
+};

@@ -1,0 +1,64 @@
+/** Commands that start, stop and check Perennial. Each loads its implementation only when it runs. */
+
+import { Argument, type Command, Option } from '@commander-js/extra-typings';
+import type { AddCommands } from '../../cli.ts';
+import { CliFailure, exitCode, failure } from '../../failure.ts';
+import { t } from '../../language.ts';
+import { joined } from '../../output/format.ts';
+
+const processes = ['intake', 'notification', 'reporting', 'console', 'worker', 'copy-worker', 'all'] as const;
+
+/** `--data` is a global option; commands declare it again only to show it in their help. */
+export const dataCommand = (program: Command, name: string) => program.command(name).option('--data <dir>');
+
+export const addStack: AddCommands = (program, cli) => {
+  const { cwd, flags } = cli;
+  const log = (line: string): void => cli.err(`${line}\n`);
+  // `npm start` and `npm stop` call it `--dir`.
+  const dirAlias = () => new Option('--dir <dir>').hideHelp();
+
+  dataCommand(program, 'up')
+    .addOption(dirAlias())
+    .option('--port-base <n>')
+    .option('--demo')
+    .option('--no-demo')
+    .option('--no-stories')
+    .option('--fresh')
+    .option('--detach')
+    .action(async (options) => {
+      const { upCommand } = await import('@perennial/operator/run/up');
+      // An interrupted start may leave connections open.
+      process.exit(await upCommand({ ...options, data: flags.data ?? options.dir }, cwd, log));
+    });
+
+  dataCommand(program, 'down')
+    .addOption(dirAlias())
+    .action(async ({ dir }) => {
+      const { downCommand } = await import('@perennial/operator/run/down');
+      cli.out(`${await downCommand(flags.data ?? dir ?? cli.settings.data, cwd)}\n`);
+    });
+
+  program
+    .command('serve')
+    .addArgument(new Argument('<process>').choices(processes))
+    .action(async (name) => {
+      const { serve } = await import('@perennial/operator/run/serve');
+      process.exit(await serve(name, log));
+    });
+
+  program.command('setup').action(async () => {
+    const { setupCommand } = await import('@perennial/operator/run/setup');
+    await setupCommand({ data: flags.data, cwd }, (line) => cli.out(`${line}\n`));
+  });
+
+  program.command('doctor').action(async () => {
+    const { diagnose, reportText } = await import('@perennial/operator/doctor/doctor');
+    const report = await diagnose({ data: flags.data, cwd });
+    cli.printResult(report, reportText);
+    const checks = (status: string): string =>
+      joined(', ', ...report.checks.map((one) => one.status === status && one.name));
+    if (checks('failed')) throw failure(t('operate.failed', { checks: checks('failed') }));
+    if (!report.ok)
+      throw new CliFailure(exitCode.unavailable, [t('operate.notChecked', { checks: checks('unknown') })]);
+  });
+};

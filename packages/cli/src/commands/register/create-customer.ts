@@ -1,0 +1,49 @@
+import { localDate } from '@perennial/domain/contract/local-date';
+import { standardContract } from '@perennial/domain/contract/standard';
+import { newCustomer } from '@perennial/domain/register/new-customer';
+import type { Cli } from '../../cli.ts';
+import { CliFailure, exitCode, unlessNotFound } from '../../failure.ts';
+import { request } from '../../http/api.ts';
+import { t } from '../../language.ts';
+import { checkOptions } from '../../options/check.ts';
+import { registerOf } from './rows.ts';
+
+const conflict = (message: string): CliFailure =>
+  new CliFailure(exitCode.conflict, [message, t('register.nothingChanged')]);
+
+/** Creates whichever of customer, site and contract is missing, so an interrupted run can be repeated. Overwrites nothing. */
+export const createCustomer = async (cli: Cli, options: Record<string, unknown>) => {
+  const {
+    id,
+    name,
+    site: siteId,
+    siteName = name,
+    timeZone,
+    locale,
+    reason,
+  } = checkOptions(newCustomer, options);
+  const [customers, sites] = [registerOf(cli, 'customers'), registerOf(cli, 'sites')];
+  const today = localDate(timeZone, cli.now());
+  const standard = standardContract({ customer: id, customerName: name, from: today, timeZone });
+  const customer = (await customers.get(id).catch(unlessNotFound))?.body;
+  const site = (await sites.get(siteId).catch(unlessNotFound))?.body;
+  const contracts = (await cli.intake.get('/v1/contracts')).body.items;
+  const current = contracts.find((one) => one.customer === id && one.to >= today);
+
+  if (customer && customer.name !== name)
+    throw conflict(t('register.customerTaken', { id, name: customer.name }));
+  if (site && site.customer !== id)
+    throw conflict(t('register.siteTaken', { site: siteId, customer: site.customer }));
+  if (!current && contracts.some((one) => one.id === standard.id))
+    throw conflict(t('register.contractTaken', { id: standard.id }));
+
+  if (!customer) await customers.put({ id, name, locale }, reason);
+  if (!site) await sites.put({ id: siteId, name: siteName, customer: id, timeZone }, reason);
+  if (!current) await request(cli, 'intake', 'POST', '/v1/contracts', { body: standard, reason });
+  const contract = current ?? standard;
+  return {
+    customer: { id, created: !customer },
+    site: { id: siteId, created: !site },
+    contract: { id: contract.id, from: contract.from, to: contract.to, created: !current },
+  };
+};

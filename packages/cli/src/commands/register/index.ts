@@ -1,0 +1,75 @@
+import type { RegisterImport } from '@perennial/client/client';
+import type { AddCommands } from '../../cli.ts';
+import { documentTypes, importCommand, readUpload, tableTypes } from '../../files/read.ts';
+import { faultLine } from '../../http/problem.ts';
+import { inLanguage, t } from '../../language.ts';
+import { pagedCommand } from '../../options/common.ts';
+import { withReason } from '../../options/reason.ts';
+import { formatValue, labelled, lines, section } from '../../output/format.ts';
+import { grid } from '../../output/table.ts';
+import { addRegisterExample } from './example.ts';
+import { registerArgument } from './names.ts';
+import { registerOf } from './rows.ts';
+
+/** One column for each field with plain values. Nested fields appear only with `--json`. */
+const rowsTable = (rows: object[]): string => {
+  const fields = rows.map((row) => new Map<string, unknown>(Object.entries(row)));
+  const columns = [
+    ...new Set(
+      fields.flatMap((row) => [...row].flatMap(([name, value]) => (typeof value === 'object' ? [] : name))),
+    ),
+  ];
+  return grid(
+    columns,
+    fields.map((row) => columns.map((column) => formatValue(row.get(column)))),
+  );
+};
+
+const importSheet = (register: string, file: string, result: RegisterImport): string => {
+  const { created, updated, unchanged, changes, ignored, warnings, older, dryRun } = result;
+  const value = (one: unknown): string =>
+    one === null || one === undefined ? t('register.empty') : JSON.stringify(one);
+  return lines(
+    t('register.imported', { register, created, updated, unchanged }),
+    section(
+      t('register.changes'),
+      changes?.map((one) => labelled(`${one.id} ${one.field}`, `${value(one.old)} -> ${value(one.new)}`)),
+    ),
+    section(
+      t('register.ignored'),
+      ignored?.map(({ message, zh }) => inLanguage(message, zh)),
+    ),
+    section(
+      t('register.warnings'),
+      warnings?.map((one) => faultLine(file, one)),
+    ),
+    section(t('register.older'), older),
+    dryRun && t('output.dryRun'),
+  );
+};
+
+export const addRegisters: AddCommands = (program, cli) => {
+  const parent = program.command('register');
+
+  importCommand(parent, 'import')
+    .addArgument(registerArgument())
+    .argument('<file>')
+    .option('--dry-run')
+    .option('--replace')
+    .option('--sheet <name>')
+    .option('--allow-unknown')
+    .option('--reason <text>')
+    .action(async (register, name, { reason: given, ...query }) => {
+      const file = await readUpload(cli, name, { ...tableTypes, ...documentTypes });
+      const reply = withReason(cli, given, (reason) =>
+        cli.intake.post('/v1/registers/{name}/import', { name: register, file, query, reason }),
+      );
+      await cli.print(reply, (result) => importSheet(register, name, result));
+    });
+
+  pagedCommand(parent, 'list')
+    .addArgument(registerArgument())
+    .action((register, query) => cli.printPage(registerOf(cli, register).list(query), rowsTable));
+
+  addRegisterExample(parent, cli);
+};

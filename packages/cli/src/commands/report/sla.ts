@@ -1,0 +1,89 @@
+import { cuts } from '@perennial/domain/attainment/rules';
+import type { AddCommands } from '../../cli.ts';
+import { reportSaved } from '../../files/write.ts';
+import { download, type Queried, query } from '../../http/reporting.ts';
+import { named, t } from '../../language.ts';
+import { choice, periodCommand } from '../../options/common.ts';
+import { formatDuration, formatMoney, formatTime, joined, paragraphs } from '../../output/format.ts';
+import { heading, type Row, wideTable } from '../../output/table.ts';
+import { entitlementsTable } from '../entitlement/index.ts';
+
+const attainmentOf = (pct: number | null): string => (pct === null ? '-' : `${pct}%`);
+
+const noTargets = (): string => t('report.noTargets');
+
+/** Times are in the contract's time zone. */
+const reportSheet = (report: Queried<'sla.report'>): string => {
+  const { id, timeZone } = report.contract;
+  const clockOf = ({ level, kind, clock }: { level: string; kind: string; clock: string }): Row => ({
+    level,
+    kind: named('clockKind', kind),
+    clock: named('clock', clock),
+  });
+  return paragraphs(
+    joined(
+      ' · ',
+      id,
+      report.period.name,
+      t('report.tickets', { count: report.tickets }),
+      t('output.asOf', { time: `${formatTime(report.asOf, timeZone)} ${timeZone}` }),
+    ),
+    wideTable(
+      report.rows.map((row) => {
+        const { due, met, breached, running, pct } = row;
+        return { ...clockOf(row), targetsDue: due, met, breached, running, attainment: attainmentOf(pct) };
+      }),
+    ) || noTargets(),
+    wideTable(
+      report.breaches.map((breach) => ({
+        ticket: breach.ticket,
+        ...clockOf(breach),
+        due: formatTime(breach.dueAt, timeZone),
+        completed: formatTime(breach.stoppedAt, timeZone),
+        overrun: formatDuration(breach.overrunMs),
+        title: breach.title,
+      })),
+    ) || t('report.noBreaches'),
+    wideTable(
+      report.credits.map(({ id, state, amount, uncapped, currency }) => ({
+        credit: id,
+        state: named('creditState', state),
+        amount: formatMoney(amount, currency),
+        beforeCaps: formatMoney(uncapped, currency),
+      })),
+    ),
+    entitlementsTable(report.entitlements),
+  );
+};
+
+export const addSla: AddCommands = (program, cli) => {
+  const sla = program.command('sla');
+
+  periodCommand(sla, 'report')
+    .option('--xlsx <file>')
+    .action(async ({ xlsx, ...input }) => {
+      const report = await query(cli, 'sla.report', input);
+      if (xlsx !== undefined) {
+        await download(cli, 'sla.xlsx', input, xlsx);
+        cli.err(`${reportSaved({ file: xlsx })}\n`);
+      }
+      cli.printResult(report, reportSheet);
+    });
+
+  sla
+    .command('attainment')
+    .requiredOption('--period <period>')
+    .addOption(choice('--by <what>', cuts).default('customer' as const))
+    .action(async ({ period, by }) =>
+      cli.printResult(await query(cli, 'sla.kept', { period, by }), ({ rows, total }) => {
+        const rowOf = (name: string, { due, met, pct }: NonNullable<typeof total>): Row => ({
+          [by]: name,
+          targetsDue: due,
+          met,
+          attainment: attainmentOf(pct),
+        });
+        const groups = rows.map((row) => rowOf(row.key || t('report.noGroup'), row));
+        return total ? wideTable([...groups, rowOf(heading('total'), total)]) : noTargets();
+      }),
+    );
+};

@@ -1,0 +1,89 @@
+import { clockStates } from '@perennial/domain/sla/rules';
+import {
+  impacts,
+  levels,
+  requestKinds,
+  ticketChannels,
+  ticketStates,
+  ticketTypes,
+  urgencies,
+} from '@perennial/domain/ticket/rules';
+import type { AddCommands } from '../../cli.ts';
+import type { BodyOf } from '../../http/api.ts';
+import { t } from '../../language.ts';
+import { type BodyOptions, bodyOptions, required } from '../../options/body.ts';
+import { choice, pagedCommand, time } from '../../options/common.ts';
+import { wholeNumber } from '../../options/parse.ts';
+import { explanationSheet } from './explain.ts';
+import { clocksTable, ticketSheet, ticketsTable, timelineTable } from './render.ts';
+import { addTicketSteps } from './steps.ts';
+
+const openOptions: BodyOptions<BodyOf<'/v1/tickets'>> = {
+  'title': required('--title <text>'),
+  'description': required('--description <text>'),
+  'module': required('--module <id>'),
+  'site': required('--site <id>'),
+  'impact': required('--impact <impact>', { choices: impacts }),
+  'urgency': required('--urgency <urgency>', { choices: urgencies }),
+  'requester.name': required('--requester <name>'),
+  'requester.email': '--email <address>',
+  'requester.phone': '--phone <number>',
+  'type': { flags: '--type <type>', choices: ticketTypes },
+  'level': { flags: '--level <level>', choices: levels },
+  'levelReason': '--level-reason <text>',
+  'channel': { flags: '--channel <channel>', choices: ticketChannels },
+  'dataScope': '--data-scope <text>',
+  'requestKind': { flags: '--request-kind <kind>', choices: requestKinds },
+  'estimate.hours': { flags: '--hours <n>', parse: wholeNumber },
+  'estimate.note': '--estimate-note <text>',
+  'attachments': { flags: '--attach <sha256>', repeat: true },
+};
+
+export const addTickets: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const ticket = program.command('ticket');
+
+  const open = ticket.command('open');
+  const body = bodyOptions(open, cli, openOptions);
+  open.action(async () => {
+    const reply = await intake.post('/v1/tickets', { body: body() });
+    await cli.print(reply, ticketSheet);
+    if (reply.status === 202) cli.err(`${t('ticket.deferred')}\n`);
+  });
+
+  pagedCommand(ticket, 'list')
+    .addOption(choice('--state <state>', ticketStates))
+    .addOption(choice('--level <level>', levels))
+    .option('--customer <id>')
+    .option('--module <id>')
+    .option('--assignee <person>')
+    .addOption(choice('--sla <state>', clockStates))
+    .action((query) => cli.printPage(intake.get('/v1/tickets', { query }), ticketsTable));
+
+  ticket
+    .command('show')
+    .argument('<no>')
+    .action((no) => cli.print(intake.get('/v1/tickets/{no}', { no }), ticketSheet));
+
+  pagedCommand(ticket, 'timeline')
+    .argument('<no>')
+    .action((no, query) =>
+      cli.printPage(intake.get('/v1/tickets/{no}/timeline', { no, query }), timelineTable),
+    );
+
+  ticket
+    .command('clocks')
+    .argument('<no>')
+    .action((no) => cli.printPage(intake.get('/v1/tickets/{no}/clocks', { no }), clocksTable));
+
+  ticket
+    .command('explain')
+    .argument('<no>')
+    .option('--clock <name>')
+    .addOption(time('--as-of <instant>', cli))
+    .action((no, query) =>
+      cli.print(intake.get('/v1/tickets/{no}/explain', { no, query }), explanationSheet),
+    );
+
+  addTicketSteps(ticket, cli);
+};

@@ -1,0 +1,94 @@
+import type { Clock, Ticket, TimelineEvent } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
+import { named, t } from '../../language.ts';
+import {
+  formatDuration,
+  formatTime,
+  formatValue,
+  joined,
+  labelled,
+  paragraphs,
+} from '../../output/format.ts';
+import { facts, wideTable } from '../../output/table.ts';
+
+/** Negative once the clock is breached. */
+const timeLeft = ({ overrunMs, remainingMs }: Clock): string =>
+  formatDuration(overrunMs === undefined ? remainingMs : -overrunMs);
+
+export const dueTime = ({ dueAt, provisional }: Clock): string =>
+  provisional ? t('ticket.provisionalDue', { time: formatTime(dueAt) }) : formatTime(dueAt);
+
+export const clocksTable = (clocks: Clock[]): string =>
+  wideTable(
+    clocks.map((clock) => ({
+      clock: named('clock', clock.name),
+      kind: named('clockKind', clock.kind),
+      state: named('clockState', clock.state),
+      started: formatTime(clock.startedAt),
+      due: dueTime(clock),
+      target: formatDuration(clock.targetMs),
+      elapsed: formatDuration(clock.elapsedMs),
+      remaining: timeLeft(clock),
+      revision: clock.revision,
+    })),
+  );
+
+/** A breached clock, else the active one with the least time left. */
+const mostUrgent = (clocks: Clock[]): Clock | undefined =>
+  clocks.find(({ state }) => state === 'breached') ??
+  clocks
+    .filter(({ state }) => state === 'running' || state === 'paused')
+    .sort((a, b) => a.remainingMs - b.remainingMs)[0];
+
+export const ticketsTable = (tickets: Ticket[]): string =>
+  wideTable(
+    tickets.map(({ no, level, state, clocks, site, module, assignee, group, title }) => {
+      const clock = mostUrgent(clocks);
+      return {
+        no,
+        level,
+        state: named('ticketState', state),
+        sla: clock && `${named('clock', clock.name)} ${named('clockState', clock.state)}`,
+        remaining: clock && timeLeft(clock),
+        site,
+        module,
+        assignee: assignee ?? group,
+        title,
+      };
+    }),
+  );
+
+export const ticketSheet = (ticket: Ticket): string =>
+  paragraphs(
+    joined('  ', ticket.no, ticket.level, named('ticketState', ticket.state), oneLine(ticket.title)),
+    facts({
+      customer: ticket.customer,
+      site: ticket.site,
+      module: ticket.module,
+      assignee: ticket.assignee,
+      group: ticket.group,
+      opened: formatTime(ticket.openedAt),
+      description: ticket.description,
+      preliminaryPlan: ticket.plan?.plan,
+      onHold: ticket.hold && labelled(named('holdTarget', ticket.hold.on), ticket.hold.reason),
+      unreadMessage: formatTime(ticket.unreadSince),
+      accepted: formatTime(ticket.milestones.acceptedAt),
+      nextSteps: ticket.next.join(' '),
+      workflow: ticket.links.temporal,
+    }),
+    clocksTable(ticket.clocks),
+  );
+
+export const timelineTable = (events: TimelineEvent[]): string =>
+  wideTable(
+    events.map(({ at, kind, actor, reason, data }) => ({
+      time: formatTime(at),
+      event: named('ticketEvent', kind),
+      actor: actor.name ?? actor.id,
+      details: (
+        reason ||
+        formatValue(data.text) ||
+        (Object.keys(data).length > 0 ? formatValue(data) : '')
+      ).slice(0, 200),
+    })),
+  );

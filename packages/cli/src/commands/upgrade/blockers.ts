@@ -1,0 +1,96 @@
+/** What blocks an upgrade or one of its sites, with the commands that resolve it. */
+import type { SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
+import { labelOrId } from '@perennial/messages/labels';
+import { locale, named, t } from '../../language.ts';
+import { formatTime, joined, labelled, lines } from '../../output/format.ts';
+import { awaitingApproval } from '../../output/live.ts';
+
+export const blockerLine = ({ step, reason }: SiteBlocker): string => {
+  const wave = /^wave (\d+)$/.exec(step)?.[1];
+  const name = wave ? t('upgrade.wave', { wave }) : labelOrId(locale(), 'upgradeStep', step);
+  return labelled(name === step ? named('siteStage', step) : name, reason);
+};
+
+const remedy = (args: string, effect?: string): string =>
+  `    perennial upgrade ${args}${effect ? `   # ${effect}` : ''}`;
+
+const problem = (text: string): string => `! ${oneLine(text)}`;
+
+const retry = (target: string): string => remedy(`retry ${target}`, t('upgrade.remedy.retry'));
+
+const accept = (target: string, { waivable, finding }: SiteBlocker): string | false =>
+  waivable && remedy(`accept ${target} --finding '${finding}'`, t('upgrade.remedy.accept'));
+
+type Site = SiteUpgrade | SiteProgress;
+
+/** The progress gives only the rollback's reason; the site's record also says whether it has ended. */
+const isRollingBack = ({ rollback }: Site): boolean =>
+  rollback !== undefined && (typeof rollback === 'string' || rollback.endedAt === undefined);
+
+/** A site's name with what matters for a decision: whether it is rolling back, and since when it is down. */
+export const blockedSiteText = (site: Site): string => {
+  const status = joined(
+    '; ',
+    isRollingBack(site) && t('upgrade.rollingBack'),
+    site.downSince && t('upgrade.downSince', { time: formatTime(site.downSince) }),
+  );
+  return joined(' ', site.site, status && `(${status})`);
+};
+
+export const siteBlockersText = (no: string, site: Site): string => {
+  if (site.blockers.length === 0) return '';
+  const target = `${no} --site ${site.site}`;
+  const isUnchanged = site.stage === 'pre-flight' || site.stage === 'backup';
+  return lines(
+    ...site.blockers.map((one) => problem(labelled(blockedSiteText(site), blockerLine(one)))),
+    retry(target),
+    ...site.blockers.map((one) => accept(target, one)),
+    isUnchanged && remedy(`skip ${target}`, t('upgrade.remedy.skip')),
+    // During a rollback, `retry` is what restores the old version.
+    !isUnchanged && !isRollingBack(site) && remedy(`rollback ${target}`, t('upgrade.remedy.rollback')),
+  );
+};
+
+export const upgradeBlockersText = ({ no, state, approvals, blockers }: Upgrade): string =>
+  lines(
+    state === 'ready' && lines(problem(t('upgrade.notStarted')), remedy(`start ${no}`)),
+    state === 'paused' && lines(problem(t('upgrade.paused')), remedy(`resume ${no}`)),
+    ...approvals.map(
+      (one) => one.state === 'pending' && lines(awaitingApproval([one.no]), remedy(`approve ${no}`)),
+    ),
+    ...blockers.flatMap((one) => [
+      problem(blockerLine(one)),
+      ...(one.step.startsWith('wave ')
+        ? [
+            remedy(`show ${no} --sites`),
+            remedy(`retry ${no} --site SITE`, t('upgrade.remedy.retrySite')),
+            remedy(`retry ${no}`, t('upgrade.remedy.continue')),
+          ]
+        : [retry(no), accept(no, one)]),
+    ]),
+  );
+
+/** Why a step is being retried. Empty if the site is making progress. */
+export const stallText = ({ heldUp }: Site): string =>
+  heldUp ? t(`upgrade.stalled.${heldUp.by}`, { what: heldUp.what }) : '';
+
+export const stallLines = (sites: readonly Site[]): string[] =>
+  sites.flatMap((site) => (site.heldUp ? oneLine(`… ${labelled(site.site, stallText(site))}`) : []));
+
+/** When the window opens that a site is waiting for. */
+export const awaitedWindow = ({ state, window }: Site): string | undefined =>
+  state === 'waiting' || state === 'parked' ? window?.from : undefined;
+
+export const windowText = (from: string): string => t('upgrade.windowOpens', { time: formatTime(from) });
+
+/** One line for each future window, with the sites that wait for it. */
+export const windowsText = (sites: readonly Site[], now: number): string =>
+  lines(
+    ...[...Map.groupBy(sites, awaitedWindow)].map(
+      ([from, group]) =>
+        from &&
+        Date.parse(from) > now &&
+        oneLine(`… ${labelled(group.map(({ site }) => site).join(', '), windowText(from))}`),
+    ),
+  );

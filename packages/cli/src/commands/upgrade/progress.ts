@@ -1,0 +1,84 @@
+/** An upgrade's progress: waves and active sites for a terminal, one line for a log. */
+
+import type { SiteCounts, SiteProgress, UpgradeProgress, WaveProgress } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
+import { named } from '../../language.ts';
+import { widthOf } from '../../output/fit.ts';
+import { formatTime, joined, labelled, lines } from '../../output/format.ts';
+import {
+  awaitingApproval,
+  bar,
+  barLine,
+  dueText,
+  fitToScreen,
+  hiddenRows,
+  type LiveView,
+  percent,
+  runHeader,
+} from '../../output/live.ts';
+import { heading } from '../../output/table.ts';
+import { blockedSiteText, blockerLine, stallLines } from './blockers.ts';
+import { doneText } from './render.ts';
+
+const countsOf = (sites: SiteCounts): string =>
+  joined(' ↩ ', doneText(sites), sites['rolled-back'] > 0 && String(sites['rolled-back']));
+
+const notesOf = (run: UpgradeProgress): string[] => {
+  const blocked = (...parts: string[]): string => `! ${labelled(heading('blocked'), ...parts)}`;
+  return [
+    ...stallLines(run.atWork),
+    ...run.blockers.map((one) => blocked(blockerLine(one))),
+    ...run.atWork.flatMap((site) =>
+      site.blockers.map(({ reason }) => blocked(blockedSiteText(site), reason)),
+    ),
+    awaitingApproval(run.waitingFor),
+    run.phase === 'notice' && run.noticeUntil && `${heading('noticeEnds')} ${formatTime(run.noticeUntil)}`,
+  ].flatMap((line) => (line ? oneLine(line) : []));
+};
+
+const waveLine = ({ number, name, state, sites, dueAt }: WaveProgress): string =>
+  oneLine(
+    joined(
+      ' · ',
+      labelled(`${number} ${name}`, `${named('waveState', state)}, ${countsOf(sites)}`),
+      dueText(dueAt),
+    ),
+  );
+
+export const renderUpgrade = (run: UpgradeProgress, view: LiveView): string => {
+  const { atWork: sites, waves } = run;
+  const width = Math.min(32, Math.max(0, ...sites.map(({ site }) => widthOf(site))));
+  const notes = notesOf(run);
+  const room = view.screen ? Math.max(0, view.screen.rows - 4 - notes.length - waves.length) : sites.length;
+  const siteLine = ({ site, done, state, stage, rollback }: SiteProgress): string =>
+    `  ${barLine(site, width, done, joined(' · ', named('siteState', state), named('siteStage', stage), rollback && `↩ ${rollback}`))}`;
+  return fitToScreen(
+    lines(
+      runHeader(run, named('upgradePhase', run.phase), view),
+      `${heading('sites')} ${bar(run.done)} ${percent(run.done)}  ${countsOf(run.sites)}`,
+      ...waves.map(waveLine),
+      ...sites.slice(0, room).map(siteLine),
+      hiddenRows(sites.length - room),
+      ...notes,
+    ),
+    view,
+  );
+};
+
+/** Sites in other states appear only in the counts. */
+const listedStates = ['running', 'rolling-back', 'blocked'];
+
+export const renderUpgradeLine = (run: UpgradeProgress): string =>
+  joined(
+    '  ',
+    run.no,
+    named('upgradePhase', run.phase),
+    named('runState', run.state),
+    countsOf(run.sites),
+    ...run.atWork.map(
+      ({ site, state, stage }) =>
+        listedStates.includes(state) &&
+        oneLine(`${site} ${named('siteStage', state === 'rolling-back' ? 'rollback' : stage)}`),
+    ),
+    ...notesOf(run),
+  );

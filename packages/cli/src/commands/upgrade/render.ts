@@ -1,0 +1,205 @@
+import type {
+  SiteCounts,
+  SiteOutcome,
+  SiteProgress,
+  SiteUpgrade,
+  Upgrade,
+  UpgradeCheck,
+  UpgradeDetail,
+  UpgradeReport,
+  UpgradeWarnings,
+} from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
+import { adviceOf } from '../../files/plan.ts';
+import { named, t } from '../../language.ts';
+import {
+  formatDuration,
+  formatTime,
+  joined,
+  labelled,
+  lines,
+  paragraphs,
+  shortHash,
+} from '../../output/format.ts';
+import { hiddenRows } from '../../output/live.ts';
+import { facts, heading, type Row, table } from '../../output/table.ts';
+import { componentsText } from '../release/render.ts';
+import {
+  awaitedWindow,
+  blockerLine,
+  siteBlockersText,
+  stallLines,
+  stallText,
+  upgradeBlockersText,
+  windowText,
+} from './blockers.ts';
+
+const releaseText = ({ release }: Upgrade): string => `${release.product} ${release.version}`;
+
+export const doneText = ({ done, total }: SiteCounts): string => `${done}/${total}`;
+
+export const upgradesTable = (runs: Upgrade[]): string =>
+  table(
+    runs.map((run) => ({
+      no: run.no,
+      state: named('runState', run.state),
+      phase: named('upgradePhase', run.phase),
+      release: releaseText(run),
+      sites: doneText(run.sites),
+      title: run.title,
+      blockers: run.blockers.map(blockerLine).join('; '),
+    })),
+  );
+
+/** The warnings of a plan's validation, which the signers must weigh. */
+export const warningsSheet = (warnings: UpgradeWarnings | undefined): string =>
+  warnings?.items.length
+    ? lines(
+        t('upgrade.warnings', { hash: shortHash(warnings.planHash) }),
+        ...warnings.items.map((one) => oneLine(`- ${adviceOf(one)}`)),
+        hiddenRows(warnings.total - warnings.items.length),
+      )
+    : '';
+
+/** `active`: the sites in progress, which may have blockers of their own. */
+export const upgradeSheet = (run: UpgradeDetail, active: readonly SiteProgress[] = []): string => {
+  const stalls = lines(...stallLines(active));
+  const blockers = lines(upgradeBlockersText(run), ...active.map((site) => siteBlockersText(run.no, site)));
+  return paragraphs(
+    facts({
+      no: run.no,
+      title: run.title,
+      state: named('runState', run.state),
+      phase: named('upgradePhase', run.phase),
+      release: releaseText(run),
+      risk: named('riskClass', run.risk),
+      author: run.author.name,
+      plan: `${shortHash(run.planHash)} v${run.planVersion}`,
+      created: formatTime(run.openedAt),
+      rehearsalDowntime: formatDuration(run.rehearsedMs),
+      noticeEnds: formatTime(run.noticeUntil),
+      sites: doneText(run.sites),
+    }),
+    table(
+      run.waves.map(({ number, name, state, sites }) => ({
+        wave: number,
+        name,
+        state: named('waveState', state),
+        done: sites.done,
+        pending: sites.open,
+        rolledBack: sites['rolled-back'],
+        skipped: sites.skipped,
+        failed: sites.failed,
+      })),
+    ),
+    warningsSheet(run.warnings),
+    stalls && lines(heading('stalled'), stalls),
+    blockers && lines(heading('actionRequired'), blockers),
+  );
+};
+
+/** The first columns of a site's row. Wave 0 is the rehearsal. */
+const siteRow = ({ wave, site, customer, state }: SiteUpgrade | SiteOutcome): Row => ({
+  wave: wave === 0 ? named('upgradePhase', 'rehearsal') : wave,
+  site,
+  customer,
+  state: named('siteState', state),
+});
+
+const downtimeOf = ({ downSince, downtimeMs }: SiteUpgrade | SiteOutcome): string =>
+  downSince
+    ? t('upgrade.since', { time: formatTime(downSince).slice('2026-01-05 '.length) })
+    : formatDuration(downtimeMs);
+
+/** Why a site is not on the new version. The rollback that ends every rehearsal needs no mention. */
+const reasonOf = (site: SiteUpgrade): string | false | undefined => {
+  const window = awaitedWindow(site);
+  return (
+    site.blockers.map(blockerLine).join('; ') ||
+    stallText(site) ||
+    (window && windowText(window)) ||
+    (site.outcome !== 'done' && site.rollback?.cause !== 'rehearsed' && site.rollback?.reason)
+  );
+};
+
+export const sitesTable = (sites: SiteUpgrade[]): string =>
+  table(
+    sites.map((site) => ({
+      ...siteRow(site),
+      stage: !site.outcome && named('siteStage', site.stage),
+      version: `${site.from} → ${site.to}`,
+      downtime: downtimeOf(site),
+      reason: reasonOf(site),
+    })),
+  );
+
+export const siteSheet = (site: SiteUpgrade): string =>
+  paragraphs(
+    sitesTable([site]),
+    table(
+      site.steps.map(({ stage, id, verdict, evidence }) => ({
+        stage: named('siteStage', stage),
+        check: id,
+        result: named('verdict', verdict),
+        evidence,
+      })),
+    ),
+    siteBlockersText(site.upgrade, site),
+  );
+
+/** What `upgrade plan` prints. */
+export const scheduleSheet = ({ waves, components }: UpgradeCheck): string =>
+  lines(
+    table(
+      waves.map(({ number, name, earliest, sites }) => ({
+        wave: number,
+        name,
+        firstSiteAt: formatTime(earliest?.firstAt),
+        lastSiteAt: formatTime(earliest?.lastAt),
+        sites: sites.join(', '),
+      })),
+    ),
+    t('upgrade.earliest'),
+    componentsText(components),
+  );
+
+export const upgradeReportSheet = (report: UpgradeReport): string => {
+  const { attempted, verified, successPct } = report.rollbacks;
+  return paragraphs(
+    facts({
+      no: report.no,
+      title: report.title,
+      result: named('runState', report.state),
+      plan: `${report.planHash} v${report.planVersion}`,
+      author: report.author.name,
+      created: formatTime(report.openedAt),
+      ended: formatTime(report.endedAt),
+      sites: doneText(report.sites),
+      rollbacks:
+        attempted === 0
+          ? 0
+          : joined(
+              ' ',
+              t('upgrade.rollbacks', { attempted, verified }),
+              successPct !== null && `(${successPct} %)`,
+            ),
+    }),
+    table(
+      report.approvals.map(({ no, state, planHash, signatures }) => ({
+        no,
+        state: named('approvalState', state),
+        plan: shortHash(planHash),
+        signatures: signatures.map(({ by, role }) => `${by.name} (${named('role', role)})`).join(', '),
+      })),
+    ),
+    ...report.warnings.map(warningsSheet),
+    table(
+      [report.rehearsal ?? [], report.reported].flat().map((site) => ({
+        ...siteRow(site),
+        version: site.version ?? t('upgrade.unknownVersion'),
+        downtime: downtimeOf(site),
+        rollback: site.rollback && labelled(named('verdict', site.rollback.verdict), site.rollback.reason),
+      })),
+    ),
+  );
+};

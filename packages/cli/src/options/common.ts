@@ -1,0 +1,29 @@
+/** Options that several commands share. Their descriptions come from the help catalogue. */
+
+import { type Command, Option } from '@commander-js/extra-typings';
+import { rollbackParties } from '@perennial/domain/entitlement/rules';
+import type { Cli } from '../cli.ts';
+import { instant, wholeNumber } from './parse.ts';
+
+export const choice = <Flags extends string, const Choices extends readonly string[]>(
+  flags: Flags,
+  choices: Choices,
+) => new Option(flags).choices(choices);
+
+export const parsed = <Flags extends string, Value>(flags: Flags, parse: (text: string) => Value) =>
+  new Option(flags).argParser(parse);
+
+export const integer = <Flags extends string>(flags: Flags) => parsed(flags, wholeNumber);
+
+export const time = <Flags extends string>(flags: Flags, cli: Cli) =>
+  parsed(flags, (text) => instant(text, cli.now()));
+
+export const causedBy = () => choice('--caused-by <party>', rollbackParties);
+
+/** A subcommand that prints one page of a list. */
+export const pagedCommand = (parent: Command, name: string) =>
+  parent.command(name).addOption(integer('--limit <n>')).option('--cursor <cursor>');
+
+/** A subcommand about one contract in one period. */
+export const periodCommand = (parent: Command, name: string) =>
+  parent.command(name).requiredOption('--contract <id>').requiredOption('--period <period>');

@@ -1,0 +1,33 @@
+import { approval } from './approval.ts';
+import { audit } from './audit.ts';
+import { calendar } from './calendar.ts';
+import { change } from './change.ts';
+import { common } from './common.ts';
+import { contract } from './contract.ts';
+import { credit } from './credit.ts';
+import { heading } from './heading.ts';
+import { identity } from './identity.ts';
+import { migration } from './migration.ts';
+import { operate } from './operate.ts';
+import { register } from './register.ts';
+import { report } from './report.ts';
+import { ticket } from './ticket.ts';
+import { upgrade } from './upgrade.ts';
+
+export const cli = {
+  ...approval,
+  ...audit,
+  ...calendar,
+  ...change,
+  ...common,
+  ...contract,
+  ...credit,
+  ...heading,
+  ...identity,
+  ...migration,
+  ...operate,
+  ...register,
+  ...report,
+  ...ticket,
+  ...upgrade,
+};

@@ -1,0 +1,28 @@
+export const upgrade = {
+  'upgrade.emergencyAllowed': 'allowed if signed',
+  'upgrade.emergencyBlocked': 'not allowed',
+  'upgrade.freezePeriod':
+    'Give the period in one way: --from and --to, --month-end CALENDAR, or --holidays CALENDAR.',
+  'upgrade.componentsSince': 'Component changes since {since}',
+  'upgrade.wave': 'wave {wave}',
+  'upgrade.remedy.retry': 'try again',
+  'upgrade.remedy.accept': 'accept this finding',
+  'upgrade.rollingBack': 'rolling back to the old version',
+  'upgrade.downSince': 'down since {time}',
+  'upgrade.remedy.skip': 'keep the current version',
+  'upgrade.remedy.rollback': 'restore the old version',
+  'upgrade.notStarted': 'The upgrade has not started.',
+  'upgrade.paused': 'The upgrade is paused.',
+  'upgrade.remedy.retrySite': 'upgrade a failed site again',
+  'upgrade.remedy.continue': 'continue with the other sites',
+  'upgrade.windowOpens': 'window opens {time}',
+  'upgrade.stalled.upgrade': 'waiting for {what} to finish at this site',
+  'upgrade.stalled.site': 'the site is not responding; retrying: {what}',
+  'upgrade.stalled.worker': 'the step cannot run yet; retrying: {what}',
+  'upgrade.warnings': 'Warnings of plan {hash}; read them before signing',
+  'upgrade.since': 'since {time}',
+  'upgrade.earliest':
+    'These are the earliest times if the plan is signed now, given notice periods, windows, freezes and soak times.',
+  'upgrade.rollbacks': '{attempted}, {verified} verified',
+  'upgrade.unknownVersion': 'unknown',
+} as const;

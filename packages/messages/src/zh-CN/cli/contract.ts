@@ -1,0 +1,37 @@
+import type { contract as en } from '../../en/cli/contract.ts';
+import type { Translation } from '../../translate.ts';
+
+export const contract = {
+  'contract.runUnfinished':
+    '任务 {id} 尚未完成（{progress}），将在后台继续执行。\n可用 `perennial run show {id}` 查看，或加上 --wait 等待完成。',
+  'contract.runScheduled': '任务将在变更生效时自动开始：{time}',
+  'contract.runFailed': '任务 {id}：{total} 张工单中有 {failed} 张重算失败',
+  'contract.runProgress': '{done} / {total}{failed, plural, =0 {} other {，失败 #}}',
+  'contract.runStarted': '{total}（任务 {id}）',
+  'contract.runNone': '无',
+  'contract.noImpact': '没有截止时间发生变动。',
+  'contract.impactTotals': '工单 {tickets} · 时钟 {clocks} · 推后 {later} · 提前 {earlier}',
+  'contract.impactPreview': '预览：未结工单改用最新版本后的变动',
+  'contract.unchanged': '内容没有变化，未创建新版本。',
+  'contract.unit.count': '次',
+  'contract.unit.days': '天',
+  'contract.unit.hours': '小时',
+  'contract.unit.unlimited': '不限',
+  'contract.per.year': '年',
+  'contract.per.quarter': '季度',
+  'contract.per.month': '月',
+  'contract.noEarlierVersion': '合同 {id} 没有早于版本 {last} 的版本，请用 --from 和 --to 指定两个版本。',
+  'contract.noDifference': '没有差异。',
+  'contract.rangeNeedsId': '{name} 是文件，而 --from 和 --to 只能与合同 ID 一起使用。',
+  'contract.new': '该合同尚不存在，应用后将创建第 1 版。',
+  'contract.endOfWorkingDay': '{workingDays} 个工作日，当日下班前',
+  'contract.workingDays': '{workingDays} 个工作日',
+  'contract.weekdays': '周一至周五',
+  'contract.all': '全部',
+  'contract.notIncluded': '不包含',
+  'contract.exempt': '{limit}，不计：{exempt}',
+  'contract.shareOfFee': '{period, select, month {月} quarter {季度} other {年}}服务费的 {percent} %',
+  'contract.atLeast': '不低于',
+  'contract.atMost': '不高于',
+  'contract.basePhase': '基本',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,23 @@
+import { approval } from './approval.ts';
+import { change } from './change.ts';
+import { common } from './common.ts';
+import { contract } from './contract.ts';
+import { identity } from './identity.ts';
+import { migration } from './migration.ts';
+import { operate } from './operate.ts';
+import { register } from './register.ts';
+import { ticket } from './ticket.ts';
+import { upgrade } from './upgrade.ts';
+
+export const help = {
+  ...approval,
+  ...change,
+  ...common,
+  ...contract,
+  ...identity,
+  ...migration,
+  ...operate,
+  ...register,
+  ...ticket,
+  ...upgrade,
+};

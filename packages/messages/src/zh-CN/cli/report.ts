@@ -1,0 +1,18 @@
+import type { report as en } from '../../en/cli/report.ts';
+import type { Translation } from '../../translate.ts';
+
+export const report = {
+  'report.overdue': '已逾期',
+  'report.feeAgreed': '合同约定',
+  'report.noFormula': '合同未约定年费调整公式。',
+  'report.adjustedFee': '调整后年费',
+  'report.notMeasured': '尚未采集',
+  'report.noData': '无',
+  'report.noTargets': '该期间没有应达的 SLA 指标。',
+  'report.tickets': '{count} 张工单',
+  'report.noBreaches': '没有超时。',
+  'report.noGroup': '未指派',
+  'report.awaitingReview': '待复核',
+  'report.counted': '是',
+  'report.notCounted': '否',
+} satisfies Translation<typeof en>;
