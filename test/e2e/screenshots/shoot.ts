@@ -19,8 +19,9 @@ export const shoot = async (context: BrowserContext, pictures: readonly Picture[
   mkdirSync(images, { recursive: true });
   const page = await context.newPage();
   for (const { name, url, frames = 0, shows } of pictures) {
-    await page.goto(url, { waitUntil: 'networkidle', timeout: 60_000 }).catch((e: unknown) => {
-      // Temporal UI keeps asking, and a live board listens: a page that never falls silent is still worth its picture.
+    await page.goto(url, { timeout: 60_000 });
+    await page.waitForLoadState('networkidle', { timeout: 15_000 }).catch((e: unknown) => {
+      // Temporal UI polls and the live board streams, so their network is never idle.
       if (!(e instanceof Error && e.name === 'TimeoutError')) throw e;
     });
     if (frames > 0)
