@@ -217,22 +217,22 @@ credits:
 feeAdjustment:
   terms:
     - id: promises-kept
-      name: Promises kept
-      nameZh: 时效达成
+      name: SLA attainment
+      nameZh: SLA 达标率
       metric: sla-attainment
       bands: [{ percent: -3 }, { from: 90, percent: -1 }, { from: 95, percent: 0 }, { from: 99, percent: 1 }]
     - id: time-to-solve
-      name: Time to a solution
+      name: Resolution time
       nameZh: 解决速度
       metric: resolution-time
       bands: [{ percent: 0.5 }, { from: 8h, percent: 0 }, { from: 24h, percent: -1 }]
     - id: solutions-that-hold
-      name: Solutions that did not hold
+      name: Reopened tickets
       nameZh: 重新打开
       metric: reopen-rate
       bands: [{ percent: 0 }, { from: 10, percent: -0.5 }, { from: 20, percent: -1.5 }]
     - id: wages
-      name: Increase of wages, agreed for each year
+      name: Agreed annual wage increase
       nameZh: 人工成本上涨（每年约定）
       percent: 2
   # 合计不低于 −5 %，不高于 3 %

@@ -1,5 +1,4 @@
 /** The email about an event of a migration. */
-import { phases } from '@perennial/domain/migration/plan/rules';
 import type {
   MigrationEvent,
   MigrationEventKind,
@@ -10,11 +9,6 @@ import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
 import { lines } from './lines.ts';
 import type { NoticeText } from './notice.ts';
-
-/** For the CLI's output. */
-export const phaseNames = {
-  'zh-CN': Object.fromEntries(phases.map((phase) => [phase, label('zh-CN', 'migrationPhase', phase)])),
-};
 
 const codes = {
   'blocked': 'run.blocked',

@@ -1,8 +1,8 @@
 export const contract = {
   'amount.hours': '{n} h',
   'amount.days': '{n, plural, one {# day} other {# days}}',
-  'amount.count': '{n, plural, one {# time} other {# times}}',
-  'amount.unlimited': '{n, plural, one {# time} other {# times}}',
+  'amount.count': '{n, number}',
+  'amount.unlimited': '{n, number}',
 
   'creditCommand.agree': 'Agree',
   'creditCommand.apply': 'Apply',

@@ -15,7 +15,7 @@ export const contract = {
   'creditCommand.choose': '改选服务升级',
   'creditCommand.reverse': '冲销',
 
-  'contract.unused': '{service}：尚有 {left} 未使用',
+  'contract.unused': '{service}：尚有 {left}未使用',
   'contract.phaseBegins': 'SLA 阶段开始：{name}',
   'contract.ends': '合同到期',
   'contract.entitlements': '服务额度',

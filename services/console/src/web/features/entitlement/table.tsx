@@ -63,7 +63,7 @@ export const EntitlementTable = ({ id }: { id: string }) => {
           {data.items.map((use) => (
             <Table.Tr key={use.service}>
               <Table.Td>{t(`service.${use.service}`)}</Table.Td>
-              <Table.Td>{use.period}</Table.Td>
+              <Table.Td style={{ whiteSpace: 'nowrap' }}>{use.period}</Table.Td>
               <Table.Td>
                 <Bar use={use} name={t(`service.${use.service}`)} />
               </Table.Td>

@@ -28,7 +28,7 @@ const Table = ({ by, kept }: { by: Cut; kept: readonly KeptRow[] }) => {
         key,
         cells: [
           nameIn(key),
-          `${met} / ${due}`,
+          `${met}/${due}`,
           <Progress key="bar" value={pct ?? 0} aria-label={`${nameIn(key)}: ${percent(pct ?? 0)}`} />,
           percent(pct ?? 0),
         ],
@@ -39,7 +39,7 @@ const Table = ({ by, kept }: { by: Cut; kept: readonly KeptRow[] }) => {
 
 export const Kept = ({ report: { kept } }: { report: Quarterly['report'] }) =>
   kept && kept.month.length > 0 ? (
-    <SimpleGrid cols={{ base: 1, md: 3 }} spacing="xl">
+    <SimpleGrid cols={{ base: 1, md: 2, xl: 3 }} spacing="xl">
       {keptBy
         .filter((by) => by !== 'level')
         .map((by) => (

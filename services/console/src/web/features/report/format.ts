@@ -9,7 +9,7 @@ import { useNumber } from '../../parts/number.ts';
 
 export const useReportT = (): ReturnType<typeof quarterlyMessages> => useMessages(quarterlyMessages);
 
-export const percent = (value: number): string => `${value.toFixed(3)} %`;
+export const percent = (value: number): string => `${value.toFixed(3)}\u00a0%`;
 
 export const useFigureText = (): ((unit: MetricUnit, value: number, currency?: string) => string) => {
   const count = useNumber();
