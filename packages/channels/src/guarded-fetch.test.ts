@@ -41,13 +41,13 @@ test('what is allowed by host and port is reached, with method, headers and body
 test('nothing of our own network is: neither without TLS, nor by number, nor by a name', async () => {
   const far = await farSide((_, response) => response.end('ours'));
   const ask = guardedFetch();
-  await expect(ask(`http://${far.host}/`)).rejects.toThrow(/has no TLS/);
-  await expect(ask(`https://${far.host}/`)).rejects.toThrow(/may not be reach/);
+  await expect(ask(`http://${far.host}/`)).rejects.toThrow(/does not use TLS/);
+  await expect(ask(`https://${far.host}/`)).rejects.toThrow(/are not allowed/);
   await expect(ask(`https://localhost:${far.port}/`)).rejects.toMatchObject({
-    cause: expect.objectContaining({ message: expect.stringContaining('may not be reached') }),
+    cause: expect.objectContaining({ message: expect.stringContaining('are not allowed') }),
   });
-  await expect(ask('file:///etc/passwd')).rejects.toThrow(/no scheme we call/);
-  await expect(ask('nowhere')).rejects.toThrow(/not an address/);
+  await expect(ask('file:///etc/passwd')).rejects.toThrow(/is not supported/);
+  await expect(ask('nowhere')).rejects.toThrow(/Use a URL/);
   expect(far.seen).toEqual([]);
 });
 

@@ -50,7 +50,7 @@ export const guardedFetch = ({
   const open = agent(true);
   return async (url, { method = 'GET', headers = {}, body } = {}) => {
     const found = destinationOf(url, allow, 'PERENNIAL_WEBHOOK_ALLOW');
-    if ('fault' in found) throw new Error(`${url}: ${found.fault}`);
+    if ('fault' in found) throw new Error(`${url}: ${found.fault.message}`);
     const answer = await send(url, {
       method,
       headers,

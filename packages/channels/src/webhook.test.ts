@@ -86,7 +86,7 @@ test('a name that leads to our own machine is refused when the connection is mad
     response.end();
   });
   const url = `https://localhost:${host.split(':')[1]}/`;
-  await expect(channelTo(url, []).deliver(message)).rejects.toThrow(/may not be reached/);
+  await expect(channelTo(url, []).deliver(message)).rejects.toThrow(/are not allowed/);
   expect(reached).toBe(false);
 });
 
@@ -96,7 +96,7 @@ test('a host that was named may be private, and still is not the metadata servic
     retryable: false,
   });
   await expect(channelTo('https://169.254.169.254/', named).deliver(message)).rejects.toThrow(
-    /may not be reached/,
+    /are not allowed/,
   );
 });
 

@@ -104,7 +104,7 @@ const signed = (secrets: readonly string[], id: string, at: Date, body: string):
 
 const addressed = (target: string, allow: string[]): Destination => {
   const found = destinationOf(target, allow, 'PERENNIAL_WEBHOOK_ALLOW');
-  if ('fault' in found) throw new DeliveryFailed(`${target}: ${found.fault}`, { retryable: false });
+  if ('fault' in found) throw new DeliveryFailed(`${target}: ${found.fault.message}`, { retryable: false });
   return found;
 };
 

@@ -2,7 +2,7 @@
  * The closed list of error codes and the one table that turns them into HTTP statuses.
  * Workflows import only the types of this file; the class is thrown outside the sandbox.
  */
-import { type Message, messageOf, msg, type Text } from '@perennial/messages/message';
+import { type Message, messageOf, msg } from '@perennial/messages/message';
 
 export const httpStatus = {
   'request.invalid': 422,
@@ -61,7 +61,7 @@ export type ErrorCode = keyof typeof httpStatus;
  * One invalid field: a JSON pointer into the request, a stable code and a message. A fault in a file also has its line,
  * from 1, and a fault of an import its Chinese text in `zh`.
  */
-export type FieldFault = Text & { path: string; code: string; line?: number; zh?: string };
+export type FieldFault = Message & { path: string; code: string; line?: number; zh?: string };
 
 export type ErrorDetails = {
   errors?: FieldFault[];
@@ -78,13 +78,12 @@ export class DomainError extends Error {
   readonly code: ErrorCode;
   readonly details: ErrorDetails;
   /** The message by code. `message` is its English text. */
-  readonly text: Text;
+  readonly text: Message;
 
   /** `cause`: for a log, never for the caller. */
-  constructor(code: ErrorCode, given: Text | string, details: ErrorDetails = {}, options?: ErrorOptions) {
-    const text = typeof given === 'string' ? { message: given } : messageOf(given);
+  constructor(code: ErrorCode, text: Message, details: ErrorDetails = {}, options?: ErrorOptions) {
     super(text.message, options);
-    this.text = text;
+    this.text = messageOf(text);
     this.name = 'DomainError';
     this.code = code;
     this.details = details;
@@ -94,7 +93,7 @@ export class DomainError extends Error {
 export const notFound = (message: Message): DomainError => new DomainError('notFound', message);
 
 /** A request with one invalid field. */
-export const invalidField = (path: string, code: string, message: Text): DomainError =>
+export const invalidField = (path: string, code: string, message: Message): DomainError =>
   new DomainError('request.invalid', message, { errors: [{ path, code, ...messageOf(message) }] });
 
 /** A request with invalid fields. The summary names the first ten. */
@@ -109,7 +108,7 @@ export const invalid = (errors: FieldFault[]): DomainError => {
 export const refusedBy = (
   code: ErrorCode,
   rule: string,
-  message: Text,
+  message: Message,
   details: ErrorDetails = {},
 ): DomainError =>
   new DomainError(code, message, { errors: [{ path: '', code: rule, ...messageOf(message) }], ...details });

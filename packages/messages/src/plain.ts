@@ -16,6 +16,9 @@ export type Message = { message: string; messageCode: string; messageParams?: Me
 /** A message that may lack a code: one stored by an earlier release, or the output of another system. */
 export type Text = Pick<Message, 'message'> & Partial<Message>;
 
+/** A finding with its remedy. Like `message`, `remedy` is the English rendering of its code and parameters. */
+export type Advice = Text & { remedy: string; remedyCode?: string; remedyParams?: MessageParams };
+
 type ParamsOf<Template extends string> = GetICUArgs<
   Template,
   { ICUArgument: Param; ICUNumberArgument: number; ICUDateArgument: number }
@@ -61,6 +64,12 @@ export const messagesOf =
 export const msg: Msg<typeof rules> = messagesOf(rules, (template, values) =>
   template.replaceAll(/\{(\w+)\}/g, (_, name: string) => String(values[name])),
 );
+
+/** The English text alone, for findings that are stored as one string, such as a blocker's reason. */
+export const english = <Code extends keyof typeof rules>(
+  code: Code,
+  ...params: ArgsOf<(typeof rules)[Code]>
+): string => msg(code, ...params).message;
 
 /** The message fields of an object that has others too, such as a finding. */
 export const messageOf = <T extends Text>({ message, messageCode, messageParams }: T) =>

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { type AppOptions, createApp } from './app.ts';
@@ -33,10 +34,13 @@ const build = (over: Partial<AppOptions> = {}) => {
   app.post('/items', async (c) => c.json(await readBody(c, body)));
   app.post('/large', async (c) => c.text(String((await c.req.arrayBuffer()).byteLength)));
   app.get('/busy', () => {
-    throw new DomainError('store.unavailable', 'away', { retryAfterS: 5 });
+    throw new DomainError('store.unavailable', coded({ message: 'away' }), { retryAfterS: 5 });
   });
   app.get('/step', () => {
-    throw new DomainError('ticket.missing', 'not yet', { allowed: ['close'], missing: ['changeRecord'] });
+    throw new DomainError('ticket.missing', coded({ message: 'not yet' }), {
+      allowed: ['close'],
+      missing: ['changeRecord'],
+    });
   });
   app.get('/broken', () => {
     throw new TypeError('hunter2 at /srv/secret.ts');

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { Hono } from 'hono';
 import { expect, test } from 'vitest';
 import { bodyHash, idempotencyKey } from './idempotency.ts';
@@ -24,7 +25,10 @@ test('a member that is undefined counts as absent', () => {
 
 const app = new Hono();
 app.onError((e, c) =>
-  c.json(toProblem(e instanceof DomainError ? e : new DomainError('internal', ''), 'r'), 422),
+  c.json(
+    toProblem(e instanceof DomainError ? e : new DomainError('internal', coded({ message: '' })), 'r'),
+    422,
+  ),
 );
 app.post('/', (c) => c.text(idempotencyKey(c) ?? 'none'));
 const post = (headers: Record<string, string>) => app.request('/', { method: 'POST', headers });

@@ -1,6 +1,8 @@
 /** Chooses the language of a response from `Accept-Language`. */
+
+import { localizeFindings } from '@perennial/messages/findings';
 import type { Locale } from '@perennial/messages/translate';
-import type { Context } from 'hono';
+import type { Context, MiddlewareHandler } from 'hono';
 import { accepts } from 'hono/accepts';
 
 /** The caller's most preferred language that we have. Every variant of Chinese gets zh-CN. */
@@ -14,4 +16,15 @@ export const localeOf = (c: Context, fallback: Locale = 'en'): Locale => {
         ?.type ?? fallback,
   });
   return /^zh/i.test(tag) ? 'zh-CN' : 'en';
+};
+
+/** For routes that return findings, blockers or warnings. It runs last, so nothing that is stored depends on the language. */
+export const translateFindings: MiddlewareHandler = async (c, next) => {
+  await next();
+  if (!c.res.ok || !c.res.headers.get('Content-Type')?.startsWith('application/json')) return;
+  const locale = localeOf(c);
+  if (locale !== 'en')
+    c.res = new Response(JSON.stringify(localizeFindings(await c.res.json(), locale)), c.res);
+  c.header('Content-Language', locale);
+  c.header('Vary', 'Accept-Language', { append: true });
 };

@@ -14,7 +14,7 @@ export type Problem = {
   code: ErrorCode;
   detail: string;
   /** Identify `detail` in any language. */
-  messageCode?: string;
+  messageCode: string;
   messageParams?: MessageParams;
   requestId: string;
   errors?: FieldFault[];

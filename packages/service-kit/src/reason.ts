@@ -37,7 +37,7 @@ export const readReason = (c: Context): string | undefined => {
   const given = [...(header === undefined ? [] : [decoded(header)]), ...(c.req.queries('reason') ?? [])];
   if (given.length > 1) throw invalid([fault('repeated', msg('reason.repeated', { header: reasonHeader }))]);
   const reason = given[0]?.trim();
-  if (reason === '') throw reasonWanted('it is blank');
+  if (reason === '') throw reasonWanted(msg('reason.blank'));
   if (reason !== undefined && reason.length > maxReason)
     throw invalid([fault('too_big', msg('input.maxLength', { max: maxReason }))]);
   if (reason !== undefined && !reason.isWellFormed())
@@ -49,4 +49,4 @@ export const readReason = (c: Context): string | undefined => {
  * For operations that always need a reason.
  * @throws DomainError `request.invalid` at `/reason`
  */
-export const needReason = (c: Context, what: string): string => requireReason(readReason(c), what);
+export const needReason = (c: Context, why: Message): string => requireReason(readReason(c), why);

@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { createApp } from './app.ts';
 import { createLogger } from './logger.ts';
@@ -76,10 +77,10 @@ const askWith = async (onRefused: NoteRefusal, error: DomainError, known = true)
 test('a 403 is told with the route as it is registered, never with what was asked for', async () => {
   const told: Refusal[] = [];
   const tell: NoteRefusal = async (_, refusal) => void told.push(refusal);
-  const forbidden = new DomainError('auth.forbidden', 'no');
+  const forbidden = new DomainError('auth.forbidden', coded({ message: 'no' }));
   expect((await askWith(tell, forbidden)).status).toBe(403);
   expect(told).toEqual([{ kind: 'denied', procedure: 'GET:/v1/things/:id' }]);
-  expect((await askWith(tell, new DomainError('notFound', 'no'))).status).toBe(404);
+  expect((await askWith(tell, new DomainError('notFound', coded({ message: 'no' })))).status).toBe(404);
   expect((await askWith(tell, forbidden, false)).status).toBe(403);
   expect(told).toHaveLength(1);
 });

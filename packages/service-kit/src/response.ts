@@ -17,6 +17,13 @@ export const model = <Shape extends z.ZodRawShape>(id: string, shape: Shape): z.
 /** Identify a text in any language: its code in the message catalogue, and its parameters. */
 export const messageFields = { messageCode: z.string().optional(), messageParams: jsonObject.optional() };
 
+/** The same for a finding's `remedy`. */
+export const adviceFields = {
+  ...messageFields,
+  remedyCode: z.string().optional(),
+  remedyParams: jsonObject.optional(),
+};
+
 export const list = <Item extends z.ZodType>(item: Item) => z.object({ items: z.array(item) });
 
 /** `nextCursor` is absent on the last page. */

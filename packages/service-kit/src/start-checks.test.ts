@@ -5,7 +5,7 @@ test('a process starts while its store is down, and exits when the check later f
   const { status, out, err } = await runScript(`
     import { DomainError } from '@perennial/domain/errors';
     import { checkAtStart } from './start-checks.ts';
-    const errors = [new DomainError('store.unavailable', 'down'), Object.assign(new Error('wrong key'), { remedy: 'fix it' })];
+    const errors = [new DomainError('store.unavailable', { message: 'down' }), Object.assign(new Error('wrong key'), { remedy: 'fix it' })];
     await checkAtStart({ warn() {} }, { store: () => Promise.reject(errors.shift()) });
     console.log('started');
     setTimeout(() => {}, 30_000);

@@ -1,4 +1,7 @@
 /** Splits CSV text into rows, whichever separator and line ends the spreadsheet used. */
+
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { CsvError, parse } from 'csv-parse/sync';
 import { TableError } from './error.ts';
 import { type GridRow, type HeaderScore, headerSearchRows } from './grid.ts';
@@ -37,11 +40,8 @@ const split = (text: string, delimiter: string[], limit: number): { rows: GridRo
     if (!(error instanceof CsvError)) throw error;
     const message =
       error.code === 'CSV_QUOTE_NOT_CLOSED'
-        ? { message: 'a quote begins here and never ends', zh: '此行的引号没有闭合' }
-        : {
-            message: 'text follows a closing quote: double the quotes within a cell',
-            zh: '闭合引号后还有内容：单元格内的引号请写成两个引号',
-          };
+        ? withZh(msg('table.openQuote'))
+        : withZh(msg('table.textAfterQuote'));
     return { rows, error: new TableError('csv', message, line) };
   }
 };

@@ -1,7 +1,9 @@
 /** Dates and times as people and spreadsheets write them. */
 import { instantOf } from '@perennial/domain/calendar/zone';
 import { halfWidth } from '@perennial/domain/input/half-width';
-import type { Message } from './error.ts';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
+import type { BilingualMessage } from './error.ts';
 
 /** For dates that end with the year: `dmy` reads 05/01/2026 as 5 January, `mdy` as 1 May. */
 export const dateOrders = ['dmy', 'mdy'] as const;
@@ -16,7 +18,7 @@ export type DateTime = {
   offset?: string;
 };
 
-export type DateFault = { fault: Message & { code: 'date' | 'ambiguousDate' } };
+export type DateFault = { fault: BilingualMessage & { code: 'date' | 'ambiguousDate' } };
 
 const pad = (n: number | string): string => String(n).padStart(2, '0');
 
@@ -99,8 +101,7 @@ const exists = ({ year, month, day }: Day): boolean => {
 const notADate = (text: string): DateFault => ({
   fault: {
     code: 'date',
-    message: `"${text}" is not a valid date; write it with a four-digit year, as 2026-01-05 or 2026-01-05 17:30`,
-    zh: `“${text}”不是有效日期，请使用四位年份，如 2026-01-05 或 2026-01-05 17:30`,
+    ...withZh(msg('table.badDate', { text })),
   },
 });
 
@@ -115,8 +116,7 @@ export const parseDateTime = (given: string, order?: DateOrder): DateTime | Date
     return {
       fault: {
         code: 'ambiguousDate',
-        message: `"${given}" is ambiguous: the day or the month may come first. Write the year first, or use --date-order dmy or mdy (API: dateOrder=)`,
-        zh: `无法确定“${given}”中日和月的顺序：请把年份写在最前，或用 --date-order dmy 或 mdy（API 参数 dateOrder）指定`,
+        ...withZh(msg('table.ambiguousDate', { text: given })),
       },
     };
   if (day === undefined || !exists(day)) return notADate(given);

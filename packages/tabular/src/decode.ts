@@ -1,5 +1,7 @@
 /** Decodes a text file. An encoding is detected only where the bytes leave little doubt. */
 import { TextDecoder } from 'node:util';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { TableError } from './error.ts';
 
 const byteOrderMarks = [
@@ -26,10 +28,7 @@ const decoderFor = (encoding: string): TextDecoder => {
     return new TextDecoder(aliases.get(encoding.toLowerCase()) ?? encoding, { fatal: true });
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    throw new TableError('encoding', {
-      message: `unknown encoding "${encoding}"; use a name such as utf-8, utf-16le, gbk, big5 or windows-1252`,
-      zh: `无法识别编码“${encoding}”，可用 utf-8、utf-16le、gbk、big5、windows-1252 等`,
-    });
+    throw new TableError('encoding', msg('table.unknownEncoding', { encoding }));
   }
 };
 
@@ -125,20 +124,13 @@ export const decodeText = (bytes: Uint8Array, encoding?: string): string => {
   if (nul !== -1 && unmarkedUtf16(bytes) === undefined && !known?.startsWith('utf-16'))
     throw new TableError(
       'encoding',
-      { message: 'the file has a NUL character here; remove it', zh: '此行含有 NUL 字符，请删除' },
+      msg('table.nul'),
       bytes.subarray(0, nul).filter((byte) => byte === 0x0a).length + 1,
     );
   throw new TableError(
     'encoding',
     known === undefined
-      ? {
-          message:
-            'cannot tell the encoding of the file: save it as UTF-8 (Excel: "CSV UTF-8"), or name it with --encoding (API: encoding=), such as windows-1252, gbk or big5',
-          zh: '无法确定文件编码：请另存为 UTF-8（Excel 中选“CSV UTF-8”），或用 --encoding（API 参数 encoding）指定编码，如 windows-1252、gbk、big5',
-        }
-      : {
-          message: `the file is not valid ${known}: save it as UTF-8, or name the right encoding with --encoding (API: encoding=)`,
-          zh: `文件不是有效的 ${known} 编码：请另存为 UTF-8，或用 --encoding（API 参数 encoding）指定正确的编码`,
-        },
+      ? withZh(msg('table.encodingUnclear'))
+      : withZh(msg('table.wrongEncoding', { encoding: known })),
   );
 };

@@ -1,12 +1,12 @@
 /** A file's cells, before its header is known. */
-import type { Message } from './error.ts';
+import type { BilingualMessage } from './error.ts';
 import type { Cell } from './workbook/cell.ts';
 
 /** `line` counts from 1: where a CSV record begins, or the row number of a sheet. */
 export type GridRow = { line: number; cells: readonly (string | Cell | undefined)[] };
 
 /** Something in the file that was not read. */
-export type Note = Message & { code: 'sheet' | 'column' | 'row' };
+export type Note = BilingualMessage & { code: 'sheet' | 'column' | 'row' };
 
 export type Grid = {
   /** Without empty rows. */

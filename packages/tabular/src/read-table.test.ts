@@ -32,20 +32,20 @@ test.each<[string, string | Uint8Array, string[]]>([
   [
     'a title with commas',
     'People, 2026\n\nid;name\n1;张三\n',
-    ['ignored the title above the header: line 1'],
+    ['The title above the header was ignored: line 1.'],
   ],
-  ['a total', 'id,name\n1,张三\n合计：,1人\n', ['ignored totals: line 3']],
-  ['an extra column', '序号,id,name\n1,1,张三\n', ['unknown column "序号" was ignored']],
+  ['a total', 'id,name\n1,张三\n合计：,1人\n', ['Totals were ignored: line 3.']],
+  ['an extra column', '序号,id,name\n1,1,张三\n', ['The unknown column "序号" was ignored.']],
   [
     'headings that every object has',
     'id,name,__proto__\n1,张三,x\n',
-    ['unknown column "__proto__" was ignored'],
+    ['The unknown column "__proto__" was ignored.'],
   ],
-  ['row numbers', ',id,name\n0,1,张三\n', ['the row numbers in column 1 were ignored']],
+  ['row numbers', ',id,name\n0,1,张三\n', ['The row numbers in column 1 were ignored.']],
   [
     'a second header and a signature',
     'id,name\nid,name\n1,张三\n制表人：李四,\n',
-    ['ignored comments and repeated headers: lines 2, 4'],
+    ['Comments and repeated headers were ignored: lines 2, 4.'],
   ],
 ])('%s gives the clean result', async (_, file, notes) => {
   expect(await valuesOf(file)).toEqual([{ id: '1', name: '张三' }]);
@@ -81,10 +81,10 @@ test.each<[string, string | Uint8Array, RegExp]>([
     Buffer.concat([Buffer.from('id,name\n1,张三李四'), Buffer.of(0xb0, 0xa1)]),
     /--encoding/,
   ],
-  ['a stray NUL', 'id,name\n1,ab\0\n2,c\n', /line 2: .*NUL/],
-  ['an open quote', 'id,name\n1,"x\ny\n', /line 2: .*never ends/],
-  ['an unquoted comma', 'id,name\n1,a,b\n', /line 2: column 3 has no heading/],
-  ['two headings for one column', 'id,编号\n1,2\n', /columns 1 and 2 are both id/],
+  ['a stray NUL', 'id,name\n1,ab\0\n2,c\n', /Line 2: The file has a NUL character here\./],
+  ['an open quote', 'id,name\n1,"x\ny\n', /Line 2: A quote opens here and is never closed\./],
+  ['an unquoted comma', 'id,name\n1,a,b\n', /Line 2: Column 3 has no heading/],
+  ['two headings for one column', 'id,编号\n1,2\n', /Columns 1 and 2 are both id/],
   ['no id', 'name\n张三\n', /no column id \/ 编号/],
   ['an error value', 'id,name\n1,#N/A\n', /B2 \(name\) holds #N\/A/],
   ['a row too many', `id\n${'1\n'.repeat(6)}`, /more than 5 rows/],
@@ -123,5 +123,5 @@ test('cells are read as displayed, dates to the second, merged cells for each ro
     { id: '00123', name: '12.10', at: '2026-01-05 17:30:00' },
     { id: '13800000001000', name: '12.10', at: '' },
   ]);
-  expect(await notesOf(file)).toEqual(['hidden or filtered rows were not read: 4']);
+  expect(await notesOf(file)).toEqual(['Hidden or filtered rows were not read: 4.']);
 });

@@ -3,6 +3,8 @@
  * reports everything that it leaves out.
  */
 import { halfWidth } from '@perennial/domain/input/half-width';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { csvRows } from './csv.ts';
 import { dateOrders } from './dates.ts';
@@ -79,17 +81,22 @@ const mapHeader = <C extends string>(
     if (heading === '' || (column !== undefined && !isHidden)) return column;
     notes.push({
       code: 'column',
-      message: `${isHidden ? 'hidden' : 'unknown'} column "${heading}" was ignored`,
-      zh: `已忽略${isHidden ? '隐藏' : '无法识别'}的列“${heading}”`,
+      ...withZh(msg(isHidden ? 'table.hiddenColumn' : 'table.unknownColumn', { heading })),
     });
     return undefined;
   });
   columns.forEach((column, i) => {
     const first = columns.indexOf(column);
     if (column === undefined || first === i) return;
-    const message = `columns ${first + 1} and ${i + 1} are both ${column}; remove or rename "${headings[first]}" or "${headings[i]}"`;
-    const zh = `第 ${first + 1} 列“${headings[first]}”和第 ${i + 1} 列“${headings[i]}”都对应 ${column}，请删除或重命名其中一列`;
-    throw new TableError('duplicate', { message, zh }, header.line);
+    const message = msg('table.duplicateColumn', {
+      first: first + 1,
+      second: i + 1,
+      column,
+      firstHeading: headings[first] ?? '',
+      secondHeading: headings[i] ?? '',
+    });
+
+    throw new TableError('duplicate', message, header.line);
   });
   return columns;
 };
@@ -105,10 +112,7 @@ const checkRequired = <C extends string>(
   const found = someOf(textsOf(header).map((text) => `"${text.slice(0, 40)}"`));
   throw new TableError(
     'header',
-    {
-      message: `the header has no column ${wanted || 'that is known'}; its headings are ${found}`,
-      zh: `表头缺少${wanted ? `列 ${wanted}` : '可识别的列'}，现有的列为 ${found}`,
-    },
+    wanted ? msg('table.missingColumn', { wanted, found }) : msg('table.noKnownColumn', { found }),
     header.line,
   );
 };
@@ -120,32 +124,30 @@ const checkUnheaded = (header: GridRow, body: readonly GridRow[], notes: Note[])
   if (isRowIndex)
     notes.push({
       code: 'column',
-      message: 'the row numbers in column 1 were ignored',
-      zh: '已忽略第 1 列的行号',
+      ...withZh(msg('table.rowNumbers')),
     });
   for (const { line, cells } of body) {
     const i = cells.findIndex(
       (cell, at) => !headings[at] && !(isRowIndex && at === 0) && textOf(cell) !== '',
     );
     if (i === -1) continue;
-    const message = `column ${i + 1} has no heading, but line ${line} has a value in it; add a heading, or quote values that contain the separator`;
-    const zh = `第 ${i + 1} 列没有表头，但第 ${line} 行在该列有内容；请补上表头，或给含分隔符的内容加上引号`;
-    throw new TableError('noHeading', { message, zh }, line);
+    const message = msg('table.noHeading', { column: i + 1, line });
+
+    throw new TableError('noHeading', message, line);
   }
 };
 
-const ignoredLines = (rows: readonly GridRow[], what: string, zh: string): Note[] => {
+const ignoredLines = (
+  rows: readonly GridRow[],
+  code: `table.ignored${'Title' | 'Totals' | 'Comments'}`,
+): Note[] => {
   const lines = someOf(rows.map(({ line }) => line));
-  const message = `ignored ${what}: line${rows.length > 1 ? 's' : ''} ${lines}`;
-  return rows.length === 0 ? [] : [{ code: 'row', message, zh: `已忽略${zh}：第 ${lines} 行` }];
+  return rows.length === 0 ? [] : [{ code: 'row', ...withZh(msg(code, { count: rows.length, lines })) }];
 };
 
 export const tooManyRows = (maxRows: number): TableError => {
   const limit = maxRows.toLocaleString('en');
-  return new TableError('tooMany', {
-    message: `the file has more than ${limit} rows, the limit for one import; split it into several files`,
-    zh: `文件超过单次导入上限 ${limit} 行，请拆分后分批导入`,
-  });
+  return new TableError('tooMany', msg('table.tooManyRows', { limit }));
 };
 
 /** Titles, totals and repeated headers do not count towards `maxRows`, up to this many. */
@@ -169,11 +171,7 @@ export const readTable = async <C extends string>(
   const scores = grid.rows.slice(0, headerSearchRows).map(score);
   const at = scores.indexOf(Math.max(...scores));
   const header = grid.rows[at];
-  if (header === undefined)
-    throw new TableError('empty', {
-      message: 'the file is empty; its first line must be the header',
-      zh: '文件为空，第一行应为表头',
-    });
+  if (header === undefined) throw new TableError('empty', msg('table.empty'));
   const columns = mapHeader(header, grid, columnOf, required);
   checkRequired(header, columns, options);
 
@@ -188,8 +186,7 @@ export const readTable = async <C extends string>(
     return isFootnote(texts) || texts.join('\0') === headerText ? 'other' : 'body';
   });
   if (body.length > maxRows) throw tooManyRows(maxRows);
-  if (body.length === 0)
-    throw new TableError('empty', { message: 'there are no rows below the header', zh: '表头下没有数据行' });
+  if (body.length === 0) throw new TableError('empty', msg('table.noRows'));
   checkUnheaded(header, body, grid.notes);
 
   const rows = body.map(({ line, cells }): TableRow<C> => {
@@ -201,12 +198,8 @@ export const readTable = async <C extends string>(
       const text = textOf(cell, dateColumns.includes(column));
       if ((typeof cell === 'object' && cell.kind === 'error') || errorValue.test(text)) {
         const place = `${columnLetters(i)}${line}`;
-        const message = `cell ${place} (${column}) holds ${text}; correct or clear it`;
-        throw new TableError(
-          'cellError',
-          { message, zh: `单元格 ${place}（${column}）为错误值 ${text}，请更正或清空` },
-          line,
-        );
+        const message = msg('table.errorCell', { place, column, text });
+        throw new TableError('cellError', message, line);
       }
       values[column] = text;
     });
@@ -216,10 +209,10 @@ export const readTable = async <C extends string>(
     header: { line: header.line, columns: columns.filter((column) => column !== undefined) },
     rows,
     notes: [
-      ...ignoredLines(grid.rows.slice(0, at), 'the title above the header', '表头上方的标题'),
+      ...ignoredLines(grid.rows.slice(0, at), 'table.ignoredTitle'),
       ...grid.notes,
-      ...ignoredLines(total, 'totals', '合计行'),
-      ...ignoredLines(other, 'comments and repeated headers', '说明行和重复的表头'),
+      ...ignoredLines(total, 'table.ignoredTotals'),
+      ...ignoredLines(other, 'table.ignoredComments'),
     ],
   };
 };

@@ -1,4 +1,4 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, refusedBy } from '@perennial/domain/errors';
 import { type Display, describedAs, waveName } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
@@ -13,10 +13,7 @@ import { asDomainError } from './failures.ts';
 import { searchAttributes } from './search-attributes.ts';
 import { taskQueues } from './task-queues.ts';
 
-const over = (): DomainError => {
-  const message = upgradeRefusals['state.over'];
-  return new DomainError('upgrade.refused', message, { errors: [{ path: '', code: 'state.over', message }] });
-};
+const over = (): DomainError => refusedBy('upgrade.refused', 'state.over', upgradeRefusals['state.over']);
 
 /** As `commandRun`. @throws DomainError `upgrade.refused` with the rule */
 export const commandUpgrade = (

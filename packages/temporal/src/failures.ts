@@ -1,7 +1,7 @@
 /** Which failures of the Temporal client mean what. */
 
 import { DomainError, type ErrorDetails, isErrorCode } from '@perennial/domain/errors';
-import { msg, type Text } from '@perennial/messages/message';
+import { coded, msg, type Text } from '@perennial/messages/message';
 import {
   isGrpcServiceError,
   WorkflowNotFoundError,
@@ -41,7 +41,7 @@ export const asDomainError = (e: unknown): unknown => {
     if (type && isErrorCode(type)) {
       const [given, text] = details ?? [];
       // A worker of an earlier release sends no message code.
-      return new DomainError(type, isText(text) ? text : { message }, isDetails(given) ? given : {});
+      return new DomainError(type, coded(isText(text) ? text : { message }), isDetails(given) ? given : {});
     }
   }
   if (e instanceof WorkflowNotFoundError)

@@ -34,6 +34,6 @@ export const startOnce = async (
     if (!(e instanceof WorkflowExecutionAlreadyStartedError)) throw e;
     const existing = await readInput<Input>(client, options.workflowId);
     if (!isSameRecord(existing.record, input.record))
-      throw new Error(`failed to start ${options.workflowId}: ${numberConflict}`, { cause: e });
+      throw new Error(`failed to start ${options.workflowId}: ${numberConflict.message}`, { cause: e });
   }
 };

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, refusedBy } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
 import type { UseCaseDeps } from './deps.ts';
 
@@ -20,10 +20,7 @@ const missingCode = 'workflow.missing';
 
 export const workflowMissing = (what: string, workflowId: string): DomainError => {
   const message = msg('service.workflowMissing', { what, workflowId });
-  return new DomainError('flow.notStarted', message, {
-    retryAfterS: 60,
-    errors: [{ path: '', code: missingCode, ...message }],
-  });
+  return refusedBy('flow.notStarted', missingCode, message, { retryAfterS: 60 });
 };
 
 export const isWorkflowMissing = (e: unknown): boolean =>

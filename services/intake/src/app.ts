@@ -1,5 +1,6 @@
 import { type App, type Check, createApp } from '@perennial/service-kit/app';
 import { authenticate } from '@perennial/service-kit/auth';
+import { translateFindings } from '@perennial/service-kit/language';
 import { admitAuditors } from '@perennial/service-kit/may-auditor';
 import { requireDeclared } from '@perennial/service-kit/may-declare';
 import { guard } from '@perennial/service-kit/may-guard';
@@ -118,6 +119,8 @@ export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App =
   addSealMetrics(metrics, store.seals);
   // Must run before authentication: CORS preflight requests carry no credentials.
   app.use('/codec/*', fromTemporalUi(urls));
+  for (const feature of ['migrations', 'upgrades', 'releases', 'registers', 'calendars', 'people'])
+    app.use(`/v1/${feature}/*`, translateFindings);
   const { identity } = deps;
   const findKey = noticingBadKeys(store.keys.find, onRefused, now);
   const knownFrom = (origins: readonly string[]) =>

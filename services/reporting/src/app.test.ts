@@ -1,4 +1,5 @@
 import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { Hono } from 'hono';
 import { expect, test } from 'vitest';
 import { createReporting } from './app.ts';
@@ -26,7 +27,7 @@ const service = () => {
       admit: async (scope) => scope,
       auth: async (c, next) => {
         const key = c.req.header('authorization');
-        if (key === undefined) throw new DomainError('auth.missing', 'send a key');
+        if (key === undefined) throw new DomainError('auth.missing', coded({ message: 'send a key' }));
         c.set('scope', scopeOf('agent'));
         await next();
       },

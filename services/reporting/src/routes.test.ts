@@ -1,6 +1,7 @@
 import { mayCall } from '@perennial/domain/access/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { routesFor } from './testing/app.ts';
 import { aContract } from './testing/contracts.ts';
@@ -66,7 +67,9 @@ test('a quarterly report says its figures, and the dictionary what they mean', a
 
 test('a store that is away is a 503 with its code', async () => {
   const { app, state, errors } = routesFor(scopeOf('agent'));
-  state.fail = new DomainError('store.unavailable', 'the store does not answer', { retryAfterS: 2 });
+  state.fail = new DomainError('store.unavailable', coded({ message: 'the store does not answer' }), {
+    retryAfterS: 2,
+  });
   const response = await app.request(query('tickets.list', {}));
   expect(response.status).toBe(503);
   expect(await response.json()).toMatchObject({

@@ -1,6 +1,7 @@
 /** What Temporal holds of a ticket, read as whoever has its database would read it. */
 import { DomainError } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { type KeyRing, MissingKeyError } from '@perennial/temporal/codec/keys';
 import { sealedWith } from '@perennial/temporal/codec/seal';
@@ -38,7 +39,9 @@ const without = (ring: KeyRing): KeyRing => {
       const asked = away.get(tenant);
       if (asked === undefined) return miss(tenant) ? undefined : ring.find(id);
       away.set(tenant, asked + 1);
-      return Promise.reject(new DomainError('store.unavailable', 'the store does not answer'));
+      return Promise.reject(
+        new DomainError('store.unavailable', coded({ message: 'the store does not answer' })),
+      );
     },
   };
 };

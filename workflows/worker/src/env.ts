@@ -1,6 +1,7 @@
 import { setupFault } from '@perennial/connectors/database/source-error';
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import { parseSiteFolders } from '@perennial/domain/net/allow';
+import { msg } from '@perennial/messages/message';
 import {
   commonSettings,
   defineEnv,
@@ -87,15 +88,12 @@ export const secretsFrom =
     const [kind, key = ''] = name.split(':');
     if (kind === 'env') {
       if (!isOpen(open, tenant, key))
-        throw setupFault(
-          `${name} is not open to ${tenant}; whoever runs the worker opens it with PERENNIAL_ENV_ALLOW=${tenant}=${key}, or put the address as a secret: \`perennial secret put ${key.toUpperCase()}\``,
-        );
+        throw setupFault(msg('source.envNotAllowed', { name, tenant, key, secret: key.toUpperCase() }));
       const value = process.env[key];
-      if (value === undefined) throw setupFault(`the worker has no setting ${key}`);
+      if (value === undefined) throw setupFault(msg('source.noSetting', { key }));
       return value;
     }
     const value = await stored.read(tenant, key);
-    if (value === undefined)
-      throw setupFault(`there is no secret ${key}; put it with \`perennial secret put ${key}\``);
+    if (value === undefined) throw setupFault(msg('source.noSecret', { key }));
     return value;
   };

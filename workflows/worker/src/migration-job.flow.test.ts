@@ -2,6 +2,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { JobQuestion } from '@perennial/domain/migration/job/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import { migrationJobWorkflowId } from '@perennial/temporal/ids';
 import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { freshName } from '@perennial/testkit/stack/fresh';
@@ -61,7 +62,7 @@ test('a refusal is an answer and is not tried again', async () => {
   world.scripted({
     'fix-held': async () => {
       tries += 1;
-      throw new DomainError('database.unavailable', 'the target does not answer', {
+      throw new DomainError('database.unavailable', coded({ message: 'the target does not answer' }), {
         errors: [{ path: '/target/connection', code: 'unreachable', message: 'check the secret' }],
       });
     },

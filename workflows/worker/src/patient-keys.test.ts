@@ -1,10 +1,11 @@
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import type { TenantKey } from '@perennial/temporal/codec/keys';
 import { expect, test, vi } from 'vitest';
 import { loadKeys, patientRing } from './patient-keys.ts';
 
 const away = () => Object.assign(new Error('no server'), { name: 'MongoServerSelectionError' });
-const refused = () => new DomainError('store.unavailable', 'the store does not answer');
+const refused = () => new DomainError('store.unavailable', coded({ message: 'the store does not answer' }));
 const key: TenantKey = { id: 'north.1', tenant: 'north', bytes: new Uint8Array(32) };
 
 test('the worker waits until the store answers, and says so', async () => {

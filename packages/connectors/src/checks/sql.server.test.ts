@@ -136,11 +136,11 @@ test('one that nobody has named is not dialled, nor is the metadata service whoe
   for (const url of [server.url, named]) {
     const refused = at('secret:ACME_ERP', url, ['127.0.0.1:1']);
     await expect(refused).rejects.toThrow(CheckInconclusive);
-    await expect(refused).rejects.toThrow(/may not be reached/);
+    await expect(refused).rejects.toThrow(/are not allowed/);
   }
   const metadata = `postgres://a:b@169.254.169.254:${port}/x`;
   for (const connection of ['secret:ACME_ERP', 'env:ACME_ERP'])
-    await expect(at(connection, metadata, ['169.254.0.0/16'])).rejects.toThrow(/may not be reached/);
+    await expect(at(connection, metadata, ['169.254.0.0/16'])).rejects.toThrow(/are not allowed/);
 });
 
 test('a socket of the file system is not opened', async () => {

@@ -15,7 +15,7 @@ export const openNamed = async <T>(
     return await open(value);
   } catch (error) {
     // No cause: what the driver knows, the password among it, must not reach a log.
-    const { message, code } = sourceError(error, name, [value]);
-    throw new SourceError(message, code, name);
+    const { text, code } = sourceError(error, name, [value]);
+    throw new SourceError(text, code, name);
   }
 };

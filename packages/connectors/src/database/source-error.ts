@@ -1,3 +1,5 @@
+import type { Message, Text } from '@perennial/messages/message';
+
 /**
  * An error of a driver without what the driver hangs on it: statements with values in them, options with the password.
  * `code` is the server's or the system's own; `connection` the name by which the plan knows the database, if it has one.
@@ -5,9 +7,11 @@
 export class SourceError extends Error {
   readonly code: string | undefined;
   readonly connection: string | undefined;
+  readonly text: Text;
 
-  constructor(message: string, code?: string, connection?: string) {
-    super(message);
+  constructor(text: Text, code?: string, connection?: string) {
+    super(text.message);
+    this.text = text;
     this.name = 'SourceError';
     this.code = code;
     this.connection = connection;
@@ -19,8 +23,8 @@ const setupCode = 'setup';
  * A name, an address or a file that whoever set the connection up has to correct: waiting does not mend it. The message is
  * shown to them, so it holds no address and no secret.
  */
-export const setupFault = (message: string): SourceError => new SourceError(message, setupCode);
-export const isSetupFault = (error: unknown): error is SourceError =>
+export const setupFault = (message: Message): SourceError => new SourceError(message, setupCode);
+export const isSetupFault = (error: unknown): error is SourceError & { text: Message } =>
   error instanceof SourceError && error.code === setupCode;
 
 const codeOf = (error: Error): string | undefined =>
@@ -31,5 +35,5 @@ export const sourceError = (error: unknown, what: string, secrets: readonly stri
   const code = error instanceof Error ? codeOf(error) : undefined;
   const said = error instanceof Error ? error.message : String(error);
   const clean = secrets.filter((s) => s !== '').reduce((text, secret) => text.replaceAll(secret, '…'), said);
-  return new SourceError(`${what}: ${clean || code || 'no reason was given'}`, code);
+  return new SourceError({ message: `${what}: ${clean || code || 'no reason was given'}` }, code);
 };

@@ -34,12 +34,12 @@ test('an internal host that was named is called, by a check as by a rollback ste
 });
 
 test.each([
-  ['without TLS', () => `http://127.0.0.1:${port}/`, [], /no TLS/],
-  ['an address of ours', () => `https://127.0.0.1:${port}/`, [], /may not be reached/],
-  ['a name that leads to us', () => `https://localhost:${port}/`, [], /leads to .*may not be reached/],
-  ['another port than was named', () => `http://127.0.0.1:${port}/`, ['127.0.0.1:1'], /no TLS/],
-  ['IPv4 written as IPv6', () => `https://[::ffff:127.0.0.1]:${port}/`, [], /may not be reached/],
-  ['IPv4 written as a number', () => `https://2130706433:${port}/`, [], /may not be reached/],
+  ['without TLS', () => `http://127.0.0.1:${port}/`, [], /does not use TLS/],
+  ['an address of ours', () => `https://127.0.0.1:${port}/`, [], /are not allowed/],
+  ['a name that leads to us', () => `https://localhost:${port}/`, [], /leads to .*are not allowed/],
+  ['another port than was named', () => `http://127.0.0.1:${port}/`, ['127.0.0.1:1'], /does not use TLS/],
+  ['IPv4 written as IPv6', () => `https://[::ffff:127.0.0.1]:${port}/`, [], /are not allowed/],
+  ['IPv4 written as a number', () => `https://2130706433:${port}/`, [], /are not allowed/],
 ])('%s is not called: a check is inconclusive, a rollback has failed', async (_, url, allow, why) => {
   await expect(check(url(), allow)).rejects.toThrow(CheckInconclusive);
   await expect(check(url(), allow)).rejects.toThrow(why);
@@ -52,7 +52,7 @@ test.each(['http://169.254.169.254/latest/', 'https://[fe80::1]/', 'http://100.1
   'no list opens %s',
   async (url) => {
     const host = new URL(url).hostname;
-    await expect(check(url, [host, '0.0.0.0/0', '::/0'])).rejects.toThrow(/may not be reached/);
+    await expect(check(url, [host, '0.0.0.0/0', '::/0'])).rejects.toThrow(/are not allowed/);
   },
 );
 

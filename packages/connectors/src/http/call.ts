@@ -23,7 +23,7 @@ const answered = (
   { method, headers, timeoutMs, allow, onConnected }: Call,
 ): Promise<IncomingMessage> => {
   const found = destinationOf(url.href, allow, 'PERENNIAL_SITE_ALLOW');
-  if ('fault' in found) throw new Error(found.fault);
+  if ('fault' in found) throw new Error(found.fault.message);
   const send = url.protocol === 'https:' ? https : http;
   return new Promise((resolve, reject) => {
     const request = send(

@@ -82,7 +82,7 @@ describe.skipIf(sshdMissing)(sshdTitle('who is let in, and who is believed'), ()
   });
 
   test('a host inside is dialled only where the operator has opened it', async () => {
-    await expect(ask({}, { allow: [] })).rejects.toThrow(/may not be reached/);
+    await expect(ask({}, { allow: [] })).rejects.toThrow(/are not allowed/);
   });
 
   test('a host that is not there is unavailable, and can be asked again once it is', async () => {

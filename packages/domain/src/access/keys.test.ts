@@ -26,6 +26,6 @@ test('an exclusive one is nobody’s to make for themselves', () => {
 
 test('the refusal says who could', () => {
   expect(refusalOfKey(actor('administrator'), { role: 'auditor' })?.message).toMatch(
-    /only a security-administrator .* auditor; ask one/,
+    /Only a security administrator can create keys with the role auditor\./,
   );
 });

@@ -1,9 +1,11 @@
 /** Who may make an API key of which role. A key never signs: that takes the person's password and code, or passkey. */
+
+import { type Message, msg } from '@perennial/messages/message';
 import { exclusiveRoles } from '../people/roles.ts';
 import { type Actor, type Role, rolesOf } from '../scope/rules.ts';
 import { requiredCourse } from './training.ts';
 
-export type KeyRefusal = { code: 'role' | 'self' | 'signs'; message: string };
+export type KeyRefusal = Message & { code: 'role' | 'self' | 'signs' };
 
 /** They exist to approve, which a grant and training make a person fit for; made as a key they would need neither. */
 const approving: readonly Role[] = ['qa', 'customer-owner'];
@@ -25,14 +27,14 @@ export const refusalOfKey = (
   if (approving.includes(role))
     return {
       code: 'signs',
-      message: `no key has the role ${role}: who approves signs in as a person who was granted it`,
+      ...msg('key.approverRole', { role }),
     };
   if (isExclusive(role) && !rolesOf(by).includes('security-administrator'))
     return {
       code: 'role',
-      message: `only a security-administrator makes keys of the role ${role}; ask one, or choose another role`,
+      ...msg('key.securityAdministratorOnly', { role }),
     };
   if ((isExclusive(role) || signs(role)) && person === by.id)
-    return { code: 'self', message: `a key of the role ${role} for yourself is another's to make` };
+    return { code: 'self', ...msg('key.forYourself', { role }) };
   return undefined;
 };

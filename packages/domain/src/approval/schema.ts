@@ -1,5 +1,6 @@
 /** What HTTP accepts about approvals. */
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/schema.ts';
 import { roles } from '../scope/rules.ts';
@@ -9,21 +10,17 @@ import { policyIds } from './rules.ts';
 const text = (max: number) => z.string().trim().min(1).max(max);
 const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
 const version = z.int().min(1).max(1_000_000_000);
-const hash = z
-  .string()
-  .regex(/^[0-9a-f]{64}$/, 'give the SHA-256 of the record, 64 hex digits in lower case');
+const hash = z.string().regex(/^[0-9a-f]{64}$/, rule('input.sha256'));
 const statement = z.strictObject({ 'zh-CN': text(2000), 'en': text(2000) });
 /** Numbers of tickets and migrations, ids of contracts: no dots, for the approval's number is made of them. */
-const subjectId = z
-  .string()
-  .regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/, 'use 1-63 of A-Z a-z 0-9 _ - starting with a letter or digit');
+const subjectId = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/, rule('input.idMixedCase'));
 
 export const requestBody = z.strictObject({
   subject: z.strictObject({
     type: z.enum(['ticket', 'migration', 'upgrade', 'change', 'contract', 'document']),
     id: subjectId,
   }),
-  gate: z.string().regex(/^[a-z][a-z0-9-]{0,39}$/, 'use 1-40 of a-z 0-9 - starting with a letter'),
+  gate: z.string().regex(/^[a-z][a-z0-9-]{0,39}$/, rule('input.shortName')),
   customer: registerId,
   title: text(200),
   statement,
@@ -36,7 +33,7 @@ export const requestBody = z.strictObject({
   policy: z.enum(policyIds),
   window: z
     .strictObject({ from: instant, to: instant })
-    .refine((w) => w.from < w.to, { path: ['to'], message: 'the window must end after it begins' })
+    .refine((w) => w.from < w.to, { path: ['to'], ...rule('approval.windowOrder') })
     .optional(),
 });
 
@@ -52,26 +49,26 @@ export const challengeBody = z.strictObject({
   /** Which passkey will answer; needed where the person has several. */
   credential: z
     .string()
-    .regex(/^[\w-]{16,1400}$/, 'give the id of a passkey, as GET /auth/passkeys shows it')
+    .regex(/^[\w-]{16,1400}$/, rule('approval.passkeyId'))
     .optional(),
 });
 
 export const signBody = z
   .strictObject({
-    challenge: z.string().regex(/^[0-9a-f]{64}$/, 'give the challenge as it was issued'),
+    challenge: z.string().regex(/^[0-9a-f]{64}$/, rule('approval.challengeFormat')),
     meaning: z.enum(meanings),
     verdict: z.enum(verdicts),
     reason: text(1000).optional(),
     password: z.string().min(1).max(1000).optional(),
     totp: z
       .string()
-      .regex(/^\d{6}$/, 'give the six digits of the code')
+      .regex(/^\d{6}$/, rule('approval.codeFormat'))
       .optional(),
     assertion: z.record(z.string(), z.unknown()).optional(),
   })
   .refine((b) => (b.assertion === undefined) === (b.password !== undefined && b.totp !== undefined), {
     path: ['password'],
-    message: 'give either `password` and `totp`, or the `assertion` of a passkey',
+    ...rule('approval.proofRequired'),
   });
 
 export const delegateBody = z.strictObject({
@@ -97,7 +94,7 @@ export const approvalsQuery = z.strictObject({
   state: z.enum(['pending', 'approved', 'executing', 'rejected', 'expired']).optional(),
   subject: z
     .string()
-    .regex(/^[a-z]+\/[A-Za-z0-9_-]{1,63}$/, 'write type/id, as in migration/M-1001')
+    .regex(/^[a-z]+\/[A-Za-z0-9_-]{1,63}$/, rule('approval.subjectFormat'))
     .optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(400).optional(),

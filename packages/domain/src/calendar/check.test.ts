@@ -72,24 +72,40 @@ describe('what is no fault', () => {
 
 describe('each fault has its path and its remedy', () => {
   test.each<[string, object, RegExp]>([
-    ['an unknown zone', { tz: 'Asia/Peking' }, /^\/tz unknown: use an IANA time zone/],
+    [
+      'an unknown zone',
+      { tz: 'Asia/Peking' },
+      /\/tz unknown: Use an IANA time zone, such as Asia\/Shanghai\./,
+    ],
     ['a bare offset as zone', { tz: '+08:00' }, /^\/tz unknown: /],
     ['no zone', { tz: undefined }, /^\/tz missing: This field is required/],
-    ['an id of other letters', { id: 'CN Office' }, /^\/id invalid_format: use 1-63 of/],
+    [
+      'an id of other letters',
+      { id: 'CN Office' },
+      /\/id invalid_format: Use 1-63 of a-z 0-9 \. _ -, starting with a letter or digit\./,
+    ],
     ['an unknown field', { weeks: {} }, /^\/weeks unknown: Unknown field/],
     ['an unknown day', { week: { mon: [['09:00', '10:00']], Monday: [] } }, /^\/week/],
-    ['end before start', { week: { mon: [['18:00', '09:00']] } }, /^\/week\/mon\/0 order: must end later/],
+    [
+      'end before start',
+      { week: { mon: [['18:00', '09:00']] } },
+      /\/week\/mon\/0 order: A window must end after it begins\./,
+    ],
     [
       'end equal to start',
       { week: { mon: [['09:00', '09:00:00']] } },
-      /^\/week\/mon\/0 order: must end later/,
+      /\/week\/mon\/0 order: A window must end after it begins\./,
     ],
     [
       'an hour that does not exist',
       { week: { mon: [['09:00', '25:00']] } },
-      /^\/week\/mon\/0\/1 .*use HH:MM/,
+      /\/week\/mon\/0\/1 invalid_format: Use HH:MM or HH:MM:SS, from 00:00 to 24:00 \(the next midnight\)\./,
     ],
-    ['a time without its zero', { week: { mon: [['9:00', '10:00']] } }, /^\/week\/mon\/0\/0 .*use HH:MM/],
+    [
+      'a time without its zero',
+      { week: { mon: [['9:00', '10:00']] } },
+      /\/week\/mon\/0\/0 invalid_format: Use HH:MM or HH:MM:SS, from 00:00 to 24:00 \(the next midnight\)\./,
+    ],
     ['a time YAML read as a number', { week: { mon: [[540, '10:00']] } }, /^\/week\/mon\/0\/0 .*in quotes/],
     [
       'overlapping windows',
@@ -102,7 +118,7 @@ describe('each fault has its path and its remedy', () => {
           ],
         },
       },
-      /^\/week\/mon\/2 overlap: overlaps \/week\/mon\/0/,
+      /\/week\/mon\/2 overlap: This window overlaps \/week\/mon\/0\./,
     ],
     [
       'overlapping windows of a special day',
@@ -154,7 +170,7 @@ describe('each fault has its path and its remedy', () => {
     [
       'a day of no year',
       { annualHolidays: ['02-30'] },
-      /^\/annualHolidays\/0 .*use a day that exists, as MM-DD/,
+      /\/annualHolidays\/0 date: Use a valid day of the year in the format MM-DD\./,
     ],
     [
       'a holiday given twice',
@@ -179,7 +195,7 @@ describe('each fault has its path and its remedy', () => {
     [
       'a special day without windows',
       { specialDays: [{ date: '2026-03-07', windows: [] }] },
-      /^\/specialDays\/0\/windows .*a closed date belongs under `holidays`/,
+      /A closed date belongs under `holidays`\./,
     ],
     ['an unknown holiday set', { holidaySets: [{ set: 'us' }] }, /^\/holidaySets\/0\/set /],
     [
@@ -192,7 +208,7 @@ describe('each fault has its path and its remedy', () => {
       { week: { tue: [['09:00', '18:00']] }, holidaySets: [{ set: 'cn' }] },
       /^\/holidaySets\/0\/makeUp missing: .*Monday has no hours/,
     ],
-    ['no hours at all', { week: {} }, /^\/week noOpenTime: the calendar is never open/],
+    ['no hours at all', { week: {} }, /\/week noOpenTime: The calendar is never open\./],
     ['days of the week without windows', { week: { mon: [], tue: [] } }, /^\/week noOpenTime: /],
     [
       'special days that are all holidays',

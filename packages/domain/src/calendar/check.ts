@@ -1,5 +1,6 @@
 /** A calendar file as a whole: its shape, and what its fields mean together. */
 
+import { msg } from '@perennial/messages/message';
 import { DomainError, type FieldFault } from '../errors.ts';
 import { faultsOf, pointer } from '../input/faults.ts';
 import { duplicateFaults } from '../input/pairs.ts';
@@ -41,7 +42,7 @@ const overlapFaults = ({ path, windows }: Spot): FieldFault[] => {
           {
             path: pointer([...path, one.i]),
             code: 'overlap',
-            message: `overlaps ${pointer([...path, other.i])}: make one window of them, or move them apart`,
+            ...msg('calendar.overlap', { other: pointer([...path, other.i]) }),
           },
         ]
       : [];
@@ -57,7 +58,7 @@ const repeatedIn = (value: unknown, list: string, field: string): FieldFault[] =
   duplicateFaults(
     itemsOf(memberOf(value, list)).map((row) => textAt(row, field)),
     (i) => pointer(typeof itemsOf(memberOf(value, list))[i] === 'string' ? [list, i] : [list, i, field]),
-    (date) => `${date} stands in \`${list}\` already: keep one of them`,
+    (date) => msg('input.duplicateIn', { name: date, list }),
   );
 
 /** A set's make-up days need hours from somewhere. */
@@ -68,7 +69,7 @@ const makeUpFaults = (value: unknown): FieldFault[] =>
           {
             path: pointer(['holidaySets', i, 'makeUp']),
             code: 'missing',
-            message: 'is missing: Monday has no hours to take over, so give those of make-up days',
+            ...msg('calendar.makeUpHoursRequired'),
           },
         ]
       : [],
@@ -77,8 +78,7 @@ const makeUpFaults = (value: unknown): FieldFault[] =>
 const neverOpen: FieldFault = {
   path: '/week',
   code: 'noOpenTime',
-  message:
-    'the calendar is never open: give hours to a day of the week, or to a special day that is no holiday',
+  ...msg('calendar.neverOpen'),
 };
 
 const hasOpenTime = (file: CalendarFile): boolean => {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { isTimeZone } from './zone.ts';
 
 export const timeZone = z
@@ -6,5 +7,5 @@ export const timeZone = z
   .max(64)
   .refine(isTimeZone, {
     params: { code: 'unknown' },
-    message: 'use an IANA time zone such as Asia/Shanghai',
+    ...rule('input.timeZone'),
   });

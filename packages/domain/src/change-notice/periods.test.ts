@@ -67,9 +67,13 @@ const refused = (notices: Parameters<typeof requireNotice>[1], startAt: string):
 
 test('a start before the end of the period is refused with the earliest date', () => {
   const notices = [told('2026-01-23T10:00:00')];
-  expect(refused(notices, '2026-01-23T09:59:59')).toMatch(/^tooEarly C-1: .*acme ends 2026-01-23T10:00/);
+  expect(refused(notices, '2026-01-23T09:59:59')).toMatch(
+    /tooEarly The notice period of acme ends at 2026-01-23T10:00:00\.000\+08:00\./,
+  );
   expect(refused(notices, '2026-01-23T10:00:00')).toBeUndefined();
-  expect(refused([], '2026-01-23T10:00:00')).toMatch(/^noNotice .*announce first/);
+  expect(refused([], '2026-01-23T10:00:00')).toMatch(
+    /Announce the change first: POST \/v1\/changes\/C-1\/announce/,
+  );
 });
 
 test('a later notice of the same change begins the period anew', () => {

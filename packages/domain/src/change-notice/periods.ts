@@ -1,8 +1,10 @@
 /** When a notice period ends, by the hours of the contract. */
+
+import { msg } from '@perennial/messages/message';
 import { businessHours, type CalendarLookup } from '../calendar/hours.ts';
 import type { RiskClass } from '../change/rules.ts';
 import type { Contract } from '../contract/rules.ts';
-import { DomainError } from '../errors.ts';
+import { refusedBy } from '../errors.ts';
 import type { Release } from '../release/rules.ts';
 import type { Target } from '../sla/policy/rules.ts';
 import type { GivenNotice, NoticeKind, NoticeTerms } from './rules.ts';
@@ -71,7 +73,7 @@ export const requireNotice = (
   if (notices.length > 0 && until <= startAt) return;
   const [code, message] =
     notices.length === 0
-      ? ['noNotice', `${customer} has a contract that promises notice: POST /v1/changes/${no}/announce first`]
-      : ['tooEarly', `the notice period of ${customer} ends ${iso(until)}: begin then at the earliest`];
-  throw new DomainError('change.refused', `${no}: ${message}`, { errors: [{ path: '', code, message }] });
+      ? ['noNotice', msg('change.noticeRequired', { customer, no })]
+      : ['tooEarly', msg('change.noticeRunning', { customer, until: iso(until) })];
+  throw refusedBy('change.refused', code, message);
 };

@@ -1,4 +1,6 @@
 /** Standard changes: what was signed for once, with its repeats, is made again in the same way. */
+
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../errors.ts';
 import type { ChangeContent, ChangeRecord } from './rules.ts';
 
@@ -14,22 +16,21 @@ export const refusalOfModel = (
   now: number,
 ): Omit<FieldFault, 'path'> | undefined => {
   const { no, repeatable, state, endedAt = now } = model;
-  if (model.model !== undefined) return { code: 'model.isRepeat', message: `repeat ${model.model}` };
+  if (model.model !== undefined)
+    return { code: 'model.isRepeat', ...msg('change.repeatOriginal', { model: model.model }) };
   if (!repeatable)
     return {
       code: 'model.notAgreed',
-      message: `nobody has signed for repeats of ${no}: open the change anew with \`repeatable\``,
+      ...msg('change.notRepeatable', { no }),
     };
   const failed = [model, ...repeats].find(hasFailed);
   if (failed)
     return {
       code: 'model.failed',
-      message: `${failed.no} was rolled back or had no effect: have a new model signed`,
+      ...msg('change.modelFailed', { no: failed.no }),
     };
-  if (state !== 'closed') return { code: 'model.open', message: `${no} is ${state}: close it first` };
-  return now - endedAt > year
-    ? { code: 'model.old', message: `${no} was made more than a year ago: have it signed anew` }
-    : undefined;
+  if (state !== 'closed') return { code: 'model.open', ...msg('change.modelOpen', { no, state }) };
+  return now - endedAt > year ? { code: 'model.old', ...msg('change.modelExpired', { no }) } : undefined;
 };
 
 export type RepeatOf = Pick<ChangeContent, 'reason' | 'evidence' | 'source'> & {

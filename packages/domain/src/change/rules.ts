@@ -1,4 +1,6 @@
 /** The change register: every change to a customer's system, whoever makes it, with why, what if, and how back. */
+
+import { msg } from '@perennial/messages/plain';
 import type { PolicyId } from '../approval/rules.ts';
 import type { Actor } from '../scope/rules.ts';
 import type { Person } from '../signature/rules.ts';
@@ -132,9 +134,9 @@ export const changeSteps = [
 
 /** Why a step is not taken; the words are for who wanted it. */
 export const changeRefusals = {
-  'state': 'the change is not in a state for this',
-  'checks.missing': 'not every kind of check has passed: function, data and regression',
-  'checks.failed': 'a check has failed: roll the change back, or record a check of the same kind that passes',
-  'person.executor': 'whoever carried the change out does not verify it',
+  'state': msg('change.wrongState'),
+  'checks.missing': msg('change.checksMissing'),
+  'checks.failed': msg('change.checkFailed'),
+  'person.executor': msg('change.executorVerifies'),
 } as const;
 export type ChangeRefusal = keyof typeof changeRefusals;

@@ -1,27 +1,24 @@
 /** What HTTP accepts about changes. */
 import { z } from 'zod';
 import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
 import { reasonText } from '../reason/schema.ts';
 import { registerId } from '../register/id.ts';
 import { checkKinds } from '../ticket/rules.ts';
 import { changeKinds, riskClasses, rollbackResults } from './rules.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
-const sha256 = z
-  .string()
-  .regex(/^[0-9a-f]{64}$/, 'give the SHA-256 of an attachment, as POST /v1/attachments answers it');
+const sha256 = z.string().regex(/^[0-9a-f]{64}$/, rule('attachment.hashFormat'));
 
 const evidence = z
   .array(closed({ what: text(500), result: text(2_000), attachments: z.array(sha256).max(20).default([]) }))
   .max(50)
   .default([]);
 const source = closed({ type: z.enum(['ticket', 'migration', 'regulation']), id: text(60) }).optional();
-const sites = z.array(registerId).min(1, 'name the sites it is made at').max(200);
+const sites = z.array(registerId).min(1, rule('change.sitesRequired')).max(200);
 
 export const changeBody = closed({
-  kind: z.enum(changeKinds).exclude(['upgrade'], {
-    error: 'use configuration, interface or data-fix; an upgrade enters its change by itself',
-  }),
+  kind: z.enum(changeKinds).exclude(['upgrade'], rule('change.kind')),
   risk: z.enum(riskClasses),
   title: text(200),
   reason: reasonText,
@@ -35,7 +32,7 @@ export const changeBody = closed({
   source,
 }).refine(({ repeatable, risk }) => !repeatable || risk !== 'emergency', {
   path: ['repeatable'],
-  message: 'an emergency is no model: leave it out, or have the change signed as a normal one',
+  ...rule('change.emergencyModel'),
 });
 export type ChangeBody = z.output<typeof changeBody>;
 
@@ -57,7 +54,7 @@ export const changeStepBodies = {
           note: text(1_000).optional(),
         }),
       )
-      .min(1, 'record at least one check')
+      .min(1, rule('change.checksRequired'))
       .max(50),
   }),
   rollback: z.strictObject({ result: z.enum(rollbackResults), reason: reasonText }),

@@ -161,7 +161,9 @@ test.each([
 });
 
 test('a period in days says how to write it', () => {
-  expect(remedyAt(aFile({ reopenWithin: '14d' }), '/reopenWithin')).toContain('a day as 24h');
+  expect(remedyAt(aFile({ reopenWithin: '14d' }), '/reopenWithin')).toContain(
+    'Write days as hours, such as 24h.',
+  );
 });
 
 test('what a file does not speak of stays absent, so that an old contract does not change by itself', () => {

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../errors.ts';
 import { faultsOf } from '../input/faults.ts';
 import { pairFaults } from '../input/pairs.ts';
@@ -24,7 +25,7 @@ const faultsAcross = (value: unknown): FieldFault[] => {
   const clocks = [levels, ...itemsOf(phases).map((phase) => memberOf(phase, 'levels'))].flatMap(clockNamesIn);
   return [
     ...(from !== undefined && to !== undefined && to < from
-      ? [{ path: '/to', code: 'order', message: 'must not be before `from`' }]
+      ? [{ path: '/to', code: 'order', ...msg('input.notBeforeFrom') }]
       : []),
     ...pairFaults(top.given, '', 'autoCloseAfter', '120h', 'exactly one'),
     ...pairFaults(top.given, '', 'reopenWithin', '336h', 'exactly one'),

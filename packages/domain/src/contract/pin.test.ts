@@ -42,7 +42,7 @@ test('an unknown calendar is refused at every place that names it', () => {
     '/phases/0/levels/P1/clocks/0/hours',
     '/services/desk/entitlement/hours',
   ]);
-  expect('errors' in pinned && pinned.errors[0]?.message).toContain('import it first');
+  expect('errors' in pinned && pinned.errors[0]?.message).toContain('Import it first');
 });
 
 test('a contract without calendars is left as it is', () => {

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { NoticePromiseOf } from '../change-notice/rules.ts';
 import { eachService } from '../entitlement/each-service.ts';
 import type { ServiceClause } from '../entitlement/rules.ts';
@@ -19,8 +20,8 @@ const pinning = (versionOf: VersionOf) => {
     const version = versionOf(ref.id, ref.version);
     if (version === undefined) {
       const which = ref.version === undefined ? ref.id : `${ref.id} version ${ref.version}`;
-      const message = `calendar ${which} is not known here: import it first, or name its version`;
-      errors.push({ path: `${path}/hours`, code: 'unknown', message });
+      const message = msg('contract.unknownCalendar', { calendar: which });
+      errors.push({ path: `${path}/hours`, code: 'unknown', ...message });
     }
     return { kind: 'calendar', id: ref.id, version: version ?? 0 };
   };

@@ -34,7 +34,7 @@ export type Erasure = {
 };
 
 /** What somebody else has to take over before a person can be erased. */
-export type Obstacle = {
+export type Obstacle = Message & {
   code:
     | 'ticket.assigned'
     | 'approval.open'
@@ -44,7 +44,6 @@ export type Obstacle = {
     | 'contract.names';
   /** `ticket/T-1001`, `groups/wms`. */
   subject: string;
-  message: string;
 };
 
 export const pseudonymOf = (person: string): string => `erased person ${person}`;

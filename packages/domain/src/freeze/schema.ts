@@ -7,15 +7,15 @@ import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
 
 const wallTime = z
-  .string('use HH:MM, in quotes')
-  .regex(/^([01]\d|2[0-3]):[0-5]\d$|^24:00$/, 'use HH:MM, 00:00 to 24:00');
+  .string(rule('input.timeQuoted'))
+  .regex(/^([01]\d|2[0-3]):[0-5]\d$|^24:00$/, rule('input.timeOfDay'));
 const instant = z.iso.datetime({
   offset: true,
   ...rule('input.timestamp'),
 });
 
 export const weeklyWindow = closed({
-  days: z.array(z.enum(weekdays)).min(1, 'name the days on which it begins').max(7),
+  days: z.array(z.enum(weekdays)).min(1, rule('freeze.daysRequired')).max(7),
   from: wallTime,
   to: wallTime,
 });
@@ -30,28 +30,28 @@ export const maintenance = closed({
   extra: z.array(singleWindow).max(200).default([]),
 }).refine(({ weekly, extra }) => weekly.length + extra.length > 0, {
   params: { code: 'empty' },
-  message: 'give a window, or leave `maintenance` out',
+  ...rule('freeze.windowRequired'),
 });
 
 const isDate = (text: string): boolean => dayOf(text) !== undefined;
 
 const dateOrInstant = z
-  .string('use a date, or an instant with its offset')
+  .string(rule('freeze.dateOrTime'))
   .refine((text) => isDate(text) || instant.safeParse(text).success, {
     params: { code: 'date' },
-    message: 'use a date that exists (2026-02-16), or an instant with its offset (2026-02-16T18:00:00+08:00)',
+    ...rule('freeze.dateOrTime'),
   });
 
 const span = closed({ kind: z.literal('span'), from: dateOrInstant, to: dateOrInstant })
   .refine(({ from, to }) => isDate(from) === isDate(to), {
     path: ['to'],
     params: { code: 'form' },
-    message: 'write both as dates or both as instants',
+    ...rule('freeze.sameKind'),
   })
   .refine(
     ({ from, to }) =>
       isDate(from) !== isDate(to) || (isDate(from) ? from <= to : Date.parse(from) < Date.parse(to)),
-    { path: ['to'], params: { code: 'order' }, message: 'must not be before `from`' },
+    { path: ['to'], params: { code: 'order' }, ...rule('input.notBeforeFrom') },
   );
 
 const workingDays = z.int().min(0).max(20);
@@ -64,7 +64,7 @@ const monthEnd = closed({
 }).refine(({ before, after }) => before + after > 0, {
   path: ['before'],
   params: { code: 'empty' },
-  message: 'freeze at least one working day before or after the month ends',
+  ...rule('freeze.monthEnd'),
 });
 
 const holidays = closed({

@@ -30,7 +30,13 @@ test.each([
   [z.string().min(2), 'x', '', 'too_small', 'Use at least 2 characters.'],
   [z.iso.date(), '2026-02-30', '', 'invalid_format', 'Use a valid date in the format YYYY-MM-DD.'],
   [z.email(), 'nobody', '', 'invalid_format', 'Enter a valid email address.'],
-  [z.string().regex(/^a$/, 'write an a'), 'b', '', 'invalid_format', 'write an a'],
+  [
+    z.string().regex(/^a$/, 'The value is not valid: write an a'),
+    'b',
+    '',
+    'invalid_format',
+    'The value is not valid: write an a',
+  ],
   [z.record(z.string().regex(/^a$/, 'write an a'), z.int()), { b: 1 }, '/b', 'invalid_format', 'write an a'],
 ])('case %#: the fault has its place, code and remedy', (schema, value, path, code, message) => {
   expect(faults(schema, value)).toMatchObject([{ path, code, message }]);
@@ -45,7 +51,9 @@ test('each unknown field is a fault of its own', () => {
 
 test('a rule of our own keeps its code and words', () => {
   const even = z.int().refine((n) => n % 2 === 0, { params: { code: 'odd' }, message: 'take the next one' });
-  expect(faults(even, 3)).toEqual([{ path: '', code: 'odd', message: 'take the next one' }]);
+  expect(faults(even, 3)).toMatchObject([
+    { path: '', code: 'odd', message: 'The value is not valid: take the next one' },
+  ]);
 });
 
 const shape = z.union(
@@ -71,14 +79,18 @@ test('what says which form it is, is named with its choices', () => {
 });
 
 test('where none was meant, all are named', () => {
-  expect(faults(shape, 7)).toEqual([
-    { path: '', code: 'invalid_union', message: 'write none, a radius, or width and height' },
+  expect(faults(shape, 7)).toMatchObject([
+    {
+      path: '',
+      code: 'invalid_union',
+      message: 'The value is not valid: write none, a radius, or width and height',
+    },
   ]);
   expect(faults(shape, undefined)).toMatchObject([
     {
       path: '',
       code: 'missing',
-      message: 'This field is required. write none, a radius, or width and height',
+      message: 'This field is required. The value is not valid: write none, a radius, or width and height',
     },
   ]);
 });

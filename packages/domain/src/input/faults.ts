@@ -1,5 +1,5 @@
 /** Turns zod issues into field errors: a JSON pointer, a stable code and a message. */
-import { type Message, messageOf, msg, type Text } from '@perennial/messages/message';
+import { type Message, messageOf, msg } from '@perennial/messages/message';
 import type { z } from 'zod';
 import type { FieldFault } from '../errors.ts';
 import { suggest } from './nearest.ts';
@@ -39,9 +39,10 @@ const formatted = ({ format, pattern }: z.core.$ZodIssueInvalidStringFormat): Me
 };
 
 /** The schema's own message, or else our wording of zod's. */
-const problem = (issue: Issue): Text => {
-  if (issue.messageCode !== undefined || !/^(Invalid|Too|Unrecognized)/.test(issue.message))
-    return messageOf(issue);
+const problem = (issue: Issue): Message => {
+  const { message, messageCode } = issue;
+  if (messageCode !== undefined) return messageOf({ ...issue, messageCode });
+  if (!/^(Invalid|Too|Unrecognized)/.test(message)) return msg('input.invalidBecause', { detail: message });
   if (issue.code === 'invalid_type') return msg('input.type', { type: issue.expected });
   if (issue.code === 'invalid_value') return choice(issue.values);
   if (issue.code === 'invalid_union' && 'options' in issue && issue.options) return choice(issue.options);
@@ -51,7 +52,7 @@ const problem = (issue: Issue): Text => {
   return msg('input.invalid');
 };
 
-export const messageOfIssue = (issue: Issue): Text =>
+export const messageOfIssue = (issue: Issue): Message =>
   isMissing(issue) ? msg('input.requiredWith', { hint: problem(issue) }) : problem(issue);
 
 export const unknownField = (name: string, known: readonly string[] = []): Message => {

@@ -1,7 +1,9 @@
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { longestMs, msOf, parseDuration } from '../contract/duration/parse.ts';
+import { rule } from './rule.ts';
 
-const days = 'say it in hours, a day as 24h';
+const days = msg('duration.inHours');
 
 /** Milliseconds, or text such as `90m`; both are the same plan. */
 export const milliseconds = z.union(
@@ -13,9 +15,9 @@ export const milliseconds = z.union(
       .superRefine((text, ctx) => {
         const parsed = parseDuration(text, days);
         if ('fault' in parsed)
-          ctx.addIssue({ code: 'custom', params: { code: 'duration' }, message: parsed.fault });
+          ctx.addIssue({ code: 'custom', params: { code: 'duration' }, ...parsed.fault });
       })
       .transform((text) => msOf(text)),
   ],
-  { error: 'write milliseconds, or a duration such as 90m' },
+  rule('duration.msOrText'),
 );

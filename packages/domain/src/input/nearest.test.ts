@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { closed } from './closed.ts';
 import { faultsOf } from './faults.ts';
-import { hint, nearest } from './nearest.ts';
+import { nearest, suggest } from './nearest.ts';
 
 test.each([
   ['t_itme', ['t_unit', 't_item'], 't_item'],
@@ -17,9 +17,9 @@ test.each([['item'], ['x']])('%s is like none of the others', (name) =>
 );
 
 test('where nothing is near, few names are listed and many are not', () => {
-  expect(hint('x', ['alpha', 'beta'])).toBe('; there are: alpha, beta');
+  expect(suggest('x', ['alpha', 'beta'])).toMatchObject({ message: 'Available: alpha, beta.' });
   expect(
-    hint(
+    suggest(
       'x',
       Array.from({ length: 13 }, (_, i) => `name${i}`),
     ),

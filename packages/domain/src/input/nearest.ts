@@ -42,12 +42,6 @@ export const nearest = (name: string, known: readonly string[]): string | undefi
   return best;
 };
 
-export const hint = (name: string, known: readonly string[]): string => {
-  const near = nearest(name, known);
-  if (near !== undefined) return `: did you mean "${near}"?`;
-  return known.length > 0 && known.length <= 12 ? `; there are: ${known.join(', ')}` : '';
-};
-
 /** Suggests the nearest name, or lists the known names if they are few. Otherwise empty. */
 export const suggest = (name: string, known: readonly string[]): Message | '' => {
   const near = nearest(name, known);

@@ -1,3 +1,4 @@
+import { type Message, msg } from '@perennial/messages/message';
 import type { FieldFault } from '../errors.ts';
 
 /** Faults of a pair of fields that say the same thing in two ways: `target` and `targetMs`. */
@@ -10,13 +11,13 @@ export const pairFaults = (
 ): FieldFault[] => {
   const ms = `${text}Ms`;
   if (given.has(text) && given.has(ms))
-    return [{ path: `${path}/${ms}`, code: 'either', message: `give \`${text}\` or \`${ms}\`, not both` }];
+    return [{ path: `${path}/${ms}`, code: 'either', ...msg('input.either', { text, ms }) }];
   if (given.has(text) || given.has(ms) || need === 'at most one') return [];
   return [
     {
       path: `${path}/${text}`,
       code: 'missing',
-      message: `is missing: give \`${text}: ${example}\` (or \`${ms}\`)`,
+      ...msg('input.eitherRequired', { text, example, ms }),
     },
   ];
 };
@@ -25,10 +26,10 @@ export const pairFaults = (
 export const duplicateFaults = (
   names: readonly (string | undefined)[],
   pathOf: (index: number) => string,
-  message: (name: string) => string,
+  message: (name: string) => Message,
 ): FieldFault[] =>
   names.flatMap((name, i) =>
     name !== undefined && names.indexOf(name) < i
-      ? [{ path: pathOf(i), code: 'duplicate', message: message(name) }]
+      ? [{ path: pathOf(i), code: 'duplicate', ...message(name) }]
       : [],
   );

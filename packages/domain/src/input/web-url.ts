@@ -1,13 +1,14 @@
 import { z } from 'zod';
+import { rule } from './rule.ts';
 
 /** An address that may be called, or shown as a link: no script, no file, and nobody's password. */
 export const webUrl = z
-  .url({ protocol: /^https?$/, error: 'use an address such as https://erp.example/path' })
+  .url({ protocol: /^https?$/, ...rule('input.url') })
   .max(2_000)
   .refine((text) => {
     const url = URL.parse(text);
     return url?.username === '' && url.password === '';
-  }, 'leave user and password out of the address');
+  }, rule('input.urlCredentials'));
 
 const atTheSite = /^site:\/?[^\s:]*$/;
 
@@ -15,7 +16,4 @@ const atTheSite = /^site:\/?[^\s:]*$/;
 export const stepUrl = z
   .string()
   .max(2_000)
-  .refine(
-    (text) => atTheSite.test(text) || webUrl.safeParse(text).success,
-    'use an address such as https://erp.example/health without user and password, or site:/health for that path at the site itself',
-  );
+  .refine((text) => atTheSite.test(text) || webUrl.safeParse(text).success, rule('input.urlOrSitePath'));

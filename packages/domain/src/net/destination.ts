@@ -1,9 +1,10 @@
+import { type Message, msg } from '@perennial/messages/message';
 import { isAddress, mayReach, type Reach } from './address.ts';
 
 export type Destination = { url: URL } & Reach;
 
 /** `fault` says what to do instead; `code` is for the field it stands in. */
-export type NoDestination = { fault: string; code: 'scheme' | 'address' };
+export type NoDestination = { fault: Message; code: 'scheme' | 'address' };
 
 /** A machine with an address in brackets is named without them. */
 const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, '');
@@ -12,10 +13,10 @@ const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, '');
 const isNamed = (url: URL, allow: readonly string[]): boolean =>
   allow.includes(url.host) || allow.includes(url.hostname);
 
-const schemeFault = (url: URL, named: boolean, setting: string): string | undefined => {
+const schemeFault = (url: URL, named: boolean, setting: string): Message | undefined => {
   if (url.protocol === 'https:' || (url.protocol === 'http:' && named)) return undefined;
-  if (url.protocol !== 'http:') return `${url.protocol.slice(0, -1)} is no scheme we call; use https`;
-  return `${url.host} has no TLS; use https, or have ${url.host} named in ${setting}`;
+  if (url.protocol !== 'http:') return msg('url.scheme', { scheme: url.protocol.slice(0, -1) });
+  return msg('url.noTls', { host: url.host, setting });
 };
 
 /**
@@ -28,14 +29,14 @@ export const destinationOf = (
   setting: string,
 ): Destination | NoDestination => {
   const url = URL.parse(given);
-  if (!url) return { code: 'scheme', fault: 'is not an address; use https://host/path' };
+  if (!url) return { code: 'scheme', fault: msg('input.url') };
   if (url.username !== '' || url.password !== '')
-    return { code: 'address', fault: 'holds a user or password; leave them out' };
+    return { code: 'address', fault: msg('input.urlCredentials') };
   const reach = { open: isNamed(url, allow), allow };
   const fault = schemeFault(url, reach.open, setting);
   if (fault !== undefined) return { code: 'scheme', fault };
   const host = hostOf(url);
   if (isAddress(host) && !mayReach(host, reach))
-    return { code: 'address', fault: `${host} is an address that may not be reached from here` };
+    return { code: 'address', fault: msg('url.forbiddenAddress', { host }) };
   return { url, ...reach };
 };

@@ -1,4 +1,5 @@
 import { mayReach, type Reach } from './address.ts';
+import { english } from '@perennial/messages/message';
 
 export type Found = { address: string; family: number };
 
@@ -20,7 +21,7 @@ export const guardedLookup =
       const [first] = addresses;
       if (closed || !first)
         return done(
-          new Error(`${host} leads to ${closed?.address ?? 'nowhere'}, which may not be reached from here`),
+          new Error(english('url.forbiddenHost', { host, address: closed?.address ?? '-' })),
           '',
           0,
         );

@@ -11,6 +11,6 @@ export const reviewBody = closed({
   period: periodName,
   ticket: z.string().regex(/^T-\d{1,12}$/, rule('ticket.numberFormat')),
   verdict: z.enum(verdicts),
-  note: z.string('say what was looked at, and what was found').trim().min(1).max(1_000),
+  note: z.string(rule('oversight.noteRequired')).trim().min(1).max(1_000),
 });
 export type ReviewBody = z.output<typeof reviewBody>;

@@ -1,18 +1,21 @@
 /** Identity providers: where an organisation's people prove who they are (OpenID Connect). They give no rights. */
+
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
 
 const domain = z
   .string()
   .toLowerCase()
   .max(253)
-  .regex(/^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z][a-z0-9-]*[a-z0-9]$/, 'use a domain: example.com');
+  .regex(/^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z][a-z0-9-]*[a-z0-9]$/, rule('provider.domainFormat'));
 
 /** As its own discovery document writes it: anything beside the address would never compare equal. */
-const issuer = z.url('use the issuer’s address: https://login.example.com').refine((given) => {
+const issuer = z.url(rule('provider.issuerUrl')).refine((given) => {
   const url = URL.parse(given);
   return url !== null && url.search === '' && url.hash === '' && url.username === '' && url.password === '';
-}, 'leave out query, fragment and user');
+}, rule('provider.issuerParts'));
 
 export const providerName = registerId;
 
@@ -22,11 +25,11 @@ export const providerBody = z.strictObject({
   clientSecret: z
     .string()
     // Of a name of its own kind: the provider is told it, and must not be told a database's password.
-    .regex(/^secret:OIDC_[A-Z0-9_]{1,58}$/, 'name a secret that was put before: `secret:OIDC_NAME`'),
+    .regex(/^secret:OIDC_[A-Z0-9_]{1,58}$/, rule('provider.secretName')),
   customer: registerId.optional().describe('Whose people it signs in; without it the vendor’s own'),
   emailDomains: z
     .array(domain)
-    .min(1, 'name at least one')
+    .min(1, rule('input.atLeastOne'))
     .max(50)
     .describe('Of the addresses whose accounts it may be linked to; subdomains are others'),
   trustsMfa: z
@@ -50,23 +53,23 @@ export type IdentityProvider = ProviderDraft & {
 
 /** Why a sign-in by a provider is refused. */
 export const providerRefusals = {
-  'state-missing': 'this browser has begun no sign-in; begin anew',
-  'state-foreign': 'this answer belongs to another sign-in than this browser began; begin anew',
-  'state-expired': 'the sign-in took too long; begin anew',
-  'state-used': 'this answer was used before; begin anew',
-  'provider-refused': 'the identity provider refused the sign-in',
-  'wrong-nonce': 'the token of the identity provider belongs to another sign-in',
-  'wrong-issuer': 'the token is of another issuer than the provider’s',
-  'wrong-audience': 'the token of the identity provider is meant for somebody else',
-  'token-expired': 'the token of the identity provider is over or not yet valid; check its clock',
-  'bad-token': 'the answer of the identity provider is no valid one, or its token is not signed by it',
-  'email-missing': 'the identity provider names no address, and the account is not linked yet',
-  'email-unverified': 'the identity provider has not verified the address',
-  'email-foreign': 'the address is of a domain that this provider does not speak for',
-  'person-unknown': 'nobody of this organisation has an account with this address; ask an administrator',
-  'person-disabled': 'no role is in force for the person of this account; an administrator grants one',
-  'account-linked': 'the account is linked to another identity of this provider; ask an administrator',
-  'account-locked': 'the account is locked after too many failed attempts; try again later',
+  'state-missing': msg('provider.stateMissing'),
+  'state-foreign': msg('provider.stateForeign'),
+  'state-expired': msg('provider.stateExpired'),
+  'state-used': msg('provider.stateUsed'),
+  'provider-refused': msg('provider.refused'),
+  'wrong-nonce': msg('provider.wrongNonce'),
+  'wrong-issuer': msg('provider.wrongIssuer'),
+  'wrong-audience': msg('provider.wrongAudience'),
+  'token-expired': msg('provider.tokenExpired'),
+  'bad-token': msg('provider.badToken'),
+  'email-missing': msg('provider.emailMissing'),
+  'email-unverified': msg('provider.emailUnverified'),
+  'email-foreign': msg('provider.emailForeign'),
+  'person-unknown': msg('provider.personUnknown'),
+  'person-disabled': msg('provider.personDisabled'),
+  'account-linked': msg('provider.accountLinked'),
+  'account-locked': msg('provider.accountLocked'),
 } as const;
 export type ProviderRefusal = keyof typeof providerRefusals;
 

@@ -1,14 +1,15 @@
 /** Why somebody changes or deletes what is there: 1 to 500 characters, of which some are not blank. */
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { sayWhy } from './wanted.ts';
 
 export const maxReason = 500;
 
 const text = z
-  .string('say why in words')
+  .string(rule('reason.required'))
   .trim()
   .superRefine((reason, { addIssue }) => {
-    if (reason === '') addIssue({ code: 'custom', params: { code: 'required' }, message: sayWhy });
+    if (reason === '') addIssue({ code: 'custom', params: { code: 'required' }, ...sayWhy });
   })
   .max(maxReason);
 

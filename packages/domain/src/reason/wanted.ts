@@ -1,19 +1,16 @@
 /** Refuses a change without a reason. Decided where the change is made: only there it is known that it is one. */
-import { DomainError } from '../errors.ts';
 
-export const sayWhy =
-  'say why: `reason` in a JSON body of fields, else the header X-Reason (percent-encoded UTF-8) or ?reason=';
+import { type Message, msg } from '@perennial/messages/message';
+import { DomainError, invalidField } from '../errors.ts';
 
-/** `what` is there already, or goes: "customers/acme is there already". */
-export const reasonWanted = (what: string): DomainError => {
-  const message = `${what}; ${sayWhy}`;
-  return new DomainError('request.invalid', `/reason: ${message}`, {
-    errors: [{ path: '/reason', code: 'required', message }],
-  });
-};
+export const sayWhy = msg('reason.how');
+
+/** `why` says what the request would replace or remove. */
+export const reasonWanted = (why: Message): DomainError =>
+  invalidField('/reason', 'required', msg('reason.needed', { why, how: sayWhy }));
 
 /** The reason itself. @throws DomainError `request.invalid` at `/reason` */
-export const requireReason = (reason: string | undefined, what: string): string => {
-  if (reason === undefined || reason.trim() === '') throw reasonWanted(what);
+export const requireReason = (reason: string | undefined, why: Message): string => {
+  if (reason === undefined || reason.trim() === '') throw reasonWanted(why);
   return reason.trim();
 };

@@ -1,5 +1,4 @@
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 
-export const registerId = z
-  .string()
-  .regex(/^[a-z0-9][a-z0-9._-]{0,62}$/, 'use 1-63 of a-z 0-9 . _ - starting with a letter or digit');
+export const registerId = z.string().regex(/^[a-z0-9][a-z0-9._-]{0,62}$/, rule('input.id'));

@@ -19,7 +19,7 @@ export { siteRow } from './site.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
 const instant = z.iso.datetime({ offset: true });
-const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'use HH:MM, 00:00 to 23:59');
+const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, rule('input.clockTime'));
 
 export const customerRow = closed({
   id: registerId,

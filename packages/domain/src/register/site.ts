@@ -1,4 +1,6 @@
 /** A customer's site: what is installed there, how it is reached, and when it may be changed. */
+
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { maintenance } from '../freeze/schema.ts';
 import { closed } from '../input/closed.ts';
@@ -24,7 +26,7 @@ const listOf = <T extends z.ZodType>(item: T, key: string) =>
             code: 'custom',
             params: { code: 'duplicate' },
             path: [i, key],
-            message: `${one} stands there already: keep one of them`,
+            ...msg('input.duplicate', { name: String(one) }),
           });
       });
     });

@@ -1,4 +1,6 @@
 /** A release's file as a whole: its shape, and what its fields mean together. */
+
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../errors.ts';
 import { faultsOf } from '../input/faults.ts';
 import { duplicateFaults } from '../input/pairs.ts';
@@ -25,14 +27,14 @@ const repeated = (value: unknown): FieldFault[] => [
     duplicateFaults(
       itemsOf(memberOf(value, list)).map((item) => textIn(memberOf(item, key))),
       (i) => `/${list}/${i}/${key}`,
-      (name) => `${name} stands in \`${list}\` already: keep one of them`,
+      (name) => msg('input.duplicateIn', { name, list }),
     ),
   ),
   ...['training', 'regulations'].flatMap((list) =>
     duplicateFaults(
       itemsOf(memberOf(value, list)).map(textIn),
       (i) => `/${list}/${i}`,
-      (name) => `${name} stands in \`${list}\` already: keep one of them`,
+      (name) => msg('input.duplicateIn', { name, list }),
     ),
   ),
 ];
@@ -44,7 +46,7 @@ const ownDependency = (value: unknown): FieldFault[] =>
           {
             path: `/dependsOn/${i}/product`,
             code: 'self',
-            message: 'is the release’s own product: what it is installed over stands in `from`',
+            ...msg('release.dependsOnItself'),
           },
         ]
       : [],

@@ -1,15 +1,14 @@
 /** A release as its vendor writes it. What spans several fields is in check.ts. */
 import { z } from 'zod';
 import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
 import { releaseKinds } from './rules.ts';
 import { range, version } from './versions.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
 const both = (max: number) => closed({ zh: text(max), en: text(max) });
-const sha256 = z
-  .string()
-  .regex(/^[0-9a-f]{64}$/, 'give the SHA-256, 64 hex digits in lower case, as `sha256sum FILE` prints it');
+const sha256 = z.string().regex(/^[0-9a-f]{64}$/, rule('input.sha256'));
 const list = <T extends z.ZodType>(of: T) => z.array(of).max(200).default([]);
 
 export const releaseFile = closed({

@@ -1,24 +1,25 @@
 /** Versions and ranges as npm reads them: https://semver.org and https://github.com/npm/node-semver#ranges */
 import semver from 'semver';
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 
 /** `1.3.0`, as releases are numbered; a build's number behind a `+` does not distinguish two releases. */
 export const version = z
-  .string('write the version in quotes: "1.3.0"')
+  .string(rule('release.versionQuoted'))
   .max(60)
   .refine((text) => semver.valid(text) === text, {
     params: { code: 'version' },
-    message: 'use a version of three numbers: 1.3.0, or 1.3.0-rc.1',
+    ...rule('release.versionFormat'),
   });
 
 export const range = z
-  .string('write the range in quotes: ">=1.1.0 <1.3.0"')
+  .string(rule('release.rangeQuoted'))
   .trim()
   .min(1)
   .max(200)
   .refine((text) => semver.validRange(text) !== null, {
     params: { code: 'range' },
-    message: 'use a range of versions: ">=1.1.0 <1.3.0", "^1.2.0", or "*" for any',
+    ...rule('release.rangeFormat'),
   });
 
 /** A candidate of a release counts among what stands around it. */

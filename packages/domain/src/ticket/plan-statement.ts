@@ -1,3 +1,5 @@
+import { type Message, msg } from '@perennial/messages/message';
+
 /** Whether a text says how a problem will be solved, or only that it arrived: the catalogue's plan is not "received". */
 const acknowledging = new Set(
   (
@@ -14,14 +16,11 @@ const phrases =
 /** Characters that carry meaning: letters, digits, ideographs. */
 const meaning = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '');
 
-export const planFault = (text: string): string | undefined => {
+export const planFault = (text: string): Message | undefined => {
   const words = text.toLowerCase().match(/[a-z]+|\d+/g) ?? [];
   const english = words.filter((word) => !acknowledging.has(word)).join('');
   const chinese = meaning(text.replace(/\p{ASCII}/gu, '').replace(phrases, ''));
-  if (english.length + chinese.length === 0)
-    return '"received" is not a plan: describe the way to a solution';
+  if (english.length + chinese.length === 0) return msg('ticket.planOnlyAcknowledges');
   // An ideograph says about as much as two and a half letters.
-  return english.length + chinese.length * 2.5 < 8
-    ? 'too short for a plan: describe the way to a solution'
-    : undefined;
+  return english.length + chinese.length * 2.5 < 8 ? msg('ticket.planTooShort') : undefined;
 };

@@ -22,9 +22,7 @@ const line = (max: number) => z.string().trim().min(1).max(max);
 const text = (max: number) => z.string().trim().min(1).max(max);
 /** A string that says something: the catalogue's plan is not "received". */
 const statement = text(8000);
-const sha256 = z
-  .string()
-  .regex(/^[0-9a-f]{64}$/, 'the sha256 answered by POST /v1/attachments, 64 hex digits');
+const sha256 = z.string().regex(/^[0-9a-f]{64}$/, rule('attachment.hashFormat'));
 const instant = z.iso
   .datetime({ offset: true, ...rule('input.timestamp') })
   .transform((iso) => Date.parse(iso));
@@ -53,7 +51,7 @@ export const openTicket = z
   })
   .refine((t) => t.level === undefined || t.levelReason !== undefined, {
     path: ['levelReason'],
-    message: 'say why the level differs from the matrix',
+    ...rule('ticket.levelDiffers'),
   })
   .transform(({ type, ...ticket }) => ({
     type: type ?? (ticket.requestKind === undefined ? 'incident' : 'request'),
@@ -80,35 +78,35 @@ export const commandBodies = {
     })
     .refine((t) => t.class !== undefined || t.requestKind !== undefined, {
       path: ['class'],
-      message: 'name the class (configuration, data, interface, code), or requestKind for a service request',
+      ...rule('ticket.classOrKind'),
     }),
   'assign': z
     .strictObject({ assignee: registerId.optional(), group: registerId.optional() })
     .refine((a) => a.assignee !== undefined || a.group !== undefined, {
       path: ['assignee'],
-      message: 'name an assignee, a group, or both',
+      ...rule('ticket.assigneeOrGroup'),
     }),
   'respond': z
     .strictObject({
       plan: statement.superRefine((text, ctx) => {
         const fault = planFault(text);
-        if (fault) ctx.addIssue({ code: 'custom', message: fault });
+        if (fault) ctx.addIssue({ code: 'custom', ...fault });
       }),
       rollback: statement.optional(),
       replacement: statement.optional(),
       none: line(1000).optional(),
       nextSteps: z
         .array(z.strictObject({ what: line(1000), owner: line(120), by: instant }))
-        .min(1, 'name at least one next step with its owner and time')
+        .min(1, rule('ticket.stepsRequired'))
         .max(20),
     })
     .refine((r) => [r.rollback, r.replacement, r.none].filter((x) => x !== undefined).length >= 1, {
       path: ['rollback'],
-      message: 'give a rollback, a temporary replacement, or `none` with the reason why neither is needed',
+      ...rule('ticket.interimRequired'),
     })
     .refine((r) => r.none === undefined || (r.rollback === undefined && r.replacement === undefined), {
       path: ['none'],
-      message: '`none` stands only where neither rollback nor replacement is given',
+      ...rule('ticket.interimConflict'),
     }),
   'start': z.strictObject({}),
   'workaround': z.strictObject({ what: statement, confirmedBy: line(120) }),
@@ -165,6 +163,6 @@ export const commandBodies = {
     .refine((w) => w.to > w.from, { path: ['to'], ...rule('input.afterFrom', { from: 'from' }) })
     .refine((w) => w.to - w.from <= 86_400_000, {
       path: ['to'],
-      message: 'log a day at a time: 24 hours at most',
+      ...rule('ticket.workTooLong'),
     }),
 } satisfies { [N in PostedCommand]: z.ZodType<CommandBodies[N]> };

@@ -81,7 +81,7 @@ const lacksOfRun =
         : [
             `its plan ${planHash.slice(0, 12)} is lost; opening a run with the same plan file stores it again`,
           ]),
-      ...((await runs.restoreHold(tenant, no)) ? [heldMessage({ kind: of, no })] : []),
+      ...((await runs.restoreHold(tenant, no)) ? [heldMessage({ kind: of, no }).message] : []),
     ];
   };
 

@@ -1,4 +1,4 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { AgentTask } from '@perennial/domain/upgrade/agent/rules';
 import { msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
@@ -17,7 +17,7 @@ export const agentTaskRepository = ({
   async give(tenant, { agent, site }, { id: _id, work }) {
     const known = (await agents.findOne({ _id: agentKey(tenant, agent) }))?.agent;
     if (known?.site !== site || known.revokedAt !== undefined)
-      throw new DomainError('notFound', msg('agent.notActive', { site, agent }));
+      throw notFound(msg('agent.notActive', { site, agent }));
     const at = now();
     await agentTasks.insertOne({
       ...{ _id, tenant, agent, state: 'open', task: JSON.stringify({ id: _id, work }) },

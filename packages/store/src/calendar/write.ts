@@ -2,6 +2,7 @@ import type { Calendar } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
@@ -31,7 +32,7 @@ export const writeCalendar = async (
   now: number,
 ): Promise<void> => {
   const { id, version } = calendar;
-  if (version > 1) requireReason(reason, `calendar ${id} is there already`);
+  if (version > 1) requireReason(reason, msg('reason.calendarExists', { id }));
   const why = reason === undefined ? {} : { reason };
   await rows.calendars.insertOne(
     {

@@ -3,6 +3,7 @@ import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
 import { type ChangeRecord, changeRefusals } from '@perennial/domain/change/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -53,10 +54,14 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
         if (row.steps.includes(id)) return row.record;
         const refusal = refusalOfStep(row.record, step, scope.actor.id);
         if (refusal)
-          throw new DomainError('change.refused', `${no} is ${row.state}: ${changeRefusals[refusal]}`, {
-            errors: [{ path: '', code: refusal, message: changeRefusals[refusal] }],
-            allowed: stepsFrom(row.record.state),
-          });
+          throw new DomainError(
+            'change.refused',
+            msg('change.refused', { no, state: row.state, cause: changeRefusals[refusal] }),
+            {
+              errors: [{ path: '', code: refusal, ...changeRefusals[refusal] }],
+              allowed: stepsFrom(row.record.state),
+            },
+          );
         return (await writeStep(rows, session, scope, row, { step, id, at, reason })).record;
       }),
     async get(scope, no) {

@@ -2,6 +2,7 @@ import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { canonicalize } from '../core/canonicalize.ts';
 import type { Collections, Rows } from '../core/collections.ts';
@@ -54,7 +55,7 @@ export const writeContract = async (
   now: number,
 ): Promise<ContractRow> => {
   const { id, customer, version } = contract;
-  if (old) requireReason(reason, `contract ${id} is there already`);
+  if (old) requireReason(reason, msg('reason.contractExists', { id }));
   if (old) await rows.contracts.updateOne({ _id: old._id }, { $set: { latest: false } }, { session });
   const row: ContractRow = {
     _id: contractKey(tenant, id, version),

@@ -6,7 +6,7 @@ import {
   type Obstacle,
   secondPersonFaults,
 } from '@perennial/domain/erasure/rules';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
@@ -48,8 +48,7 @@ export const erasureCommands = (
     person: string,
   ): Promise<void> => {
     const found = await rows.registers.findOne({ _id: registerKey(tenant, 'people', person) }, { session });
-    if (!found || customer !== undefined)
-      throw new DomainError('notFound', msg('person.notFound', { person }));
+    if (!found || customer !== undefined) throw notFound(msg('person.notFound', { person }));
   };
   const waiting = async (session: Session, scope: Scope, person: string): Promise<ErasureRow> => {
     await refuseUnknown(session, scope, person);

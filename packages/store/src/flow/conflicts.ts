@@ -4,7 +4,7 @@ import { isSameRecord, numberConflict, type RecordIdentity } from '@perennial/do
 /** The row with the workflow's number belongs to another record. */
 export class ForeignRecord extends Error {
   constructor(id: string) {
-    super(`failed to write ${id}: ${numberConflict}`);
+    super(`failed to write ${id}: ${numberConflict.message}`);
     this.name = 'ForeignRecord';
   }
 }

@@ -92,7 +92,7 @@ export const importRows =
           : undefined;
       if (found && canonicalize(found.row) === canonicalize(row) && sealing?.change === undefined)
         return undefined;
-      if (found && !dryRun) requireReason(reason, `${register}/${id} is there already`);
+      if (found && !dryRun) requireReason(reason, msg('reason.recordExists', { register, id }));
       const site = 'site' in one ? one.site : undefined;
       const named = 'customer' in one ? one.customer : undefined;
       const customer =

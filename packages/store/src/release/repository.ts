@@ -60,7 +60,7 @@ export const releaseRepository = ({ rows, transact, now }: StoreContext): Releas
             'register.conflict',
             msg('release.immutable', { id: releaseId(release), state: old.state }),
           );
-        if (old) requireReason(reason, `a draft of ${releaseId(release)} is there already`);
+        if (old) requireReason(reason, msg('reason.draftExists', { id: releaseId(release) }));
         const others = await rows.releases.find({ tenant: scope.tenant }, { session }).toArray();
         refuseCycle(
           release,

@@ -1,5 +1,6 @@
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import { calendarKey, writeCalendar } from '../calendar/write.ts';
 import { contractKey, newestContract, writeContract } from '../contract/write.ts';
@@ -84,7 +85,7 @@ export const amend =
       const { tenant } = scope;
       if (await isOutpaced(rows, session, tenant, amendment)) return false;
       for (const year of holidays) {
-        const why = requireReason(reason, `the holidays of ${year.set} ${year.year} change`);
+        const why = requireReason(reason, msg('reason.holidaysChange', { set: year.set, year: year.year }));
         await writeHolidays(rows, session, scope, year, why, now());
       }
       if (calendar) await writeCalendar(rows, session, scope, { ...calendar, reason }, now());

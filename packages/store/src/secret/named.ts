@@ -1,6 +1,7 @@
 /** Secrets under a name: put over HTTP, used by the worker, and never answered to anybody. */
 import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -52,7 +53,7 @@ export const secretRepository = (
         const { tenant, actor } = scope;
         const _id = idOf(tenant, name);
         const before = await rows.secrets.findOne({ _id }, { session });
-        if (before) requireReason(reason, `there is a secret ${name} already`);
+        if (before) requireReason(reason, msg('reason.secretExists', { name }));
         const wrapped = masterKeyNeeded(wrapper).wrap(bindingOf({ tenant, name }), Buffer.from(value));
         const rev = (before?.rev ?? 0) + 1;
         const row: Row = { _id, tenant, name, wrapped, createdAt: now(), by: actor.id, rev };

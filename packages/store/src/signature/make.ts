@@ -28,7 +28,7 @@ export const makeSignature =
       const challenge = await rows.challenges.findOne({ _id }, { session });
       const refused = refusalOf(challenge, signature, actor.id);
       if (refused) {
-        const why = { action: 'signature.refused', reason: refusals[refused], hash, changes: [] };
+        const why = { action: 'signature.refused', reason: refusals[refused].message, hash, changes: [] };
         await appendAudit(rows, session, [signingEntry(scope, manifest.approval, now(), why)]);
         return { refused };
       }

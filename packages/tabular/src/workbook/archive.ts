@@ -1,4 +1,6 @@
 /** The XML parts of an .xlsx file, inflated and parsed as streams. */
+
+import { type Message, msg } from '@perennial/messages/message';
 import { Parser } from 'htmlparser2';
 import yauzl from 'yauzl';
 import { TableError } from '../error.ts';
@@ -34,42 +36,27 @@ export type Archive = {
   read: (part: string, handler: XmlHandler) => Promise<void>;
 };
 
-export const unreadable = (why: string, zh: string): TableError =>
-  new TableError('xlsx', { message: `cannot read the workbook: ${why}`, zh: `无法读取工作簿：${zh}` });
+export const unreadable = (message: Message): TableError => new TableError('xlsx', message);
 
 const damaged = (cause: unknown): TableError =>
   cause instanceof TableError
     ? cause
-    : unreadable(
-        `it is damaged (${cause instanceof Error ? cause.message : String(cause)}); save it again as .xlsx`,
-        '文件已损坏，请重新另存为 .xlsx',
-      );
+    : unreadable(msg('table.damaged', { detail: cause instanceof Error ? cause.message : String(cause) }));
 
 /** The declared sizes can be trusted: yauzl fails a stream that inflates to any other size. */
 const listEntries = async (zip: yauzl.ZipFile, limits: ArchiveLimits): Promise<Map<string, yauzl.Entry>> => {
   if (zip.entryCount > limits.entries)
-    throw unreadable(
-      `it has ${zip.entryCount} entries, and the limit is ${limits.entries}; save the sheet as .csv`,
-      `文件包含的条目超过 ${limits.entries} 个，请另存为 .csv`,
-    );
+    throw unreadable(msg('table.tooManyEntries', { count: zip.entryCount, limit: limits.entries }));
   const entries = new Map<string, yauzl.Entry>();
   let total = 0;
   for await (const entry of zip.eachEntry()) {
     const { fileName, uncompressedSize, compressedSize } = entry;
-    if (entry.isEncrypted())
-      throw unreadable('it is protected by a password', '文件有密码保护，请先取消密码');
+    if (entry.isEncrypted()) throw unreadable(msg('table.password'));
     total += uncompressedSize;
     const megabytes = Math.round(limits.totalBytes / 1_000_000);
-    if (total > limits.totalBytes)
-      throw unreadable(
-        `it unpacks to more than ${megabytes} MB; save the sheet as .csv`,
-        `解压后超过 ${megabytes} MB，请另存为 .csv`,
-      );
+    if (total > limits.totalBytes) throw unreadable(msg('table.unpacksTooLarge', { megabytes }));
     if (uncompressedSize > limits.ratioFromBytes && uncompressedSize > limits.ratio * compressedSize)
-      throw unreadable(
-        `${fileName} unpacks to more than ${limits.ratio} times its packed size; save the sheet as .csv`,
-        `${fileName} 的压缩比超过 ${limits.ratio}，请另存为 .csv`,
-      );
+      throw unreadable(msg('table.packedTooTightly', { fileName, ratio: limits.ratio }));
     entries.set(fileName.toLowerCase(), entry);
   }
   return entries;

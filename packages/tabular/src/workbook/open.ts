@@ -1,4 +1,6 @@
 /** Opens an .xlsx workbook. Source: ECMA-376 part 1, chapter 18 (SpreadsheetML). */
+
+import { msg } from '@perennial/messages/message';
 import { type Archive, type ArchiveLimits, openArchive, unreadable, uploadLimits } from './archive.ts';
 import { isTrue, type SheetLayout, type SheetRow, streamRows, unescapeText } from './sheet.ts';
 import { readStyles } from './styles.ts';
@@ -59,17 +61,9 @@ export const openWorkbook = async (
   bytes: Uint8Array,
   limits: ArchiveLimits = uploadLimits,
 ): Promise<Sheet[]> => {
-  if (isCompoundFile(bytes))
-    throw unreadable(
-      'it is an old .xls file or is protected by a password; save it as .xlsx or .csv without a password',
-      '这是旧版 .xls 文件或有密码保护，请另存为无密码的 .xlsx 或 .csv',
-    );
+  if (isCompoundFile(bytes)) throw unreadable(msg('table.oldFormat'));
   const archive = isZip(bytes) ? await openArchive(bytes, limits) : undefined;
-  if (!archive?.has('xl/workbook.xml'))
-    throw unreadable(
-      'it is not an .xlsx file; save it as .xlsx or .csv',
-      '不是 .xlsx 文件，请另存为 .xlsx 或 .csv',
-    );
+  if (!archive?.has('xl/workbook.xml')) throw unreadable(msg('table.notXlsx'));
   const parts = await partsById(archive);
   const book = { strings: await sharedStrings(archive), styles: await readStyles(archive), since1904: false };
   const sheets: Sheet[] = [];
@@ -79,8 +73,7 @@ export const openWorkbook = async (
       if (element !== 'sheet') return;
       const name = a.name ?? '';
       const part = parts.get(Object.entries(a).find(([key]) => key.endsWith(':id'))?.[1] ?? '');
-      if (part === undefined || !archive.has(part))
-        throw unreadable(`the sheet ${name} is missing from the file`, `缺少工作表 ${name}`);
+      if (part === undefined || !archive.has(part)) throw unreadable(msg('table.sheetMissing', { name }));
       const hidden = a.state === 'hidden' || a.state === 'veryHidden';
       sheets.push({ name, hidden, rows: (layout) => streamRows(archive, part, book, layout) });
     },

@@ -1,4 +1,6 @@
 /** Streams the rows of a worksheet. Source: ECMA-376 part 1, 18.3. */
+
+import { msg } from '@perennial/messages/message';
 import { type Archive, unreadable } from './archive.ts';
 import type { Cell } from './cell.ts';
 import type { Style } from './styles.ts';
@@ -42,8 +44,7 @@ const cellOf = ({ type, style, value, hasFormula }: Pending, book: WorkbookConte
   if (!value) return hasFormula ? { kind: 'error', value: 'a formula without a saved result' } : undefined;
   if (type === 's') {
     const shared = book.strings[Number(value)];
-    if (shared === undefined)
-      throw unreadable(`a cell refers to the missing shared string ${value}`, '单元格引用的文本不存在');
+    if (shared === undefined) throw unreadable(msg('table.stringMissing', { value }));
     return { kind: 'text', value: shared };
   }
   if (type === 'b') return { kind: 'text', value: isTrue(value) ? 'TRUE' : 'FALSE' };

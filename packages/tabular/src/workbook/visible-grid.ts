@@ -1,4 +1,7 @@
 /** What a user sees on opening a workbook: one visible sheet, without its hidden rows. */
+
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { TableError } from '../error.ts';
 import { type Grid, type HeaderScore, headerSearchRows, type Note, someOf } from '../grid.ts';
 import { openWorkbook, type Sheet } from './open.ts';
@@ -13,11 +16,7 @@ const firstRows = async (sheet: Sheet, limit: number, layout?: SheetLayout) => {
   for await (const batch of sheet.rows(layout)) {
     for (const row of batch) {
       if (row.cells.length > maxColumns)
-        throw new TableError(
-          'xlsx',
-          { message: `the row has more than ${maxColumns} columns`, zh: `此行超过 ${maxColumns} 列` },
-          row.number,
-        );
+        throw new TableError('xlsx', msg('table.tooManyColumns', { max: maxColumns }), row.number);
       if (row.cells.some((cell) => cell?.value.trim())) (row.hidden ? hidden : visible).push(row);
     }
     if (visible.length >= limit) break;
@@ -42,12 +41,7 @@ const fillMerged = (rows: SheetRow[], { merged }: SheetLayout): void => {
 
 const skipped = ({ name, hidden }: Sheet): Note => ({
   code: 'sheet',
-  ...(hidden
-    ? { message: `hidden sheet "${name}" was not read`, zh: `未读取隐藏的工作表“${name}”` }
-    : {
-        message: `sheet "${name}" was not read; import it with --sheet (API: sheet=)`,
-        zh: `未读取工作表“${name}”，如需导入请用 --sheet（API 参数 sheet）指定`,
-      }),
+  ...(hidden ? withZh(msg('table.hiddenSheet', { name })) : withZh(msg('table.otherSheet', { name }))),
 });
 
 /** Reads the sheet named `wanted`, or else the first visible one with known headings. Others are named in the notes. */
@@ -71,10 +65,12 @@ export const visibleGrid = async (
   if (chosen === undefined) {
     if (filled.length === 0) return { rows: [], notes: [] };
     const names = someOf(filled.map(({ sheet }) => `"${sheet.name}"`));
-    throw new TableError('sheet', {
-      message: `the workbook has no ${wanted === undefined ? 'visible sheet' : `sheet "${wanted}"`} with data; choose one of ${names} with --sheet (API: sheet=)`,
-      zh: `工作簿中没有含数据的${wanted === undefined ? '可见工作表' : `工作表“${wanted}”`}，请用 --sheet（API 参数 sheet）从 ${names} 中选择`,
-    });
+    throw new TableError(
+      'sheet',
+      wanted === undefined
+        ? msg('table.noVisibleSheet', { names })
+        : msg('table.noSuchSheet', { wanted, names }),
+    );
   }
   const layout: SheetLayout = { hiddenColumns: new Set(), merged: [] };
   const { visible, hidden } = await firstRows(chosen.sheet, limit, layout);
@@ -84,8 +80,7 @@ export const visibleGrid = async (
   if (hidden.length > 0)
     notes.push({
       code: 'row',
-      message: `hidden or filtered rows were not read: ${lines}`,
-      zh: `未读取隐藏或被筛选掉的行：${lines}`,
+      ...withZh(msg('table.hiddenRows', { lines })),
     });
   return {
     rows: visible.map(({ number, cells }) => ({ line: number, cells })),

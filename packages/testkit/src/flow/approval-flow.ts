@@ -6,7 +6,7 @@ import type { ApprovalCommand, SignatureGiven } from '@perennial/definitions/app
 import type { Carried, Happening } from '@perennial/definitions/approval/state';
 import { refusalOfSignature } from '@perennial/domain/approval/quorum/rules';
 import { type Refusal, refusals } from '@perennial/domain/approval/rules';
-import { DomainError } from '@perennial/domain/errors';
+import { refusedBy } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/store/ports';
 import { parseWorkflowId } from '@perennial/temporal/ids';
@@ -60,10 +60,7 @@ export const approvalFlow = (store: Store, now: () => number) => {
       ? await judge(state, name, argument as SignatureGiven)
       : { what: { type: 'command', command: given } as const, refusal: refusedCommand };
     const after = await feed(workflowId, state, what);
-    if (refusal)
-      throw new DomainError('approval.refused', refusals[refusal], {
-        errors: [{ path: '', code: refusal, message: refusals[refusal] }],
-      });
+    if (refusal) throw refusedBy('approval.refused', refusal, refusals[refusal]);
     return { seq: after.record.seq };
   };
   return { start, command };

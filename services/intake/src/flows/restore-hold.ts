@@ -1,4 +1,4 @@
-import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { DomainError, httpStatus, refusedBy } from '@perennial/domain/errors';
 import { type HeldRun, heldMessage } from '@perennial/domain/flow/restore-hold/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { RestoreHolds } from '@perennial/store/flow/port';
@@ -21,9 +21,7 @@ export const sendUnlessHeld = async (
   const note = 'note' in body && typeof body.note === 'string' ? body.note : '';
   if (name !== 'resume' || note === '' || scope.actor.kind !== 'person') {
     const message = heldMessage(run);
-    throw new DomainError(`${run.kind}.refused`, message, {
-      errors: [{ path: '', code: 'restore.unconfirmed', message }],
-    });
+    throw refusedBy(`${run.kind}.refused`, 'restore.unconfirmed', message);
   }
   await send().catch((e: unknown) => {
     // A run that cannot be paused, as during a cutover, is still held but has nothing to resume.

@@ -1,6 +1,7 @@
 /** The plan in a request: YAML as the whole body, or in JSON as `plan`, its text or the plan itself. */
 import type { FieldFault } from '@perennial/domain/errors';
 import type { ParsedPlan, ReadPlan } from '@perennial/domain/input/plan-file';
+import { rule } from '@perennial/domain/input/rule';
 import type { LineOf } from '@perennial/domain/input/yaml/lines';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { parseJson } from '@perennial/service-kit/body';
@@ -23,10 +24,7 @@ export type PlanForm<P> = {
 export type OtherFaults = (value: unknown) => Promise<FieldFault[]>;
 
 export const planBody = z.strictObject({
-  plan: z.union(
-    [z.string().min(1), z.record(z.string(), z.unknown())],
-    'give the plan, or its text in YAML or JSON',
-  ),
+  plan: z.union([z.string().min(1), z.record(z.string(), z.unknown())], rule('plan.bodyFormat')),
 });
 
 const isYaml = /^(application|text)\/(x-)?yaml\b|^application\/([a-z.+-]+\+)?yaml\b/i;

@@ -1,10 +1,11 @@
 /** The body of a request as a file: JSON or YAML by its content type, with the line of every fault. */
 import { DomainError } from '@perennial/domain/errors';
-import { fileText, saveAsUtf8 } from '@perennial/domain/input/file-text';
+import { fileText } from '@perennial/domain/input/file-text';
 import { halfCharacters } from '@perennial/domain/input/yaml/halves';
 import type { LineOf } from '@perennial/domain/input/yaml/lines';
 import { type Parsed, parseFile } from '@perennial/domain/input/yaml/parse';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { decodeText } from '@perennial/tabular/decode';
 import { type DocumentOptions, parseDocument } from '@perennial/tabular/document';
@@ -19,7 +20,7 @@ const isYaml = /^(application|text)\/(x-)?yaml\b|^application\/([a-z.+-]+\+)?yam
 /** @throws DomainError `request.malformed` if the bytes are not valid text. */
 export const readFileText = async (c: Context): Promise<string> => {
   const text = fileText(new Uint8Array(await c.req.arrayBuffer()));
-  if (text === undefined) throw new DomainError('request.malformed', `the file ${saveAsUtf8}`);
+  if (text === undefined) throw new DomainError('request.malformed', msg('file.notUtf8'));
   return text;
 };
 
@@ -38,7 +39,7 @@ const readLeniently = async (
     return parseDocument(decodeText(bytes, encoding), { json, ...options });
   } catch (error) {
     throw error instanceof TableError
-      ? new DomainError('request.malformed', error.message, error.details)
+      ? new DomainError('request.malformed', error.text, error.details)
       : error;
   }
 };
@@ -50,10 +51,7 @@ const readLeniently = async (
 export const readFileBody = async (c: Context, lenient?: Lenient): Promise<FileBody> => {
   const type = c.req.header('Content-Type') ?? 'application/json';
   if (!isFileBody(type))
-    throw new DomainError(
-      'request.unsupportedMedia',
-      `send application/yaml or application/json, not ${type}`,
-    );
+    throw new DomainError('request.unsupportedMedia', msg('request.notYamlType', { type }));
   const json = isJson.test(type);
   const parsed = lenient ? await readLeniently(c, json, lenient) : parseFile(await readFileText(c), json);
   if ('errors' in parsed) throw invalid(parsed.errors);

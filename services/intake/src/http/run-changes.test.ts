@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { coded } from '@perennial/messages/message';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { expect, test } from 'vitest';
 import { runChanges } from './run-changes.ts';
@@ -37,7 +38,7 @@ test('counts that change within a revision are a change', async () => {
 });
 
 test('a read model that is written anew, and a store that is away, are waited for', async () => {
-  const away = new DomainError('store.unavailable', 'gone');
+  const away = new DomainError('store.unavailable', coded({ message: 'gone' }));
   expect(await all(watch([rev(1), undefined, away, rev(1), closed]))).toEqual([1, 9]);
 });
 

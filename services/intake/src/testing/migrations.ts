@@ -3,7 +3,7 @@ import { isApplied } from '@perennial/definitions/flow/command-ids';
 import { refusalOf } from '@perennial/definitions/migration/allow';
 import { apply, begin } from '@perennial/definitions/migration/apply';
 import type { Carried } from '@perennial/definitions/migration/state';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, refusedBy } from '@perennial/domain/errors';
 import type { JobAnswer } from '@perennial/domain/migration/job/answer';
 import type { JobKind, JobQuestion } from '@perennial/domain/migration/job/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
@@ -11,6 +11,7 @@ import { refusals } from '@perennial/domain/migration/run/refusals/rules';
 import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { facts, fresh, legacy } from '@perennial/domain/migration/testing/a-migration';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import { parseWorkflowId } from '@perennial/temporal/ids';
 import type { MigrationDeps } from '../deps.ts';
@@ -36,7 +37,8 @@ export const migrationDouble = (store: Store, now: () => number) => {
   const applied: MigrationCommand[] = [];
   const asked: { question: JobQuestion; by: string }[] = [];
   const outside: { away: boolean; answers: typeof wellAnswers } = { away: false, answers: wellAnswers };
-  const unavailable = () => new DomainError('flow.unavailable', 'no answer', { retryAfterS: 5 });
+  const unavailable = () =>
+    new DomainError('flow.unavailable', coded({ message: 'no answer' }), { retryAfterS: 5 });
   const stored = async (workflowId: string): Promise<MigrationRecord> => {
     const { tenant = '', no = '' } = parseWorkflowId(workflowId) ?? {};
     const record = await store.migrations.get({ tenant, actor: systemActor, requestId: 'flow' }, no);
@@ -49,10 +51,7 @@ export const migrationDouble = (store: Store, now: () => number) => {
     const state = known ?? begin({ record: await stored(workflowId) }, { id: workflowId, runId: 'run' });
     if (isApplied(state, given)) return;
     const refusal = refusalOf(state, given);
-    if (refusal)
-      throw new DomainError('migration.refused', refusals[refusal], {
-        errors: [{ path: '', code: refusal, message: refusals[refusal] }],
-      });
+    if (refusal) throw refusedBy('migration.refused', refusal, refusals[refusal]);
     applied.push(given);
     let next = apply(state, { type: 'command', command: given }, now());
     next = apply(next, { type: 'flushing' }, now());

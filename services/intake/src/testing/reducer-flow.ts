@@ -8,6 +8,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { planRequestOf } from '@perennial/domain/sla/clock/rules';
 import { planClock } from '@perennial/domain/sla/plan';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { coded } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import type { Given } from './world.ts';
 
@@ -48,10 +49,10 @@ export const reducerFlow = (store: Store, now: () => number) => {
   };
   const take = async ({ workflowId, envelope }: Given): Promise<TicketRecord> => {
     const state = await begun(workflowId);
-    if (!state) throw new DomainError('ticket.archived', 'there is no such workflow');
+    if (!state) throw new DomainError('ticket.archived', coded({ message: 'there is no such workflow' }));
     if (applied(state, envelope)) return state.record;
     const no = refusal(state, envelope);
-    if (no) throw new DomainError(no.code, no.message, no.details);
+    if (no) throw new DomainError(no.code, no, no.details);
     applications.push({ workflowId, id: envelope.id });
     return (await feed(workflowId, state, { type: 'command', envelope })).record;
   };

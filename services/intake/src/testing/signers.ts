@@ -4,6 +4,7 @@ import { softAuthenticator } from '@perennial/devstack/passkey/authenticator';
 import { DomainError } from '@perennial/domain/errors';
 import { type Role, systemActor } from '@perennial/domain/scope/rules';
 import type { Authentication } from '@perennial/domain/signature/rules';
+import { coded } from '@perennial/messages/message';
 import { approvalFlow } from '@perennial/testkit/flow/approval-flow';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import type { ApprovalDeps } from '../deps.ts';
@@ -56,7 +57,7 @@ export const aRequest = (over: object = {}) => ({
   ...over,
 });
 
-const gone = () => new DomainError('flow.unavailable', 'no answer', { retryAfterS: 5 });
+const gone = () => new DomainError('flow.unavailable', coded({ message: 'no answer' }), { retryAfterS: 5 });
 
 /** Seeds the people and their keys, and enrols everybody. `more` as in `openWorld`. */
 export const openSigners = async (more: Parameters<typeof openWorld>[0] = () => ({})) => {

@@ -3,19 +3,19 @@ import { refusalOf as siteRefusalOf } from '@perennial/definitions/site-upgrade/
 import { apply as applySite, begin as beginSite } from '@perennial/definitions/site-upgrade/apply';
 import { refusalOf } from '@perennial/definitions/upgrade/allow';
 import { apply, begin } from '@perennial/definitions/upgrade/apply';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, refusedBy } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
+import type { Message } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import { parseWorkflowId } from '@perennial/temporal/ids';
 import type { UpgradeDeps } from '../deps.ts';
 
-const refused = (code: string, message: string): DomainError =>
-  new DomainError('upgrade.refused', message, { errors: [{ path: '', code, message }] });
+const refused = (code: string, message: Message): DomainError => refusedBy('upgrade.refused', code, message);
 
 export const upgradeDouble = (store: Store, now: () => number) => {
   const applied = new Set<string>();

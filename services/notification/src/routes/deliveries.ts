@@ -1,4 +1,4 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { audiences, noticeChannels } from '@perennial/domain/notice/rules';
 import { reasonText } from '@perennial/domain/reason/schema';
@@ -121,7 +121,7 @@ export const deliveryRoutes = (app: App, deliveries: DeliveryRepository): void =
       );
       throw known
         ? new DomainError('delivery.notParked', msg('delivery.notParked'))
-        : new DomainError('notFound', msg('delivery.notFound', { id }));
+        : notFound(msg('delivery.notFound', { id }));
     },
   });
 };

@@ -3,6 +3,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { reportText } from '@perennial/domain/migration/report/hash';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import { after, aReport } from '@perennial/domain/migration/report/testing/a-run';
+import { coded } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { routesFor } from '../testing/app.ts';
 import { scopeOf } from '../testing/scopes.ts';
@@ -84,6 +85,7 @@ test('what is asked wrongly, not there, or cannot be noted does not leave', asyn
   expect(await statusOf('run=M-1001&lang=fr')).toBe(422);
   expect(await statusOf('run=M-7')).toBe(404);
   expect(exported).toEqual([]);
-  store.exports.note = () => Promise.reject(new DomainError('store.unavailable', 'the store is away'));
+  store.exports.note = () =>
+    Promise.reject(new DomainError('store.unavailable', coded({ message: 'the store is away' })));
   expect(await statusOf('run=M-1001')).toBe(503);
 });

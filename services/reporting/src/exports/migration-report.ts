@@ -1,4 +1,4 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
@@ -25,7 +25,7 @@ export const migrationReport =
     if (!asked.success) throw invalid(faultsOf(asked.error));
     const { run, lang } = asked.data;
     const stored = await deps.store.migrationReports.read(c.var.scope, run);
-    if (!stored) throw new DomainError('notFound', msg('migration.notFound', { no: run }));
+    if (!stored) throw notFound(msg('migration.notFound', { no: run }));
     const { text, hash, sealedAt, report } = stored;
     const sealed = sealedAt === undefined ? {} : { sealedAt: new Date(sealedAt).toISOString() };
     const { customer, ledger } = report;

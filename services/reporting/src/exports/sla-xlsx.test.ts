@@ -1,6 +1,7 @@
 import { mayCall } from '@perennial/domain/access/rules';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import { Hono } from 'hono';
 import readWorkbook from 'read-excel-file/node';
 import { expect, test } from 'vitest';
@@ -263,6 +264,7 @@ test('what is refused, not there, or cannot be noted does not leave', async () =
   expect((await app.request('/exports/sla.xlsx?contract=nowhere&period=2026-Q1')).status).toBe(404);
   expect((await app.request('/exports/sla.xlsx?contract=acme-2026&period=soon')).status).toBe(422);
   expect(exported).toEqual([]);
-  store.exports.note = () => Promise.reject(new DomainError('store.unavailable', 'the store is away'));
+  store.exports.note = () =>
+    Promise.reject(new DomainError('store.unavailable', coded({ message: 'the store is away' })));
   expect((await app.request(path)).status).toBe(503);
 });

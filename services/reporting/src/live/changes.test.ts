@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { expect, test } from 'vitest';
 import { scopeOf } from '../testing/scopes.ts';
 import { memoryStore } from '../testing/store.ts';
@@ -59,7 +60,7 @@ test('a store that is away is told once and waited for; nothing is lost', async 
   const told: string[] = [];
   const { put, state, changes, scopes } = world({ onOutage: (e) => void told.push(e.code) });
   put(aTicket({ no: 'T-1' }));
-  state.fail = new DomainError('store.unavailable', 'gone');
+  state.fail = new DomainError('store.unavailable', coded({ message: 'gone' }));
   const waiting = next(changes);
   while (scopes.length < 3) await new Promise((resolve) => setTimeout(resolve, 1));
   state.fail = undefined;

@@ -1,6 +1,6 @@
 /** What the databases said: accounts, verdicts, and the rows that were held back. */
 import type { MigrationReport, ReportCheck } from '@perennial/domain/migration/report/rules';
-import { findingIn } from '@perennial/i18n/findings/told';
+import { storedIn } from '@perennial/messages/stored/read';
 import type { Block, Cell, Section } from '../document/model.ts';
 import type { Formatter } from './format.ts';
 
@@ -52,7 +52,7 @@ export const ledgerSection = (report: MigrationReport, fmt: Formatter): Section 
 const checksOf = (checks: readonly ReportCheck[], fmt: Formatter): Cell[][] =>
   checks.map(({ level, id, evidence, verdict }) => [
     `${level} ${id}`,
-    findingIn(fmt.lang, evidence),
+    storedIn(fmt.lang, evidence),
     fmt.state('verdict', verdict),
   ]);
 
@@ -79,7 +79,7 @@ export const verificationSection = ({ verification }: MigrationReport, fmt: Form
     ],
     rows: tables.map(({ name, checks: of, verdict, at }) => [
       { text: name, code: true, note: fmt.at(at) },
-      of.map(({ level, evidence }) => `${level}: ${findingIn(fmt.lang, evidence)}`).join('; '),
+      of.map(({ level, evidence }) => `${level}: ${storedIn(fmt.lang, evidence)}`).join('; '),
       fmt.state('verdict', verdict),
     ]),
   };
@@ -138,7 +138,7 @@ export const risksSection = ({ risks }: MigrationReport, fmt: Formatter): Sectio
           ],
           rows: risks.map(({ finding, table, evidence, signedBy, approval, at }) => [
             { text: finding, code: true, ...(table === undefined ? {} : { note: table }) },
-            findingIn(fmt.lang, evidence),
+            storedIn(fmt.lang, evidence),
             signedBy.map(({ name }) => name).join(', '),
             { text: approval, note: fmt.at(at) },
           ]),

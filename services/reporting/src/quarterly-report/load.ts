@@ -1,5 +1,5 @@
 import type { ReportInput } from '@perennial/domain/attainment/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
@@ -12,6 +12,6 @@ export const loadQuarterly = async (
   key: ReportInput,
 ): Promise<StoredQuarterlyReport> => {
   const stored = await quarterlyReports.read(scope, key);
-  if (!stored) throw new DomainError('notFound', msg('contract.notFound', { contract: key.contract }));
+  if (!stored) throw notFound(msg('contract.notFound', { contract: key.contract }));
   return stored;
 };

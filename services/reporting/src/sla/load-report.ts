@@ -1,6 +1,6 @@
 import { periodRange } from '@perennial/domain/attainment/period';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
@@ -24,7 +24,7 @@ export const loadSlaReport = async (
   now: number,
 ): Promise<SlaReport> => {
   const contract = await store.contracts.get(scope, input.contract);
-  if (!contract) throw new DomainError('notFound', msg('contract.notFound', { contract: input.contract }));
+  if (!contract) throw notFound(msg('contract.notFound', { contract: input.contract }));
   const range = periodRange(input.period, contract.timeZone);
   const until = Math.max(range.from, Math.min(now, range.to - 1));
   const inForce = (await store.contracts.versionAt(scope, contract.id, until)) ?? contract;

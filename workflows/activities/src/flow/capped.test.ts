@@ -12,7 +12,7 @@ test('findings fit into a payload beside the rest of the answer; those left out 
   const beside = { tables: many(40) };
   const kept = capped(many(200), beside);
   expect(bytesOf({ findings: kept, ...beside })).toBeLessThanOrEqual(mostBytes);
-  expect(kept.at(-1)?.evidence).toMatch(new RegExp(`^${200 - kept.length} findings more; `));
+  expect(kept.at(-1)?.evidence).toMatch(new RegExp(`^${200 - kept.length} more findings are not shown`));
   expect(capped(many(3))).toHaveLength(3);
 });
 

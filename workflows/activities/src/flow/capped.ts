@@ -1,4 +1,5 @@
 import { bytesOf, mostBytes } from '@perennial/domain/flow/parts/rules';
+import { english } from '@perennial/messages/message';
 
 /** The workflow carries so many. */
 const most = 50;
@@ -42,6 +43,9 @@ export const capped = <F extends { evidence: string }>(findings: readonly F[], b
   const last = kept.at(-1);
   const more = findings.length - kept.length;
   if (more > 0 && last !== undefined)
-    kept[kept.length - 1] = { ...last, evidence: clip(`${more} findings more; ${last.evidence}`) };
+    kept[kept.length - 1] = {
+      ...last,
+      evidence: clip(english('run.moreFindings', { more, evidence: last.evidence })),
+    };
   return kept;
 };

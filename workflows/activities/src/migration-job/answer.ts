@@ -51,9 +51,9 @@ const attempt = async <T>(
     return { ok: await work };
   } catch (e) {
     if (!(e instanceof DomainError)) throw e;
-    const { code, message, details, cause } = e;
-    if (cause !== undefined) log.warn(message, { code, cause: String(cause) });
-    return { problem: { code, message, ...(details.errors ? { errors: details.errors } : {}) } };
+    const { code, message, text, details, cause } = e;
+    if (cause !== undefined) log.warn('migration job failed', { code, message, cause: String(cause) });
+    return { problem: { code, ...text, ...(details.errors ? { errors: details.errors } : {}) } };
   }
 };
 

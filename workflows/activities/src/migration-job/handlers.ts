@@ -6,9 +6,10 @@ import { listQuarantine } from '@perennial/connectors/database/quarantine/list';
 import { fixRow, type Settlement, waiveRow } from '@perennial/connectors/database/quarantine/settle-row';
 import { isSetupFault, SourceError } from '@perennial/connectors/database/source-error';
 import { draftTarget } from '@perennial/connectors/database/target/draft-target';
-import { DomainError, type FieldFault } from '@perennial/domain/errors';
+import { DomainError, type FieldFault, invalid } from '@perennial/domain/errors';
 import type { HeldRowFixed, HeldRowName, HeldRowWaived, Jobs } from '@perennial/domain/migration/job/rules';
 import type { ConnectionName, Plan, Source, Target } from '@perennial/domain/migration/plan/rules';
+import { type Message, msg } from '@perennial/messages/message';
 import type { StepDeps } from '../migration/deps.ts';
 import { loadName, withPlan, withRun } from '../migration/open-run.ts';
 import { openTable } from '../migration/open-table.ts';
@@ -28,20 +29,19 @@ const codes = {
 const codeOf = (error: unknown): string => (error instanceof SourceError ? (error.code ?? '') : '');
 
 /** What no waiting mends, with the remedy. By codes, for servers speak the language of their site. */
-const wrongIn = (error: unknown): string | undefined => {
+const wrongIn = (error: unknown): Message | undefined => {
   const code = codeOf(error);
-  const correct =
-    'correct its address: `perennial secret put` takes another, env:NAME is set where the worker runs';
-  if (codes.credentials.includes(code)) return `the database refuses the credentials; ${correct}`;
-  if (codes.database.includes(code)) return `there is no database of that name; ${correct}`;
+  const correct = msg('remedy.connectionUrl');
+  if (codes.credentials.includes(code)) return msg('source.credentials', { remedy: correct });
+  if (codes.database.includes(code)) return msg('source.unknownDatabase', { remedy: correct });
   return undefined;
 };
 
 /** What a driver says, in words that name no address. */
-const saidOf = (error: unknown): string => {
+const saidOf = (error: unknown): Message => {
   const code = codeOf(error);
-  if (isAway(error) || code === 'ENOTFOUND') return 'the database cannot be reached';
-  return 'the database does not answer as it should; the log of the worker says more';
+  if (isAway(error) || code === 'ENOTFOUND') return msg('source.unreachable');
+  return msg('source.unexpected');
 };
 
 /** A name nobody knows is the asker's to correct; a database that is away may be back soon. Neither names an address. */
@@ -50,19 +50,17 @@ const asked = async <T>(path: string, work: () => Promise<T>): Promise<T> => {
     return await work();
   } catch (error) {
     if (error instanceof DomainError) throw error;
-    const named = error instanceof SourceError && error.connection ? `${error.connection}: ` : '';
+    const name = error instanceof SourceError ? error.connection : undefined;
+    const named = (cause: Message): Message => (name ? msg('list.labelled', { name, cause }) : cause);
     const wrong = wrongIn(error);
-    if (wrong === undefined && !isSetupFault(error))
-      throw new DomainError(
-        'database.unavailable',
-        `${named}${saidOf(error)}`,
-        { retryAfterS: 10 },
-        { cause: error },
-      );
-    const message = wrong === undefined && isSetupFault(error) ? error.message : `${named}${wrong}`;
-    throw new DomainError('request.invalid', `${path}: ${message}`, {
-      errors: [{ path, code: 'unknown', message }],
-    });
+    if (wrong) throw invalid([{ path, code: 'unknown', ...named(wrong) }]);
+    if (isSetupFault(error)) throw invalid([{ path, code: 'unknown', ...error.text }]);
+    throw new DomainError(
+      'database.unavailable',
+      named(saidOf(error)),
+      { retryAfterS: 10 },
+      { cause: error },
+    );
   }
 };
 
@@ -103,8 +101,7 @@ const inspectPlan = async (deps: StepDeps, plan: Plan, tenant: string): Promise<
   } catch (error) {
     const errors = await wrongEnds(deps, plan, tenant);
     if (errors.length === 0) throw error;
-    const message = errors.map((one) => `${one.path}: ${one.message}`).join('; ');
-    throw new DomainError('request.invalid', message, { errors }, { cause: error });
+    throw new DomainError('request.invalid', invalid(errors).text, { errors }, { cause: error });
   }
 };
 

@@ -4,8 +4,9 @@ import { listLaterWrites } from '@perennial/connectors/database/delta/reverse/la
 import { type Comparison, compareSides } from '@perennial/connectors/database/verify/compare-sides';
 import { notWrittenByUsers } from '@perennial/connectors/database/verify/verify-since';
 import { describe, rowsIn, summaryOf } from '@perennial/connectors/database/verify/verify-table';
-import { english, evidenceOf } from '@perennial/domain/migration/messages/catalogue';
+import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import type { OpenRun } from '../migration/run-context.ts';
 import { type InService, jobsOf } from './prove-jobs.ts';
 

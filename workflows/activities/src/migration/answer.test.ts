@@ -31,6 +31,6 @@ test('at most 50 findings of at most 300 characters; the others are counted', ()
     Array.from({ length: 60 }, (_, i) => failed(`I${i}`, { evidence: 'x'.repeat(999) })),
   );
   expect(findings).toHaveLength(50);
-  expect(findings[49]?.evidence).toMatch(/^10 findings more/);
+  expect(findings[49]?.evidence).toMatch(/^10 more findings/);
   expect(Math.max(...findings.map((f) => f.evidence.length))).toBe(300);
 });

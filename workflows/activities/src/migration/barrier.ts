@@ -1,4 +1,5 @@
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
+import { english } from '@perennial/messages/message';
 import type { StepDeps } from './deps.ts';
 import { nobodyWrites } from './nobody-writes.ts';
 import { stepOfRun } from './open-run.ts';
@@ -8,5 +9,9 @@ export const barrier =
   (deps: StepDeps): MigrationStepActivities['barrier'] =>
   (of) =>
     stepOfRun(deps, of, (run, { signal }) =>
-      nobodyWrites('the source', async () => (await run.source.freezing?.writers()) ?? [], signal),
+      nobodyWrites(
+        english('run.oldSystem'),
+        async () => (await run.source.freezing?.writers()) ?? [],
+        signal,
+      ),
     );

@@ -70,7 +70,9 @@ test('an approval of exactly this finding is taken, with who signed it', async (
 
 test('it counts only when signed by the policy that the plan names for it', async () => {
   expect(await check(approval(), risk, 'fleet')).toEqual({
-    refused: expect.stringContaining('asks for fleet'),
+    refused: expect.stringContaining(
+      'Approval R-1 was signed under the policy change, but the plan requires fleet.',
+    ),
   });
   expect(await check(approval(), risk, null)).toEqual({
     refused: expect.stringContaining('approvals.waive'),

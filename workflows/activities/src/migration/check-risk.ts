@@ -2,6 +2,7 @@ import type { MigrationRecordActivities } from '@perennial/definitions/migration
 import { refusals } from '@perennial/domain/migration/run/refusals/rules';
 import { riskRecord } from '@perennial/domain/migration/run/risk';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { english } from '@perennial/messages/message';
 import type { ApprovalRepository } from '@perennial/store/ports';
 import type { StepDeps } from './deps.ts';
 
@@ -15,18 +16,24 @@ export const checkRisk =
   ({ approvals, planOf }: RiskDeps): MigrationRecordActivities['checkRisk'] =>
   async ({ tenant, approval: no, ...risk }) => {
     const approval = await approvals.get({ tenant, actor: systemActor, requestId: no }, no);
-    if (approval === undefined) return { refused: `there is no approval ${no}` };
+    if (approval === undefined) return { refused: english('approval.notFound', { no }) };
     const wanted = riskRecord(risk);
     const { record, state, signatures, policy } = approval;
     if (record.type !== wanted.type || record.id !== wanted.id || record.hash !== wanted.hash)
       return {
-        refused: `${no} approves something else: ${record.type} ${record.id} ${record.hash.slice(0, 12)}`,
+        refused: english('risk.otherSubject', {
+          no,
+          type: record.type,
+          id: record.id,
+          hash: record.hash.slice(0, 12),
+        }),
       };
-    if (state !== 'approved' && state !== 'executing') return { refused: `${no} is ${state}` };
+    if (state !== 'approved' && state !== 'executing')
+      return { refused: english('risk.state', { no, approvalState: state }) };
     const asked = (await planOf(tenant, risk.planHash))?.approvals.waive;
-    if (asked === undefined) return { refused: refusals['waive.nobody'] };
+    if (asked === undefined) return { refused: refusals['waive.nobody'].message };
     if (policy.id !== asked)
-      return { refused: `${no} was signed by the policy ${policy.id}; the plan asks for ${asked}` };
+      return { refused: english('risk.otherPolicy', { no, policy: policy.id, required: asked }) };
     const signer = signatures.find((one) => one.void === undefined);
-    return signer === undefined ? { refused: `${no} holds no valid signature` } : { by: signer.by.id };
+    return signer === undefined ? { refused: english('risk.noSignature', { no }) } : { by: signer.by.id };
   };

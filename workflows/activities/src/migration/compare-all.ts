@@ -6,7 +6,7 @@ import { type Comparison, compareSides } from '@perennial/connectors/database/ve
 import { rowsIn, summaryOf } from '@perennial/connectors/database/verify/verify-table';
 import { verifyTouched } from '@perennial/connectors/database/verify/verify-touched';
 import type { Answer } from '@perennial/definitions/migration/activities';
-import { evidenceOf } from '@perennial/domain/migration/messages/catalogue';
+import { evidenceOf } from '@perennial/domain/migration/message';
 import { isReadAgain } from '@perennial/domain/migration/plan/delta-method';
 import { isKeyless } from '@perennial/domain/migration/plan/keyless';
 import { type CheckResult, verdictOf } from '@perennial/domain/migration/verdict/rules';

@@ -21,7 +21,7 @@ import {
 import { violationsOf } from '@perennial/connectors/database/target/violations';
 import type { Answer } from '@perennial/definitions/migration/activities';
 import { orderOf } from '@perennial/domain/migration/check/order';
-import { evidenceOf } from '@perennial/domain/migration/messages/catalogue';
+import { evidenceOf } from '@perennial/domain/migration/message';
 import {
   headOf,
   keyOf,

@@ -11,6 +11,7 @@ import type {
 } from '@perennial/definitions/migration/activities';
 import { tablesRead } from '@perennial/domain/migration/check/reads';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import { answerOf, passed } from './answer.ts';
 import { advanceTarget } from './counters.ts';
 import type { StepDeps } from './deps.ts';
@@ -75,9 +76,7 @@ export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
         const results: CheckResult[] = [];
         for (const check of run.plan.cutover?.smoke ?? []) results.push(await smokeCheck(run.target, check));
         await noteChecks(deps, { ...of, load: loadName, part: 'smoke', checks: results });
-        return results.length === 0
-          ? refused('smoke', 'the plan names no smoke check; add cutover.smoke, and try again')
-          : answerOf(results);
+        return results.length === 0 ? refused('smoke', english('run.noSmoke')) : answerOf(results);
       }),
   };
 };

@@ -9,6 +9,7 @@ import type { Answer, MigrationStepActivities } from '@perennial/definitions/mig
 import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
 import { isReadAgain } from '@perennial/domain/migration/plan/delta-method';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import { clip } from '../flow/capped.ts';
 import { answerOf, passed } from './answer.ts';
 import { applyRound, miscountedTables, noteBaselines, tablesWithGaps } from './capture-gaps.ts';
@@ -29,9 +30,9 @@ type DeltaSteps = Pick<MigrationStepActivities, 'startDelta' | 'applyDelta' | 's
 const resultOf = ({ name, open: { table }, check }: Compared): CheckResult & { table: string } => {
   const { differing: _, ...result } = check;
   const looked = [...new Set(lookupsOf(table).map((one) => one.table))].join(', ');
-  const remedy = `; where ${looked} has changed, update the rows of ${table.from} it concerns, if only to what they are`;
+  const remedy = english('run.touchRows', { lookups: looked, table: table.from });
   const isStale = check.verdict === 'failed' && looked !== '';
-  return { ...result, evidence: isStale ? `${check.evidence}${remedy}` : check.evidence, table: name };
+  return { ...result, evidence: isStale ? `${check.evidence} ${remedy}` : check.evidence, table: name };
 };
 
 /** Inside the freeze: writes what has changed unseen in these tables, and compares them once more. */

@@ -1,7 +1,8 @@
 import { discardLoad as discard } from '@perennial/connectors/database/cutover/discard-load';
 import { isRefusal } from '@perennial/connectors/database/target/run-ddl';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
-import { evidenceOf } from '@perennial/domain/migration/messages/catalogue';
+import { evidenceOf } from '@perennial/domain/migration/message';
+import { english } from '@perennial/messages/message';
 import { answerOf, passed } from './answer.ts';
 import type { StepDeps } from './deps.ts';
 import { stepOfRun } from './open-run.ts';
@@ -21,7 +22,7 @@ export const discardLoad =
             level: 'L0',
             id: 'restore',
             verdict: 'failed',
-            evidence: 'the plan takes a load back by restoring the target; restore it, and retry',
+            evidence: english('run.restoreTarget'),
           },
         ]);
       try {

@@ -1,5 +1,6 @@
 import { countQuarantine } from '@perennial/connectors/database/quarantine/list';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english, msg } from '@perennial/messages/message';
 import type { OpenRun } from './run-context.ts';
 
 /** Rows that nobody has decided about would be missing in the new system without anybody having said so. */
@@ -14,7 +15,9 @@ export const heldBackCheck = async (run: OpenRun, table: string): Promise<CheckR
     verdict: rows === 0 ? 'passed' : 'failed',
     evidence:
       rows === 0
-        ? 'every row that was held back is settled'
-        : `rows are held back (${open.map((q) => `${q.rows} by ${q.rule}`).join(', ')}); fix or waive them`,
+        ? english('run.quarantineEmpty')
+        : english('run.quarantined', {
+            counts: open.map(({ rows, rule }) => msg('run.byRule', { rows, rule })),
+          }),
   };
 };

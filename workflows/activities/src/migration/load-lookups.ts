@@ -1,6 +1,7 @@
 import type { SourcePort } from '@perennial/connectors/database/ports';
 import { type Lookup, lookupKey } from '@perennial/domain/migration/expression/lookup';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 
 /** Small tables of codes, read whole; a larger one belongs into the target, as a table of the plan. */
@@ -18,10 +19,7 @@ export const loadLookups = async (
   for (const { id, table, by, value } of lookups) {
     const key = by ?? tables.find((one) => one.name === table)?.primaryKey ?? [];
     if (key.length === 0)
-      throw ApplicationFailure.nonRetryable(
-        `${table} has no key to look ${value} up by; name it as \`by\``,
-        'migration.plan',
-      );
+      throw ApplicationFailure.nonRetryable(english('run.lookupKey', { table, value }), 'migration.plan');
     const map = new Map<string, string | null>();
     const spec = { table, columns: [...key, value], key };
     for await (const batch of source.read(spec, {}, never)) {
@@ -34,7 +32,7 @@ export const loadLookups = async (
       });
       if (map.size > most)
         throw ApplicationFailure.nonRetryable(
-          `${table} has more than ${most} rows to look up`,
+          english('run.lookupTooLarge', { table, max: most }),
           'migration.plan',
         );
     }

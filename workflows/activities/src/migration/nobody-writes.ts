@@ -1,4 +1,5 @@
 import type { Answer } from '@perennial/definitions/migration/activities';
+import { english } from '@perennial/messages/message';
 import { answerOf, passed } from './answer.ts';
 
 /** How long transactions that were under way may take to end. */
@@ -22,7 +23,7 @@ export const nobodyWrites = async (
           level: 'L3',
           id: 'barrier',
           verdict: 'failed',
-          evidence: `these sessions still write to ${where}: ${writers.slice(0, 10).join(', ')}`,
+          evidence: english('run.writers', { where, sessions: writers.slice(0, 10) }),
         },
       ]);
     await new Promise((resolve) => setTimeout(resolve, lookMs));

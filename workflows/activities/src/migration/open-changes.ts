@@ -15,6 +15,7 @@ import { ledgerWatermarks } from '@perennial/connectors/database/delta/source/wa
 import { createLedger } from '@perennial/connectors/database/ledger/tables';
 import { methodOf } from '@perennial/domain/migration/plan/delta-method';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { canRepair, deltaTable, sourcesOf } from './delta-table.ts';
 import { openTable } from './open-table.ts';
@@ -38,7 +39,7 @@ export type Following = {
 const logOf = async (run: OpenRun, tables: readonly Followed[], usesSlot: boolean): Promise<ChangeSource> => {
   const { source } = run.plan;
   if (source.kind === 'files')
-    throw ApplicationFailure.nonRetryable('files are not followed', 'migration.plan');
+    throw ApplicationFailure.nonRetryable(english('delta.files'), 'migration.plan');
   const options = {
     connectionString: await run.resolve(source.connection),
     tables,

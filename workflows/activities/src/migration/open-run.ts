@@ -5,6 +5,7 @@ import { openSession } from '@perennial/connectors/database/postgres/session';
 import { openNamed } from '@perennial/connectors/database/resolve-connection';
 import { tablesRead, tablesWritten } from '@perennial/domain/migration/check/reads';
 import type { ConnectionName, Plan } from '@perennial/domain/migration/plan/rules';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { type Beating, beating } from './beating.ts';
 import type { StepDeps } from './deps.ts';
@@ -78,7 +79,7 @@ export const stepOfTarget = <T>(
             reached();
           }),
         ),
-      { away: () => beats.waits('a database or the store does not answer') },
+      { away: () => beats.waits(english('run.outage')) },
     ),
   );
 

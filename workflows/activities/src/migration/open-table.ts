@@ -5,6 +5,7 @@ import { modeOf } from '@perennial/domain/migration/plan/keyless';
 import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf, type TableMapper } from '@perennial/domain/migration/row/mapper';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { loadLookups } from './load-lookups.ts';
 import type { OpenRun } from './run-context.ts';
@@ -22,7 +23,8 @@ export type OpenTable = {
 
 export const tablePlanOf = (plan: Plan, name: string): TablePlan => {
   const table = plan.tables.find((one) => one.name === name);
-  if (table === undefined) throw ApplicationFailure.nonRetryable(`the plan has no table ${name}`, 'notFound');
+  if (table === undefined)
+    throw ApplicationFailure.nonRetryable(english('run.planLacksTable', { name }), 'notFound');
   return table;
 };
 
@@ -30,7 +32,7 @@ export const infoOf = (tables: readonly TableInfo[], name: string, side: string)
   const info = tables.find((one) => one.name === name);
   if (info === undefined)
     throw ApplicationFailure.nonRetryable(
-      `the ${side} has no table ${name} any more`,
+      english('run.tableGone', { name, side }),
       'migration.schemaChanged',
     );
   return info;
@@ -43,7 +45,7 @@ const fitting = (shared: Parameters<typeof mapperOf>[0]): TableMapper => {
   } catch (error) {
     if (!(error instanceof UnusablePlan)) throw error;
     throw ApplicationFailure.nonRetryable(
-      `the plan does not fit the databases any more: ${error.message}`,
+      english('run.planOutdated', { why: error.message }),
       'migration.schemaChanged',
     );
   }

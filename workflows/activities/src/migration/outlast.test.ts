@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { outlast } from './outlast.ts';
 
@@ -10,7 +11,9 @@ test('the work is done again while a database or the store is away', async () =>
   const work = vi
     .fn<() => Promise<string>>()
     .mockRejectedValueOnce(away())
-    .mockRejectedValueOnce(new DomainError('store.unavailable', 'the store does not answer'))
+    .mockRejectedValueOnce(
+      new DomainError('store.unavailable', coded({ message: 'the store does not answer' })),
+    )
     .mockResolvedValue('done');
   expect(await outlast(signal, work, soon)).toBe('done');
   expect(work).toHaveBeenCalledTimes(3);

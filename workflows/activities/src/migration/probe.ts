@@ -2,12 +2,12 @@ import { loadedBy } from '@perennial/connectors/database/ledger/loaded-by';
 import { inspectTarget } from '@perennial/connectors/database/probe/inspect-target';
 import { refusedQuery } from '@perennial/connectors/database/probe/refused-query';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
+import { withRemedy } from '@perennial/domain/input/advice';
 import { checkPlan } from '@perennial/domain/migration/check/check';
 import { waves } from '@perennial/domain/migration/check/order';
 import { tablesRead } from '@perennial/domain/migration/check/reads';
 import type { PlanFacts } from '@perennial/domain/migration/check/rules';
 import type { LoadFacts } from '@perennial/domain/migration/check/state';
-import { withRemedy } from '@perennial/domain/migration/messages/rules';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Finding } from '@perennial/domain/migration/run/rules';
 import { capped, clip } from '../flow/capped.ts';
@@ -92,10 +92,10 @@ export const probe =
       const plan = (await deps.planOf(of.tenant, of.planHash)) ?? run.plan;
       const errors = checkPlan(plan, source, target, await factsOf(run)).filter((f) => f.level === 'error');
       const findings = errors.map(
-        ({ path, code, message, remedy }): Finding => ({
+        ({ path, code, ...finding }): Finding => ({
           id: `plan.${code}${path.replaceAll('/', '.')}`,
           verdict: 'failed',
-          evidence: clip(`${path}: ${withRemedy(message, remedy, '; ')}`),
+          evidence: clip(`${path}: ${withRemedy(finding).message}`),
         }),
       );
       if (errors.length > 0) return { verdict: 'failed', findings: capped(findings) };

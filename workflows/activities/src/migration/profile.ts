@@ -3,6 +3,7 @@ import { profileTable, type TableFacts } from '@perennial/connectors/database/pr
 import { SpillFile } from '@perennial/connectors/database/profile/spill-file';
 import type { MigrationStepActivities } from '@perennial/definitions/migration/activities';
 import type { Finding } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/message';
 import { capped, clip } from '../flow/capped.ts';
 import type { Beating } from './beating.ts';
 import type { StepDeps } from './deps.ts';
@@ -76,7 +77,7 @@ const stopsOf = ({ name, rows, stopped }: TableFacts): Finding[] =>
     table: name,
     verdict: 'failed',
     evidence: clip(
-      `${met} of ${rows} rows would stop the load by ${rule}${column === '' ? '' : ` at ${column}`}`,
+      english('run.wouldStop', { met, rows, rule: column === '' ? rule : `${rule} @ ${column}` }),
     ),
   }));
 

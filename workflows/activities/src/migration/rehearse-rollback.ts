@@ -4,7 +4,7 @@ import { freezeDatabase, unfreezeDatabase } from '@perennial/connectors/database
 import { isAway } from '@perennial/connectors/database/is-away';
 import { textRows } from '@perennial/connectors/database/postgres/session';
 import { reasonOf } from '@perennial/connectors/errors';
-import { evidenceOf } from '@perennial/domain/migration/messages/catalogue';
+import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import type { OpenRun } from './run-context.ts';
 import { newChanges, openWayBack } from './way-back.ts';

@@ -1,7 +1,7 @@
 import { createLaterWrites } from '@perennial/connectors/database/delta/reverse/later-writes';
 import { stalledTables, uncapturedTables } from '@perennial/connectors/database/delta/reverse/stalls';
 import { tablesWritten } from '@perennial/domain/migration/check/reads';
-import { evidenceOf } from '@perennial/domain/migration/messages/catalogue';
+import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { slotName } from './open-changes.ts';
 import type { OpenTarget } from './run-context.ts';

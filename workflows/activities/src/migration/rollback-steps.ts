@@ -16,8 +16,9 @@ import { undoSideEffects } from '@perennial/connectors/database/delta/reverse/un
 import { verifyBack } from '@perennial/connectors/database/delta/reverse/verify-back';
 import { openSource } from '@perennial/connectors/database/open-source';
 import type { Answer, MigrationStepActivities } from '@perennial/definitions/migration/activities';
-import { evidenceOf } from '@perennial/domain/migration/messages/catalogue';
+import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import { answerOf, passed } from './answer.ts';
 import { advanceSource } from './counters.ts';
 import type { StepDeps } from './deps.ts';
@@ -37,8 +38,8 @@ type RollbackSteps = Pick<
 type Check = CheckResult & { table?: string };
 
 const why = {
-  held: 'the old system does not take them',
-  listed: 'nothing carries them back',
+  held: english('run.rejectedBySource'),
+  listed: english('run.notReplicated'),
 } as const;
 
 /**
@@ -57,7 +58,7 @@ const staying = async (run: OpenRun, late: boolean): Promise<Check[]> => {
             id: `back.${state}`,
             table: name,
             verdict: 'failed',
-            evidence: `${rows} rows written since the flip would stay in the new system: ${why[state]}`,
+            evidence: english('run.writesStay', { rows, why: why[state] }),
           },
         ],
   );
@@ -69,7 +70,7 @@ const staying = async (run: OpenRun, late: boolean): Promise<Check[]> => {
           level: 'L0',
           id: 'back.writes',
           verdict: 'passed',
-          evidence: `${rows} rows written since the flip`,
+          evidence: english('run.writesSince', { rows }),
         },
       ];
 };
@@ -95,7 +96,7 @@ const attemptOf = ({ run }: OpenRun): string => `${run} rollback`;
 
 export const rollbackSteps = (deps: StepDeps): RollbackSteps => {
   const targetStandsStill = (run: OpenRun, signal: AbortSignal): Promise<Answer> =>
-    nobodyWrites('the new system', () => writersOf(run.target), signal);
+    nobodyWrites(english('run.newSystem'), () => writersOf(run.target), signal);
   return {
     checkReverse: (of) => stepOfRun(deps, of, async (run) => answerOf(await staying(run, of.late))),
     freezeTarget: (of) =>

@@ -1,7 +1,8 @@
 /** Records what a run leaves behind in the source, and checks later that nothing has been added to that. */
+
+import { withRemedy } from '@perennial/domain/input/advice';
 import { notCarried, unaccountedFindings } from '@perennial/domain/migration/check/accounting';
-import { evidenceOf } from '@perennial/domain/migration/messages/catalogue';
-import { withRemedy } from '@perennial/domain/migration/messages/rules';
+import { evidenceOf } from '@perennial/domain/migration/message';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import type { StepDeps } from './deps.ts';
 import type { OpenRun } from './run-context.ts';
@@ -21,11 +22,11 @@ export const accountingChecks = async (run: OpenRun): Promise<CheckResult[]> => 
   const findings = unaccountedFindings(run.plan, await run.sourceInfo());
   if (findings.length === 0)
     return [{ level: 'L0', id: 'scope', verdict: 'passed', ...evidenceOf('scope.accounted', {}) }];
-  return findings.map(({ message, remedy, text }) => ({
+  return findings.map(({ text, ...finding }) => ({
     level: 'L0',
     id: `scope.${Object.values(text?.params ?? {}).join()}`.slice(0, 100),
     verdict: 'failed',
-    evidence: withRemedy(message, remedy),
+    evidence: withRemedy(finding).message,
   }));
 };
 

@@ -5,6 +5,7 @@ import { lagOf } from '@perennial/connectors/database/probe/lag';
 import type { ReadPace } from '@perennial/connectors/database/profile/read-paced';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { Limits } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/message';
 import type { Beating } from './beating.ts';
 import type { StepDeps } from './deps.ts';
 import { isWithinHours } from './hours.ts';
@@ -48,9 +49,9 @@ export const rateFor = (
 
 /** What is said of a rate to whoever wonders why it goes no faster. */
 const slowness = ({ hours }: NonNullable<Throttle>, byHand: Limits, rate: number): string => {
-  if (byHand.rowsPerSecond !== undefined) return `${rate} rows a second are set by hand`;
-  const allows = `the plan allows ${rate} rows a second`;
-  return hours ? `outside ${hours.from} to ${hours.to} ${allows}` : allows;
+  if (byHand.rowsPerSecond !== undefined) return english('throttle.manual', { rate });
+  const allows = english('throttle.plan', { rate });
+  return hours ? english('throttle.hours', { from: hours.from, to: hours.to, limit: allows }) : allows;
 };
 
 type Databases = Pick<OpenRun, 'plan' | 'target' | 'source'>;
@@ -59,9 +60,9 @@ type Databases = Pick<OpenRun, 'plan' | 'target' | 'source'>;
 const strainOn = async ({ plan, target, source }: Databases): Promise<string | undefined> => {
   const { maxActiveSessions, maxLagMs } = plan.throttle ?? {};
   if (maxActiveSessions !== undefined && ((await source.server?.busy()) ?? 0) > maxActiveSessions)
-    return `more than ${maxActiveSessions} sessions are at work on the source`;
+    return english('throttle.sessions', { max: maxActiveSessions });
   if (maxLagMs !== undefined && (await lagOf(target, source)) > maxLagMs)
-    return `a standby or replica is more than ${maxLagMs} ms behind`;
+    return english('throttle.lag', { max: maxLagMs });
   return undefined;
 };
 

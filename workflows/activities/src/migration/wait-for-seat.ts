@@ -1,5 +1,6 @@
 import { paceOf } from '@perennial/connectors/database/ledger/pace';
 import { takeSeat } from '@perennial/connectors/database/ledger/seat';
+import { english } from '@perennial/messages/message';
 import type { Beating } from './beating.ts';
 import { rest } from './rest.ts';
 import type { OpenTarget } from './run-context.ts';
@@ -21,7 +22,7 @@ export const waitForSeat = async (
     const seat = await takeSeat(target, run, seats);
     if (seat !== undefined && said) waits();
     if (seat !== undefined || !(await isWorthIt())) return seat;
-    waits(`no more than ${seats} lanes may be at work at once`);
+    waits(english('throttle.lanes', { max: seats }));
     said = true;
     await rest(lookAgainMs, signal);
   }

@@ -20,6 +20,7 @@ import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
 import { parentColumns } from '@perennial/domain/migration/plan/parent-columns';
 import type { TablePlan } from '@perennial/domain/migration/plan/rules';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { loadLookups } from './load-lookups.ts';
 import { slotName } from './open-changes.ts';
@@ -143,7 +144,7 @@ const writerOf = async (run: OpenRun): Promise<WriteSession> => {
   const connectionString = await run.resolve(source.connection);
   const encoding = source.encoding === undefined ? {} : { encoding: source.encoding };
   if (source.kind === 'files')
-    throw ApplicationFailure.nonRetryable('nothing can be written back to files', 'migration.plan');
+    throw ApplicationFailure.nonRetryable(english('reverse.files'), 'migration.plan');
   const written = new Map<string, string[]>();
   for (const table of run.plan.tables)
     written.set(table.from, [...(written.get(table.from) ?? []), ...columnsRead(table)]);

@@ -16,7 +16,7 @@ type Activities = Record<string, (...args: never[]) => Promise<unknown>>;
 const failIfHeld = async (holds: Holds, run: HeldRun, nonRetryable: boolean): Promise<void> => {
   if (await holds[`${run.kind}s`].restoreHold(run.tenant, run.no))
     throw ApplicationFailure.create({
-      message: heldMessage(run),
+      message: heldMessage(run).message,
       type: heldFailure,
       nonRetryable,
       details: [run],

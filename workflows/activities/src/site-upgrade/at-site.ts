@@ -6,6 +6,7 @@ import type { Bounded } from '@perennial/definitions/site-upgrade/activities';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { beating } from '../migration/beating.ts';
 import type { SiteDeps } from './deps.ts';
@@ -50,8 +51,8 @@ export const atSite = <T>(
     ]);
     if (!stored) throw missing(`the plan ${planHash} of ${upgrade} is not in the store`);
     if (!record) throw missing(`${upgrade} has no site ${id}`);
-    if (!site) throw missing(`${id} is no longer in the register of sites`);
-    if (!site.target) throw missing(`how steps are carried out at ${id} is not known: enter its \`target\``);
+    if (!site) throw missing(english('site.removed', { site: id }));
+    if (!site.target) throw missing(english('rollout.noTarget', { id }));
     const telling = tellingFlow(key, record.heldUp);
     const { agentBox } = connectors;
     const host = targetHostOf(

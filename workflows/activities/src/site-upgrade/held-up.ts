@@ -5,6 +5,7 @@ import { agentSilent } from '@perennial/connectors/upgrade/agent/target';
 import { SiteUnavailable } from '@perennial/connectors/upgrade/errors';
 import type { heldUpSignal, SiteHeldUp } from '@perennial/definitions/site-upgrade/contract';
 import type { HeldUp } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure, Context } from '@temporalio/activity';
 import { clip } from '../flow/capped.ts';
 
@@ -16,7 +17,7 @@ const heldUp: typeof heldUpSignal = 'held-up';
 export class SiteTaken extends Error {
   readonly upgrade: string;
   constructor(upgrade: string, site: string) {
-    super(`${upgrade} is at work at ${site}: it has to end there first`);
+    super(english('site.busy', { upgrade, site }));
     this.name = 'SiteTaken';
     this.upgrade = upgrade;
   }

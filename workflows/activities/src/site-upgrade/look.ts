@@ -7,6 +7,7 @@ import { bytesOf } from '@perennial/domain/flow/parts/rules';
 import { type HealthResult, judgeInvariant, type Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { HealthCheck, Invariant } from '@perennial/domain/upgrade/plan/rules';
 import type { Measured } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/message';
 import type { Seen } from './answer.ts';
 import type { OpenSite } from './at-site.ts';
 
@@ -24,7 +25,7 @@ const inTurn = async <C extends { id: string }>(
     const from = performance.now();
     const result = await look(check, waiting).catch((error: unknown): HealthResult => {
       if (signal.aborted || !over.aborted) throw error;
-      return { id: check.id, verdict: 'inconclusive', evidence: 'there was no time left for it' };
+      return { id: check.id, verdict: 'inconclusive', evidence: english('health.noTime') };
     });
     seen.push({ ...result, tookMs: Math.round(performance.now() - from) });
   }
@@ -66,7 +67,7 @@ export const compareAll = (
     const value = before[one.id];
     const now = await measureOne(site, one, waiting);
     const same = now.value !== undefined && value === carried(now.value) ? now.value : value;
-    const then = { evidence: 'not measured before', ...(same === undefined ? {} : { value: same }) };
+    const then = { evidence: english('health.noBaseline'), ...(same === undefined ? {} : { value: same }) };
     return judgeInvariant(one, then, now);
   });
 
@@ -90,13 +91,10 @@ export const lookAtVersion = async (
   const { version, freeBytes } = await target.facts({ signal });
   const [verdict, evidence] =
     version === undefined
-      ? ([
-          'inconclusive',
-          'the site does not say which version it has: let `facts` of its target, or of its agent’s file, print version=1.2.0',
-        ] as const)
+      ? (['inconclusive', english('site.versionUnknown')] as const)
       : version === wanted
-        ? (['passed', `the site has ${version}`] as const)
-        : (['failed', `the site has ${version}, not ${wanted}`] as const);
+        ? (['passed', english('site.version', { version })] as const)
+        : (['failed', english('site.wrongVersion', { version, wanted })] as const);
   const tookMs = Math.round(performance.now() - from);
   return { seen: { id: 'site.version', verdict, evidence, tookMs }, freeBytes };
 };

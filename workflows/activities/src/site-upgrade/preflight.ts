@@ -4,6 +4,7 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { unresolvedStates } from '@perennial/domain/ticket/rules';
 import { withoutBaseline } from '@perennial/domain/upgrade/health/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { english } from '@perennial/messages/message';
 import { answerSeen, type Seen } from './answer.ts';
 import { atSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -14,8 +15,8 @@ const space = (freeBytes: number | undefined, wanted: number | undefined): Seen[
   if (wanted === undefined) return [];
   const of = { id: 'site.space', tookMs: 0 };
   if (freeBytes === undefined)
-    return [{ ...of, verdict: 'inconclusive', evidence: 'the free space is not known' }];
-  const evidence = `${freeBytes} bytes are free, ${wanted} are asked for`;
+    return [{ ...of, verdict: 'inconclusive', evidence: english('site.spaceUnknown') }];
+  const evidence = english('site.space', { freeBytes, wanted });
   return [{ ...of, verdict: freeBytes >= wanted ? 'passed' : 'failed', evidence }];
 };
 
@@ -31,8 +32,8 @@ const tickets = async (
   return {
     ...{ id: 'site.tickets', tookMs: 0 },
     ...(open.length === 0
-      ? { verdict: 'passed', evidence: 'no P1 or P2 is open' }
-      : { verdict: 'failed', evidence: `open: ${open.join(', ')}` }),
+      ? { verdict: 'passed', evidence: english('site.noIncidents') }
+      : { verdict: 'failed', evidence: english('site.incidents', { tickets: open }) }),
   };
 };
 
@@ -40,8 +41,7 @@ const tickets = async (
 const replaced = async ({ store }: SiteDeps, { tenant, upgrade, planHash }: Bounded): Promise<Seen[]> => {
   const run = await store.upgrades.get({ tenant, actor: systemActor, requestId: upgrade }, upgrade);
   if (!run || run.planHash === planHash) return [];
-  const evidence =
-    'the plan of the upgrade was changed meanwhile: skip the site, and retry it once the new plan is signed';
+  const evidence = english('site.planChanged');
   return [{ id: 'site.plan', verdict: 'failed', evidence, tookMs: 0, isBinding: true }];
 };
 
@@ -53,12 +53,12 @@ const withdrawn = async (
 ): Promise<Seen[]> => {
   const scope = { tenant, actor: systemActor, requestId: upgrade };
   if ((await store.releases.get(scope, release))?.state !== 'withdrawn') return [];
-  const evidence = `${releaseId(release)} was withdrawn meanwhile: skip the site, or abort the upgrade`;
+  const evidence = english('site.releaseWithdrawn', { release: releaseId(release) });
   return [{ id: 'site.release', verdict: 'failed', evidence, tookMs: 0, isBinding: true }];
 };
 
 const otherVersion = ({ evidence }: Seen): Pick<Seen, 'evidence' | 'isBinding'> => ({
-  evidence: `${evidence}: skip it, correct \`installed\` in the register of sites, and plan it anew`,
+  evidence: english('site.correctInstalled', { evidence }),
   isBinding: true,
 });
 

@@ -11,6 +11,7 @@ import { renewalOf } from '@perennial/domain/upgrade/site/renewal/renew';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { siteTermsOf } from '@perennial/domain/upgrade/site/terms/rules';
 import { isNotifiedSiteEvent, siteText } from '@perennial/i18n/upgrade';
+import { english } from '@perennial/messages/message';
 import { siteSchedule } from '@perennial/store/site/schedule';
 import { ApplicationFailure } from '@temporalio/activity';
 import { lettersOf } from '../flow/letters.ts';
@@ -72,7 +73,7 @@ const windowOf =
   async ({ tenant, upgrade, site, at, needMs, extra, passFreeze, rehearsal }) => {
     const scope = { tenant, actor: systemActor, requestId: upgrade };
     const schedule = await siteSchedule(store, scope, site);
-    if (!schedule) throw missing(`${site} is no longer in the register of sites`);
+    if (!schedule) throw missing(english('site.removed', { site }));
     const { windows } = schedule;
     if (rehearsal && windows.weekly.length + windows.extra.length === 0)
       return { window: { from: at, to: at + always, endsWith: 'window' } };

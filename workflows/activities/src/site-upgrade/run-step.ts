@@ -5,6 +5,7 @@ import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import type { Release } from '@perennial/domain/release/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { recipeSteps } from '@perennial/domain/upgrade/plan/steps';
+import { english } from '@perennial/messages/message';
 import { ApplicationFailure } from '@temporalio/activity';
 import { answerSeen, type Seen } from './answer.ts';
 import { atSite } from './at-site.ts';
@@ -31,14 +32,14 @@ const said: Record<OrderOutcome['result'], (code: number | undefined) => string>
     code === undefined
       ? 'failed'
       : code === timedOut
-        ? 'ran out of time and was ended'
-        : `exited with ${code}`,
-  unknown: () => 'was cut off, and whether it took effect is not known',
+        ? english('site.stepTimeout')
+        : english('site.stepExit', { code }),
+  unknown: () => english('site.stepInterrupted'),
 };
 
 const seenOf = (id: string, { result, exitCode, output, tookMs }: OrderOutcome): Seen => {
   const head = said[result](exitCode);
-  const with_ = (text: string): string => (text === '' ? head : `${head}: ${text}`);
+  const with_ = (text: string): string => (text === '' ? head : `${head}\n${text}`);
   return {
     ...{ id, verdict: verdicts[result], tookMs },
     evidence: with_(output.trim()),

@@ -1,4 +1,5 @@
 import type { SiteStepActivities } from '@perennial/definitions/site-upgrade/activities';
+import { english } from '@perennial/messages/message';
 import { answerSeen } from './answer.ts';
 import { atSite } from './at-site.ts';
 import type { SiteDeps } from './deps.ts';
@@ -13,7 +14,7 @@ export const measureInvariants =
       const all =
         seen.length > 0
           ? seen
-          : [{ id: 'invariants', verdict: 'passed', evidence: 'the plan names none', tookMs: 0 } as const];
+          : [{ id: 'invariants', verdict: 'passed', evidence: english('health.none'), tookMs: 0 } as const];
       const measured = measuredIn(seen);
       return { ...(await answerSeen(deps, of, 'invariants', all, { measured })), measured };
     });

@@ -1,7 +1,8 @@
 import type { ModuleAt } from '@perennial/definitions/ticket/activities';
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { Module, Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { RegisterRepository } from '@perennial/store/ports';
 
 /** The site and module a ticket is about, as the registers have them now. */
@@ -15,7 +16,7 @@ export const siteOf = async (
     site: await registers.get(scope, 'sites', site),
     module: await registers.get(scope, 'modules', module),
   };
-  if (!found.site) throw new DomainError('notFound', `site ${site} is no longer in the register`);
-  if (!found.module) throw new DomainError('notFound', `module ${module} is no longer in the register`);
+  if (!found.site) throw notFound(msg('site.removed', { site }));
+  if (!found.module) throw notFound(msg('site.moduleRemoved', { module }));
   return { site: found.site, module: found.module };
 };

@@ -26,7 +26,7 @@ export const checkAgain = async (
     .filter(({ level, code }) => level === 'error' && code !== 'notice')
     .map(({ path, message, remedy }) => ({
       ...{ id: clip(`${path} ${message}`), verdict: 'failed' as const, waivable: false },
-      evidence: clip(`${message}: ${remedy}`),
+      evidence: clip(`${message} ${remedy}`),
     }));
   return { facts, findings: capped(errors) };
 };

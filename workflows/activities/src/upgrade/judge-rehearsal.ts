@@ -1,5 +1,6 @@
 import type { UpgradeFinding, UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/message';
 import { clip } from '../flow/capped.ts';
 import { checkAgain } from './check-plan.ts';
 import type { UpgradeDeps } from './deps.ts';
@@ -11,10 +12,10 @@ const faultOf = (site: SiteUpgrade | undefined): UpgradeFinding | undefined => {
   if (outcome === 'rolled-back' && rollback?.cause === 'rehearsed' && rollback.verdict === 'passed')
     return undefined;
   const why = rollback?.cause === 'rehearsed' ? undefined : rollback?.reason;
-  const reason = why ?? blockers[0]?.reason ?? `it ended as ${outcome ?? 'nothing'}`;
+  const reason = why ?? blockers[0]?.reason ?? english('site.endedAs', { siteState: outcome ?? '-' });
   return {
     ...{ id: 'rehearsal', verdict: 'failed', waivable: false },
-    evidence: clip(`the rehearsal at ${site?.site ?? 'its site'} did not go through: ${reason}`),
+    evidence: clip(english('site.rehearsalFailed', { site: site?.site ?? '-', why: reason })),
   };
 };
 

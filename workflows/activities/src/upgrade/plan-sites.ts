@@ -4,6 +4,7 @@ import type { KnownSite } from '@perennial/domain/upgrade/check/facts';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { waveTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
 import { divide } from '@perennial/domain/upgrade/waves/rules';
+import { english } from '@perennial/messages/message';
 import type { SitePlan } from '@perennial/store/ports';
 import { checkAgain } from './check-plan.ts';
 import type { UpgradeDeps } from './deps.ts';
@@ -34,7 +35,7 @@ export const planSites =
     await deps.store.siteUpgrades.plan(of.tenant, of.no, {
       planHash: of.planHash,
       sites: entered,
-      reason: `not in version ${record.planVersion} of the plan`,
+      reason: english('site.notInPlan', { version: record.planVersion }),
     });
     return {
       findings: [],

@@ -1,5 +1,6 @@
 import type { UpgradeStepActivities } from '@perennial/definitions/upgrade/activities';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/message';
 import { capped, clip } from '../flow/capped.ts';
 import type { UpgradeDeps } from './deps.ts';
 import { mustHaveEnded, openUpgrade } from './open-upgrade.ts';
@@ -7,7 +8,7 @@ import { mustHaveEnded, openUpgrade } from './open-upgrade.ts';
 /** What is left to people; a site that is back on its old version, verified, is none of it. */
 const whyOpen = ({ outcome, rollback, blockers }: SiteUpgrade): string | undefined => {
   if (outcome !== 'failed') return undefined;
-  return rollback?.reason ?? blockers[0]?.reason ?? 'it was left to people';
+  return rollback?.reason ?? blockers[0]?.reason ?? english('site.handedOver');
 };
 
 export const reviewUpgrade =

@@ -85,7 +85,7 @@ const refuse = (
     kind: 'signature-refused',
     at: now,
     actor: by ?? { id: 'unknown', kind: 'system' },
-    reason: refusals[refusal],
+    reason: refusals[refusal].message,
     data: { signature, refusal },
     requestId,
   });

@@ -82,7 +82,7 @@ export const takeCommand = (draft: Draft, command: ApprovalCommand): void => {
     emit({
       ...about,
       kind: 'command-refused',
-      reason: refusals[refusal],
+      reason: refusals[refusal].message,
       data: { command: command.name, refusal },
     });
     return;

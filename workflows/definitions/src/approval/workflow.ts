@@ -19,6 +19,7 @@ import {
   workflowInfo,
 } from '@temporalio/workflow';
 import { timerOptions } from '../flow/deadline-name.ts';
+import { ruleFailure } from '../flow/refusal.ts';
 import { requireTarget } from '../flow/require-target.ts';
 import type { ApprovalActivities } from './activities.ts';
 import { isApplied, refusalOfCommand } from './allow.ts';
@@ -44,9 +45,7 @@ import type { ApprovalInput, Happening } from './state.ts';
 const historyLimit = 1_500;
 
 const refused = (refusal: Refusal): ApplicationFailure =>
-  ApplicationFailure.nonRetryable(refusals[refusal], 'approval.refused', {
-    errors: [{ path: '', code: refusal, message: refusals[refusal] }],
-  });
+  ruleFailure('approval.refused', refusal, refusals[refusal]);
 
 const updateNames: SignatureUpdate[] = ['sign', 'break-glass', 'review'];
 

@@ -1,13 +1,17 @@
 /** Registers commands as updates. A validator rejects at once; the handler returns when the store has the result. */
+
+import type { ErrorCode } from '@perennial/domain/errors';
 import type { RecordIdentity, Targeted } from '@perennial/domain/flow/identity/rules';
+import { type Message, msg, type Param } from '@perennial/messages/plain';
 import {
-  ApplicationFailure,
+  type ApplicationFailure,
   CancellationScope,
   condition,
   defineUpdate,
   setHandler,
 } from '@temporalio/workflow';
 import { type Commanded, isApplied } from './command-ids.ts';
+import { ruleFailure } from './refusal.ts';
 import { requireTarget } from './require-target.ts';
 
 type Written = Commanded & {
@@ -17,16 +21,15 @@ type Written = Commanded & {
 
 export type Commands<S, C, R extends string> = {
   names: readonly string[];
-  /** One of the domain's error codes, such as `migration.refused`. */
-  code: string;
-  words: Readonly<Record<R, string>>;
+  code: ErrorCode;
+  refusals: Readonly<Record<R, Message>>;
   /** Undefined while the state is loading. Commands wait until then and are validated afterwards. */
   state: () => S | undefined;
   take: (command: C) => void;
   /** Why the command is not allowed now. */
   refusalOf: (state: S, command: C) => R | undefined;
   /** Details to append to the refusal's message. */
-  whatOf?: (state: S, command: C, refusal: R) => string | undefined;
+  whatOf?: (state: S, command: C, refusal: R) => Param | undefined;
   /** For commands that an activity must validate first: whether it has, and what it rejected. */
   judged?: { has: (command: C) => boolean; refused: (command: C) => { refusal: R; why: string } | undefined };
 };
@@ -34,17 +37,21 @@ export type Commands<S, C, R extends string> = {
 export const takeCommands = <S extends Written, C extends Targeted & { id: string }, R extends string>({
   names,
   code,
-  words,
+  refusals,
   state,
   take,
   refusalOf,
   whatOf,
   judged,
 }: Commands<S, C, R>): void => {
-  const refused = (refusal: R, what?: string): ApplicationFailure => {
-    const message = what === undefined ? words[refusal] : `${words[refusal]}: ${what}`;
-    return ApplicationFailure.nonRetryable(message, code, { errors: [{ path: '', code: refusal, message }] });
-  };
+  const refused = (refusal: R, detail?: Param): ApplicationFailure =>
+    ruleFailure(
+      code,
+      refusal,
+      detail === undefined
+        ? refusals[refusal]
+        : msg('run.refusedBecause', { refusal: refusals[refusal], detail }),
+    );
   const mustAllow = (command: C): void => {
     const now = state();
     if (now === undefined) return;

@@ -153,7 +153,7 @@ test('what was not confirmed, and what stands in the way, is named', () => {
     const refusal = refusalOf(game.state(), command);
     return refusal && whatOf(game.state(), command, refusal);
   };
-  expect(what(atGo(), 'cutover', { checklist: ['users'] })).toBe('backup');
+  expect(what(atGo(), 'cutover', { checklist: ['users'] })).toEqual(['backup']);
   const noRights = play().through('hypercare', ({ step }) =>
     step === 'stopDelta' ? new Error('no rights') : undefined,
   );

@@ -3,6 +3,7 @@ import type { MigrationCommand } from '@perennial/domain/migration/run/commands/
 import type { MigrationRefusal } from '@perennial/domain/migration/run/refusals/rules';
 import { isLimited } from '@perennial/domain/migration/run/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
+import { type Message, msg } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { keepsRows } from './keeps-rows.ts';
 import { retriedBy } from './retried.ts';
@@ -136,11 +137,12 @@ export const whatOf = (
   state: Carried,
   command: MigrationCommand,
   refusal: MigrationRefusal,
-): string | undefined => {
-  if (refusal === 'checklist.incomplete' && command.name === 'cutover')
-    return unconfirmed(state, command).join(', ');
+): string[] | Message[] | undefined => {
+  if (refusal === 'checklist.incomplete' && command.name === 'cutover') return unconfirmed(state, command);
   if (refusal !== 'blocker.open') return undefined;
-  return state.record.blockers
-    .map(({ step, table }) => (table === undefined ? step : `${step} of ${table}`))
-    .join(', ');
+  return state.record.blockers.map(({ step: migrationStep, table }) =>
+    table === undefined
+      ? msg('run.stepName', { migrationStep })
+      : msg('run.stepOfTable', { migrationStep, table }),
+  );
 };

@@ -1,6 +1,7 @@
 /** What a step's answer does. Whatever is not a full pass stops the run where it is, or backs the cut-over out. */
 import type { AcceptedRisk, Finding, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/plain';
 import type { Answer } from './activities.ts';
 import { takeBatch } from './batches.ts';
 import { backOut } from './cutover.ts';
@@ -48,9 +49,16 @@ const openOf = (
   const named = findings.map((f) => (work.table === undefined ? f : { ...f, table: work.table }));
   const open = named.filter((f) => !waivable.includes(work.step) || !isAccepted(record.risks, work, f));
   if (mustBeLast(record, work) && counts.caughtUp !== 1)
-    return [...open, { id: '', verdict: 'inconclusive', evidence: `${work.step} has not reached the end` }];
+    return [
+      ...open,
+      {
+        id: '',
+        verdict: 'inconclusive',
+        evidence: english('run.stepUnfinished', { migrationStep: work.step }),
+      },
+    ];
   if (verdict === 'passed' || named.length > 0) return open;
-  return [{ id: '', verdict, evidence: `${work.step} is ${verdict}, and says nothing of what it found` }];
+  return [{ id: '', verdict, evidence: english('run.stepSilent', { migrationStep: work.step, verdict }) }];
 };
 
 const blockBy = (draft: Draft, { step, table }: Work, findings: Finding[]): void => {

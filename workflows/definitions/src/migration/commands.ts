@@ -1,5 +1,6 @@
 /** What a command that is allowed does. */
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
+import { english } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { beginExecution, gateOf, withdrawAll } from '../flow/gates.ts';
@@ -35,7 +36,8 @@ const callAbort = (draft: Draft, about: About, reason: string): void => {
   record.blockers = [];
   withdrawAll(draft, `the run is aborted: ${reason}`);
   if (record.phases.length === 0) end(draft, 'aborted');
-  else if (record.phase === 'cut-over' || record.phase === 'smoke') backOut(draft, `aborted: ${reason}`);
+  else if (record.phase === 'cut-over' || record.phase === 'smoke')
+    backOut(draft, english('run.aborted', { reason }));
 };
 
 const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'>): void => {
@@ -171,8 +173,8 @@ export const takeCancellation = (draft: Draft): void => {
   const { record } = draft.state;
   if (record.abort || record.outcome !== undefined) return;
   if (record.phase === 'hypercare') {
-    draft.emit({ kind: 'cancel-refused', reason: 'it has been cut over: roll it back, or finish hypercare' });
+    draft.emit({ kind: 'cancel-refused', reason: english('migration.phase.flipped') });
     return;
   }
-  callAbort(draft, { at: draft.now, actor: system }, 'cancelled in Temporal');
+  callAbort(draft, { at: draft.now, actor: system }, english('run.cancelledInTemporal'));
 };

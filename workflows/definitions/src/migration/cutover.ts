@@ -3,6 +3,7 @@
  * is the last one first; one that fails waits for a person, and the ones below it with it.
  */
 import type { Compensation, Cutover, CutoverStep } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
 import { nextCutoverStep } from './work.ts';
@@ -28,7 +29,8 @@ export const beginFreeze = (draft: Draft): void => {
   const { cutover } = record;
   if (record.phase !== 'cut-over' || !cutover || cutover.backOut || cutover.frozenAt !== undefined) return;
   const go = gateOf(record, 'go-no-go')?.state;
-  if (go !== 'executing' && go !== 'approved') backOut(draft, `its approval is ${go ?? 'missing'}`);
+  if (go !== 'executing' && go !== 'approved')
+    backOut(draft, english('run.approvalLapsed', { approvalState: go ?? 'missing' }));
   if (now < cutover.freezeAt || go !== 'executing') return;
   cutover.frozenAt = now;
   cutover.deadlineAt = now + record.terms.freezeMs;
@@ -86,7 +88,7 @@ export const endBackOut = (draft: Draft): boolean => {
   if (!record.abort)
     block(draft, {
       step: 'cut-over',
-      reason: `backed out: ${reason}; retry asks for another approval`,
+      reason: english('run.cutoverCancelled', { why: reason }),
       waivable: false,
     });
   return true;

@@ -1,5 +1,6 @@
 /** What a run does by itself when its time has come; one timer serves all of it. */
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import {
   earliest,
@@ -101,7 +102,7 @@ const fire = (draft: Draft, due: Deadline): void => {
   }
   switch (due.kind) {
     case 'freeze-deadline':
-      (record.rollback ? callOff : backOut)(draft, 'the freeze has reached its deadline');
+      (record.rollback ? callOff : backOut)(draft, english('run.freezeDeadline'));
       return;
     case 'silence':
       for (const table of record.tables) {

@@ -1,6 +1,7 @@
 /** The signatures a migration needs, and what becomes of it without them. */
 import type { Gate, GateApproval } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { english } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
@@ -19,7 +20,7 @@ const refuse = (draft: Draft, { gate, no, state }: GateApproval): void => {
   if (record.abort || record.outcome !== undefined) return;
   block(draft, {
     step: 'approval',
-    reason: `approval ${no} is ${state}: retry asks for another`,
+    reason: english('run.approvalEnded', { no, approvalState: state }),
     waivable: false,
   });
 };
@@ -29,7 +30,7 @@ export const takeAsked = (draft: Draft, asked: { no: string; failed?: string }):
   const approval = gates.takeAsked(draft, asked);
   if (!approval || record.abort) return;
   if (approval.gate === 'rollback-late') delete record.rollback;
-  const reason = `approval ${asked.no} could not be opened: ${asked.failed}`;
+  const reason = english('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' });
   block(draft, { step: 'approval', reason, waivable: false });
 };
 

@@ -206,12 +206,12 @@ test('a run of no table is none', () => {
   none.through('approval', ({ step }) =>
     step === 'probe' ? { verdict: 'passed', findings: [] } : undefined,
   );
-  expect(none.blockers()).toMatchObject([{ step: 'probe', reason: 'the plan names no table' }]);
+  expect(none.blockers()).toMatchObject([{ step: 'probe', reason: 'The plan has no tables.' }]);
   const twice = play();
   twice.through('approval', ({ step }) =>
     step === 'probe' ? { verdict: 'passed', findings: [], tables: [...twoTables, ...twoTables] } : undefined,
   );
-  expect(twice.blockers()).toMatchObject([{ reason: 'a table is named twice' }]);
+  expect(twice.blockers()).toMatchObject([{ reason: 'The plan names a table twice.' }]);
 });
 
 test.each([
@@ -221,5 +221,5 @@ test.each([
   const game = play().through('hypercare', (work) =>
     work.step === step ? { verdict: 'passed', findings: [], counts } : undefined,
   );
-  expect(game.record().cutover?.backOut?.reason).toContain('has not reached the end');
+  expect(game.record().cutover?.backOut?.reason).toContain('lastDelta: The step lastDelta did not finish.');
 });

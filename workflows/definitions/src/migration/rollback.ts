@@ -1,5 +1,6 @@
 /** Going back after the flip. Until everybody is sent back, whatever goes wrong calls it off, and nobody has moved. */
 import type { MigrationRecord, Rollback } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/plain';
 import { block, type Draft } from './draft.ts';
 import { askFor } from './gates.ts';
 import { nextRollbackStep } from './hypercare.ts';
@@ -41,7 +42,11 @@ export const endCallOff = (draft: Draft): void => {
     reason: off.reason,
     data: { after: done.at(-1) ?? '', downtimeMs: frozenAt === undefined ? 0 : now - frozenAt },
   });
-  block(draft, { step: 'rollback', reason: `called off: ${off.reason}; call it again`, waivable: false });
+  block(draft, {
+    step: 'rollback',
+    reason: english('run.rollbackCancelled', { why: off.reason }),
+    waivable: false,
+  });
 };
 
 export const takeRollbackStep = (draft: Draft, counts: Record<string, number>): void => {

@@ -2,6 +2,7 @@
 import { addRows, noRows } from '@perennial/domain/migration/accounts/rules';
 import { copyTableId, loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/plain';
 import { getExternalWorkflowHandle } from '@temporalio/workflow';
 import { pauseSignal, resumeSignal } from '../copy-table/contract.ts';
 import { type Asked, openApproval, tellApproval } from '../flow/approvals.ts';
@@ -45,7 +46,7 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
     const handle = await startCopy(record, table, heartbeatMs);
     // What it says by signal comes first; whoever ended without a word is lost.
     void handle?.result().then(
-      () => lost('its workflow ended and said nothing'),
+      () => lost(english('run.workflowSilent')),
       (e: unknown) => lost(reasonOf(e)),
     );
     if (state().record.pausedAt !== undefined) await tellCopy(record, table.name, pauseSignal);

@@ -2,6 +2,7 @@
 import { mostTables } from '@perennial/domain/migration/plan/rules';
 import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/rules';
+import { english } from '@perennial/messages/plain';
 import type { Answer } from './activities.ts';
 import { inBatches, isBatched, nextBatch } from './batches.ts';
 import { block, type Draft } from './draft.ts';
@@ -34,9 +35,10 @@ export const takeTables = (
   { state: { record } }: Draft,
   found: Answer['tables'] = [],
 ): string | undefined => {
-  if (found.length === 0) return 'the plan names no table';
-  if (found.length > mostTables) return `${found.length} tables; one run takes ${mostTables} at most`;
-  if (new Set(found.map((t) => t.name)).size < found.length) return 'a table is named twice';
+  if (found.length === 0) return english('run.noTables');
+  if (found.length > mostTables)
+    return english('run.tooManyTables', { count: found.length, max: mostTables });
+  if (new Set(found.map((t) => t.name)).size < found.length) return english('run.duplicateTable');
   record.tables = found.map(fresh);
   return undefined;
 };
@@ -130,7 +132,7 @@ export const takeProgress = (draft: Draft, progress: TableProgress): void => {
     table.endedAt = now;
     delete table.silences;
   }
-  if (progress.state === 'parked') park(draft, progress, progress.reason ?? 'its workflow ended');
+  if (progress.state === 'parked') park(draft, progress, progress.reason ?? english('run.workflowSilent'));
 };
 
 /** Copied again as far as the ledger says it has to be, and verified again. */

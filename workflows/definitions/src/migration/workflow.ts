@@ -62,7 +62,7 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
   takeCommands<Carried, MigrationCommand, keyof typeof refusals>({
     names: migrationCommands,
     code: 'migration.refused',
-    words: refusals,
+    refusals,
     state,
     take: (command) => feed({ type: 'command', command }),
     refusalOf,

@@ -5,6 +5,7 @@ import {
   type SiteOutcome,
   type SiteState,
 } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import { leaveOut } from '../flow/phase-clock.ts';
 import { type Deed, isDown, nextDeed } from './deeds.ts';
 import { block, type Draft } from './draft.ts';
@@ -45,7 +46,7 @@ const endWay = (draft: Draft): void => {
   else if (state.overran >= mostOverruns)
     block(draft, {
       step: 'window',
-      reason: `taken back ${state.overran} times because its window closed: it needs longer ones`,
+      reason: english('site.overran', { count: state.overran }),
       waivable: false,
     });
 };
@@ -124,7 +125,7 @@ const mayBegin = (draft: Draft, deed: Deed): 'now' | 'later' | 'again' => {
     askForWindow(state, deed);
     return 'later';
   }
-  callRollback(draft, { cause: 'window', reason: `${deed.name} would not end within the window` });
+  callRollback(draft, { cause: 'window', reason: english('site.wouldOverrun', { step: deed.name }) });
   return 'again';
 };
 

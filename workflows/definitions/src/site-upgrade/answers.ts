@@ -1,6 +1,7 @@
 /** What an answer does. Whatever is not a full pass stops the site where it is, or turns it back. */
 import { verdictOf } from '@perennial/domain/migration/verdict/rules';
 import { isGoingBack, type StepRun } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import type { Measurement, SiteAnswer, SiteResult, WindowAnswer } from './activities.ts';
 import { leaveWindow, nextLook } from './advance.ts';
 import { type Deed, isDown, nextDeed } from './deeds.ts';
@@ -34,7 +35,7 @@ const openOf = ({ state: { record } }: Draft, deed: Deed, results: readonly Site
   const open = results.filter((r) => r.verdict !== 'passed' && !isAccepted(r));
   return results.length > 0
     ? open
-    : [{ id: deed.name, verdict: 'inconclusive', evidence: 'nothing was measured', tookMs: 0 }];
+    : [{ id: deed.name, verdict: 'inconclusive', evidence: english('health.nothingMeasured'), tookMs: 0 }];
 };
 
 export const passDeed = (draft: Draft, deed: Deed): void => {
@@ -49,7 +50,7 @@ export const passDeed = (draft: Draft, deed: Deed): void => {
   const run = record.stages.at(-1);
   if (run && run.endedAt === undefined && nextDeed(state)?.stage !== run.stage) run.endedAt = now;
   if (record.wave === 0 && deed.stage === 'verify')
-    callRollback(draft, { cause: 'rehearsed', reason: 'the way back is rehearsed, too' });
+    callRollback(draft, { cause: 'rehearsed', reason: english('site.rollbackRehearsed') });
 };
 
 /** Its window was too short for it after all. Users who are off come back in time, and it is tried again in another one. */
@@ -144,7 +145,7 @@ export const takeWindow = (draft: Draft, key: string, { window }: WindowAnswer):
   else
     block(draft, {
       step: 'window',
-      reason: `no window of the next year has the ${hours(asking.needMs)} that it needs: extend one, or agree on longer ones`,
+      reason: english('site.noWindow', { duration: hours(asking.needMs) }),
       waivable: false,
     });
 };

@@ -1,4 +1,6 @@
 /** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
+
+import { english } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
 import { type FlushHappening, isFlush, takeFlush } from '../flow/flush.ts';
 import { advance } from './advance.ts';
@@ -44,7 +46,7 @@ export const begin = (
     now,
   );
   if (called && record.outcome === undefined) {
-    const reason = `its workflow was lost in stage ${record.stage}: roll it back, or retry`;
+    const reason = english('site.workflowLost', { siteStage: record.stage });
     block(draft, { step: 'workflow', reason, waivable: false });
     advance(draft);
   }

@@ -1,5 +1,6 @@
 /** What a site does by itself when its time has come; one timer serves all of it. */
 import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import {
   earliest,
   isPhaseDeadline,
@@ -86,7 +87,7 @@ const fire = (draft: Draft, due: Deadline): void => {
     case 'last-moment':
       callRollback(draft, {
         cause: 'gate',
-        reason: `nobody has decided in time on: ${record.blockers.map((b) => b.reason).join('; ')}`,
+        reason: english('site.undecided', { why: record.blockers.map((b) => b.reason).join(' ') }),
       });
       return;
     case 'look':

@@ -41,7 +41,7 @@ test('it ends with its step, and one that is over cannot bring it back', () => {
 
 test.each([
   [refused, 'connection refused'],
-  [other, /^U-7 is at work at .+: it has to end there first$/],
+  [other, /Upgrade U-7 is running at acme-shanghai and must end there first\./],
 ])('once its time is over, what held it up is what people read', (heldUp, reason) => {
   const { told, key, feed, record } = begun();
   told(heldUp);

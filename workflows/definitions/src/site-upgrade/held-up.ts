@@ -1,5 +1,6 @@
 /** What keeps the step under way from going on: whoever carries it out tells, and people want to see it at once. */
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { english } from '@perennial/messages/plain';
 import type { SiteHeldUp } from './contract.ts';
 import type { Draft } from './draft.ts';
 
@@ -28,7 +29,5 @@ export const takeHeldUp = (draft: Draft, { key, heldUp }: SiteHeldUp): void => {
 /** Of a step whose time is over: what kept it from going on says more than that. */
 export const whyGivenUp = ({ site, heldUp }: SiteUpgrade, reason: string): string => {
   if (!heldUp) return reason;
-  return heldUp.by === 'upgrade'
-    ? `${heldUp.what} is at work at ${site}: it has to end there first`
-    : heldUp.what;
+  return heldUp.by === 'upgrade' ? english('site.busy', { upgrade: heldUp.what, site }) : heldUp.what;
 };

@@ -122,7 +122,7 @@ test('windows that are too short for anything stop it with what it needs; one th
   const game = play({ schedule: nights('22:00', '22:10') });
   game.start();
   expect(game.record()).toMatchObject({ state: 'blocked', blockers: [{ step: 'window' }] });
-  expect(game.record().blockers[0]?.reason).toMatch(/no window of the next year has the [\d.]+ h/);
+  expect(game.record().blockers[0]?.reason).toMatch(/No window in the next year is 0\.2 h long\./);
   expect(game.say('extend-window', { until: game.now() - 1, reason: 'x' })).toBe('window.past');
   expect(
     game.say('extend-window', { until: game.now() + 3 * hour, reason: 'agreed by phone' }),

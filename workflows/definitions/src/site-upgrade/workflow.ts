@@ -41,7 +41,7 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
   takeCommands<Carried, SiteCommand, keyof typeof siteRefusals>({
     names: siteCommands,
     code: 'upgrade.refused',
-    words: siteRefusals,
+    refusals: siteRefusals,
     state: () => life?.state(),
     take: (command) => life?.feed({ type: 'command', command }),
     refusalOf,

@@ -7,6 +7,7 @@ import {
   upgradePhases,
 } from '@perennial/domain/upgrade/run/phases/rules';
 import { isSigned, type UpgradeOutcome, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { english } from '@perennial/messages/plain';
 import { askFor, gateOf } from '../flow/gates.ts';
 import { block, type Draft, hasBegun, sendAll } from './draft.ts';
 import type { Carried, StepName } from './state.ts';
@@ -102,7 +103,7 @@ const turnBack = (draft: Draft): boolean => {
   delete record.rollback;
   block(draft, {
     step: blockerOf(wave),
-    reason: 'it was rolled back: retry goes on with the waves after it, abort ends the upgrade',
+    reason: english('upgrade.waveRolledBack'),
     waivable: false,
   });
   return true;

@@ -2,6 +2,7 @@
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeRefusal } from '@perennial/domain/upgrade/run/refusals/rules';
+import { type Message, msg } from '@perennial/messages/plain';
 import { hasBegun } from './draft.ts';
 import type { Carried } from './state.ts';
 
@@ -54,7 +55,7 @@ export const whatOf = (
   { record: { noticeUntil } }: Carried,
   _: UpgradeCommand,
   refusal: UpgradeRefusal,
-): string | undefined =>
+): Message | undefined =>
   refusal === 'notice.running' && noticeUntil !== undefined
-    ? `that is at ${new Date(noticeUntil).toISOString()}`
+    ? msg('upgrade.noticeEnds', { time: new Date(noticeUntil).toISOString() })
     : undefined;

@@ -3,6 +3,7 @@
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradeGate, UpgradePhase } from '@perennial/domain/upgrade/run/phases/rules';
 import { noSites, type WaveRun } from '@perennial/domain/upgrade/run/rules';
+import { english } from '@perennial/messages/plain';
 import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
 import { leaveOut } from '../flow/phase-clock.ts';
@@ -59,7 +60,7 @@ export const takeAnswer = (draft: Draft, key: string, answer: StepAnswer): void 
   // Where only such are left that have ended without the new version, the plan is for taking those up again.
   const isForNobody = (answer.waves ?? []).length === 0 && !draft.state.record.waves.some(hasLeft);
   if (step === 'planSites' && open.length === 0 && isForNobody) {
-    block(draft, { step, reason: 'no site is left to upgrade', waivable: false });
+    block(draft, { step, reason: english('upgrade.noSiteLeft'), waivable: false });
     return;
   }
   for (const { id, verdict, evidence, waivable } of open)
@@ -90,19 +91,24 @@ export const takeLost = (draft: Draft, wave: number, reason: string): void => {
 const refuse = (draft: Draft, reason: string): void => {
   const { record } = draft.state;
   if (!record.abort && record.outcome === undefined)
-    block(draft, { step: 'approval', reason: `${reason}: retry asks for another`, waivable: false });
+    block(draft, {
+      step: 'approval',
+      reason: english('upgrade.retryApproval', { why: reason }),
+      waivable: false,
+    });
 };
 
 export const takeAsked = (draft: Draft, asked: { no: string; failed?: string }): void => {
   if (gates.takeAsked<UpgradeGate>(draft, asked))
-    refuse(draft, `approval ${asked.no} could not be opened, ${asked.failed}`);
+    refuse(draft, english('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' }));
 };
 
 export const takeOutcome = (draft: Draft, outcome: Outcome): void => {
   const approval = gates.takeOutcome<UpgradeGate>(draft, outcome);
   if (!approval) return;
   const { no, state } = approval;
-  if (state === 'rejected' || state === 'expired') refuse(draft, `approval ${no} is ${state}`);
+  if (state === 'rejected' || state === 'expired')
+    refuse(draft, english('risk.state', { no, approvalState: state }));
   if (state === 'approved') gates.beginExecution<UpgradeGate>(draft, approval, systemActor);
 };
 

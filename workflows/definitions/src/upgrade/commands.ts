@@ -2,6 +2,7 @@
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeGate } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeEvent } from '@perennial/domain/upgrade/run/rules';
+import { english } from '@perennial/messages/plain';
 import { remember } from '../flow/command-ids.ts';
 import { system } from '../flow/draft.ts';
 import { voidAll, withdrawAll } from '../flow/gates.ts';
@@ -142,5 +143,5 @@ export const takeCommand = (draft: Draft, command: UpgradeCommand): void => {
 export const takeCancellation = (draft: Draft): void => {
   const { record } = draft.state;
   if (record.abort || record.outcome !== undefined) return;
-  callAbort(draft, { at: draft.now, actor: system }, 'cancelled in Temporal');
+  callAbort(draft, { at: draft.now, actor: system }, english('run.cancelledInTemporal'));
 };

@@ -314,7 +314,7 @@ test('whoever starts it within the notice period reads when it may begin', () =>
     body: {},
   } as const;
   const end = new Date(fleet.record().noticeUntil ?? 0).toISOString();
-  expect(whatOf(fleet.state(), command, 'notice.running')).toContain(end);
+  expect(whatOf(fleet.state(), command, 'notice.running')?.message).toContain(end);
 });
 
 test('every refusal has its case', () => {

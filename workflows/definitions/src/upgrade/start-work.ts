@@ -3,6 +3,7 @@
 import { waveName } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { UpgradeRecord, WaveRun } from '@perennial/domain/upgrade/run/rules';
+import { english } from '@perennial/messages/plain';
 import {
   type ActivityOptions,
   getExternalWorkflowHandle,
@@ -100,7 +101,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       });
       // What it says by signal comes first; whoever ended without a word is lost.
       void handle.result().then(
-        () => feed({ type: 'lost', wave: 0, reason: 'the rehearsal ended and said nothing' }),
+        () => feed({ type: 'lost', wave: 0, reason: english('upgrade.rehearsalSilent') }),
         (e: unknown) => feed({ type: 'lost', wave: 0, reason: reasonOf(e) }),
       );
     } catch (e) {

@@ -1,5 +1,6 @@
 /** One wave after the other; what they tell; and all of them back again. */
 import { addCounts, noSites, type WaveRun } from '@perennial/domain/upgrade/run/rules';
+import { english } from '@perennial/messages/plain';
 import type { WaveTold } from '../wave/contract.ts';
 import { block, type Draft, hasBegun, send } from './draft.ts';
 
@@ -54,7 +55,7 @@ export const takeWave = (draft: Draft, told: WaveTold): void => {
   record.sites = record.waves.reduce((sum, { sites }) => addCounts(sum, sites), noSites);
   state.reflush = true;
   if (record.outcome !== undefined) return;
-  const { reason = 'too many of its sites have failed' } = told;
+  const { reason = english('upgrade.tooManyFailures') } = told;
   const isOver = wave.state === 'done' || wave.state === 'soaking';
   switch (told.state) {
     case 'rolled-back':

@@ -58,7 +58,7 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
   takeCommands<Carried, UpgradeCommand, keyof typeof upgradeRefusals>({
     names: upgradeCommands,
     code: 'upgrade.refused',
-    words: upgradeRefusals,
+    refusals: upgradeRefusals,
     state,
     take: (command) => feed({ type: 'command', command }),
     refusalOf,

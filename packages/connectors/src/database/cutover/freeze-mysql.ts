@@ -4,7 +4,7 @@
  * the last one exists. TRUNCATE and DDL are not stopped.
  */
 import { createHash } from 'node:crypto';
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import { noteTable, triggerName } from '../delta/source/trigger-log.ts';
 import { alterMysql, isMysqlLockTimeout } from '../delta/source/when-unlocked.ts';
 import { literal, qualified } from '../mysql/identifier.ts';
@@ -88,7 +88,7 @@ const freeze = async (client: MysqlSession, database: string): Promise<void> => 
       await textRows(client, createSql(database, table, event)).catch(async (error: unknown) => {
         if (!isMysqlLockTimeout(error)) throw error;
         const sessions = (await openTransactions(client)).slice(0, 5).join(', ') || '?';
-        throw new Error(english('freeze.tableBusy', { table, sessions }));
+        throw new Error(explained('freeze.tableBusy', { table, sessions }).message);
       });
 };
 
@@ -96,7 +96,7 @@ const freeze = async (client: MysqlSession, database: string): Promise<void> => 
 const exclusively = async <T>(client: MysqlSession, database: string, work: () => Promise<T>): Promise<T> => {
   const lock = literal(`${prefix}${digestOf(database)}`);
   const [taken] = await textRows(client, `SELECT GET_LOCK(${lock}, 180)`);
-  if (taken?.[0] !== '1') throw new Error(english('capture.tableBusy', { table: `${database}.*` }));
+  if (taken?.[0] !== '1') throw new Error(explained('capture.tableBusy', { table: `${database}.*` }).message);
   try {
     return await work();
   } finally {
@@ -137,7 +137,8 @@ const unfreeze = (client: MysqlSession, database: string): Promise<void> =>
         },
       );
     }
-    if (busy.size > 0) throw new Error(english('capture.tableBusy', { table: [...busy].join(', ') }));
+    if (busy.size > 0)
+      throw new Error(explained('capture.tableBusy', { table: [...busy].join(', ') }).message);
   });
 
 export const mysqlFreezing = (connectionString: string, database: string): Freezing => {

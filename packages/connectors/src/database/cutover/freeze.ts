@@ -3,7 +3,7 @@
  * setting bypasses them, and creating one waits for the transactions that have written to its table.
  * Their function is in the session's current schema.
  */
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import type pg from 'pg';
 import { alterTables, type TableDdl, tryDdl } from '../postgres/alter-tables.ts';
 import { tableParams, withParts } from '../postgres/relations.ts';
@@ -68,7 +68,7 @@ const freezeBusy = async (client: pg.Client, { table, sql }: TableDdl, until: nu
     const lockers = await lockersOf(client, table);
     if (Date.now() > until) {
       const sessions = lockers.slice(0, 5).map((locker) => locker.join(' '));
-      throw new Error(english('freeze.tableBusy', { table, sessions: sessions.join(', ') }));
+      throw new Error(explained('freeze.tableBusy', { table, sessions: sessions.join(', ') }).message);
     }
     await endSessions(client, lockers);
   }
@@ -90,7 +90,7 @@ export const freezeDatabase = async (
     .filter(([, owned, needed]) => owned !== 't' && needed === 't')
     .map(([table]) => table);
   if (foreign.length > 0)
-    throw new Error(english('freeze.notOwner', { tables: foreign.slice(0, 5).join(', ') }));
+    throw new Error(explained('freeze.notOwner', { tables: foreign.slice(0, 5).join(', ') }).message);
   await define(client, rejectWrites);
   const ddl = found.flatMap(([table, owned, , there]): TableDdl[] => {
     if (!table || owned !== 't') return [];

@@ -1,4 +1,6 @@
 /** Which rows of the target go, which are written, and who has to wait for whom. Pure: what is there is handed in. */
+
+import { english } from '@perennial/messages/message';
 import { collisionRule, type Entry, type HeldRow } from './held-back.ts';
 import type { Mapped, WantedRow } from './map-changes.ts';
 
@@ -59,7 +61,7 @@ export const decide = (mapped: Mapped, { entries, there, pending, owners }: Foun
       held.push({
         key: row.source,
         ...row.sent,
-        reasons: [{ rule: collisionRule, message: 'another row has this key in the target' }],
+        reasons: [{ rule: collisionRule, message: english('row.duplicateKey') }],
       });
     else write.set(key, row);
   }

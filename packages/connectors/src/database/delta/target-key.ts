@@ -1,4 +1,5 @@
 import type { Field, RowMapper } from '@perennial/domain/migration/row/rules';
+import { english } from '@perennial/messages/message';
 import type { ReadSpec } from '../ports.ts';
 
 /**
@@ -39,9 +40,7 @@ export const keyByMapping =
 /** The source tells too little of a row that changed or vanished to find what became of it in the target. */
 export class NeedsOldRow extends Error {
   constructor(table: string) {
-    super(
-      `${table}: the target's key is made from more than the source's key, and the source does not tell the row before the change; ALTER TABLE ${table} REPLICA IDENTITY FULL before the copy begins, or copy the table again after the freeze`,
-    );
+    super(english('capture.needsOldRow', { table }));
     this.name = 'NeedsOldRow';
   }
 }

@@ -1,5 +1,6 @@
 /** Rows of the target by key: looked at, and taken away. */
-import { english } from '@perennial/domain/migration/messages/catalogue';
+
+import { english } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { XXHashAPI } from 'xxhash-wasm';
 import { hashRow, type RowHash } from '../checksum/bucket-sums.ts';

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
+import { msg } from '@perennial/messages/message';
 import { shapes } from '@perennial/tabular/stream/dialect';
 import { setupFault } from '../source-error.ts';
 import { type Description, parseDescription } from './description.ts';
@@ -14,7 +15,7 @@ export type FolderEntry = { table: string; file: string; extension: string };
 export const listFolder = async (folder: string): Promise<FolderEntry[]> => {
   const names = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown';
-    throw setupFault(`the folder cannot be read (${code})`);
+    throw setupFault(msg('source.folder', { code }));
   });
   const all = names
     .filter((entry) => !entry.isDirectory() && !entry.name.startsWith('.') && !entry.name.startsWith('~$'))
@@ -33,7 +34,7 @@ export const listFolder = async (folder: string): Promise<FolderEntry[]> => {
   const twice = entries.find(({ table }, i) => entries.findIndex((e) => e.table === table) !== i);
   if (twice !== undefined) {
     const files = entries.filter(({ table }) => table === twice.table).map(({ file }) => file);
-    throw setupFault(`${files.join(' and ')} would be one table; move one of them out of the folder`);
+    throw setupFault(msg('source.sameTable', { files }));
   }
   return entries;
 };
@@ -50,6 +51,11 @@ export const describeFile = async (folder: string, table: string): Promise<Descr
   try {
     return parseDescription(text);
   } catch (error) {
-    throw setupFault(`${name}: ${error instanceof Error ? error.message : String(error)}`);
+    throw setupFault(
+      msg('source.fileFailed', {
+        file: name,
+        detail: error instanceof Error ? error.message : String(error),
+      }),
+    );
   }
 };

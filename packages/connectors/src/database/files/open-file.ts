@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import { msg } from '@perennial/messages/message';
 import { setupFault } from '../source-error.ts';
 import type { FileTable } from './file-table.ts';
 import { describeFile, type FolderEntry, unreadableWorkbooks, workbook } from './folder.ts';
@@ -11,7 +12,7 @@ import { textTable } from './text-table.ts';
 /** Listed, so that a plan has to exclude it by name. */
 const unreadableTable = (file: string): FileTable => {
   const refuse = (): never => {
-    throw setupFault(`${file}: this format cannot be read; save it as .xlsx or .csv, or exclude it`);
+    throw setupFault(msg('source.format', { file }));
   };
   return {
     columns: [],

@@ -1,5 +1,6 @@
 import { TextDecoder } from 'node:util';
 import type { Field } from '@perennial/domain/migration/row/rules';
+import { english } from '@perennial/messages/message';
 import type { Dialect, FileEncoding } from '@perennial/tabular/stream/dialect';
 import type { RecordBlock } from '@perennial/tabular/stream/read-records';
 import type { RecordFault, RecordScanner } from '@perennial/tabular/stream/record-scanner';
@@ -42,15 +43,15 @@ export const fieldReader = ({ encoding, quote, nullText }: Dialect) => {
 };
 
 const faults: Readonly<Record<RecordFault, RowFault>> = {
-  quotes: { rule: 'file.quotes', message: 'it stands in a record whose quotes do not pair' },
-  long: { rule: 'file.long', message: 'the record has no end within 8 MB' },
+  quotes: { rule: 'file.quotes', message: english('row.unpairedQuotes') },
+  long: { rule: 'file.long', message: english('row.endless') },
 };
 
 const faultOf = (found: RecordFault | undefined, fields: number, expected: number): RowFault | undefined => {
   if (found !== undefined) return faults[found];
   return fields === expected
     ? undefined
-    : { rule: 'file.fields', message: `the record has ${fields} fields, expected ${expected}` };
+    : { rule: 'file.fields', message: english('row.fieldCount', { fields, expected }) };
 };
 
 export type BatchShape = {

@@ -1,4 +1,5 @@
 import type { Field } from '@perennial/domain/migration/row/rules';
+import { english } from '@perennial/messages/message';
 import type { RowFault } from '../ports.ts';
 import type { Description } from './description.ts';
 import { columnNames, type FileTable, placeOf } from './file-table.ts';
@@ -11,11 +12,11 @@ const faultOf = (
   error: string | undefined,
   width: number,
 ): RowFault | undefined => {
-  if (error !== undefined) return { rule: 'file.cell', message: `the cell ${error}` };
+  if (error !== undefined) return { rule: 'file.cell', message: english('row.errorCell', { detail: error }) };
   const used = cells.findLastIndex((cell) => cell !== null) + 1;
   return used <= width
     ? undefined
-    : { rule: 'file.fields', message: `the row has ${used} cells, expected ${width} at most` };
+    : { rule: 'file.fields', message: english('row.cellCount', { used, width }) };
 };
 
 const batchRows = 1_000;

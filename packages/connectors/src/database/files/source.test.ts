@@ -223,15 +223,15 @@ test('a file that has become shorter since it was planned is refused and not tak
 });
 
 test('what a folder or a description lacks is said with the file and what to do', async () => {
-  await expect(source.count(spec('nope', []))).rejects.toThrow(
-    /there is no file for the table "nope"; there are: aborted.csv, any_1.csv.*, …$/,
-  );
+  await expect(source.count(spec('nope', []))).rejects.toThrow(/No file holds the table "nope"\./);
   await expect(readAll(source, spec('placed', ['b']), {})).rejects.toThrow('placed has no column "b"');
   await expect(fileSource({ folder: join(world.folder, 'gone') })).rejects.toThrow(
-    'the folder cannot be read (ENOENT)',
+    'The folder cannot be read (ENOENT)',
   );
   await world.put('placed.tsv', 'a\n');
-  await expect(source.introspect()).rejects.toThrow('placed.csv and placed.tsv would be one table');
+  await expect(source.introspect()).rejects.toThrow(
+    'The files placed.csv, placed.tsv would be the same table.',
+  );
   const empty = await FileWorld.start();
   const from = await fileSource({ folder: empty.folder });
   for (const [content, columns, message] of [

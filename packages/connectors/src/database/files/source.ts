@@ -1,5 +1,7 @@
+import { DomainError } from '@perennial/domain/errors';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import type { TableInfo } from '@perennial/domain/migration/schema-info/rules';
+import { msg } from '@perennial/messages/message';
 import type { ChunkRange, ReadSpec, RowBatch, SourcePort } from '../ports.ts';
 import { isSetupFault, setupFault } from '../source-error.ts';
 import type { FileTable } from './file-table.ts';
@@ -38,8 +40,11 @@ const about = (file: string, error: unknown): Error => {
   // A description names itself.
   if (isSetupFault(error)) return error;
   const code = error instanceof Error && 'code' in error ? String(error.code) : undefined;
-  const why = error instanceof Error ? error.message : String(error);
-  return setupFault(`${file}: ${code === undefined ? why : `it cannot be read (${code})`}`);
+  const why =
+    error instanceof DomainError ? error.text : error instanceof Error ? error.message : String(error);
+  return setupFault(
+    msg('source.fileFailed', { file, detail: error instanceof DomainError ? why : (code ?? why) }),
+  );
 };
 
 /**
@@ -75,12 +80,12 @@ export const fileSource = async ({ folder, encoding }: FileSourceOptions): Promi
     if (entry === undefined) {
       const there = entries.slice(0, 20).map((e) => e.file);
       const dots = entries.length > there.length ? ', …' : '';
-      throw setupFault(`there is no file for the table "${table}"; there are: ${there.join(', ')}${dots}`);
+      throw setupFault(msg('source.noFile', { table, names: `${there.join(', ')}${dots}` }));
     }
     const tables = await open(entry);
     const found = tables.get(table);
     if (found === undefined)
-      throw setupFault(`${entry.file} has no table "${table}"; it has: ${[...tables.keys()].join(', ')}`);
+      throw setupFault(msg('source.noSheet', { file: entry.file, table, names: [...tables.keys()] }));
     return found;
   };
   const readTable = async function* (

@@ -1,6 +1,7 @@
 /** The sheets of a workbook with their stored values. Hidden sheets, rows and columns are data like any other. */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { english } from '@perennial/messages/message';
 import { uploadLimits } from '@perennial/tabular/workbook/archive';
 import { storedText } from '@perennial/tabular/workbook/cell';
 import { openWorkbook } from '@perennial/tabular/workbook/open';
@@ -25,7 +26,14 @@ const storedRow = ({ number, cells }: SheetRow): StoredRow => {
   const at = cells.findIndex((cell) => cell?.kind === 'error');
   return at === -1
     ? { number, json }
-    : { number, json, error: `${columnLetters(at)}${number} holds ${cells[at]?.value}` };
+    : {
+        number,
+        json,
+        error: english('row.cellHolds', {
+          cell: `${columnLetters(at)}${number}`,
+          value: cells[at]?.value ?? '',
+        }),
+      };
 };
 
 const parse = async (bytes: Uint8Array): Promise<StoredSheet[]> => {

@@ -45,7 +45,7 @@ describe('a folder of workbooks', () => {
     expect(await readAll(source, spec('both.B.1', ['x']), {})).toEqual([['7']]);
     expect(await source.upperBound(spec('both.A', []))).toBeUndefined();
     await expect(source.count(spec('both.C', []))).rejects.toThrow(
-      'both.xlsx has no table "both.C"; it has: both.A, both.B.1',
+      'The file both.xlsx has no table "both.C". Available: both.A, both.B.1',
     );
   });
 
@@ -64,8 +64,11 @@ describe('a folder of workbooks', () => {
       for (let i = 0; i < batch.length; i++)
         if (batch.fault?.(i)) faults.push([batch.fault(i), Buffer.from(batch.raw(i)).toString()]);
     expect(faults).toEqual([
-      [{ rule: 'file.cell', message: 'the cell A3000 holds #DIV/0!' }, '["#DIV/0!"]'],
-      [{ rule: 'file.fields', message: 'the row has 4 cells, expected 2 at most' }, '[null,null,null,"1"]'],
+      [{ rule: 'file.cell', message: 'A cell holds an error: A3000 holds #DIV/0!' }, '["#DIV/0!"]'],
+      [
+        { rule: 'file.fields', message: 'The row has 4 cells, but at most 2 were expected.' },
+        '[null,null,null,"1"]',
+      ],
     ]);
   });
 
@@ -101,7 +104,7 @@ describe('a folder of workbooks', () => {
     expect(unaccountedFindings(plan, { ...schema, tables }).map(({ message }) => message)).toEqual(
       ['stock-2019', 'stock.old', '备注'].map((name) => expect.stringContaining(name)),
     );
-    await expect(source.count(spec('stock-2019', []))).rejects.toThrow('save it as .xlsx or .csv');
+    await expect(source.count(spec('stock-2019', []))).rejects.toThrow('Save it as .xlsx or .csv');
   });
 
   test('a workbook that is replaced is read again', async () => {

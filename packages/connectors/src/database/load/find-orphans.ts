@@ -2,6 +2,8 @@
  * Which lines of a chunk break a foreign key, all at once. The server names one of them at most, and where a parent is
  * missing it is often missing for thousands.
  */
+
+import { english } from '@perennial/messages/message';
 import type pg from 'pg';
 import { ident, identList, placeSql } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
@@ -80,6 +82,6 @@ export const findOrphans = async (
   await client.query(`DROP TABLE ${stage}`);
   return rows.map(([line, value]) => ({
     line: Number(line),
-    message: `${key.columns.join(', ')} = ${value} is not in ${key.parent}`,
+    message: english('row.orphan', { columns: key.columns, value: String(value), parent: key.parent }),
   }));
 };

@@ -1,5 +1,6 @@
 /** Reads one range of the source and maps it: what is to be written, what is held back, and what the rules did. */
 import type { RowMapper, SourceRow } from '@perennial/domain/migration/row/rules';
+import { english } from '@perennial/messages/message';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import type { ChunkRange, ReadSpec, RowBatch, SourcePort, WriteSpec } from '../ports.ts';
 import { batchMapper } from './batch-mapper.ts';
@@ -27,7 +28,7 @@ export type MappedChunk = {
 /** A rule that ends the table's load; nothing of the chunk is written. */
 export class StoppedByRule extends Error {
   constructor(table: string, rule: string, message: string) {
-    super(`${table}: rule ${rule} stops the load: ${message}`);
+    super(english('row.stopsLoad', { rule, table, why: message }));
     this.name = 'StoppedByRule';
   }
 }

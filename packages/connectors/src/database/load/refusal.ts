@@ -1,5 +1,6 @@
 /** How the target's own refusal of a row stands in quarantine and report. */
 import type { Rejection } from '@perennial/domain/migration/row/rules';
+import { english } from '@perennial/messages/message';
 import type { Collided, Refused } from './write-rows.ts';
 
 export type RefusedRow = { row: number; reason: Rejection };
@@ -15,5 +16,5 @@ export const refusal = ({ row, table, code, column, message }: Refused): Refused
 
 export const collision = ({ row, table }: Collided): RefusedRow => ({
   row,
-  reason: { rule: 'key.collision', message: `${table} has a row with this key already` },
+  reason: { rule: 'key.collision', message: english('row.keyExists', { table }) },
 });

@@ -1,5 +1,6 @@
 /** `mysql://user:password@host:3306/database`, as a secret holds it. Nothing of it may stand in a message. */
 import { isIP } from 'node:net';
+import { msg } from '@perennial/messages/message';
 import type { ConnectionOptions } from 'mysql2';
 import { setupFault } from '../source-error.ts';
 
@@ -22,7 +23,7 @@ const decoded = (part: string): string => {
   try {
     return decodeURIComponent(part);
   } catch {
-    throw setupFault('the address of the MySQL server has a % that begins no escape; write it as %25');
+    throw setupFault(msg('source.mysqlPercent'));
   }
 };
 
@@ -30,25 +31,18 @@ export const isMysqlAddress = (text: string): boolean => /^(mysql|mariadb):\/\//
 
 /** Rejects what it does not know, since a mistyped option would be an unencrypted connection. */
 export const addressOf = (text: string): Address => {
-  if (!isMysqlAddress(text))
-    throw setupFault('it is no mysql:// address; of another kind of database, say which: kind: postgres');
+  if (!isMysqlAddress(text)) throw setupFault(msg('source.notMysql'));
   // `URL` repeats what it was given in its error.
   const url = URL.parse(text);
-  if (url === null) throw setupFault('the mysql:// address cannot be read; escape special characters with %');
+  if (url === null) throw setupFault(msg('source.mysqlUrl'));
   const { hostname, port, username, password, pathname, searchParams } = url;
   const unknown = [...searchParams.keys()].filter((key) => key !== 'ssl-mode' && key !== 'socket');
-  if (unknown.length > 0)
-    throw setupFault(
-      `the mysql:// address has unknown options (${unknown.join(', ')}); known: ssl-mode, socket`,
-    );
+  if (unknown.length > 0) throw setupFault(msg('source.mysqlOptions', { options: unknown }));
   const mode = (searchParams.get('ssl-mode') ?? 'DISABLED').toUpperCase();
-  if (!(mode in tls)) throw setupFault(`ssl-mode is one of ${Object.keys(tls).join(', ')}`);
+  if (!(mode in tls)) throw setupFault(msg('source.sslMode', { modes: Object.keys(tls) }));
   const host = hostname.replace(/^\[(.*)\]$/, '$1') || 'localhost';
   // The driver would compare the certificate with `localhost` instead of the IP address.
-  if (mode === 'VERIFY_IDENTITY' && isIP(host))
-    throw setupFault(
-      'ssl-mode=VERIFY_IDENTITY needs the host name in the certificate, not an IP address. Use that name, or ssl-mode=VERIFY_CA.',
-    );
+  if (mode === 'VERIFY_IDENTITY' && isIP(host)) throw setupFault(msg('source.verifyIdentity'));
   const socketPath = searchParams.get('socket');
   const database = decoded(pathname.replace(/^\//, ''));
   const ssl = tls[mode];

@@ -5,6 +5,7 @@ import type {
   SchemaInfo,
   TableInfo,
 } from '@perennial/domain/migration/schema-info/rules';
+import { msg } from '@perennial/messages/message';
 import { isOwnObject } from '../own-objects.ts';
 import { setupFault } from '../source-error.ts';
 import { catalogColumns, tablesIn } from './catalog.ts';
@@ -86,7 +87,7 @@ export const introspect = async (
       client,
       "SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys') ORDER BY 1",
     );
-    throw setupFault(`there is no database "${database}"; there are: ${all.flat().join(', ')}`);
+    throw setupFault(msg('source.noDatabase', { database, names: all.flat().map(String) }));
   }
   const where = tablesIn(database, only);
   const tables = (await textRows(client, tablesSql(where))).filter(([name]) => !isOwnObject(name ?? ''));

@@ -1,5 +1,6 @@
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import type { Field } from '@perennial/domain/migration/row/rules';
+import { msg } from '@perennial/messages/message';
 import { mysqlFreezing } from '../cutover/freeze-mysql.ts';
 import { mariadbSequences } from '../cutover/standalone-sequences.ts';
 import type { ReadSpec, RowBatch, SourcePort } from '../ports.ts';
@@ -52,8 +53,7 @@ const batchOf = ({ bytes, ends }: RowBlock, readers: readonly FieldReader<Field>
 export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePort> => {
   const { connectionString, encoding } = options;
   const database = options.schema ?? addressOf(connectionString).database;
-  if (database === undefined)
-    throw setupFault('neither the plan nor the connection names a database; set `schema` of the source');
+  if (database === undefined) throw setupFault(msg('source.databaseRequired'));
   const pool = new SessionPool(connectionString);
   // A wrong address is told now and not at the first table.
   await pool.use(async () => undefined);
@@ -64,7 +64,7 @@ export const mysqlSource = async (options: MysqlSourceOptions): Promise<SourcePo
     const asked = pool
       .use((client) => catalogColumns(client, database, table))
       .then((all) => {
-        if (all.length === 0) throw setupFault(`there is no table "${table}" in "${database}"`);
+        if (all.length === 0) throw setupFault(msg('source.noTable', { table, database }));
         return new Map(all.map((column) => [column.name, column]));
       });
     catalog.set(table, asked);

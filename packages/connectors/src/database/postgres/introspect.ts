@@ -6,6 +6,7 @@ import type {
   TableInfo,
   ValueKind,
 } from '@perennial/domain/migration/schema-info/rules';
+import { msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import { isOwnObject } from '../own-objects.ts';
 import { setupFault } from '../source-error.ts';
@@ -183,7 +184,7 @@ export const introspect = async (
       client,
       "SELECT nspname FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)' ORDER BY 1",
     );
-    throw setupFault(`there is no schema "${schema}"; there are: ${all.flat().join(', ')}`);
+    throw setupFault(msg('source.noSchema', { schema, names: all.flat().map(String) }));
   }
   const there = new Set(names(about[3]));
   const ofServer: Lately = (row, column) => (there.has(column) ? `${row}.${column}::text` : `''`);

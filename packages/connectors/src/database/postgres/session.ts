@@ -1,4 +1,4 @@
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import pg from 'pg';
 import { setupFault } from '../source-error.ts';
 import { ident } from './identifier.ts';
@@ -39,7 +39,7 @@ const refusePooler = async (client: pg.Client, connectionString: string): Promis
   const [row] = await textRows(client, 'SELECT pg_catalog.pg_backend_pid()');
   if ('processID' in client && `${client.processID}` === row?.[0]) return;
   await client.end();
-  throw setupFault(english('capture.pooler', {}));
+  throw setupFault(explained('capture.pooler', {}));
 };
 
 /** One connection whose values all come as text. Rejects with the server's reason; the address is never in the message. */

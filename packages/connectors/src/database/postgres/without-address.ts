@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { setupFault, sourceError } from '../source-error.ts';
 
 const isPostgresAddress = (text: string): boolean => /^postgres(ql)?:\/\//.test(text);
@@ -17,10 +18,8 @@ export const withoutAddress = async <T>(
   connectionString: string,
   open: (connectionString: string) => Promise<T>,
 ): Promise<T> => {
-  if (!isPostgresAddress(connectionString))
-    throw setupFault('it is no postgres:// address; of another kind of database, say which: kind: mysql');
-  if (URL.parse(connectionString) === null)
-    throw setupFault('the postgres:// address cannot be read; escape special characters with %');
+  if (!isPostgresAddress(connectionString)) throw setupFault(msg('source.notPostgres'));
+  if (URL.parse(connectionString) === null) throw setupFault(msg('source.postgresUrl'));
   try {
     return await open(connectionString);
   } catch (error) {

@@ -5,6 +5,7 @@ import {
   redirected,
   statementsOf,
 } from '@perennial/domain/migration/target/statements';
+import { english } from '@perennial/messages/message';
 import type pg from 'pg';
 import { forgetLoad } from '../cutover/discard-load.ts';
 import { inTransaction } from '../ledger/transaction.ts';
@@ -15,7 +16,7 @@ import { inBatches, runScript } from '../target/run-ddl.ts';
 
 export class NotOurs extends Error {
   constructor(schema: string) {
-    super(`the schema ${schema} is there and was not made for this rehearsal; rename or drop it`);
+    super(english('source.foreignSchema', { schema }));
     this.name = 'NotOurs';
   }
 }

@@ -1,5 +1,5 @@
 /** Drafts the DDL of a target from its source, and leaves out with a note whatever this target cannot create. */
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import type { Source, Target } from '@perennial/domain/migration/plan/rules';
 import { sqlName } from '@perennial/domain/migration/target/names';
 import { createTableSql, renderTarget } from '@perennial/domain/migration/target/render';
@@ -132,7 +132,7 @@ export const draftTarget = async (
       const isHopeless = round === 2 || /already exists|permission denied/.test(fault.reason);
       if (isHopeless)
         throw setupFault(
-          english('target.ddl.notDrafted', { statement: headOf(fault.statement), reason: fault.reason }),
+          explained('target.ddl.notDrafted', { statement: headOf(fault.statement), reason: fault.reason }),
         );
       await reduce(client, schema, definition, planned);
     }

@@ -1,6 +1,6 @@
 /** Runs statements of a plan's `createTarget`, each exactly once per load, however often an activity is repeated. */
 import { createHash } from 'node:crypto';
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import { headOf, isAllowed } from '@perennial/domain/migration/target/statements';
 import pg from 'pg';
 import { isAway } from '../is-away.ts';
@@ -46,13 +46,13 @@ export const prepareDdl = async (client: pg.Client, schema: string, withScratch 
 /** @throws DdlRefused */
 export const execute = async (client: pg.Client, statement: string, shown = statement): Promise<void> => {
   if (!isAllowed(statement))
-    throw new DdlRefused(english('target.ddl.notAllowed', { statement: headOf(shown) }));
+    throw new DdlRefused(explained('target.ddl.notAllowed', { statement: headOf(shown) }).message);
   try {
     await oneStatement(client, statement);
   } catch (error) {
     if (!isRefusal(error)) throw error;
     throw new DdlRefused(
-      english('target.ddl.refused', { statement: headOf(shown), reason: error.message }),
+      explained('target.ddl.refused', { statement: headOf(shown), reason: error.message }).message,
       error.code,
     );
   }
@@ -99,7 +99,7 @@ const refuseOutside = async (
      WHERE l.pid = pg_backend_pid() AND l.mode IN ('ShareLock', 'AccessExclusiveLock') AND n.nspname !~ '^pg_' AND NOT ${isUserSchema(schema)}`,
   );
   const object = locked?.[0] ?? created.find((name) => !/_rehearsal_\d+"?(\.|$)/.test(name));
-  if (object) throw new DdlRefused(english('target.ddl.outside', { object }));
+  if (object) throw new DdlRefused(explained('target.ddl.outside', { object }).message);
 };
 
 const hashOf = (statement: string): string => createHash('sha256').update(statement).digest('base64url');

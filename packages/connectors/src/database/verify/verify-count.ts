@@ -1,4 +1,5 @@
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import type pg from 'pg';
 import { totalsOf } from '../ledger/totals.ts';
 import type { ReadSpec, SourcePort } from '../ports.ts';
@@ -16,11 +17,11 @@ export const verifyCount = async (job: {
 }): Promise<CheckResult> => {
   const head = { level: 'L0', id: 'source-count' } as const;
   const totals = (await totalsOf(job.target, job.run, [job.name]))[0];
-  if (totals === undefined) return { ...head, verdict: 'inconclusive', evidence: 'there is no ledger of it' };
+  if (totals === undefined) return { ...head, verdict: 'inconclusive', evidence: english('verify.noLedger') };
   const rows = await job.source.count(job.spec);
   return {
     ...head,
     verdict: rows === totals.read ? 'passed' : 'failed',
-    evidence: `the source has ${rows} rows, ${totals.read} were read`,
+    evidence: english('verify.sourceCount', { rows: String(rows), read: String(totals.read) }),
   };
 };

@@ -1,5 +1,6 @@
 import type { Invariant } from '@perennial/domain/migration/plan/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import type pg from 'pg';
 import { reasonOf } from '../../errors.ts';
 import { isAway } from '../is-away.ts';
@@ -49,13 +50,17 @@ export const verifyInvariant = async (
   try {
     if (invariant.source === undefined) {
       const rows = await askTarget(invariant.target, shown + 1);
-      if (rows.length === 0) return { ...head, verdict: 'passed', evidence: 'no row breaks it' };
-      const more = rows.length > shown ? '\nand more' : '';
+      if (rows.length === 0)
+        return { ...head, verdict: 'passed', evidence: english('verify.invariantHolds') };
+      const more = rows.length > shown ? '\n…' : '';
       return {
         ...head,
         verdict: 'failed',
-        evidence: `broken by:\n${rows.slice(0, shown).map(line).join('\n')}${more}`,
-        summary: `broken by ${rows.length > shown ? `more than ${shown}` : rows.length} rows`,
+        evidence: `${english('verify.violatedBy')}\n${rows.slice(0, shown).map(line).join('\n')}${more}`,
+        summary:
+          rows.length > shown
+            ? english('verify.manyViolations', { count: shown })
+            : english('verify.violations', { count: rows.length }),
       };
     }
     const limit = 100_000;
@@ -67,26 +72,31 @@ export const verifyInvariant = async (
       return {
         ...head,
         verdict: 'inconclusive',
-        evidence: `more than ${limit} rows: let the query add them up`,
+        evidence: english('verify.tooManyRows', { limit }),
       };
     const [expected, actual] = [before, after].map((rows) => rows.map(line).sort());
     const lost = without(expected ?? [], actual ?? []);
     const added = without(actual ?? [], expected ?? []);
     if (before.length === after.length && lost.length === 0 && added.length === 0)
-      return { ...head, verdict: 'passed', evidence: `${before.length} rows are the same on both sides` };
+      return { ...head, verdict: 'passed', evidence: english('verify.rowsEqual', { count: before.length }) };
     const words = [
-      ...lost.slice(0, shown).map((row) => `before only: ${row}`),
-      ...added.slice(0, shown).map((row) => `after only: ${row}`),
+      ...lost.slice(0, shown).map((row) => english('verify.sourceOnly', { row })),
+      ...added.slice(0, shown).map((row) => english('verify.targetOnly', { row })),
     ];
+    const counts = english('verify.rowCounts', { before: before.length, after: after.length });
     return {
       ...head,
       verdict: 'failed',
-      evidence: `${before.length} rows before, ${after.length} after\n${words.join('\n')}`,
-      summary: `${before.length} rows before, ${after.length} after; ${lost.length} before only, ${added.length} after only`,
+      evidence: [counts, ...words].join('\n'),
+      summary: `${counts} ${english('verify.unmatchedRows', { before: lost.length, after: added.length })}`,
     };
   } catch (error) {
     // Nobody has to judge what can be asked again in a moment.
     if (isAway(error)) throw error;
-    return { ...head, verdict: 'inconclusive', evidence: `it could not be asked: ${reasonOf(error)}` };
+    return {
+      ...head,
+      verdict: 'inconclusive',
+      evidence: english('verify.queryFailed', { detail: reasonOf(error) }),
+    };
   }
 };

@@ -3,6 +3,7 @@
  * be as the run sealed it.
  */
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import { bucketOf } from '../checksum/bucket-sums.ts';
 import type { Difference } from '../checksum/find-differences.ts';
 import type { Change } from '../delta/ports.ts';
@@ -172,7 +173,12 @@ export const verifySince = async (job: VerifySince): Promise<Sealed> => {
   const accounts: CheckResult = {
     ...{ level: 'L0', id: 'accounts' },
     verdict: totals.read === totals.written + totals.quarantined + totals.merged ? 'passed' : 'failed',
-    evidence: `read ${totals.read} = written ${totals.written} + held back ${totals.quarantined} + merged ${totals.merged}`,
+    evidence: english('verify.accounts', {
+      read: String(totals.read),
+      written: String(totals.written),
+      quarantined: String(totals.quarantined),
+      merged: String(totals.merged),
+    }),
   };
   const wrong = sums.compared.filter(({ differing }) => differing.length > 0);
   const { found } = await rowsBehind(job, wrong, Number.POSITIVE_INFINITY);
@@ -181,10 +187,10 @@ export const verifySince = async (job: VerifySince): Promise<Sealed> => {
   const written = hasKey ? rowsIn(found) - rowsIn(strange) : found.length - strange.length;
   const head = { level: 'L2', id: 'since' } as const;
   if (strange.length === 0) {
-    const evidence = `${written} rows differ by what users have written since the cut-over; no other row does`;
+    const evidence = english('verify.onlyUserWrites', { written });
     return { results: [accounts, { ...head, verdict: 'passed', evidence }], written };
   }
-  const summary = `rows differ that no user is known to have written: ${summaryOf(strange, 0)}`;
+  const summary = english('verify.unexplained', { summary: summaryOf(strange, 0) });
   const evidence = [summary, ...strange.slice(0, named).map(describe)].join('\n');
   return { results: [accounts, { ...head, verdict: 'failed', evidence, summary }], written };
 };

@@ -2,6 +2,7 @@
 import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
 import type { RowMapper } from '@perennial/domain/migration/row/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english, msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { BucketSums } from '../checksum/bucket-sums.ts';
 import { type Difference, type FindDifferences, findDifferences } from '../checksum/find-differences.ts';
@@ -32,12 +33,12 @@ export type VerifyTable = {
 const named = 20;
 
 export const describe = (difference: Difference): string => {
-  const { table, key, kind } = difference;
-  const where = `${table} ${key.join(', ')}`;
-  if (kind !== 'changed')
-    return `${where} is ${kind === 'missing' ? 'missing in the target' : 'in the target only'}`;
+  const row = { table: difference.table, key: difference.key };
+  if (difference.kind !== 'changed')
+    return english(difference.kind === 'missing' ? 'verify.rowMissing' : 'verify.rowExtra', row);
   const text = (value: string | null): string => (value === null ? 'NULL' : JSON.stringify(value));
-  return `${where}: ${difference.column} is ${text(difference.actual)}, expected ${text(difference.expected)}`;
+  const { column, actual, expected } = difference;
+  return english('verify.valueDiffers', { ...row, column, actual: text(actual), expected: text(expected) });
 };
 
 /** Source keys of the rows that are held back. */
@@ -71,14 +72,19 @@ export const rowsIn = (found: readonly Difference[]): number =>
 
 /** How many rows differ and in what, without a value. */
 export const summaryOf = (found: readonly Difference[], more: number): string => {
-  const counts = new Map<string, number>();
-  for (const one of found) {
-    const what =
-      one.kind === 'changed' ? `changed in ${one.table}.${one.column}` : `${one.kind} in ${one.table}`;
-    counts.set(what, (counts.get(what) ?? 0) + 1);
-  }
-  const parts = [...counts].map(([what, count]) => `${count} ${what}`);
-  return [...parts, ...(more > 0 ? [`${more} more`] : [])].join(', ');
+  const groups = Map.groupBy(found, (one) =>
+    JSON.stringify([one.kind, one.table, one.kind === 'changed' && one.column]),
+  );
+  const parts = [...groups.values()].flatMap(({ 0: one, length: count }) => {
+    if (one === undefined) return [];
+    if (one.kind === 'changed')
+      return english('verify.countChanged', { count, column: `${one.table}.${one.column}` });
+    return english(one.kind === 'missing' ? 'verify.countMissing' : 'verify.countExtra', {
+      count,
+      table: one.table,
+    });
+  });
+  return [...parts, ...(more > 0 ? [english('verify.more', { more })] : [])].join(', ');
 };
 
 /** Where the copy ended; once changes were applied (they have chunk 0) the whole source counts. */
@@ -103,10 +109,13 @@ export const compareSums = async (job: VerifyTable): Promise<Sums> => {
   const totals = (await totalsOf(target, run, [name]))[0];
   const tables = writes.map((write) => write.table);
   const sums = await sumsOf(target, run, name, tables);
-  if (totals === undefined) return { notEnded: `${name} has no ledger in this run` };
+  if (totals === undefined) return { notEnded: english('verify.noRunLedger', { name }) };
   if (sums === undefined)
     return {
-      notEnded: `${totals.done} of ${totals.chunks} chunks are loaded${totals.planned ? '' : ', more are to come'}`,
+      notEnded: english(totals.planned ? 'verify.chunks' : 'verify.chunksSoFar', {
+        done: totals.done,
+        chunks: totals.chunks,
+      }),
     };
   const compared: Compared[] = [];
   for (const write of writes) {
@@ -163,7 +172,13 @@ export const accountsCheck = (
   level: 'L0',
   id: 'counts',
   verdict: read === written + quarantined + merged && BigInt(there) === written ? 'passed' : 'failed',
-  evidence: `read ${read} = written ${written} + held back ${quarantined} + merged ${merged}; the target has ${there}`,
+  evidence: english('verify.accountsAndTarget', {
+    read: `${read}`,
+    written: `${written}`,
+    quarantined: `${quarantined}`,
+    merged: `${merged}`,
+    rows: there,
+  }),
 });
 
 export const sumsCheck = (compared: readonly Compared[]): CheckResult => {
@@ -175,10 +190,19 @@ export const sumsCheck = (compared: readonly Compared[]): CheckResult => {
     verdict: wrong.length === 0 ? 'passed' : 'failed',
     evidence:
       wrong.length === 0
-        ? `${buckets} checksums over ${compared.map((c) => `${c.rows} rows of ${c.table}`).join(', ')} agree`
+        ? english('verify.sumsMatch', {
+            buckets,
+            tables: compared.map(({ rows, table }) => msg('verify.rowsOf', { rows, table })),
+          })
         : wrong
-            .map((c) => `${c.differing.length} of ${c.expected.sums.length} checksums of ${c.table} differ`)
-            .join('; '),
+            .map((c) =>
+              english('verify.sumsDiffer', {
+                differing: c.differing.length,
+                total: c.expected.sums.length,
+                table: c.table,
+              }),
+            )
+            .join(' '),
   };
 };
 
@@ -186,7 +210,7 @@ export const noneDiffers: CheckResult = {
   level: 'L2',
   id: 'rows',
   verdict: 'passed',
-  evidence: 'no checksum differs',
+  evidence: english('verify.allMatch'),
 };
 
 /** What the plan's level makes of sums that were compared. */
@@ -203,14 +227,17 @@ export const judgeSums = async (job: VerifyTable, sums: Sums): Promise<CheckResu
   if (wrong.length === 0) return [...results, noneDiffers];
   const { found, more } = await rowsBehind(job, wrong, named);
   if (found.length === 0) {
-    const evidence = 'every row is as the source has it now, but not as it was copied: load the table again';
+    const evidence = english('verify.reload');
     return [...results, { level: 'L2', id: 'rows', verdict: 'failed', evidence }];
   }
   results.push({
     level: 'L2',
     id: 'rows',
     verdict: 'failed',
-    evidence: [...found.slice(0, named).map(describe), ...(more > 0 ? [`and ${more} more`] : [])].join('\n'),
+    evidence: [
+      ...found.slice(0, named).map(describe),
+      ...(more > 0 ? [english('verify.more', { more })] : []),
+    ].join('\n'),
     summary: summaryOf(found, more),
   });
   return results;

@@ -3,6 +3,7 @@
  * Together with the rows that nobody has touched it has to be what the ledger says by now.
  */
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import { createLedger } from '../ledger/tables.ts';
 import { sumsOf, totalsOf } from '../ledger/totals.ts';
 import { laterRows, madeOf, verifiedOf } from '../ledger/verified.ts';
@@ -55,7 +56,7 @@ export const verifyTouched = async (job: VerifyTable): Promise<CheckResult[]> =>
   const accounts = accountsCheck(totals, touched.compared[0]?.rows ?? 0);
   if (accounts.verdict === 'failed') return verifyWhole(job);
   if (level === 'L0') return [accounts];
-  const evidence = `${touched.read} rows were written since the table was verified whole, and were read again`;
+  const evidence = english('verify.reread', { rows: touched.read });
   return [
     accounts,
     sumsCheck(touched.compared),

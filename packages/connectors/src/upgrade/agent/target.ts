@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { AgentAnswer, AgentWork } from '@perennial/domain/upgrade/agent/rules';
+import { english } from '@perennial/messages/message';
 import { OrderRefused, SiteUnavailable } from '../errors.ts';
 import type { UpgradeTarget, Waiting } from '../ports.ts';
 import type { AgentBox } from './port.ts';
@@ -9,7 +10,7 @@ import type { AgentBox } from './port.ts';
 /** Longer than an agent takes to ask again. */
 const silentMs = 45_000;
 
-export const agentSilent = 'its agent has stopped asking for tasks';
+export const agentSilent = english('site.agentSilent');
 
 /** `lookMs`: between two looks for the answer. */
 export const agentTarget = (box: AgentBox, lookMs = 500): UpgradeTarget => {
@@ -33,8 +34,7 @@ export const agentTarget = (box: AgentBox, lookMs = 500): UpgradeTarget => {
     const answer = await answerTo(work, waiting);
     if (answer.refused !== undefined) throw new OrderRefused(answer.refused);
     const value = read(answer);
-    if (value === undefined)
-      throw new SiteUnavailable(answer.unavailable ?? 'the agent answered something else');
+    if (value === undefined) throw new SiteUnavailable(answer.unavailable ?? english('site.agentUnexpected'));
     return value;
   };
   return {

@@ -1,5 +1,6 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
+import { english } from '@perennial/messages/message';
 import { reasonOf } from '../../errors.ts';
 import { callSite } from '../../http/call.ts';
 import { shownUrl, targetUrl } from '../../http/target.ts';
@@ -39,13 +40,17 @@ export const measureHttp = async (
       },
     });
     const ms = Math.round(performance.now() - from);
-    const seen = `${name} answered ${status} in ${ms} ms`;
-    if (status !== expectStatus) return { pass: false, evidence: `${seen}, not ${expectStatus}` };
+    const seen = english('health.http', { name, status, ms });
+    if (status !== expectStatus)
+      return {
+        pass: false,
+        evidence: english('health.expectedStatus', { evidence: seen, status: expectStatus }),
+      };
     if (expectText !== undefined && !body.includes(expectText))
-      return { pass: false, evidence: `${seen} without the text "${expectText}"` };
+      return { pass: false, evidence: english('health.missingText', { evidence: seen, text: expectText }) };
     return { pass: true, value: String(ms), evidence: seen };
   } catch (error) {
-    const evidence = `${name} was not answered: ${reasonOf(error)}`;
+    const evidence = english('health.noResponse', { name, detail: reasonOf(error) });
     return connected || codeOf(error) === 'ECONNREFUSED' ? { pass: false, evidence } : { evidence };
   }
 };

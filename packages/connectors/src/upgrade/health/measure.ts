@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import type { Probe } from '@perennial/domain/upgrade/plan/rules';
+import { english } from '@perennial/messages/message';
 import { reasonOf } from '../../errors.ts';
 import { evidenceOf } from '../../evidence.ts';
 import { firstValue, shownValue } from '../../sql/first-value.ts';
@@ -16,7 +17,7 @@ const longest = 200;
 
 const measureSql = async (query: string, site: ProbedSite): Promise<Measurement> => {
   const value = await firstValue({ query, timeoutMs: slowMs }, site, site.deps);
-  const evidence = `query answered ${shownValue(value)}`;
+  const evidence = english('health.query', { value: shownValue(value) });
   return typeof value === 'string' ? { value, evidence } : { evidence };
 };
 
@@ -28,8 +29,8 @@ const measureCommand = async (
   const { exitCode, output } = await target.ask({ script, planHash, env, timeoutMs }, waiting);
   const value = output.trim();
   return exitCode === 0
-    ? { value, evidence: `command printed "${value}"` }
-    : { evidence: evidenceOf(`command exited with ${exitCode}`, output) };
+    ? { value, evidence: english('health.printed', { value }) }
+    : { evidence: evidenceOf(english('health.exitCode', { code: exitCode }), output) };
 };
 
 const byKind = (probe: Probe, site: ProbedSite, waiting: Waiting): Promise<Measurement> => {
@@ -65,6 +66,6 @@ export const measure = async (probe: Probe, site: ProbedSite, waiting: Waiting):
     return short(await byKind(probe, site, waiting));
   } catch (error) {
     waiting.signal.throwIfAborted();
-    return { evidence: evidenceOf(`not measured: ${reasonOf(error)}`) };
+    return { evidence: evidenceOf(english('health.failed', { detail: reasonOf(error) })) };
   }
 };

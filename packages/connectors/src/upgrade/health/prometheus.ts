@@ -1,4 +1,5 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import { english } from '@perennial/messages/message';
 import { fieldOf, readJson } from './json.ts';
 import type { ProbedSite } from './site.ts';
 
@@ -14,11 +15,11 @@ export const measurePrometheus = async (query: string, site: ProbedSite): Promis
     fieldOf(data, 'resultType') === 'scalar' ? [result] : result.map((series) => fieldOf(series, 'value'));
   if (samples.length !== 1)
     return {
-      evidence: `Prometheus answered ${samples.length} series; a query has to end in one, as with sum() or max()`,
+      evidence: english('health.series', { count: samples.length }),
     };
   const [sample] = samples;
   const value: unknown = Array.isArray(sample) ? sample[1] : undefined;
   return typeof value === 'string' && Number.isFinite(Number(value))
-    ? { value, evidence: `Prometheus answered ${value}` }
-    : { evidence: `Prometheus answered ${String(value)}` };
+    ? { value, evidence: english('health.prometheus', { value }) }
+    : { evidence: english('health.prometheus', { value: String(value) }) };
 };

@@ -1,4 +1,5 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
+import { english } from '@perennial/messages/message';
 import { shownUrl } from '../../http/target.ts';
 import { fieldOf, readJson } from './json.ts';
 import type { ProbedSite } from './site.ts';
@@ -16,6 +17,6 @@ export const measureWebhook = async (address: string, site: ProbedSite): Promise
   return {
     ...(measured === undefined ? {} : { value: measured }),
     ...(typeof pass === 'boolean' ? { pass } : {}),
-    evidence: `${shownUrl(url)} answered ${said.join(', ') || 'neither value nor pass'}`,
+    evidence: english('health.webhook', { url: shownUrl(url), result: said.length > 0 ? said : '{}' }),
   };
 };

@@ -1,5 +1,6 @@
 /** The journal of steps at a site, spoken to over whatever shell there is. */
 import { createHash } from 'node:crypto';
+import { english } from '@perennial/messages/message';
 import { endOf } from '../blot.ts';
 import { OrderRefused, SiteUnavailable } from '../errors.ts';
 import type { Order, OrderOutcome, UpgradeTarget } from '../ports.ts';
@@ -80,7 +81,7 @@ export const journalTarget = (
       const script = `df -Pk . | awk 'NR == 2 { printf "free=%.0f\\n", $4 * 1024 }'\n${facts ?? ''}`;
       const question = { script, planHash: '', env: {}, timeoutMs: 60_000 };
       const { exitCode, output } = await ask(question, waiting);
-      if (exitCode === timedOut) throw new SiteUnavailable('it takes too long to say which version it has');
+      if (exitCode === timedOut) throw new SiteUnavailable(english('site.versionTimeout'));
       return parseFacts(output);
     },
     close: shell.close,

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { homedir } from 'node:os';
+import { english } from '@perennial/messages/message';
 import { SiteUnavailable } from '../errors.ts';
 import type { Shell } from './port.ts';
 import { textTail } from './tail.ts';
@@ -31,10 +32,13 @@ export const localShell = (): Shell => ({
       // It may end before it has read everything.
       child.stdin.on('error', () => undefined);
       child.stdin.end(program);
-      child.once('error', (error) => reject(new SiteUnavailable(`no shell: ${error.message}`, error)));
+      child.once('error', (error) =>
+        reject(new SiteUnavailable(english('site.noShell', { detail: error.message }), error)),
+      );
       child.once('close', (exitCode, by) => {
         signal.removeEventListener('abort', give);
-        if (exitCode === null) reject(new SiteUnavailable(`the shell was ended by ${by}`));
+        if (exitCode === null)
+          reject(new SiteUnavailable(english('site.shellKilled', { signal: String(by) })));
         else resolve({ exitCode, stdout: stdout.read(), stderr: stderr.read() });
       });
     }),

@@ -1,4 +1,5 @@
 import type { SshLogin } from '@perennial/domain/upgrade/target/rules';
+import { english } from '@perennial/messages/message';
 import ssh2, { type Client, type ClientChannel, type ServerHostKeyAlgorithm } from 'ssh2';
 import { GuardedSocket } from '../../sql/guarded-socket.ts';
 import { SiteUnavailable } from '../errors.ts';
@@ -41,7 +42,7 @@ const connect = ({ host, port = 22, user, key, hostKey, allow }: SshOptions): Pr
         algorithms: { serverHostKey: algorithms.get(kind) ?? [] },
         hostVerifier: (shown: Buffer) => {
           if (shown.toString('base64') === pinned) return true;
-          fault = `the host shows another ${kind} key than the one that is pinned`;
+          fault = english('site.hostKeyChanged', { kind });
           return false;
         },
         readyTimeout: 20_000,
@@ -81,7 +82,7 @@ const converse = (channel: ClientChannel, program: string, { signal, beat }: Wai
     });
     channel.on('close', () => {
       signal.removeEventListener('abort', give);
-      if (exitCode === undefined) reject(new SiteUnavailable('the connection was lost, or the shell ended'));
+      if (exitCode === undefined) reject(new SiteUnavailable(english('site.connectionLost')));
       else resolve({ exitCode, stdout: stdout.read(), stderr: stderr.read() });
     });
     channel.end(program);
@@ -106,7 +107,7 @@ export const sshShell = (options: SshOptions): Shell => {
       const connected = await client();
       const channel = await channelOf(connected).catch((error: unknown) => {
         connected.end();
-        throw new SiteUnavailable(`${options.host} opens no shell`, error);
+        throw new SiteUnavailable(english('site.shellRefused', { host: options.host }), error);
       });
       return converse(channel, program, waiting);
     },

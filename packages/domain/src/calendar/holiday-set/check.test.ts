@@ -38,14 +38,14 @@ test.each<[string, object, RegExp]>([
   [
     'a holiday given twice',
     { holidays: [...notice.holidays, ...notice.holidays] },
-    /^\/holidays\/1\/date duplicate: 2027-01-01 stands at \/holidays\/0\/date already/,
+    /\/holidays\/1\/date duplicate: 2027-01-01 already appears at \/holidays\/0\/date\./,
   ],
   [
     'a date both holiday and make-up day',
     { makeUpDays: [{ date: '2027-01-01' }] },
     /^\/makeUpDays\/0\/date duplicate: /,
   ],
-  ['no holidays', { holidays: [] }, /^\/holidays .*give the holidays/],
+  ['no holidays', { holidays: [] }, /\/holidays too_small: Give the holidays of the year\./],
   ['no source', { source: undefined }, /^\/source missing/],
   ['an unknown set', { set: 'xx' }, /^\/set /],
   ['an unknown field', { days: [] }, /^\/days unknown/],

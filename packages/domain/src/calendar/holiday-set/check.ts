@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { faultsOf } from '../../input/faults.ts';
 import { itemsOf, memberOf } from '../../input/salvage.ts';
@@ -15,11 +16,11 @@ export const dateFaults = (rows: readonly DatedRow[], year: number | undefined):
     if (earlier === undefined) first.set(date, path);
     return [
       ...(year !== undefined && !date.startsWith(`${year}-`)
-        ? [{ path, code: 'year', message: `${date} is not in ${year}: give it to the set of its own year` }]
+        ? [{ path, code: 'year', ...msg('calendar.wrongYear', { date, year }) }]
         : []),
       ...(earlier === undefined
         ? []
-        : [{ path, code: 'duplicate', message: `${date} stands at ${earlier} already: keep one of them` }]),
+        : [{ path, code: 'duplicate', ...msg('calendar.duplicateDate', { date, earlier }) }]),
     ];
   });
 };

@@ -28,7 +28,7 @@ export const holidaySetYear = z.strictObject({
   source: holidaySource,
   holidays: z
     .array(z.strictObject({ date: existingDate, name: text(100), nameZh: text(100) }))
-    .min(1, 'give the holidays of the year')
+    .min(1, rule('calendar.holidaysRequired'))
     .max(366),
   makeUpDays: z
     .array(z.strictObject({ date: existingDate, name: text(100).optional(), nameZh: text(100).optional() }))

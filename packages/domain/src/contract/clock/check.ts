@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { pairFaults } from '../../input/pairs.ts';
 import { type Salvaged, salvage } from '../../input/salvage.ts';
@@ -22,7 +23,7 @@ const regulatory = ({ hours, pausesOn = [], target }: ReadClock['fields'], path:
         {
           path: `${path}/hours`,
           code: 'regulatory',
-          message: 'the time of a regulation runs on nights and holidays too: write hours: 24x7',
+          ...msg('contract.regulatoryHours'),
         },
       ]
     : []),
@@ -31,7 +32,7 @@ const regulatory = ({ hours, pausesOn = [], target }: ReadClock['fields'], path:
         {
           path: `${path}/pausesOn`,
           code: 'regulatory',
-          message: 'the time of a regulation cannot be paused: write pausesOn: [] or leave it out',
+          ...msg('contract.regulatoryPause'),
         },
       ]
     : []),
@@ -40,7 +41,7 @@ const regulatory = ({ hours, pausesOn = [], target }: ReadClock['fields'], path:
         {
           path: `${path}/target`,
           code: 'regulatory',
-          message: 'the time of a regulation is counted in hours, not working days: write target: 24h',
+          ...msg('contract.regulatoryDays'),
         },
       ]
     : []),
@@ -52,7 +53,7 @@ const workingDays = ({ target, hours }: ReadClock['fields'], path: string): Fiel
         {
           path: `${path}/target`,
           code: 'noWorkingDays',
-          message: '24x7 has no working days: name hours: { calendar: <id> }, or write target: 48h',
+          ...msg('contract.noWorkingDays'),
         },
       ]
     : [];
@@ -65,7 +66,7 @@ export const clockFaults = ({ fields: clock, given }: ReadClock, path: string): 
         {
           path: `${path}/goal`,
           code: 'missing',
-          message: `say what stops the clock ${clock.name}: one of ${clockGoals.join(', ')}`,
+          ...msg('contract.clockGoalRequired', { name: clock.name, goals: clockGoals }),
         },
       ]
     : []),

@@ -5,7 +5,7 @@ const at = '/levels/P1/clocks/0';
 const clockOf = (over: object) => accepted(withClock(aClock(over))).levels.P1.clocks[0];
 
 test.each([
-  ['1d', `${at}/target`, 'say 24h of open time, or { workingDays: 1 }'],
+  ['1d', `${at}/target`, 'Write 24h for open time, or use `workingDays: 1`.'],
   ['0h', `${at}/target`, 'longer than 0'],
   ['-4h', `${at}/target`, 'longer than 0'],
   ['soon', `${at}/target`, '4h, 90m'],
@@ -92,7 +92,7 @@ test('a regulatory clock runs in calendar time and is not paused, also when noth
   expect(clockOf(clock)).toMatchObject({ kind: 'regulatory', hours: { kind: '24x7' }, pausesOn: [] });
   const file = withClock(aClock({ ...clock, hours: { calendar: 'cn-office' }, pausesOn: ['customer'] }));
   expect(faultsIn(file)).toEqual([`${at}/hours regulatory`, `${at}/pausesOn regulatory`]);
-  expect(remedyAt(file, `${at}/hours`)).toContain('nights and holidays');
+  expect(remedyAt(file, `${at}/hours`)).toContain('A regulatory clock also runs at night and on holidays.');
   expect(remedyAt(file, `${at}/pausesOn`)).toContain('cannot be paused');
   const days = withClock(aClock({ ...clock, target: { workingDays: 1 } }));
   expect(faultsIn(days)).toEqual([`${at}/target regulatory`]);
@@ -115,7 +115,7 @@ test.each([
   ['1001%', 'between 1% and 1000%'],
   ['0%', 'between 1% and 1000%'],
   ['-5%', 'between 1% and 1000%'],
-  ['1d after', 'a day as 24h'],
+  ['1d after', 'Write days as hours, such as 24h.'],
   ['0m before', 'longer than 0'],
   ['later', '80%, 30m before or 1h after'],
 ])('a step at %s is refused', (when, remedy) => {

@@ -12,7 +12,7 @@ const ascending = (values: readonly number[]): number[] => [...new Set(values)].
 
 const stepOf = ({ at, time = 'open', to }: StepFile): EscalationStep => {
   const parsed = typeof at === 'string' ? parseStepAt(at, time) : at;
-  if ('fault' in parsed) throw new TypeError(`${at}: ${parsed.fault}`);
+  if ('fault' in parsed) throw new TypeError(`${at}: ${parsed.fault.message}`);
   return { at: parsed, to };
 };
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 import { clockGoals, clockKinds, pauseReasons, stepAudiences } from '../../sla/policy/rules.ts';
 import { positiveMs, target } from '../duration/schema.ts';
@@ -7,15 +8,15 @@ import { parseStepAt } from './step-at.ts';
 
 const clockName = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,39}$/, 'use 1-40 of a-z 0-9 - starting with a letter')
+  .regex(/^[a-z][a-z0-9-]{0,39}$/, rule('input.shortName'))
   .refine((name) => name !== 'update', {
     params: { code: 'reserved' },
-    message: 'the rhythm of public updates is `updateEvery` of the level, not a clock of this name',
+    ...rule('contract.reservedClock'),
   });
 
-const stepText = z.string('write 80%, 30m before or 1h after').superRefine((text, ctx) => {
+const stepText = z.string(rule('contract.stepAt')).superRefine((text, ctx) => {
   const parsed = parseStepAt(text, 'open');
-  if ('fault' in parsed) ctx.addIssue({ code: 'custom', params: { code: 'step' }, message: parsed.fault });
+  if ('fault' in parsed) ctx.addIssue({ code: 'custom', params: { code: 'step' }, ...parsed.fault });
 });
 
 const time = z.enum(['open', 'wall']);
@@ -28,7 +29,7 @@ const stepAt = z.union(
     z.strictObject({ beforeMs: positiveMs, time }),
     z.strictObject({ afterMs: positiveMs, time }),
   ],
-  { error: 'write 80%, 30m before or 1h after' },
+  rule('contract.stepAt'),
 );
 
 const stepAudience = z.union(
@@ -39,7 +40,7 @@ const stepAudience = z.union(
     z.strictObject({ rota: registerId }),
     z.strictObject({ person: registerId }),
   ],
-  { error: `use one of ${stepAudiences.join(', ')}, { role }, { group }, { rota } or { person }` },
+  rule('contract.audience', { audiences: stepAudiences }),
 );
 
 export const stepFile = z
@@ -47,12 +48,12 @@ export const stepFile = z
     at: stepAt,
     /** Whether an offset counts the clock's open time or plain time; default open. */
     time: time.optional(),
-    to: z.array(stepAudience).min(1, 'name at least one recipient').max(10),
+    to: z.array(stepAudience).min(1, rule('contract.recipientsRequired')).max(10),
   })
   .refine((step) => step.time === undefined || (typeof step.at === 'string' && !step.at.endsWith('%')), {
     path: ['time'],
     params: { code: 'step' },
-    message: '`time` belongs to an offset such as 1h after, a percentage is always of open time: remove it',
+    ...rule('contract.timeWithPercent'),
   });
 export type StepFile = z.infer<typeof stepFile>;
 
@@ -70,9 +71,7 @@ export const clockFile = z.strictObject({
   pausesOn: z.array(z.enum(pauseReasons)).max(pauseReasons.length).optional(),
   /** Default `opened`. */
   startsOn: z
-    .union([z.enum(['opened', 'attached']), z.strictObject({ group: registerId })], {
-      error: 'use opened, attached or { group: <id> }',
-    })
+    .union([z.enum(['opened', 'attached']), z.strictObject({ group: registerId })], rule('contract.startsOn'))
     .optional(),
   /** Default 50 and 80. */
   warnAtPct: z.array(z.int().min(1).max(99)).max(10).optional(),

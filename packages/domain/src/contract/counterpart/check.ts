@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { duplicateFaults, pairFaults } from '../../input/pairs.ts';
 import { itemsOf, memberOf, membersOf, salvage } from '../../input/salvage.ts';
@@ -9,7 +10,7 @@ const fields = counterpartFile.partial();
 /** Of one step; undefined where its duration has a fault of its own. */
 const afterOf = (step: unknown): number | undefined => {
   const [after, afterMs] = [memberOf(step, 'after'), memberOf(step, 'afterMs')];
-  const parsed = typeof after === 'string' ? parseDuration(after, '') : undefined;
+  const parsed = typeof after === 'string' ? parseDuration(after, msg('duration.inHours')) : undefined;
   if (parsed) return 'ms' in parsed ? parsed.ms : undefined;
   return typeof afterMs === 'number' ? afterMs : undefined;
 };
@@ -28,7 +29,7 @@ const stepFaults = (row: unknown, path: string): FieldFault[] => {
             {
               path: `${at}/${given.includes('after') ? 'after' : 'afterMs'}`,
               code: 'order',
-              message: 'must be later than the step before it: put the steps in ascending order',
+              ...msg('contract.stepOrder'),
             },
           ]
         : []),
@@ -42,7 +43,7 @@ export const counterpartFaults = (value: unknown): FieldFault[] => {
     ...duplicateFaults(
       rows.map((row) => salvage(fields, row)?.fields.module),
       (i) => `/counterparts/${i}/module`,
-      (module) => `module ${module} has counterparts already: one row per module`,
+      (module) => msg('contract.duplicateCounterpart', { module }),
     ),
     ...rows.flatMap((row, i) => stepFaults(row, `/counterparts/${i}`)),
   ];

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 import { duration, positiveMs } from '../duration/schema.ts';
 
@@ -6,7 +7,7 @@ const text = (max: number) => z.string().trim().min(1).max(max);
 
 /** Who answers for a module on both sides, as written; `*` is every module without a row of its own. */
 export const counterpartFile = z.strictObject({
-  module: z.union([z.literal('*'), registerId], { error: 'name a module id, or "*" for all others' }),
+  module: z.union([z.literal('*'), registerId], rule('contract.counterpartModule')),
   vendor: z.strictObject({ person: registerId }),
   customer: z.strictObject({ name: text(100), email: z.email().optional(), phone: text(40).optional() }),
   escalation: z

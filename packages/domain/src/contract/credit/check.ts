@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { duplicateFaults, pairFaults } from '../../input/pairs.ts';
 import { itemsOf, memberOf, membersOf, salvage } from '../../input/salvage.ts';
@@ -13,8 +14,7 @@ const feeFaults = (amount: AmountFile | undefined, path: string, hasFee: boolean
         {
           path: `${path}/${'milliPct' in amount ? 'milliPct' : 'percentOfPeriodFee'}`,
           code: 'noFee',
-          message:
-            'a percentage of the fee needs the fee: give `annualFee`, or write { fixed: <minor units> }',
+          ...msg('contract.creditNeedsFee'),
         },
       ]
     : [];
@@ -35,7 +35,10 @@ const ofClause = (value: unknown, path: string, { hasFee, clocks }: Surroundings
             {
               path: `${path}/on/clocks/${i}`,
               code: 'unknown',
-              message: `no level has a clock ${name}: use one of ${clocks.join(', ') || '(there is none yet)'}`,
+              ...msg('contract.unknownClock', {
+                name,
+                clocks: clocks.length > 0 ? clocks : msg('list.none'),
+              }),
             },
           ],
     ),
@@ -49,7 +52,7 @@ export const creditFaults = (value: unknown, around: Surroundings): FieldFault[]
     ...duplicateFaults(
       clauses.map((clause) => salvage(fields, clause)?.fields.id),
       (i) => `/credits/clauses/${i}/id`,
-      (id) => `there is another clause ${id}: rename one`,
+      (id) => msg('contract.duplicateClause', { id }),
     ),
     ...clauses.flatMap((clause, i) => ofClause(clause, `/credits/clauses/${i}`, around)),
   ];

@@ -46,7 +46,7 @@ test('a percentage of a fee nobody named is refused, a fixed sum is not', () => 
 test('a clause that names a clock no level has is refused with those there are', () => {
   const file = credits([clause({ on: { clocks: ['response', 'reponse'] } })]);
   expect(faultsIn(file)).toEqual([`${at}/on/clocks/1 unknown`]);
-  expect(remedyAt(file, `${at}/on/clocks/1`)).toContain('use one of response');
+  expect(remedyAt(file, `${at}/on/clocks/1`)).toContain('Clocks of this contract: response.');
 });
 
 test('two clauses of one id are refused', () => {

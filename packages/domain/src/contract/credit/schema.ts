@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { periods } from '../../entitlement/rules.ts';
+import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 import { levels } from '../../ticket/rules.ts';
 import { duration, positiveMs } from '../duration/schema.ts';
@@ -13,7 +14,7 @@ const percent = z
   .max(100)
   .refine((pct) => Number(pct.toFixed(3)) === pct, {
     params: { code: 'decimals' },
-    message: 'use at most three decimals, such as 2.5 or 0.125',
+    ...rule('contract.threeDecimals'),
   });
 
 const amount = z.union(
@@ -23,7 +24,7 @@ const amount = z.union(
     /** As it is stored: thousandths of a percent. */
     z.strictObject({ milliPct: z.int().positive().max(100_000), period: z.enum(periods) }),
   ],
-  { error: 'write { fixed: <minor units> } or { percentOfPeriodFee: 2.5, period: month }' },
+  rule('contract.creditAmount'),
 );
 export type AmountFile = z.infer<typeof amount>;
 

@@ -1,9 +1,10 @@
+import { msg } from '@perennial/messages/message';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatDuration } from './format.ts';
 import { msOf, parseDuration } from './parse.ts';
 
-const days = 'say it in hours';
+const days = msg('duration.inHours');
 
 test.each([
   ['4h', 14_400_000],
@@ -16,7 +17,9 @@ test.each([
 });
 
 test.each([['0h'], ['-4h'], ['0h0m']])('%s is refused: a duration is longer than 0', (text) => {
-  expect(parseDuration(text, days)).toEqual({ fault: expect.stringContaining('longer than 0') });
+  expect(parseDuration(text, days)).toMatchObject({
+    fault: { message: expect.stringContaining('longer than 0') },
+  });
 });
 
 test.each([['1d'], ['5 days'], ['2w'], ['3天']])('%s is refused with what to say instead of days', (text) => {
@@ -26,12 +29,16 @@ test.each([['1d'], ['5 days'], ['2w'], ['3天']])('%s is refused with what to sa
 test.each([[''], ['4'], ['4 h'], ['1.5h'], ['30m1h'], ['4h '], ['h'], ['P1D'], ['٤h']])(
   '%j is refused with the forms that work',
   (text) => {
-    expect(parseDuration(text, days)).toEqual({ fault: expect.stringContaining('4h, 90m, 1h30m or 30s') });
+    expect(parseDuration(text, days)).toMatchObject({
+      fault: { message: expect.stringContaining('4h, 90m, 1h30m or 30s') },
+    });
   },
 );
 
 test('more than ten years is refused', () => {
-  expect(parseDuration('999999h', days)).toEqual({ fault: expect.stringContaining('ten years') });
+  expect(parseDuration('999999h', days)).toMatchObject({
+    fault: { message: expect.stringContaining('ten years') },
+  });
 });
 
 test('reading a text that was never checked throws', () => {

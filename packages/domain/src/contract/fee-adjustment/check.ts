@@ -1,3 +1,4 @@
+import { type Message, msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { duplicateFaults } from '../../input/pairs.ts';
 import { itemsOf, memberOf, salvage } from '../../input/salvage.ts';
@@ -12,10 +13,16 @@ const termFields = termFile.partial();
 const shareFaults = (value: unknown, path: string): FieldFault[] => {
   const [isPercent, isMilli] = ['percent', 'milliPct'].map((name) => memberOf(value, name) !== undefined);
   if (isPercent && isMilli)
-    return [{ path: `${path}/milliPct`, code: 'either', message: 'give `percent` or `milliPct`, not both' }];
+    return [
+      {
+        path: `${path}/milliPct`,
+        code: 'either',
+        ...msg('input.either', { text: 'percent', ms: 'milliPct' }),
+      },
+    ];
   if (isPercent || isMilli) return [];
-  const message = 'is missing: give the percent of the annual fee, such as `percent: -1.5`';
-  return [{ path: `${path}/percent`, code: 'missing', message }];
+  const message = msg('contract.percentRequired');
+  return [{ path: `${path}/percent`, code: 'missing', ...message }];
 };
 
 const startOf = ({ from, fromMs }: BandFile): number | undefined =>
@@ -25,10 +32,8 @@ const startOf = ({ from, fromMs }: BandFile): number | undefined =>
 const unitFaults = ({ from, fromMs }: BandFile, isTime: boolean, path: string): FieldFault[] => {
   const isText = typeof from === 'string' || fromMs !== undefined;
   if ((from === undefined && fromMs === undefined) || isText === isTime) return [];
-  const message = isTime
-    ? 'the figure is a time: write it with its unit, such as 8h'
-    : 'the figure is a number: write one without a unit, such as 95';
-  return [{ path: `${path}/from`, code: 'unit', message }];
+  const message = isTime ? msg('contract.metricIsTime') : msg('contract.metricIsNumber');
+  return [{ path: `${path}/from`, code: 'unit', ...message }];
 };
 
 const bandsFaults = (bands: BandFile[], isTime: boolean, path: string): FieldFault[] => [
@@ -36,7 +41,7 @@ const bandsFaults = (bands: BandFile[], isTime: boolean, path: string): FieldFau
   ...duplicateFaults(
     bands.map((band) => `${startOf(band) ?? 'the lowest figure'}`),
     (i) => `${path}/${i}/from`,
-    () => 'two bands begin at the same figure: change one',
+    () => msg('contract.duplicateBand'),
   ),
   ...(bands.some((band) => startOf(band) === undefined)
     ? []
@@ -44,7 +49,7 @@ const bandsFaults = (bands: BandFile[], isTime: boolean, path: string): FieldFau
         {
           path,
           code: 'lowest',
-          message: 'no band holds for the lowest figures: add one without `from`, such as { percent: -2 }',
+          ...msg('contract.lowestBand'),
         },
       ]),
 ];
@@ -55,23 +60,19 @@ const termFaults = (value: unknown, path: string): FieldFault[] => {
   const { given, fields: term } = read;
   const bands = itemsOf(memberOf(value, 'bands'));
   if (!given.has('metric') && !given.has('bands')) return shareFaults(value, path);
-  const alone = (there: string, missing: string, remedy: string): FieldFault[] =>
+  const alone = (there: string, missing: string, remedy: Message): FieldFault[] =>
     given.has(there) && !given.has(missing)
-      ? [{ path: `${path}/${missing}`, code: 'missing', message: `is missing: ${remedy}` }]
+      ? [{ path: `${path}/${missing}`, code: 'missing', ...msg('input.requiredWith', { hint: remedy }) }]
       : [];
   return [
-    ...alone(
-      'metric',
-      'bands',
-      'say what the figure leads to, such as [{ percent: -2 }, { from: 95, percent: 0 }]',
-    ),
-    ...alone('bands', 'metric', 'name the figure that the bands are of'),
+    ...alone('metric', 'bands', msg('contract.bandsRequired')),
+    ...alone('bands', 'metric', msg('contract.metricRequired')),
     ...['percent', 'milliPct']
       .filter((name) => given.has(name))
       .map((name) => ({
         path: `${path}/${name}`,
         code: 'either',
-        message: 'a term has bands or an agreed percentage, not both: remove one',
+        ...msg('contract.bandsOrPercent'),
       })),
     ...bands.flatMap((band, i) => shareFaults(band, `${path}/bands/${i}`)),
     ...(term.bands && term.metric
@@ -88,16 +89,16 @@ export const feeAdjustmentFaults = (value: unknown, hasFee: boolean): FieldFault
   const terms = itemsOf(memberOf(value, 'terms'));
   const limits = (['atLeast', 'atMost'] as const).filter((name) => read.given.has(name));
   return [
-    ...(hasFee ? [] : [{ path: '', code: 'noFee', message: 'there is no fee to adjust: give `annualFee`' }]),
+    ...(hasFee ? [] : [{ path: '', code: 'noFee', ...msg('contract.noFee') }]),
     ...duplicateFaults(
       terms.map((term) => salvage(termFields, term)?.fields.id),
       (i) => `/terms/${i}/id`,
-      (id) => `there is another term ${id}: rename one`,
+      (id) => msg('contract.duplicateTerm', { id }),
     ),
     ...terms.flatMap((term, i) => termFaults(term, `/terms/${i}`)),
     ...limits.flatMap((name) => shareFaults(memberOf(value, name), `/${name}`)),
     ...(atLeast && atMost && shareOf(atMost).milliPct < shareOf(atLeast).milliPct
-      ? [{ path: '/atMost', code: 'order', message: 'must not be below `atLeast`' }]
+      ? [{ path: '/atMost', code: 'order', ...msg('contract.belowAtLeast') }]
       : []),
   ].map((fault) => ({ ...fault, path: `/feeAdjustment${fault.path}` }));
 };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { arguedFrom } from '../../fee/rules.ts';
+import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 import { duration, positiveMs } from '../duration/schema.ts';
 
@@ -11,7 +12,7 @@ const share = {
     .max(100)
     .refine((pct) => Number(pct.toFixed(3)) === pct, {
       params: { code: 'decimals' },
-      message: 'use at most three decimals, such as -1.5 or 0.125',
+      ...rule('contract.threeDecimals'),
     })
     .optional(),
   milliPct: z.int().min(-100_000).max(100_000).optional(),
@@ -20,11 +21,7 @@ const shareFile = z.strictObject(share);
 export type ShareFile = z.infer<typeof shareFile>;
 
 const bandFile = z.strictObject({
-  from: z
-    .union([z.number().positive(), duration], {
-      error: 'write a number above 0, such as 95; for a time one with its unit: 8h',
-    })
-    .optional(),
+  from: z.union([z.number().positive(), duration], rule('contract.bandFrom')).optional(),
   fromMs: positiveMs.optional(),
   ...share,
 });

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { timeZone } from '../../calendar/time-zone.ts';
+import { rule } from '../../input/rule.ts';
 import { audiences, eventKinds, noticeChannels } from '../../notice/rules.ts';
 import { registerId } from '../../register/schema.ts';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '../../ticket/rules.ts';
@@ -19,7 +20,7 @@ const title = z.string().trim().min(1).max(200);
 const money = z.strictObject({
   currency: z.string().refine(isCurrency, {
     params: { code: 'currency' },
-    message: 'use an ISO 4217 code in capitals, such as CNY',
+    ...rule('contract.currency'),
   }),
   /** Minor units: 1,200,000.00 yuan are 120000000. */
   amount: z.int().nonnegative(),

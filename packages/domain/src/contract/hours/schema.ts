@@ -3,7 +3,7 @@ import { timeZone } from '../../calendar/time-zone.ts';
 import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 
-const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$|^24:00$/, 'use HH:MM, 00:00 to 24:00');
+const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$|^24:00$/, rule('input.timeOfDay'));
 const version = z.int().positive();
 
 /** `24x7`, `{ calendar: cn-office }` with the version in force unless one is named, or an object with its kind. */
@@ -20,9 +20,9 @@ export const hours = z.union(
           .refine((h) => h.from < h.to, { path: ['to'], ...rule('input.afterFrom', { from: 'from' }) }),
         z.strictObject({ kind: z.literal('calendar'), id: registerId, version: version.optional() }),
       ],
-      { error: 'write hours: 24x7 or hours: { calendar: <id> }; kinds are 24x7, weekdays and calendar' },
+      rule('contract.hoursKind'),
     ),
   ],
-  { error: 'write 24x7, or { calendar: <id of a business calendar> }' },
+  rule('contract.hours'),
 );
 export type HoursFile = z.infer<typeof hours>;

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { duplicateFaults, pairFaults } from '../../input/pairs.ts';
 import { itemsOf, memberOf, membersOf, salvage } from '../../input/salvage.ts';
@@ -14,7 +15,7 @@ const ofLevel = (value: unknown, path: string): FieldFault[] => {
     ...duplicateFaults(
       clocks.map((clock) => clock?.fields.name),
       (i) => `${path}/clocks/${i}/name`,
-      (name) => `each clock name may stand once per level, ${name} stands there before: rename or remove one`,
+      (name) => msg('contract.duplicateClock', { name }),
     ),
     ...clocks.flatMap((clock, i) => (clock ? clockFaults(clock, `${path}/clocks/${i}`) : [])),
   ];

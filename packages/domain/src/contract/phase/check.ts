@@ -1,3 +1,4 @@
+import { type Message, msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { duplicateFaults } from '../../input/pairs.ts';
 import { itemsOf, memberOf, type Salvaged, salvage } from '../../input/salvage.ts';
@@ -15,20 +16,20 @@ const spanOf = ({ from, to }: { from?: string; to?: string } = {}): Span | undef
 
 const dateFaults = ({ from, to }: ReadPhase, path: string, contract: Span | undefined): FieldFault[] => {
   if (from !== undefined && to !== undefined && to < from)
-    return [{ path: `${path}/to`, code: 'order', message: 'must not be before `from` of the phase' }];
+    return [{ path: `${path}/to`, code: 'order', ...msg('input.notBeforeFrom') }];
   if (!contract) return [];
-  const runs = `the contract runs from ${contract.from} to ${contract.to}: move the date into it`;
+  const runs = msg('contract.dateOutside', { from: contract.from, to: contract.to });
   const outside = (date: string | undefined) =>
     date !== undefined && (date < contract.from || date > contract.to);
   return [
-    ...(outside(from) ? [{ path: `${path}/from`, code: 'outside', message: runs }] : []),
-    ...(outside(to) ? [{ path: `${path}/to`, code: 'outside', message: runs }] : []),
+    ...(outside(from) ? [{ path: `${path}/from`, code: 'outside', ...runs }] : []),
+    ...(outside(to) ? [{ path: `${path}/to`, code: 'outside', ...runs }] : []),
   ];
 };
 
-const sharedModules = (a: ReadPhase['modules'], b: ReadPhase['modules']): string[] => {
+const sharedModules = (a: ReadPhase['modules'], b: ReadPhase['modules']): (string | Message)[] => {
   if (a === undefined || b === undefined) return [];
-  if (a === 'all') return b === 'all' ? ['all modules'] : b;
+  if (a === 'all') return b === 'all' ? [msg('contract.allModules')] : b;
   return b === 'all' ? a : a.filter((module) => b.includes(module));
 };
 
@@ -43,11 +44,19 @@ const overlap = (a: ReadPhase, b: ReadPhase, path: string): FieldFault[] => {
   const [until = late.to] = [first.to, second.to].sort();
   const remedy =
     first.from === second.from
-      ? 'give them other dates, modules or tiers'
-      : `end "${early.name}" on ${dayBefore(late.from)}, or give them other modules or tiers`;
-  const who = `phases "${a.name}" and "${b.name}"`;
-  const message = `${who} both hold from ${late.from} to ${until} for ${modules.join(', ')} (tier ${shared.join(', ')}): ${remedy}`;
-  return [{ path, code: 'overlap', message }];
+      ? msg('contract.separatePhases')
+      : msg('contract.endPhase', { name: early.name ?? '', date: dayBefore(late.from) });
+
+  const message = msg('contract.phasesOverlap', {
+    a: a.name ?? '',
+    b: b.name ?? '',
+    from: late.from,
+    until,
+    modules,
+    tiers: shared,
+    remedy,
+  });
+  return [{ path, code: 'overlap', ...message }];
 };
 
 /** Rules across phases; `contract` are the dates of the contract where they are sound. */
@@ -59,7 +68,7 @@ export const phaseFaults = (value: unknown, contract: { from?: string; to?: stri
     ...duplicateFaults(
       phases.map((phase) => phase.name),
       (i) => `${path(i)}/name`,
-      (name) => `there is another phase "${name}": rename one`,
+      (name) => msg('contract.duplicatePhase', { name }),
     ),
     ...phases.flatMap((phase, i) => dateFaults(phase, path(i), spanOf(contract))),
     ...phases.flatMap((b, j) => phases.slice(0, j).flatMap((a) => overlap(a, b, `${path(j)}/from`))),

@@ -17,8 +17,10 @@ test('two phases that claim the same module on the same day are refused with bot
   const file = phases({ modules: ['inventory', 'production'] }, { from: '2026-06-30', to: '2026-12-31' });
   expect(faultsIn(file)).toEqual(['/phases/1/from overlap']);
   const remedy = remedyAt(file, '/phases/1/from');
-  expect(remedy).toContain('"p0" and "p1" both hold from 2026-06-30 to 2026-06-30 for inventory, production');
-  expect(remedy).toContain('end "p0" on 2026-06-29');
+  expect(remedy).toContain(
+    'The phases "p0" and "p1" overlap from 2026-06-30 to 2026-06-30 for inventory, production (tier standard, premium).',
+  );
+  expect(remedy).toContain('End "p0" on 2026-06-29');
 });
 
 test('each pair that overlaps is named', () => {
@@ -31,7 +33,7 @@ test('each pair that overlaps is named', () => {
 
 test('the earlier phase is the one to end, in whatever order they are written', () => {
   const file = phases({ from: '2026-06-01', to: '2026-12-31' }, {});
-  expect(remedyAt(file, '/phases/1/from')).toContain('end "p1" on 2026-05-31');
+  expect(remedyAt(file, '/phases/1/from')).toContain('End "p1" on 2026-05-31');
 });
 
 test('a phase outside the contract is refused at the date that lies outside', () => {

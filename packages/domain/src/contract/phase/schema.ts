@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 import { levels } from '../../ticket/rules.ts';
 import { levelFile } from '../level/schema.ts';
@@ -13,9 +14,7 @@ export const phaseFile = z.strictObject({
   nameZh: name.optional(),
   from: z.iso.date(),
   to: z.iso.date(),
-  modules: z.union([z.literal('all'), z.array(registerId).min(1).max(200)], {
-    error: 'write all, or a list of module ids',
-  }),
+  modules: z.union([z.literal('all'), z.array(registerId).min(1).max(200)], rule('contract.phaseModules')),
   tiers: z.array(z.enum(tiers)).min(1).max(tiers.length).optional(),
   levels: z.partialRecord(z.enum(levels), levelFile),
 });

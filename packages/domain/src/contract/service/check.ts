@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { type ServiceKey, serviceKeys } from '../../entitlement/rules.ts';
 import { kindsDrawingOn } from '../../entitlement/service-of.ts';
 import type { FieldFault } from '../../errors.ts';
@@ -18,7 +19,7 @@ const ofService = ({ fields: service, given }: ReadService, key: ServiceKey, pat
             {
               path: `${path}/exempt/${i}`,
               code: 'unknown',
-              message: `${kind} does not draw on ${key}: exempt one of ${kinds.join(', ')}`,
+              ...msg('contract.badExemption', { kind, service: key, kinds }),
             },
           ],
     ),
@@ -27,7 +28,7 @@ const ofService = ({ fields: service, given }: ReadService, key: ServiceKey, pat
           {
             path: `${path}/rate`,
             code: 'missing',
-            message: 'atZero: bill needs a price: give `rate` in minor units for one unit beyond',
+            ...msg('contract.rateRequired'),
           },
         ]
       : []),
@@ -36,7 +37,7 @@ const ofService = ({ fields: service, given }: ReadService, key: ServiceKey, pat
           {
             path: `${path}/entitlement`,
             code: 'notIncluded',
-            message: 'a service that is not included has no entitlement: remove it, or write included: true',
+            ...msg('contract.excludedEntitlement'),
           },
         ]
       : []),
@@ -45,8 +46,7 @@ const ofService = ({ fields: service, given }: ReadService, key: ServiceKey, pat
           {
             path: `${path}/entitlement/hours`,
             code: 'missing',
-            message:
-              'factors need to know the open hours: give `hours: { calendar: <id> }`, or drop the factors',
+            ...msg('contract.factorsNeedHours'),
           },
         ]
       : []),
@@ -67,7 +67,7 @@ export const serviceFaults = (value: unknown): FieldFault[] => {
           {
             path,
             code: 'missing',
-            message: `the catalogue's service ${key} is missing: write its entitlement, or included: false`,
+            ...msg('contract.serviceMissing', { key }),
           },
         ];
   });

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { eachService } from '../../entitlement/each-service.ts';
 import { periods, zeroRules } from '../../entitlement/rules.ts';
 import { workKinds } from '../../entitlement/service-of.ts';
+import { rule } from '../../input/rule.ts';
 import { hours } from '../hours/schema.ts';
 
 const amount = z.int().positive().max(1_000_000);
@@ -22,7 +23,7 @@ const entitlement = z.discriminatedUnion(
       hours: hours.optional(),
     }),
   ],
-  { error: 'say the unit: unlimited, count, days or hours' },
+  rule('contract.unit'),
 );
 export type EntitlementFile = z.infer<typeof entitlement>;
 

@@ -12,7 +12,7 @@ test('all twelve services of the catalogue are stored', () => {
 test('each missing service is named', () => {
   const file = services({ training: undefined, reports: undefined });
   expect(faultsIn(file)).toEqual(['/services/training missing', '/services/reports missing']);
-  expect(remedyAt(file, '/services/training')).toContain('or included: false');
+  expect(remedyAt(file, '/services/training')).toContain('Give its entitlement, or set `included: false`.');
 });
 
 test('a service the catalogue does not know is refused', () => {

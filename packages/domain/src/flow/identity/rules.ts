@@ -1,3 +1,5 @@
+import { msg } from '@perennial/messages/plain';
+
 /**
  * Distinguishes two records that were given the same number, which can happen once the store has been restored from an
  * older backup. Both fields are fixed at opening and exist in the rows and workflow inputs of every release.
@@ -18,5 +20,4 @@ export type Targeted = { target?: RecordIdentity };
 export const isForAnotherRecord = (record: RecordIdentity, { target }: Targeted): boolean =>
   target !== undefined && !isSameRecord(record, target);
 
-export const numberConflict =
-  'this number belongs to one record in the store and to another in Temporal, probably after a restore; an operator must run `perennial reconcile`';
+export const numberConflict = msg('service.numberConflict');

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { hours } from '../../contract/hours/schema.ts';
 import { closed } from '../../input/closed.ts';
 import { milliseconds } from '../../input/milliseconds.ts';
+import { rule } from '../../input/rule.ts';
 
 export const phasePlan = closed({
   plannedMs: milliseconds.optional(),
@@ -10,6 +11,6 @@ export const phasePlan = closed({
 })
   .refine(({ plannedMs, workingDays }) => plannedMs === undefined || workingDays === undefined, {
     path: ['workingDays'],
-    error: 'say `plannedMs` or `workingDays`, not both',
+    ...rule('phase.bothDurations'),
   })
-  .refine((said) => Object.keys(said).length > 0, { error: 'say plannedMs: 4h, or workingDays: 2' });
+  .refine((said) => Object.keys(said).length > 0, rule('phase.durationRequired'));

@@ -1,4 +1,5 @@
 /** Names shared by the store, the activities and the workflows for runs that are held after a restore. */
+import { type Message, msg } from '@perennial/messages/plain';
 
 /** Signal with a `pause` command. Unlike the update, it can be sent while no worker runs. */
 export const restoredSignal = 'restored';
@@ -13,5 +14,5 @@ export type RestoreHoldActivities = {
   awaitRestoreConfirmation(run: HeldRun): Promise<void>;
 };
 
-export const heldMessage = ({ kind, no }: Omit<HeldRun, 'tenant'>): string =>
-  `${no} was restored from a backup. A person must check the site's real state and confirm it: perennial ${kind === 'migration' ? 'migrate' : kind} resume ${no} --note "what you found"`;
+export const heldMessage = ({ kind, no }: Omit<HeldRun, 'tenant'>): Message =>
+  msg('run.restored', { no, command: kind === 'migration' ? 'migrate' : kind });

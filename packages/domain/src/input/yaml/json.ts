@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 
 /** Where V8 says a text stops being JSON. */
@@ -14,6 +15,6 @@ export const jsonFault = (text: string): FieldFault | undefined => {
   } catch (e) {
     if (!(e instanceof SyntaxError)) throw e;
     const line = lineIn(e.message) ?? text.split('\n').length;
-    return { path: '', code: 'syntax', message: `is not JSON: ${e.message}`, line };
+    return { path: '', code: 'syntax', ...msg('file.notJson', { detail: e.message }), line };
   }
 };

@@ -125,12 +125,12 @@ test.each([
 
 test.each([
   ['name：库存\nsite: x\n', 'full-width colon'],
-  ['name:\u00a0x\nb: 1\n', 'no plain space behind its colon'],
-  ['name:x\nb: 1\n', 'no space behind its colon'],
-  ['name\nb: 1\n', 'check its colon'],
-  ['title: Backup: done\n', 'put the value in quotes'],
-  ['a:\n  b: 1\n\tc: 2\n', 'use spaces'],
-  ['a:\n  - b\n - c\n', 'indent it like them'],
+  ['name:\u00a0x\nb: 1\n', 'The colon is followed by a non-ASCII space.'],
+  ['name:x\nb: 1\n', 'Add a space after the colon.'],
+  ['name\nb: 1\n', 'Check its colon'],
+  ['title: Backup: done\n', 'Put the value in quotes'],
+  ['a:\n  b: 1\n\tc: 2\n', 'Use spaces'],
+  ['a:\n  - b\n - c\n', 'Align it.'],
 ])('%j is told what to write instead', (text, advice) => {
   expect(faults(text)[0]?.message).toContain(advice);
 });

@@ -13,7 +13,7 @@ type Read = { value: unknown } | { errors: FieldFault[] };
 
 const faultOf = (error: YAMLParseError, counter: LineCounter, lines: readonly string[]): FieldFault => {
   const { line } = counter.linePos(error.pos[0]);
-  return { path: '', code: 'syntax', message: syntaxAdvice(error, lines[line - 1] ?? ''), line };
+  return { path: '', code: 'syntax', ...syntaxAdvice(error, lines[line - 1] ?? ''), line };
 };
 
 /** Runs what takes every level of the text on the stack. */

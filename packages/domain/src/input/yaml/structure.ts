@@ -1,5 +1,6 @@
 /** What is wrong with the shape of a text, whatever it is about: keys written twice, nesting and aliases without end. */
 
+import { msg } from '@perennial/messages/message';
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type LineCounter } from 'yaml';
 import type { FieldFault } from '../../errors.ts';
 
@@ -11,12 +12,12 @@ export const mostAliases = 200;
 export const tooDeep: FieldFault = {
   path: '',
   code: 'depth',
-  message: `is nested deeper than ${mostLevels} levels: make it flatter`,
+  ...msg('file.tooDeep', { max: mostLevels }),
 };
 export const tooManyAliases: FieldFault = {
   path: '',
   code: 'aliases',
-  message: `aliases lead nowhere or make more than ${mostAliases} copies: write out what they stand for`,
+  ...msg('file.tooManyAliases', { max: mostAliases }),
 };
 
 /** A cheap look before parsing; brackets in texts count too, but no file leaves so many open. */
@@ -51,10 +52,10 @@ const repeatedKeys = ({ node, path }: Spot, counter: LineCounter): FieldFault[] 
       seen.add(name);
       return [];
     }
-    const message = `the key ${name} stands there twice: keep one of them`;
+    const message = msg('file.duplicateKey', { name });
     const offset = isNode(key) ? key.range?.[0] : undefined;
     const line = offset === undefined ? {} : { line: counter.linePos(offset).line };
-    return [{ path: at(path, name), code: 'duplicate', message, ...line }];
+    return [{ path: at(path, name), code: 'duplicate', ...message, ...line }];
   });
 };
 

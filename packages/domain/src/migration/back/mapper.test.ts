@@ -188,7 +188,7 @@ test('columns that follow from nothing are made by the plan’s author, for new 
   expect(written(changed(now, { name: 'New' }), before, own)).toEqual({ name: 'New', note: 'by New' });
   expect(() =>
     backMapperOf({ ...spec, table: { ...plan, back: [{ to: 'note', value: { from: 'x' } }] } }),
-  ).toThrow('item.x is not written by the plan');
+  ).toThrow('The plan does not write the column item.x.');
 });
 
 test('a branch is written the way the row is in, and the other where that one cannot say it', () => {

@@ -1,5 +1,6 @@
 /** The mapping of one table back into the old system, derived from the plan that brought its rows here. */
 
+import { english } from '@perennial/messages/message';
 import { isComputed } from '../check/find.ts';
 import { UnusablePlan } from '../expression/cell.ts';
 import { clockOf } from '../expression/date.ts';
@@ -30,7 +31,7 @@ export type BackMapper = {
 
 const tableOf = (targets: readonly TableInfo[], name: string): TableInfo => {
   const found = targets.find((table) => table.name === name);
-  if (found === undefined) throw new UnusablePlan(`the target has no table ${name}`);
+  if (found === undefined) throw new UnusablePlan(english('plan.targetLacksTable', { name }));
   return found;
 };
 
@@ -38,7 +39,9 @@ const refusalOf = ({ column, now, again }: Difference): Rejection => ({
   rule: 'back.differs',
   column,
   ...(now === null ? {} : { value: now.slice(0, 200) }),
-  message: `the old system cannot hold it: brought here again it would be ${again === null ? 'NULL' : JSON.stringify(again.slice(0, 80))}`,
+  message: english('row.notRoundTrip', {
+    value: again === null ? 'NULL' : JSON.stringify(again.slice(0, 80)),
+  }),
 });
 
 /** What old systems write where there is nothing and their column takes no NULL. */
@@ -57,7 +60,7 @@ export const backMapperOf = ({ irreversible, ...spec }: BackSpec): BackMapper =>
   const ways = backColumns(table.columns, target, context);
   const key = backKeyOf(table, source, target, forward.writes[0].upsertKey, ways);
   if (key === undefined)
-    throw new UnusablePlan(`nothing in ${table.to} says which row of ${table.from} it was`);
+    throw new UnusablePlan(english('reverse.noSourceKey', { to: table.to, from: table.from }));
   const columns = ways
     .flatMap(({ to, put }) => (put === undefined ? [] : [{ to, at: written.indexOf(to), put }]))
     .toSorted((a, b) => a.put.rank - b.put.rank);

@@ -51,7 +51,7 @@ const joined =
 /** @throws RangeError where the format is none; `readPlan` finds that beforehand. */
 export const dateWriter = (format: string): Write => {
   const compiled = compileDateFormat(format);
-  if ('fault' in compiled) throw new RangeError(`the format ${format} ${compiled.fault}`);
+  if ('fault' in compiled) throw new RangeError(`the format ${format} ${compiled.fault.message}`);
   const tokens = [...format.matchAll(dateToken)];
   const known = writers(tokens.some(([, , name]) => name === 'A'));
   const open: Part[][] = [[]];

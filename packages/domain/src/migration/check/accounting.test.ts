@@ -126,6 +126,6 @@ test('a finding about a column paired by name points at its table', () => {
   const narrow = schema([keyed('unit'), table('item', [id, col('name', 'integer')], { primaryKey: ['id'] })]);
   const findings = checkPlan(read(draftPlan(both, both).text), both, narrow, {});
   expect(findings.filter(({ path, code }) => path === '/plainTables/1' && code === 'parse')).toMatchObject([
-    { message: expect.stringMatching(/^item: text is read as integer/) },
+    { message: expect.stringMatching(/item: Text is parsed as integer\./) },
   ]);
 });

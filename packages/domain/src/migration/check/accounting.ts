@@ -1,6 +1,6 @@
 /** Everything that holds data in the source is either migrated or excluded by name. */
 import { lookupsOf } from '../expression/lookup.ts';
-import { planFinding } from '../messages/catalogue.ts';
+import { planFinding } from '../message.ts';
 import { exclusionKinds, type Plan, type TablePlan } from '../plan/rules.ts';
 import type { DatabaseObject, SchemaInfo } from '../schema-info/rules.ts';
 import { splitTableName } from '../schema-info/table-name.ts';

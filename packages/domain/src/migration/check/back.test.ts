@@ -13,7 +13,7 @@ const told = (over: Partial<TablePlan>, source = legacy(), target = fresh(), pla
   backFindings({ ...reverse, ...plan, tables: [{ ...items, ...over }, units] }, source, target).map(
     ({ level, path, message }) => `${level} ${path} ${message}`,
   );
-const own = 'the old system has no place for "item.created": what is written there stays in the new one';
+const own = 'The source has no column for "item.created". Values written there stay in the target only.';
 
 test('a plan whose columns all have a way back is told only of what the new system has besides', () => {
   expect(told({})).toEqual([`info /tables/0 ${own}`]);
@@ -23,7 +23,7 @@ test('a plan whose columns all have a way back is told only of what the new syst
 test('a column that nothing in the old system stands for is named, unless the plan names it itself', () => {
   const columns = [...items.columns, { to: 'created', value: { constant: '2026-01-01' } }];
   expect(told({ columns })).toEqual([
-    'warning /tables/0/columns/5 a change of "item.created" alone cannot go back, for nothing in "t_item" stands for it: its row is held and listed',
+    'warning /tables/0/columns/5 A change to "item.created" cannot be replicated back, because "t_item" has no matching column. Such a row is held and listed.',
   ]);
   expect(told({ columns }, legacy(), fresh(), { irreversible: ['item.created'] })).toEqual([]);
 });
@@ -34,12 +34,24 @@ describe('what keeps a whole table from going back', () => {
     [
       'no way to its key',
       { key: ['flots'], splits: [], columns: items.columns },
-      'nothing in it says which row',
+      'error /tables/0 Writes to "item" cannot be replicated back: nothing in it identifies the original row of "t_item".',
     ],
-    ['a column that new rows need', { columns: without('name') }, '"t_item" demands fname'],
+    [
+      'a column that new rows need',
+      { columns: without('name') },
+      'error /tables/0 New rows of "item" cannot be replicated back: "t_item" requires fname, and the plan gives no value.',
+    ],
     ['joined sources', { merge: [{ table: 't_unit', on: ['code'] }] }, 'joined from several tables'],
-    ['rows taken for one', { mergeOn: ['name'] }, 'not known which it was'],
-    ['two sources of one table', { to: 'unit', columns: units.columns, splits: [] }, 'come from t_unit, too'],
+    [
+      'rows taken for one',
+      { mergeOn: ['name'] },
+      'error /tables/0 Writes to "item" cannot be replicated back.',
+    ],
+    [
+      'two sources of one table',
+      { to: 'unit', columns: units.columns, splits: [] },
+      'It also receives rows from t_unit, and nothing distinguishes them.',
+    ],
   ])('%s', (_, over, message) => {
     const errors = told(over).filter((one) => one.startsWith('error'));
     expect(errors.join('\n')).toContain(message);
@@ -50,22 +62,26 @@ describe('what keeps a whole table from going back', () => {
     const [split] = items.splits ?? [];
     if (!split) throw new Error('no split');
     const columns = split.columns.filter(({ to }) => to !== 'item');
-    expect(told({ splits: [{ ...split, columns }] })[0]).toContain('"lot" does not hold the key of "item"');
+    expect(told({ splits: [{ ...split, columns }] })[0]).toContain(
+      'error /tables/0/splits/0 The rows of "lot" cannot be joined back together. "lot" does not contain the key of "item".',
+    );
   });
 });
 
 test('the author’s own columns fill what is missing, and are checked themselves', () => {
   const source = legacy();
   source.tables[1]?.columns.push(col('fdept', 'character varying(10)'));
-  expect(told({}, source)[0]).toContain('"t_item" demands fdept');
+  expect(told({}, source)[0]).toContain(
+    'error /tables/0 New rows of "item" cannot be replicated back: "t_item" requires fdept, and the plan gives no value.',
+  );
   expect(told({ back: [{ to: 'fdept', value: { constant: '' } }] }, source)).toEqual([
     `info /tables/0 ${own}`,
   ]);
   expect(
     told({ back: [{ to: 'fdebt', value: { from: 'nix' } }] }).filter((one) => one.startsWith('error')),
   ).toEqual([
-    'error /tables/0/back/0/to table "t_item" of the source has no column "fdebt"; there are: fid, fname, fqty, funit, fmade, flots',
-    'error /tables/0/back/0/value table "item" of the target has no column "nix"; there are: id, name, qty, unit, made',
+    'error /tables/0/back/0/to The table "t_item" of the source has no column "fdebt". Available: fid, fname, fqty, funit, fmade, flots.',
+    'error /tables/0/back/0/value The table "item" of the target has no column "nix". Available: id, name, qty, unit, made.',
   ]);
 });
 
@@ -75,7 +91,7 @@ test('findings carry the plan’s lines; the old system’s user has to be allow
   const found = checkPlan(parsed.plan, legacy(), fresh(), facts(), parsed.lineOf);
   expect(found.find(({ code }) => code === 'back')?.line).toBeGreaterThan(1);
   expect(found.filter(({ code }) => code === 'rights').map(({ message }) => message)).toEqual([
-    'the source\'s user lacks INSERT, UPDATE, DELETE on "t_item"',
-    'the source\'s user lacks INSERT, UPDATE, DELETE on "t_unit"',
+    'The source user lacks INSERT, UPDATE, DELETE on "t_item".',
+    'The source user lacks INSERT, UPDATE, DELETE on "t_unit".',
   ]);
 });

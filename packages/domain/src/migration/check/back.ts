@@ -1,5 +1,6 @@
 /** Which writes of the new system can be carried back after the flip, and which cannot. */
 
+import { msg } from '@perennial/messages/message';
 import { CellReader } from '../back/cells.ts';
 import { backColumns } from '../back/columns.ts';
 import { backKeyOf } from '../back/key.ts';
@@ -16,7 +17,7 @@ import type { Finding } from './rules.ts';
 
 type Sides = { plan: Plan; from: TableInfo; to: TableInfo; target: SchemaInfo };
 
-const listedRemedy = 'say `back: listed`: its later writes are listed then, and carried over by hand';
+const listedRemedy = msg('remedy.backListed');
 
 const ownFindings = ({ back, columns }: TablePlan, { from, to }: Sides, path: string): Finding[] => {
   if (!Array.isArray(back)) return [];
@@ -47,8 +48,8 @@ const tableFindings = (table: TablePlan, sides: Sides, path: string): Finding[] 
       error(
         path,
         'back',
-        `writes to "${to.name}" cannot go back: nothing in it says which row of "${from.name}" it was`,
-        `map the key of "${from.name}" to a column that is NOT NULL, or ${listedRemedy}`,
+        msg('reverse.keyMissing', { to: to.name, from: from.name }),
+        msg('remedy.mapSourceKey', { from: from.name, alternative: listedRemedy }),
       ),
     );
   for (const [i, { to: name, put }] of columns.entries())
@@ -57,8 +58,8 @@ const tableFindings = (table: TablePlan, sides: Sides, path: string): Finding[] 
         warning(
           `${path}/columns/${i}`,
           'back',
-          `a change of "${to.name}.${name}" alone cannot go back, for nothing in "${from.name}" stands for it: its row is held and listed`,
-          `name it, and the rest of the row goes back without it: irreversible: [${to.name}.${name}]`,
+          msg('reverse.columnUnmapped', { to: to.name, column: name, from: from.name }),
+          msg('remedy.irreversibleColumn', { table: to.name, column: name }),
         ),
       );
   for (const [i, split] of (table.splits ?? []).entries()) {
@@ -67,15 +68,10 @@ const tableFindings = (table: TablePlan, sides: Sides, path: string): Finding[] 
     for (const name of whole?.writes ?? []) made.add(name);
     if (whole !== undefined && parents.length === upsertKey.length) continue;
     const why = whole
-      ? `"${split.into}" does not hold the key of "${to.name}"`
-      : 'the text they were has no column';
+      ? msg('reverse.splitLacksKey', { into: split.into, table: to.name })
+      : msg('reverse.splitNoColumn');
     found.push(
-      error(
-        `${path}/splits/${i}`,
-        'back',
-        `rows of "${split.into}" cannot be put together again: ${why}`,
-        listedRemedy,
-      ),
+      error(`${path}/splits/${i}`, 'back', msg('reverse.split', { into: split.into, why }), listedRemedy),
     );
   }
   for (const { to: name } of Array.isArray(table.back) ? table.back : []) made.add(name);
@@ -87,8 +83,12 @@ const tableFindings = (table: TablePlan, sides: Sides, path: string): Finding[] 
       error(
         path,
         'back',
-        `rows that the new system adds to "${to.name}" cannot go back: "${from.name}" demands ${unfilled.map(({ name }) => name).join(', ')}, and nothing says what`,
-        `say it: back: [{ to: ${unfilled[0]?.name}, value: { constant: '' } }], or ${listedRemedy}`,
+        msg('reverse.requiredColumns', {
+          to: to.name,
+          from: from.name,
+          columns: unfilled.map(({ name }) => name),
+        }),
+        msg('remedy.backValue', { column: unfilled[0]?.name ?? '', alternative: listedRemedy }),
       ),
     );
   const written = new Set(table.columns.map((column) => column.to));
@@ -102,8 +102,8 @@ const tableFindings = (table: TablePlan, sides: Sides, path: string): Finding[] 
         'info',
         path,
         'back',
-        `the old system has no place for ${fresh.map(({ name }) => `"${to.name}.${name}"`).join(', ')}: what is written there stays in the new one`,
-        'name them in `irreversible`, so that whoever approves the plan reads it there',
+        msg('reverse.newColumns', { columns: fresh.map(({ name }) => `"${to.name}.${name}"`) }),
+        msg('remedy.listIrreversible'),
       ),
     );
   return [...found, ...ownFindings(table, { plan, from, to, target }, path)];
@@ -118,6 +118,8 @@ export const backFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo)
     const listed = listedBecause(plan, table);
     if (listed === 'chosen' || !from || !to) return [];
     if (listed === undefined) return tableFindings(table, { plan, from, to, target }, path);
-    return [error(path, 'back', `writes to "${to.name}" cannot go back: ${listed.why}`, listedRemedy)];
+    return [
+      error(path, 'back', msg('reverse.impossible', { table: to.name, why: listed.why }), listedRemedy),
+    ];
   });
 };

@@ -1,6 +1,6 @@
 /** What change capture, the freeze or a rollback would fail on after the plan is signed. */
 import { listedBecause } from '../back/listed.ts';
-import { planFinding } from '../messages/catalogue.ts';
+import { planFinding } from '../message.ts';
 import { methodOf } from '../plan/delta-method.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';

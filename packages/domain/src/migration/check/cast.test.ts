@@ -80,7 +80,7 @@ test('values that a type of the target does not list are named before they are r
   expect(of('active', 'new').fit).toBe('exact');
   expect(of('new', 'in use', '失效')).toMatchObject({
     fit: 'narrow',
-    why: expect.stringContaining('not "in use", "失效"'),
+    why: { message: expect.stringContaining('The source also has "in use", "失效"') },
   });
   expect(castOf(formOf(col('a', 'text')), state, false).fit).toBe('parse');
   expect(castOf({ literal: 'new' }, state, false).fit).toBe('exact');

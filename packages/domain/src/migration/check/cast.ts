@@ -1,4 +1,6 @@
 /** Whether values of one form can be written to a column without anybody having to decide something. */
+
+import { type Message, messageOf, msg } from '@perennial/messages/message';
 import type { ColumnInfo, ValueKind } from '../schema-info/rules.ts';
 import { canonicalOf, otherOf } from '../value/canonical.ts';
 import { conversionOf, isSetToArray } from '../value/conversion.ts';
@@ -13,10 +15,10 @@ import { digitsOf, floatDigits, fractionOf, integerRange } from './numbers.ts';
  * that has to be read as something else, row by row. `unbounded`: nobody said how long it is. `never`: there is no sensible reading. `unknown`: the target decides.
  */
 export type Fit = 'exact' | 'narrow' | 'lossy' | 'parse' | 'unbounded' | 'never' | 'unknown';
-export type Cast = { fit: Fit; why: string; remedy?: string };
+export type Cast = { fit: 'exact' } | { fit: Exclude<Fit, 'exact'>; why: Message; remedy?: Message };
 
-const exact: Cast = { fit: 'exact', why: '' };
-const cast = (fit: Fit, why: string, remedy?: string): Cast => ({
+const exact: Cast = { fit: 'exact' };
+const cast = (fit: Exclude<Fit, 'exact'>, why: Message, remedy?: Message): Cast => ({
   fit,
   why,
   ...(remedy === undefined ? {} : { remedy }),
@@ -25,16 +27,16 @@ const cast = (fit: Fit, why: string, remedy?: string): Cast => ({
 /** MySQL's spatial types, which are read as bytes. */
 const spatial = /^(geom|(multi)?(point|linestring|polygon)$)/;
 
-const zoneRemedy = 'give source.timeZone, the zone in which the old system writes its times';
-const dateRemedy = "use { date: { of: …, format: 'YYYY-MM-DD' } } with the format the texts have";
-const codesRemedy = "use { codes: { of: …, map: { '1': t, '0': f } } }";
+const zoneRemedy = msg('remedy.timeZone');
+const dateRemedy = msg('remedy.dateFormat');
+const codesRemedy = msg('remedy.booleanCodes');
 
 const toText = (from: TypeForm, to: ColumnInfo): Cast => {
-  if (from.kind === 'bytes') return cast('never', 'bytes are no text', 'map it to a bytea column');
+  if (from.kind === 'bytes') return cast('never', msg('cast.bytes'), msg('remedy.bytea'));
   if (to.length === undefined) return exact;
   const most = longest(from);
-  if (most === undefined) return cast('unbounded', `${from.type} may be longer than ${to.type}`);
-  return most <= to.length ? exact : cast('narrow', `up to ${most} characters do not fit ${to.type}`);
+  if (most === undefined) return cast('unbounded', msg('cast.mayBeLonger', { from: from.type, to: to.type }));
+  return most <= to.length ? exact : cast('narrow', msg('cast.tooLong', { length: most, to: to.type }));
 };
 
 const toInteger = (from: TypeForm, to: ColumnInfo): Cast => {
@@ -45,19 +47,24 @@ const toInteger = (from: TypeForm, to: ColumnInfo): Cast => {
       ? exact
       : cast(
           'narrow',
-          `${from.type} reaches from ${from.range.min} to ${from.range.max}, out of the range of ${to.type}`,
+          msg('cast.range', {
+            from: from.type,
+            min: String(from.range.min),
+            max: String(from.range.max),
+            to: to.type,
+          }),
         );
   }
   if (from.kind === 'decimal') {
-    if (from.scale !== 0) return cast('lossy', `decimals of ${from.type} are cut off in ${to.type}`);
+    if (from.scale !== 0) return cast('lossy', msg('cast.dropsDecimals', { from: from.type, to: to.type }));
     const digits = from.precision ?? Number.POSITIVE_INFINITY;
     return digits < digitsOf(room)
       ? exact
-      : cast('narrow', `${from.type} reaches out of the range of ${to.type}`);
+      : cast('narrow', msg('cast.exceedsRange', { from: from.type, to: to.type }));
   }
-  if (from.kind === 'float') return cast('lossy', `${from.type} becomes a whole number in ${to.type}`);
-  if (from.kind === 'text') return cast('parse', `text is read as ${to.type}`);
-  return cast('never', `${from.type} is no whole number`, 'use codes, or map another column');
+  if (from.kind === 'float') return cast('lossy', msg('cast.rounds', { from: from.type, to: to.type }));
+  if (from.kind === 'text') return cast('parse', msg('cast.parsed', { to: to.type }));
+  return cast('never', msg('cast.notInteger', { from: from.type }), msg('remedy.codesOrOther'));
 };
 
 const toDecimal = (from: TypeForm, to: ColumnInfo): Cast => {
@@ -66,22 +73,22 @@ const toDecimal = (from: TypeForm, to: ColumnInfo): Cast => {
   if (from.kind === 'integer' && from.range)
     return digitsOf(from.range) <= whole
       ? exact
-      : cast('narrow', `${from.type} has up to ${digitsOf(from.range)} digits, more than ${to.type} takes`);
+      : cast('narrow', msg('cast.digits', { from: from.type, digits: digitsOf(from.range), to: to.type }));
   if (from.kind === 'decimal') {
     if (to.precision === undefined) return exact;
     if (from.scale === undefined || from.scale > scale)
-      return cast('lossy', `${from.type} has more decimals than ${to.type}`);
+      return cast('lossy', msg('cast.moreDecimals', { from: from.type, to: to.type }));
     const digits = from.precision === undefined ? Number.POSITIVE_INFINITY : from.precision - from.scale;
     return digits <= whole
       ? exact
-      : cast('narrow', `${from.type} has more digits before the point than ${to.type} takes`);
+      : cast('narrow', msg('cast.integerDigits', { from: from.type, to: to.type }));
   }
   if (from.kind === 'float')
     return to.precision === undefined
       ? exact
-      : cast('lossy', `${from.type} has any number of decimals, ${to.type} has ${scale}`);
-  if (from.kind === 'text') return cast('parse', `text is read as ${to.type}`);
-  return cast('never', `${from.type} is no number`, 'use codes, or map another column');
+      : cast('lossy', msg('cast.anyDecimals', { from: from.type, to: to.type, scale }));
+  if (from.kind === 'text') return cast('parse', msg('cast.parsed', { to: to.type }));
+  return cast('never', msg('cast.notNumber', { from: from.type }), msg('remedy.codesOrOther'));
 };
 
 const toFloat = (from: TypeForm, to: ColumnInfo): Cast => {
@@ -95,62 +102,69 @@ const toFloat = (from: TypeForm, to: ColumnInfo): Cast => {
           ? floatDigits(from.type)
           : undefined;
   if (digits !== undefined)
-    return digits <= kept ? exact : cast('lossy', `${to.type} keeps ${kept} digits of ${from.type}`);
-  if (from.kind === 'text') return cast('parse', `text is read as ${to.type}`);
-  return cast('never', `${from.type} is no number`, 'use codes, or map another column');
+    return digits <= kept
+      ? exact
+      : cast('lossy', msg('cast.precision', { to: to.type, kept, from: from.type }));
+  if (from.kind === 'text') return cast('parse', msg('cast.parsed', { to: to.type }));
+  return cast('never', msg('cast.notNumber', { from: from.type }), msg('remedy.codesOrOther'));
 };
 
 const toTime = (from: TypeForm, to: ColumnInfo): Cast => {
   if (from.kind === 'text')
-    return cast('parse', `text is read as ${to.type}`, to.kind === 'time' ? undefined : dateRemedy);
+    return cast('parse', msg('cast.parsed', { to: to.type }), to.kind === 'time' ? undefined : dateRemedy);
   if (from.kind === 'integer')
-    return cast('never', `${from.type} says not how it is read as ${to.type}`, dateRemedy);
+    return cast('never', msg('cast.needsFormat', { from: from.type, to: to.type }), dateRemedy);
   const order: ValueKind[] = ['date', 'timestamp', 'timestamptz'];
   if (from.kind === 'time' || to.kind === 'time')
     return from.kind === to.kind
       ? fraction(from, to)
       : order.includes(from.kind) && to.kind === 'time' && from.kind !== 'date'
-        ? cast('lossy', `${to.type} keeps no date`)
-        : cast('never', `${from.type} is no ${to.type}`, 'map another column');
-  if (!order.includes(from.kind)) return cast('never', `${from.type} is no ${to.type}`, 'map another column');
+        ? cast('lossy', msg('cast.dropsDate', { to: to.type }))
+        : cast('never', msg('cast.impossible', { from: from.type, to: to.type }), msg('remedy.otherColumn'));
+  if (!order.includes(from.kind))
+    return cast('never', msg('cast.impossible', { from: from.type, to: to.type }), msg('remedy.otherColumn'));
   if (to.kind === 'date')
-    return from.kind === 'date' ? exact : cast('lossy', `${to.type} keeps no time of day`);
+    return from.kind === 'date' ? exact : cast('lossy', msg('cast.dropsTime', { to: to.type }));
   if (to.kind === 'timestamp' && from.kind === 'timestamptz')
-    return cast('lossy', `${to.type} keeps no time zone`);
+    return cast('lossy', msg('cast.dropsZone', { to: to.type }));
   return from.kind === 'date' ? exact : fraction(from, to);
 };
 
 const fraction = (from: TypeForm, to: ColumnInfo): Cast => {
   const [has, keeps] = [fractionOf(from.type), fractionOf(to.type)];
-  return has <= keeps
-    ? exact
-    : cast('lossy', `${to.type} keeps ${keeps} of ${has} digits behind the seconds`);
+  return has <= keeps ? exact : cast('lossy', msg('cast.fraction', { to: to.type, keeps, has }));
 };
 
 const toBits = (from: TypeForm, to: ColumnInfo): Cast => {
-  if (from.kind !== 'bits') return cast('never', `${from.type} is no ${to.type}`, 'map another column');
+  if (from.kind !== 'bits')
+    return cast('never', msg('cast.impossible', { from: from.type, to: to.type }), msg('remedy.otherColumn'));
   if (from.length === to.length || /varying|varbit/i.test(to.type)) {
     const fits = to.length === undefined || (from.length !== undefined && from.length <= to.length);
-    return fits ? exact : cast('narrow', `${from.type} may be longer than ${to.type}`);
+    return fits ? exact : cast('narrow', msg('cast.mayBeLonger', { from: from.type, to: to.type }));
   }
-  return cast('never', `${from.type} has another length than ${to.type}`, 'change the column of the target');
+  return cast(
+    'never',
+    msg('cast.otherLength', { from: from.type, to: to.type }),
+    msg('remedy.changeTargetColumn'),
+  );
 };
 
 const toBoolean = (from: TypeForm, to: ColumnInfo): Cast => {
   if (from.kind === 'boolean' || (from.kind === 'bits' && from.length === 1)) return exact;
-  if (from.kind === 'integer') return cast('narrow', `of ${from.type} only 0 and 1 are read as ${to.type}`);
-  if (from.kind === 'text') return cast('parse', `text is read as ${to.type}`, codesRemedy);
-  return cast('never', `${from.type} is no ${to.type}`, codesRemedy);
+  if (from.kind === 'integer')
+    return cast('narrow', msg('cast.onlyZeroOne', { from: from.type, to: to.type }));
+  if (from.kind === 'text') return cast('parse', msg('cast.parsed', { to: to.type }), codesRemedy);
+  return cast('never', msg('cast.impossible', { from: from.type, to: to.type }), codesRemedy);
 };
 
 const toOwn = (from: TypeForm, to: ColumnInfo): Cast => {
   if (from.kind === to.kind) return exact;
   if (from.kind === 'text' && (to.kind === 'uuid' || to.kind === 'json'))
-    return cast('parse', `text is read as ${to.type}`);
+    return cast('parse', msg('cast.parsed', { to: to.type }));
   return cast(
     'never',
-    `${from.type} is no ${to.type}`,
-    to.kind === 'boolean' ? codesRemedy : 'map another column',
+    msg('cast.impossible', { from: from.type, to: to.type }),
+    to.kind === 'boolean' ? codesRemedy : msg('remedy.otherColumn'),
   );
 };
 
@@ -158,26 +172,36 @@ const needsZone = (from: TypeForm, to: ColumnInfo): boolean =>
   to.kind === 'timestamptz' && (from.kind === 'timestamp' || from.kind === 'date');
 
 /** Why a text of the plan cannot stand in a column: the words of whoever will read it. */
-const literalFault = (text: string, to: ColumnInfo): string | undefined => {
+const literalFault = (text: string, to: ColumnInfo): Message | undefined => {
   const trace = new Trace();
   canonicalOf(to, { clock: undefined, lossy: false })(text, trace);
-  return trace.fault?.message;
+  return trace.fault && messageOf(trace.fault);
 };
 
 /** Of a type that lists its values; undefined where nothing is known of those that come. */
 const toLabels = (from: Form, to: ColumnInfo & { labels: string[] }): Cast | undefined => {
-  const there = `${to.type} has only ${to.labels.map((label) => `"${label}"`).join(', ')}`;
+  const there = msg('cast.labels', { to: to.type, labels: to.labels.map((label) => `"${label}"`) });
   if ('literal' in from)
     return to.labels.includes(from.literal)
       ? exact
-      : cast('never', `"${from.literal}" is none of its values: ${there}`, 'write one of them');
-  const remedy = `say what becomes of them: { codes: { of: …, map: { old: new }, else: keep } }`;
+      : cast(
+          'never',
+          msg('cast.unknownLabel', { value: from.literal, allowed: there }),
+          msg('remedy.allowedValue'),
+        );
+  const remedy = msg('remedy.mapCodes');
   if (from.labels === undefined)
-    return from.kind === 'text' ? cast('parse', `text is read as ${to.type}: ${there}`, remedy) : undefined;
+    return from.kind === 'text'
+      ? cast('parse', msg('cast.parsedLabels', { to: to.type, allowed: there }), remedy)
+      : undefined;
   const missing = from.labels.filter((label) => !to.labels.includes(label));
   return missing.length === 0
     ? exact
-    : cast('narrow', `${there}, not ${missing.map((label) => `"${label}"`).join(', ')}`, remedy);
+    : cast(
+        'narrow',
+        msg('cast.missingLabels', { allowed: there, labels: missing.map((label) => `"${label}"`) }),
+        remedy,
+      );
 };
 
 /** `zoned`: the plan names the zone of times that carry none. */
@@ -186,7 +210,9 @@ export const castOf = (from: Form, to: ColumnInfo, zoned: boolean): Cast => {
   if (listed) return listed;
   if ('literal' in from) {
     const fault = literalFault(from.literal, to);
-    return fault === undefined ? exact : cast('never', `"${from.literal}" ${fault}`, 'write another value');
+    return fault === undefined
+      ? exact
+      : cast('never', msg('cast.literal', { value: from.literal, why: fault }), msg('remedy.otherValue'));
   }
   if (isSetToArray(from, to)) return exact;
   if (from.kind === 'bits' && conversionOf(from, to)) {
@@ -196,14 +222,14 @@ export const castOf = (from: Form, to: ColumnInfo, zoned: boolean): Cast => {
   if (to.kind === 'bytes' && spatial.test(from.type)) return exact;
   if (to.type === 'inet' && /^inet[46]$/.test(from.type)) return exact;
   if (from.kind === 'text' && !isInterval(to) && otherOf(to, false))
-    return cast('parse', `text is read as ${to.type}`);
+    return cast('parse', msg('cast.parsed', { to: to.type }));
   if (isInterval(to) && from.kind === 'time' && !/with time zone/.test(from.type)) return exact;
   if (to.kind === 'other' || from.kind === 'other')
     return from.type === to.type || (from.kind === 'other' && to.kind === 'text' && to.length === undefined)
       ? exact
-      : cast('unknown', `whether ${from.type} is accepted as ${to.type} shows only when it is written`);
+      : cast('unknown', msg('cast.unknown', { from: from.type, to: to.type }));
   if (needsZone(from, to) && !zoned)
-    return cast('never', `${from.type} does not say which zone it means`, zoneRemedy);
+    return cast('never', msg('cast.noZone', { from: from.type }), zoneRemedy);
   if (to.kind === 'text') return toText(from, to);
   if (to.kind === 'integer') return toInteger(from, to);
   if (to.kind === 'decimal') return toDecimal(from, to);

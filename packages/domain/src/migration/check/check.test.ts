@@ -220,8 +220,8 @@ describe('types', () => {
         codes: { of: { from: 'funit' }, map: { a: '1', b: 'two', c: '70000' }, else: kept },
       });
     expect(check({ target, plan: codes('reject') }).map((one) => one.message)).toEqual([
-      '"two" is no whole number',
-      '"70000" is out of the range of smallint',
+      'The constant "two" cannot be written. The value is not a whole number.',
+      'The constant "70000" cannot be written. The value is out of range for smallint.',
     ]);
     expect(check({ target, plan: codes('keep') }).map((one) => one.code)).toEqual(['type', 'type', 'parse']);
   });
@@ -234,7 +234,7 @@ describe('types', () => {
     const messages = (plan: Plan) => check({ source, target, plan }).map((one) => one.message);
     expect(messages(codes({ 'in use': 'active', 'gone': 'active' }))).toEqual([]);
     expect(messages(codes({ 'in use': 'active' }))).toEqual([
-      'state has only "new", "active", not "gone": rows whose value does not fit are held back',
+      'state allows only "new", "active". The source also has "gone". Rows whose value does not fit are quarantined.',
     ]);
   });
 
@@ -387,8 +387,13 @@ describe('keys', () => {
     });
     const found = checkPlan({ ...plan }, legacy(), fresh(), facts());
     expect(found.filter(({ code, level }) => code === 'delta' && level === 'info')).toMatchObject([
-      { path: '/tables/0/delta', message: expect.stringContaining('a change of "t_unit" alone') },
-      { path: '/tables/1/delta', message: expect.stringContaining('"t_unit" is not followed') },
+      {
+        path: '/tables/0/delta',
+        message: expect.stringContaining(
+          'A change to "t_unit" alone reaches the copied rows of "t_item" only after the freeze.',
+        ),
+      },
+      { path: '/tables/1/delta', message: expect.stringContaining('"t_unit" has no change capture.') },
     ]);
   });
   test('changes of a table that is joined by something else than the key are not followed', () => {

@@ -1,3 +1,4 @@
+import { messageOf, msg } from '@perennial/messages/message';
 import type { LineOf } from '../../input/yaml/lines.ts';
 import { withLines } from '../../input/yaml/with-lines.ts';
 import { expandPlan } from '../plan/expand.ts';
@@ -24,8 +25,8 @@ const engineFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Fin
         error(
           '/source/kind',
           'engine',
-          `the plan says ${plan.source.kind}, the source is ${source.engine}`,
-          'correct the kind, or the connection',
+          msg('engine.source', { kind: plan.source.kind, engine: source.engine }),
+          msg('remedy.kindOrConnection'),
         ),
       ]),
   ...(plan.target.kind === target.engine
@@ -34,8 +35,8 @@ const engineFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Fin
         error(
           '/target/kind',
           'engine',
-          `the target is ${target.engine}, not ${plan.target.kind}`,
-          'correct the connection',
+          msg('engine.target', { engine: target.engine, kind: plan.target.kind }),
+          msg('remedy.connection'),
         ),
       ]),
   ...(target.engine === 'postgres' && Number.parseInt(target.version, 10) < oldestTarget
@@ -43,8 +44,8 @@ const engineFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): Fin
         error(
           '/target',
           'version',
-          `the target is PostgreSQL ${target.version}: a load takes ${oldestTarget} or newer`,
-          'upgrade it, or name a newer one',
+          msg('engine.version', { version: target.version, oldest: oldestTarget }),
+          msg('remedy.upgradeTarget'),
         ),
       ]
     : []),
@@ -60,7 +61,8 @@ const asWritten = ({ tables }: Plan): ((finding: Finding) => Finding) => {
     if (table === undefined || !(isListed || Number(column) >= table.columns.length)) return finding;
     const path = isListed ? `/plainTables/${Number(at) - firstPlain}` : `/tables/${at}/otherColumns`;
     const isNamed = finding.text !== undefined && column === undefined;
-    return { ...finding, path, message: isNamed ? finding.message : `${table.name}: ${finding.message}` };
+    if (isNamed) return { ...finding, path };
+    return { ...finding, path, ...msg('list.labelled', { name: table.name, cause: messageOf(finding) }) };
   };
 };
 

@@ -1,4 +1,6 @@
 /** One column of the target: what is written to it, and whether it fits. */
+
+import { msg } from '@perennial/messages/message';
 import type { ColumnPlan, Condition, Rule } from '../plan/rules.ts';
 import type { ColumnInfo, TableInfo } from '../schema-info/rules.ts';
 import { conversionOf } from '../value/conversion.ts';
@@ -48,25 +50,26 @@ const looksAtValue = (test: Condition): boolean => {
   return 'any' in test ? test.any.some(looksAtValue) : true;
 };
 
-const guardRemedy = 'add a rule that rejects or stops, such as { id: …, action: reject, unless: … }';
+const guardRemedy = msg('remedy.guard');
 
-const castFinding = ({ fit, why, remedy }: Cast, column: ColumnPlan, path: string): Finding[] => {
+const castFinding = (cast: Cast, column: ColumnPlan, path: string): Finding[] => {
+  if (cast.fit === 'exact') return [];
+  const { fit, why, remedy } = cast;
   const guarded = column.rules?.some((rule) => holdsBack(rule) && looksAtValue(rule.unless)) === true;
   const known = column.lossy !== undefined;
-  if (fit === 'exact') return [];
-  if (fit === 'never') return [error(`${path}/value`, 'type', why, remedy ?? 'map another column')];
-  if (fit === 'unknown')
-    return [warning(`${path}/value`, 'type', why, 'rehearse: rows that are refused stand in the quarantine')];
+
+  if (fit === 'never') return [error(`${path}/value`, 'type', why, remedy ?? msg('remedy.otherColumn'))];
+  if (fit === 'unknown') return [warning(`${path}/value`, 'type', why, msg('remedy.rehearse'))];
   if (guarded || (known && fit !== 'parse')) return [];
-  const held = 'rows whose value does not fit are held back';
+  const message = msg('cast.quarantined', { why });
   if (fit === 'parse' || fit === 'unbounded') {
-    const way = remedy === undefined ? guardRemedy : `${remedy}, or ${guardRemedy}`;
-    return [warning(`${path}/value`, fit, `${why}: ${held}`, `look at what the source holds; ${way}`)];
+    const way = remedy === undefined ? guardRemedy : [remedy, guardRemedy];
+    return [warning(`${path}/value`, fit, message, msg('remedy.inspectAnd', { steps: way }))];
   }
   // Nothing is lost unseen, so only what is lost for nearly every row forbids the start.
   const level = fit === 'lossy' ? 'error' : 'warning';
-  const say = remedy ?? `${guardRemedy}; say \`lossy:\` and why it may be lost; or widen the target's column`;
-  return [finding(level, path, fit, `${why}: ${held}`, say)];
+  const say = remedy ?? msg('remedy.lossy', { guard: guardRemedy });
+  return [finding(level, path, fit, message, say)];
 };
 
 const nullFinding = (
@@ -81,21 +84,14 @@ const nullFinding = (
       error(
         `${path}/value`,
         'not-null',
-        `"${column.to}" is NOT NULL and would always be NULL`,
-        'give it a value',
+        msg('column.alwaysNull', { column: column.to }),
+        msg('remedy.giveValue'),
       ),
     ];
   const meant = nulledByFix ? { from: '$value' } : column.value;
   const rules = nulledByFix ? (column.rules ?? []) : [...(column.rules ?? []), ...rowRules];
   if (rules.some((rule) => holdsBack(rule) && failsOnNull(rule.unless, meant))) return [];
-  return [
-    error(
-      path,
-      'not-null',
-      `"${column.to}" is NOT NULL, but its value may be NULL`,
-      `add a rule: { id: …, action: fix, default: … } or { id: …, action: reject, unless: { not: { null: { from: $value } } } }`,
-    ),
-  ];
+  return [error(path, 'not-null', msg('column.mayBeNull', { column: column.to }), msg('remedy.nullRule'))];
 };
 
 /** One finding for each thing that is wrong, however many forms of the value show it. */
@@ -115,7 +111,7 @@ const fits = (
     'from' in column.value || 'literal' in form || !conversionOf(form, to)
       ? castOf(form, to, context.zoned)
       : castOf(
-          { kind: form.kind === 'bits' ? 'bytes' : 'other', type: `an expression over ${form.type}` },
+          { kind: form.kind === 'bits' ? 'bytes' : 'other', type: `expression(${form.type})` },
           to,
           context.zoned,
         ),
@@ -125,7 +121,15 @@ const fits = (
   return [
     ...distinct(casts.flatMap((one) => castFinding(one, column, path))),
     ...(needless
-      ? [finding('info', `${path}/lossy`, 'needless', `"${column.to}" loses nothing`, 'leave `lossy` out')]
+      ? [
+          finding(
+            'info',
+            `${path}/lossy`,
+            'needless',
+            msg('column.notLossy', { column: column.to }),
+            msg('remedy.remove', { field: 'lossy' }),
+          ),
+        ]
       : []),
     ...(to.nullable ? [] : nullFinding(fixed, column, context, path)),
   ];
@@ -145,12 +149,7 @@ export const columnFindings = (column: ColumnPlan, context: ColumnContext, path:
     return [unknownColumn('target', target.name, column.to, names, `${path}/to`), ...findings, ...tests];
   if (isComputed(to))
     return [
-      error(
-        `${path}/to`,
-        'generated',
-        `"${to.name}" is computed by the target and cannot be written`,
-        'leave the column out, or make it GENERATED BY DEFAULT',
-      ),
+      error(`${path}/to`, 'generated', msg('column.generated', { column: to.name }), msg('remedy.generated')),
       ...findings,
       ...tests,
     ];
@@ -170,8 +169,8 @@ export const unmappedFindings = (
       error(
         path,
         'unmapped',
-        `nothing is written to "${to.name}" (${to.type}) of "${target.name}", which is NOT NULL without a default`,
-        `map it: { to: ${to.name}, value: … }`,
+        msg('column.unmapped', { column: to.name, type: to.type, table: target.name }),
+        msg('remedy.mapColumn', { column: to.name }),
       ),
     );
 };

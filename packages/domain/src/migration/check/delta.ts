@@ -1,7 +1,8 @@
 /** How later changes of the source are found, and whether they can be. */
 
+import { type Message, msg } from '@perennial/messages/message';
 import { lookupsOf } from '../expression/lookup.ts';
-import { planFinding } from '../messages/catalogue.ts';
+import { planFinding } from '../message.ts';
 import { isKeyless } from '../plan/keyless.ts';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
@@ -45,28 +46,13 @@ const isFoundLater = (of: Followed): boolean =>
 const nameless = ({ table, from, path }: Followed): Finding[] => {
   const found: Finding[] = [];
   if (keyOf(table, from).length === 0)
-    found.push(
-      error(
-        path,
-        'delta',
-        `changes of "${from.name}" cannot be told apart: it has no key`,
-        'give the table a primary key, or name a unique one in `key`',
-      ),
-    );
+    found.push(error(path, 'delta', msg('delta.noKey', { table: from.name }), msg('remedy.addKey')));
   if (table.mergeOn)
-    found.push(
-      error(
-        path,
-        'delta',
-        `of rows of "${table.from}" that are taken for one nobody knows which was written, so their changes cannot be followed`,
-        'use { by: none }, and let nobody change them while they are copied',
-      ),
-    );
+    found.push(error(path, 'delta', msg('delta.merged', { table: table.from }), msg('remedy.noCapture')));
   return found;
 };
 
-const oldKey = (of: Followed): string =>
-  `the key in "${of.table.to}" is made from more than the key of "${of.from.name}": of a row that changed nobody knows where it lies`;
+const oldKey = (of: Followed): Message => msg('delta.derivedKey', { to: of.table.to, from: of.from.name });
 
 const byUpdatedAt = (column: string, of: Followed): Finding[] => {
   const { table, from, plan, facts, path } = of;
@@ -86,29 +72,27 @@ const byUpdatedAt = (column: string, of: Followed): Finding[] => {
       error(
         `${path}/column`,
         'delta',
-        `"${column}" is ${info.type}: it says not when a row was changed`,
-        'name a column of a timestamp type, or use delta by log',
+        msg('delta.notTimestamp', { column, type: info.type }),
+        msg('remedy.timestampColumn'),
       ),
     ];
   const found = nameless(of);
-  const refuse = (message: string): void =>
-    void found.push(error(path, 'delta', message, 'use { by: log }, or { by: none }'));
+  const refuse = (message: Message): void =>
+    void found.push(error(path, 'delta', message, msg('remedy.logOrNone')));
   const [merged] = table.merge ?? [];
-  if (merged) refuse(`"${column}" of "${from.name}" says nothing of changes in "${merged.table}"`);
+  if (merged) refuse(msg('delta.mergedTable', { column, table: from.name, merged: merged.table }));
   if (!keyFollows(of)) refuse(oldKey(of));
   const others = plan.tables.filter((one) => one !== table && tablesWritten(one).includes(table.to));
   if (others.length > 0)
-    refuse(
-      `deleted rows are found by comparing keys, and "${table.to}" has rows of ${others.map(({ name }) => name).join(', ')}, too`,
-    );
+    refuse(msg('delta.sharedTarget', { table: table.to, others: others.map(({ name }) => name) }));
   if (found.length === 0)
     found.push(
       finding(
         'info',
         path,
         'delta',
-        `rows deleted from "${from.name}" leave nothing in ${column}: the keys of both sides are compared once the source stands still, and every row is read again`,
-        'use { by: log } where the source may not stand still for so long',
+        msg('delta.deletesUnseen', { column, table: from.name }),
+        msg('remedy.logForShortFreeze'),
       ),
     );
   const indexes = facts.sourceIndexes?.[from.name];
@@ -117,18 +101,16 @@ const byUpdatedAt = (column: string, of: Followed): Finding[] => {
       warning(
         `${path}/column`,
         'index',
-        `"${column}" of "${from.name}" ${indexes ? 'has no index' : 'may have no index'}: every look for changes reads the whole table`,
-        `create one: an index on ${from.name} (${column})`,
+        msg(indexes ? 'delta.noIndex' : 'delta.maybeNoIndex', { column, table: from.name }),
+        msg('remedy.createIndex', { table: from.name, column }),
       ),
     );
   return found;
 };
 
 const grants = {
-  postgres:
-    'set wal_level = logical and use a role with REPLICATION; or grant CREATE on the schema and TRIGGER on the table; or use { by: none }',
-  mysql:
-    'grant CREATE, DROP and TRIGGER on the database, and where it has a binary log set log_bin_trust_function_creators = ON; or use { by: none }',
+  postgres: msg('remedy.capturePostgres'),
+  mysql: msg('remedy.captureMysql'),
 } as const;
 
 const sqlName = (name: string): string => (name.includes('.') ? name : `"${name}"`);
@@ -156,22 +138,10 @@ const wayFindings = (of: Followed, engine: 'postgres' | 'mysql'): Finding[] => {
   const { from, facts, path } = of;
   if (facts.changeLog === undefined)
     return [
-      warning(
-        path,
-        'unmeasured',
-        'whether changes of the source can be followed: not measured',
-        'check again with a connection that may see it (changeLog)',
-      ),
+      warning(path, 'unmeasured', msg('unchecked.capture'), msg('remedy.checkAgain', { code: 'changeLog' })),
     ];
   if (!facts.changeLog && !facts.changeTriggers)
-    return [
-      error(
-        path,
-        'delta',
-        `changes of "${from.name}" cannot be followed: no log tells them, and triggers may not be set up`,
-        grants[engine],
-      ),
-    ];
+    return [error(path, 'delta', msg('delta.unavailable', { table: from.name }), grants[engine])];
   const found = facts.changeLog ? unnamed(of) : [];
   if (found.length > 0 || keyFollows(of)) return found;
   return facts.changeLog
@@ -179,24 +149,16 @@ const wayFindings = (of: Followed, engine: 'postgres' | 'mysql'): Finding[] => {
         warning(
           path,
           'delta',
-          `${oldKey(of)}, unless the log tells the whole row`,
-          `ALTER TABLE "${from.name}" REPLICA IDENTITY FULL before the run begins, and each of its partitions if it has any`,
+          msg('delta.needsFullRow', { why: oldKey(of) }),
+          msg('remedy.replicaIdentity', { table: from.name }),
         ),
       ]
-    : [
-        error(
-          path,
-          'delta',
-          oldKey(of),
-          'use { by: none }, or recognise rows by what follows from their key',
-        ),
-      ];
+    : [error(path, 'delta', oldKey(of), msg('remedy.keyFromKey'))];
 };
 
 const byLog = (of: Followed): Finding[] => {
   const { table, from, source, path } = of;
-  if (source.engine === 'files')
-    return [error(path, 'delta', 'files have no log of changes', 'use { by: none }')];
+  if (source.engine === 'files') return [error(path, 'delta', msg('delta.files'), msg('remedy.byNone'))];
   const found = nameless(of);
   for (const { table: name, on } of table.merge ?? [])
     if (!sameSet(on, keyOf(table, from)))
@@ -204,8 +166,8 @@ const byLog = (of: Followed): Finding[] => {
         error(
           path,
           'delta',
-          `a change of "${name}" does not say which row of "${from.name}" it belongs to: they are joined by ${on.join(', ')}`,
-          'use { by: none }, and let nobody change them while they are copied; or make it a table of its own',
+          msg('delta.joinKey', { name, table: from.name, on }),
+          msg('remedy.noCaptureOrOwnTable'),
         ),
       );
   for (const name of new Set(lookupsOf(table).map((one) => one.table)))
@@ -215,9 +177,9 @@ const byLog = (of: Followed): Finding[] => {
         path,
         'delta',
         isFoundLater(of)
-          ? `a change of "${name}" alone reaches rows of "${from.name}" that were copied before once the source stands still`
-          : `a change of "${name}" alone does not reach rows of "${from.name}" that were copied before: the cut-over is called off where one differs`,
-        `leave "${name}" as it is until then, or update the rows it concerns, if only to what they are`,
+          ? msg('delta.lookupLate', { name, table: from.name })
+          : msg('delta.lookupNever', { name, table: from.name }),
+        msg('remedy.touchRows', { name }),
       ),
     );
   return [...found, ...wayFindings(of, source.engine)];
@@ -227,17 +189,14 @@ const byLog = (of: Followed): Finding[] => {
 const replicaFindings = ({ source, tables }: Plan, { blindTriggers, changeLog }: PlanFacts): Finding[] => {
   if (source.kind === 'files' || changeLog === true || tables.every(({ delta }) => delta?.by !== 'log'))
     return [];
-  if (blindTriggers === null)
-    return [unmeasured('whether the source is a replica, whose triggers may miss changes', 'REPLICA STATUS')];
+  if (blindTriggers === null) return [unmeasured(msg('unchecked.replica'), 'REPLICA STATUS')];
   return blindTriggers === true
     ? [
         error(
           '/source',
           'replica',
-          'the source is a replica: its triggers do not see the rows that its primary changes',
-          source.kind === 'postgres'
-            ? 'name the primary as the source; or set wal_level = logical and use a role with REPLICATION; or use { by: updatedAt, column: … }'
-            : 'name the primary as the source; or, on MariaDB, SET GLOBAL slave_run_triggers_for_rbr = YES; or use { by: updatedAt, column: … }',
+          msg('delta.replica'),
+          source.kind === 'postgres' ? msg('remedy.primaryPostgres') : msg('remedy.primaryMysql'),
         ),
       ]
     : [];
@@ -268,9 +227,9 @@ export const deltaFindings = (
         path,
         'delta',
         of && isFoundLater(of)
-          ? `"${table.from}" is not followed: what changes in it after it was copied is found and written once the source stands still`
-          : `"${table.from}" is not followed: whatever changes in it after it was copied calls the cut-over off`,
-        'let nobody write to it meanwhile, or say { by: log }, which takes a key',
+          ? msg('delta.noneReread', { table: table.from })
+          : msg('delta.noneCancels', { table: table.from }),
+        msg('remedy.preventWrites'),
       ),
     ];
   }),

@@ -1,4 +1,6 @@
-import { hint } from '../../input/nearest.ts';
+import { type Message, msg, type Text } from '@perennial/messages/message';
+import { advice } from '../../input/advice.ts';
+import { suggest } from '../../input/nearest.ts';
 import type { ColumnInfo, SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import type { Finding, FindingLevel } from './rules.ts';
 
@@ -6,23 +8,18 @@ export const finding = (
   level: FindingLevel,
   path: string,
   code: string,
-  message: string,
-  remedy: string,
-): Finding => ({ level, path, code, message, remedy });
+  message: Text,
+  remedy: Message,
+): Finding => ({ level, path, code, ...advice(message, remedy) });
 
-export const error = (path: string, code: string, message: string, remedy: string): Finding =>
+export const error = (path: string, code: string, message: Text, remedy: Message): Finding =>
   finding('error', path, code, message, remedy);
 
-export const warning = (path: string, code: string, message: string, remedy: string): Finding =>
+export const warning = (path: string, code: string, message: Text, remedy: Message): Finding =>
   finding('warning', path, code, message, remedy);
 
-export const unmeasured = (what: string, code: string): Finding =>
-  warning(
-    '',
-    'unmeasured',
-    `${what}: not measured`,
-    `check again with a connection that may see it (${code})`,
-  );
+export const unmeasured = (what: Message, code: string): Finding =>
+  warning('', 'unmeasured', what, msg('remedy.checkAgain', { code }));
 
 export const tableOf = (schema: SchemaInfo, name: string): TableInfo | undefined =>
   schema.tables.find((table) => table.name === name);
@@ -36,11 +33,15 @@ export const unknownTable = (side: Side, schema: SchemaInfo, name: string, path:
   error(
     path,
     'unknown',
-    `the ${side} has no table "${name}"${hint(
+    msg('column.unknownTable', {
+      side,
       name,
-      schema.tables.map((table) => table.name),
-    )}`,
-    'correct the name, or grant the right to see the table',
+      hint: suggest(
+        name,
+        schema.tables.map((table) => table.name),
+      ),
+    }),
+    msg('remedy.nameOrGrant'),
   );
 
 export const unknownColumn = (
@@ -53,8 +54,8 @@ export const unknownColumn = (
   error(
     path,
     'unknown',
-    `table "${table}" of the ${side} has no column "${name}"${hint(name, known)}`,
-    'correct the name',
+    msg('column.unknown', { table, side, name, hint: suggest(name, known) }),
+    msg('remedy.name'),
   );
 
 /** Nothing can be written to it, not even by a copy. */

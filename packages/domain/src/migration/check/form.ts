@@ -35,7 +35,7 @@ export const formOf = (column: ColumnInfo): TypeForm => {
 
 export const textForm = (length?: number): TypeForm => ({
   kind: 'text',
-  type: length === undefined ? 'text' : `text of at most ${length} characters`,
+  type: length === undefined ? 'text' : `text(${length})`,
   ...(length === undefined ? {} : { length }),
 });
 

@@ -1,6 +1,8 @@
 /** What stands between the phases: approvals, rehearsals, cut-over and the way back. */
+
+import { msg } from '@perennial/messages/message';
 import { daysInMs } from '../../flow/phase-plan/of-plan.ts';
-import { planFinding } from '../messages/catalogue.ts';
+import { planFinding } from '../message.ts';
 import { type Phase, type Plan, phases } from '../plan/rules.ts';
 import { waitingPhases } from '../run/terms/of-plan.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
@@ -30,8 +32,8 @@ const lossyFindings = (plan: Plan): Finding[] => {
             warning(
               `/tables/${i}/columns/${j}/lossy`,
               'irreversible',
-              `"${table.to}.${column.to}" loses information and cannot be brought back from the target`,
-              `name it: irreversible: [${table.to}.${column.to}]`,
+              msg('gates.irreversible', { table: table.to, column: column.to }),
+              msg('remedy.declareIrreversible', { table: table.to, column: column.to }),
             ),
           ],
     ),
@@ -46,8 +48,8 @@ const dayFindings = ({ phases: said = {} }: Plan): Finding[] =>
     warning(
       `/phases/${phase}/plannedMs`,
       'hours',
-      `"${phase}" waits for people, and only the hours in which they work count: that is longer than ${workingDays} days`,
-      `say ${phase}: { workingDays: ${workingDays} }, or add hours: 24x7`,
+      msg('gates.workingHours', { phase, workingDays }),
+      msg('remedy.workingDays', { phase, workingDays }),
     ),
   );
 
@@ -60,82 +62,46 @@ const phaseFindings = (plan: Plan): Finding[] => {
   );
   const unplanned = runs.filter((phase) => plan.phases?.[phase] === undefined);
   if (unplanned.length === 0) return [];
-  const message = `no planned duration, so nobody is warned when it takes too long: ${unplanned.join(', ')}`;
-  return [warning('/phases', 'phases', message, `give phases: { ${unplanned[0]}: { plannedMs: 4h } }`)];
+  const message = msg('gates.unplanned', { phases: unplanned });
+  return [warning('/phases', 'phases', message, msg('remedy.plannedMs', { phase: unplanned[0] ?? '' }))];
 };
 
 const cutoverFindings = (plan: Plan): Finding[] => {
   const { cutover } = plan;
-  if (!cutover)
-    return [
-      error(
-        '',
-        'cut-over',
-        'nothing is said of the cut-over: what was loaded could only be taken back again',
-        'say in `cutover` how it is to go, with a check in `smoke`',
-      ),
-    ];
+  if (!cutover) return [error('', 'cut-over', msg('gates.noCutover'), msg('remedy.addCutover'))];
   const planned = plan.phases?.['cut-over']?.plannedMs;
   return [
     ...(cutover.freeze?.length && !cutover.unfreeze?.length
-      ? [
-          error(
-            '/cutover/freeze',
-            'unfreeze',
-            'the source is frozen, and nothing says how it is freed when the cut-over is called off',
-            'give the statements in `unfreeze`',
-          ),
-        ]
+      ? [error('/cutover/freeze', 'unfreeze', msg('gates.noUnfreeze'), msg('remedy.unfreeze'))]
       : []),
     ...(planned !== undefined && planned > cutover.freezeMs
       ? [
           error(
             '/phases/cut-over/plannedMs',
             'freeze',
-            `the cut-over is planned to take ${planned} ms, and the source goes back into service after ${cutover.freezeMs} ms`,
-            'lengthen `freezeMs`, or plan a shorter cut-over',
+            msg('gates.freezeTooShort', { planned, freezeMs: cutover.freezeMs }),
+            msg('remedy.freezeMs'),
           ),
         ]
       : []),
     ...(cutover.smoke?.length
       ? []
-      : [
-          error(
-            '/cutover',
-            'smoke',
-            'nobody looks at the new system before it is opened, so the cut-over would be called off',
-            'add checks to `smoke`',
-          ),
-        ]),
+      : [error('/cutover', 'smoke', msg('gates.noSmoke'), msg('remedy.addSmoke'))]),
     ...(cutover.smoke ?? []).flatMap(({ id, role }, i) =>
       role === undefined
-        ? [
-            warning(
-              `/cutover/smoke/${i}`,
-              'role',
-              `"${id}" is asked as the plan's own user, who may see what users of the new system may not`,
-              'name one of their roles in `role`',
-            ),
-          ]
+        ? [warning(`/cutover/smoke/${i}`, 'role', msg('gates.smokeRole', { id }), msg('remedy.smokeRole'))]
         : [],
     ),
     ...(plan.rollback
       ? []
-      : [
-          warning(
-            '/cutover',
-            'rollback',
-            'no way back is planned',
-            'say rollback: { strategy: reverse-delta } and a `reverseWindowMs`',
-          ),
-        ]),
+      : [warning('/cutover', 'rollback', msg('gates.noRollback'), msg('remedy.addRollback'))]),
     ...(cutover.reverseWindowMs !== undefined && plan.approvals.rollbackLate === undefined
       ? [
           warning(
             '/approvals',
             'approvals',
-            'after the reverse window nobody can allow a rollback',
-            'name a policy in `rollbackLate`',
+            msg('gates.noLateRollback'),
+            msg('remedy.namePolicy', { field: 'rollbackLate' }),
           ),
         ]
       : []),
@@ -150,29 +116,15 @@ const wayBackFindings = ({ rollback, cutover, source }: Plan): Finding[] => {
             'info',
             '/rollback/strategy',
             'rollback',
-            'after the flip nothing is carried back: what is written in the new system is listed, by key',
-            'use reverse-delta where going back is to lose no write',
+            msg('gates.noReverse'),
+            msg('remedy.reverseDelta'),
           ),
         ]
       : [];
   if (source.kind === 'files')
-    return [
-      error(
-        '/rollback/strategy',
-        'rollback',
-        'nothing can be written back to files',
-        'use truncate or restore: later writes are listed then',
-      ),
-    ];
+    return [error('/rollback/strategy', 'rollback', msg('reverse.files'), msg('remedy.truncateOrRestore'))];
   return cutover && cutover.reverseWindowMs === undefined
-    ? [
-        error(
-          '/cutover',
-          'rollback',
-          'how long writes of the new system are carried back is not said',
-          'give `reverseWindowMs`',
-        ),
-      ]
+    ? [error('/cutover', 'rollback', msg('gates.noReverseWindow'), msg('remedy.reverseWindow'))]
     : [];
 };
 
@@ -207,33 +159,12 @@ export const gateFindings = (plan: Plan, target: SchemaInfo): Finding[] => [
     : [planFinding('error', '/approvals/goNoGo', 'gates.noGoPolicy', {}, 'missing')]),
   ...thresholdFindings(plan),
   ...(plan.approvals.waive === undefined
-    ? [
-        warning(
-          '/approvals',
-          'approvals',
-          'nobody can leave out rows that are held back, or accept a finding of the verification',
-          'name a policy in `waive`',
-        ),
-      ]
+    ? [warning('/approvals', 'approvals', msg('gates.noWaive'), msg('remedy.namePolicy', { field: 'waive' }))]
     : []),
   ...((plan.rehearsals?.count ?? 0) > 0
     ? []
-    : [
-        warning(
-          '/rehearsals',
-          'rehearsals',
-          'nothing is rehearsed before the load',
-          'say rehearsals: { count: 1 }',
-        ),
-      ]),
+    : [warning('/rehearsals', 'rehearsals', msg('gates.noRehearsal'), msg('remedy.addRehearsal'))]),
   ...(plan.verify.level === 'L0'
-    ? [
-        warning(
-          '/verify/level',
-          'verify',
-          'only rows are counted: a wrong value is not seen',
-          'use L1, or L2 to name rows and columns',
-        ),
-      ]
+    ? [warning('/verify/level', 'verify', msg('gates.countOnly'), msg('remedy.verifyLevel'))]
     : []),
 ];

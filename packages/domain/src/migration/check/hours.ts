@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { unknownCalendars } from '../../flow/phase-plan/of-plan.ts';
 import { type Plan, phases } from '../plan/rules.ts';
 import { error } from './find.ts';
@@ -12,7 +13,7 @@ export const hourFindings = (
     error(
       `/phases/${phase}/hours`,
       'unknown',
-      `calendar ${calendar} is not known here, or not in this version`,
-      'import it first: `perennial calendar import`, or leave `hours` out',
+      msg('gates.unknownCalendar', { calendar }),
+      msg('remedy.importCalendar'),
     ),
   );

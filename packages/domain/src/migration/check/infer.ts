@@ -1,4 +1,6 @@
 /** The type of an expression, and what is wrong in it by itself. */
+
+import { msg } from '@perennial/messages/message';
 import type { Condition, Expression } from '../plan/rules.ts';
 import { columnOf, error, sameSet, tableOf, uniqueKeys, unknownColumn, unknownTable } from './find.ts';
 import { type Form, formOf, longestOf, type TypeForm, textForm, type ValueType } from './form.ts';
@@ -65,8 +67,13 @@ const lookup = (
           error(
             `${path}/lookup/key`,
             'key',
-            `${by.length} columns find a row of "${table.name}" (${by.join(', ') || 'it has no primary key'}), ${one.key.length} are given`,
-            'give a value for each column of `by`, which is the primary key unless you name others',
+            msg('lookup.keyLength', {
+              table: table.name,
+              needed: by.length,
+              columns: by.length > 0 ? by : msg('key.none'),
+              given: one.key.length,
+            }),
+            msg('remedy.lookupKey'),
           ),
         ]
       : []),
@@ -75,8 +82,8 @@ const lookup = (
           error(
             `${path}/lookup/by`,
             'key',
-            `more than one row of "${table.name}" may have the same ${by.join(', ')}: no unique key says otherwise`,
-            'look up by a unique key, or create a unique index there',
+            msg('key.notUnique', { table: table.name, columns: by }),
+            msg('remedy.lookupUnique'),
           ),
         ]
       : []),
@@ -104,7 +111,7 @@ const convert = (of: ValueType, factor: string, scale: number): ValueType => {
     const digits = wholeDigits(form);
     const precision =
       digits === undefined ? {} : { precision: digits + whole.replace(/^0+/, '').length + scale };
-    return { kind: 'decimal', type: `decimal with ${scale} digits behind the point`, scale, ...precision };
+    return { kind: 'decimal', type: `decimal(*,${scale})`, scale, ...precision };
   });
   return { nullable: of.nullable, forms };
 };
@@ -119,14 +126,16 @@ const dated = (form: Form): boolean =>
 const refuse = (of: ValueType, takes: (form: Form) => boolean, path: string, what: string): Finding[] => {
   const wrong = of.forms.find((form) => !takes(form));
   if (wrong === undefined || 'literal' in wrong) return [];
-  return [error(path, 'type', `${wrong.type} is no ${what}`, 'read another column, or use codes')];
+  return [
+    error(path, 'type', msg('cast.wrongInput', { type: wrong.type, what }), msg('remedy.codesOrOther')),
+  ];
 };
 
 /** As expression/date.ts writes it: with a zone, or an offset in the text, it is an instant. */
 const dateForm = (format: string, zone: boolean): TypeForm => {
   const words = format.replaceAll(/'[^']*'/g, '');
   const kind = zone || words.includes('Z') ? 'timestamptz' : words.includes('H') ? 'timestamp' : 'date';
-  return { kind, type: `${kind} read as ${format}` };
+  return { kind, type: `${kind} (${format})` };
 };
 
 /** What is left of a form whose values are listed, once some of them became others. */

@@ -1,4 +1,6 @@
 /** What a table whose rows have no key in the target has to do without. */
+
+import { msg } from '@perennial/messages/message';
 import type { Plan, TablePlan } from '../plan/rules.ts';
 import { error, finding } from './find.ts';
 import { tablesWritten } from './reads.ts';
@@ -21,24 +23,24 @@ export const keylessFindings = (table: TablePlan, plan: Plan, path: string): Fin
         error(
           `${path}/${field}`,
           'keyless',
-          `\`${field}\` needs a key, and rows of "${table.to}" have none`,
-          'leave it out, or name a key in `upsertKey`',
+          msg('key.neededBy', { field, table: table.to }),
+          msg('remedy.removeOrUpsertKey'),
         ),
       ),
     ...others.map(({ from }) =>
       error(
         `${path}/upsertKey`,
         'keyless',
-        `"${table.to}" gets rows of "${from}", too, and without a key nothing tells them apart`,
-        'name a key in `upsertKey`',
+        msg('key.sharedTarget', { table: table.to, from }),
+        msg('remedy.upsertKey'),
       ),
     ),
     finding(
       'info',
       `${path}/upsertKey`,
       'keyless',
-      `rows of "${table.to}" have no key: equal ones are all kept, and the table is compared whole while the source stands still`,
-      'give it a key where that takes too long, or where later writes have to go back',
+      msg('key.keyless', { table: table.to }),
+      msg('remedy.keyIfSlow'),
     ),
   ];
 };

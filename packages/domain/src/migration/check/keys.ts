@@ -1,4 +1,6 @@
 /** By what rows are ordered, recognised and told apart. */
+
+import { msg } from '@perennial/messages/message';
 import type { Expression, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
 import { columnOf, error, sameSet, uniqueKeys, unknownColumn, warning } from './find.ts';
@@ -43,14 +45,7 @@ export const keyFindings = (
   const key = keyOf(plan, source);
   if (key.length === 0)
     return engine === 'mysql'
-      ? [
-          warning(
-            path,
-            'keyless',
-            `"${source.name}" has no primary key: it is read in one piece, from the start after every interruption`,
-            'name a unique NOT NULL key in `key`',
-          ),
-        ]
+      ? [warning(path, 'keyless', msg('key.noPrimaryKey', { table: source.name }), msg('remedy.sourceKey'))]
       : [];
   const missing = unknownIn('source', source, key, `${path}/key`);
   // A view declares no constraints, so its key is the author's word; the verification finds rows that break it.
@@ -58,12 +53,7 @@ export const keyFindings = (
   const nullable = nullableIn(source, key);
   if (nullable.length > 0)
     return [
-      error(
-        `${path}/key`,
-        'key',
-        `rows whose ${nullable.join(', ')} is NULL have no place in the order of the key`,
-        'name columns that are NOT NULL, or leave `key` out',
-      ),
+      error(`${path}/key`, 'key', msg('key.nullable', { columns: nullable }), msg('remedy.notNullOrNoKey')),
     ];
   return uniqueKeys(source).some((unique) => unique.every((name) => key.includes(name)))
     ? []
@@ -71,8 +61,8 @@ export const keyFindings = (
         error(
           `${path}/key`,
           'key',
-          `several rows of "${source.name}" may have the same ${key.join(', ')}: no unique key says otherwise`,
-          'name the columns of a unique key, or leave `key` out',
+          msg('key.notUnique', { table: source.name, columns: key }),
+          msg('remedy.uniqueOrNoKey'),
         ),
       ];
 };
@@ -96,8 +86,8 @@ const collisions = (
     warning(
       path,
       'collide',
-      `different rows of "${source.name}" may get the same ${upsertKey.join(', ')} in "${plan.to}": the later ones are held back`,
-      `say mergeOn: [${upsertKey.join(', ')}] where they are to become one`,
+      msg('key.collision', { from: source.name, columns: upsertKey, to: plan.to }),
+      msg('remedy.mergeOn', { columns: upsertKey.join(', ') }),
     ),
   ];
 };
@@ -106,12 +96,7 @@ const unique = (target: TableInfo, key: readonly string[], path: string): Findin
   const nullable = nullableIn(target, key);
   if (nullable.length > 0)
     return [
-      error(
-        path,
-        'upsert-key',
-        `a row whose ${nullable.join(', ')} is NULL is not recognised again`,
-        'name columns that are NOT NULL',
-      ),
+      error(path, 'upsert-key', msg('key.nullableUpsert', { columns: nullable }), msg('remedy.notNull')),
     ];
   return uniqueKeys(target).some((one) => sameSet(one, key))
     ? []
@@ -119,8 +104,11 @@ const unique = (target: TableInfo, key: readonly string[], path: string): Findin
         error(
           path,
           'upsert-key',
-          `"${target.name}" has no unique index on exactly (${key.join(', ')})`,
-          `create one: CREATE UNIQUE INDEX ON "${target.name}" (${key.map((name) => `"${name}"`).join(', ')})`,
+          msg('key.noUniqueIndex', { table: target.name, columns: key }),
+          msg('remedy.uniqueIndex', {
+            table: target.name,
+            columns: key.map((name) => `"${name}"`).join(', '),
+          }),
         ),
       ];
 };
@@ -134,14 +122,7 @@ export const upsertKeyFindings = (
   const key = upsertKeyOf(plan, target);
   const at = plan.upsertKey ? `${path}/upsertKey` : path;
   if (key.length === 0)
-    return [
-      error(
-        at,
-        'upsert-key',
-        `"${target.name}" has no primary key: nothing says how its rows are recognised`,
-        'add a primary key, or name a unique NOT NULL key in `upsertKey`; `upsertKey: []` moves the rows without one',
-      ),
-    ];
+    return [error(at, 'upsert-key', msg('key.noTargetKey', { table: target.name }), msg('remedy.targetKey'))];
   const missing = plan.upsertKey ? unknownIn('target', target, key, at) : [];
   if (missing.length > 0) return missing;
   const mapped = new Set(plan.columns.map((column) => column.to));
@@ -151,10 +132,8 @@ export const upsertKeyFindings = (
       error(
         at,
         'upsert-key',
-        `nothing is written to ${absent.join(', ')}, by which rows are recognised`,
-        uniqueKeys(source).length === 0
-          ? 'map these columns; where nothing tells the old rows apart, say `upsertKey: []`'
-          : 'map these columns, or name another `upsertKey`',
+        msg('key.unmapped', { columns: absent }),
+        uniqueKeys(source).length === 0 ? msg('remedy.mapOrKeyless') : msg('remedy.mapOrOtherKey'),
       ),
     ];
   const numbered = target.columns.filter(
@@ -165,8 +144,8 @@ export const upsertKeyFindings = (
       error(
         at,
         'generated',
-        `"${target.name}" numbers ${numbered.map(({ name }) => name).join(', ')} itself, and a row that changes later cannot be given its number again`,
-        'leave the column out, recognise rows by it, or make it GENERATED BY DEFAULT',
+        msg('key.identity', { table: target.name, columns: numbered.map(({ name }) => name) }),
+        msg('remedy.identity'),
       ),
     ];
   if (target.deferrable?.some((one) => sameSet(one, key)))
@@ -174,8 +153,8 @@ export const upsertKeyFindings = (
       error(
         at,
         'upsert-key',
-        `the key (${key.join(', ')}) of "${target.name}" is DEFERRABLE: no row is recognised by it as it is written`,
-        'drop its constraint and add it again without DEFERRABLE, or name another `upsertKey`',
+        msg('key.deferrable', { columns: key, table: target.name }),
+        msg('remedy.deferrable'),
       ),
     ];
   const bad = plan.upsertKey ? unique(target, key, at) : [];

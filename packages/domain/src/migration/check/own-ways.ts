@@ -1,4 +1,6 @@
 /** What a table of the target does with its rows that a copy of them would not get over. */
+
+import { msg } from '@perennial/messages/message';
 import type { TableInfo } from '../schema-info/rules.ts';
 import { error, warning } from './find.ts';
 import type { Finding } from './rules.ts';
@@ -11,8 +13,10 @@ const inheritedFindings = ({ name, children = [] }: TableInfo, path: string): Fi
         error(
           path,
           'inherited',
-          `rows of ${children.join(', ')} count as rows of "${name}", from which they inherit`,
-          `until the migration is over: ${children.map((child) => `ALTER TABLE "${child}" NO INHERIT "${name}"`).join('; ')}`,
+          msg('target.inherited', { children, name }),
+          msg('remedy.noInherit', {
+            statements: children.map((child) => `ALTER TABLE "${child}" NO INHERIT "${name}"`).join('; '),
+          }),
         ),
       ];
 
@@ -23,8 +27,8 @@ const rewriteFindings = ({ name, rewrites = [] }: TableInfo, path: string): Find
         error(
           path,
           'rewrites',
-          `rules of "${name}" rewrite what is written to it (${rewrites.join(', ')}): a row that changes later cannot be written over`,
-          'drop them until the migration is over, or make triggers of them',
+          msg('target.rewriteRules', { name, rules: rewrites }),
+          msg('remedy.dropRules'),
         ),
       ];
 
@@ -34,8 +38,8 @@ const lateFindings = ({ name, lateTriggers = [] }: TableInfo, path: string): Fin
     warning(
       path,
       'trigger',
-      `the trigger "${trigger}" of "${name}" looks at whole transactions, and rows that belong together may come in two`,
-      `ALTER TABLE "${name}" DISABLE TRIGGER "${trigger}" until the cut-over, and ask the same by an invariant`,
+      msg('target.deferredTrigger', { trigger, name }),
+      msg('remedy.disableTrigger', { name, trigger }),
     ),
   );
 

@@ -1,5 +1,7 @@
 /** The target's DDL and foreign keys: cycles, and what they lead to outside the plan. */
-import { planFinding } from '../messages/catalogue.ts';
+
+import { msg } from '@perennial/messages/message';
+import { planFinding } from '../message.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { headOf, isAllowed } from '../target/statements.ts';
@@ -45,10 +47,12 @@ const outsideFindings = (plan: Plan, target: SchemaInfo, facts: PlanFacts): Find
     return [...new Set(outside.map((key) => key.table))].flatMap((name): Finding[] => {
       const rows = facts.targetRows?.[name];
       if (rows !== undefined && rows > 0) return [];
-      const state = rows === 0 ? 'is empty' : 'may be empty';
-      const message = `rows of "${table.to}" refer to "${name}", which ${state} and is not in the plan`;
+      const message = msg(rows === 0 ? 'target.parentEmpty' : 'target.parentMaybeEmpty', {
+        table: table.to,
+        name,
+      });
       const say = rows === 0 ? error : warning;
-      return [say(`/tables/${i}/to`, 'outside', message, `fill "${name}" first, or add it to the plan`)];
+      return [say(`/tables/${i}/to`, 'outside', message, msg('remedy.fillParent', { name }))];
     });
   });
 };

@@ -1,18 +1,18 @@
 /** What the check of a plan against both databases finds, and what it has to know beyond their schemas. */
 
-import type { Message } from '../messages/rules.ts';
+import type { Advice } from '@perennial/messages/plain';
+import type { CodedText } from '../verdict/rules.ts';
 
 export type FindingLevel = 'error' | 'warning' | 'info';
 
 /** `path` is a JSON pointer into the plan; `line` its line where the plan came as text. */
-export type Finding = {
+export type Finding = Advice & {
   level: FindingLevel;
   path: string;
   code: string;
-  message: string;
-  remedy: string;
+
   /** What `message` and `remedy` were rendered from. */
-  text?: Message;
+  text?: CodedText;
   line?: number;
 };
 

@@ -1,7 +1,8 @@
 /** What both databases are like now: rows that are there, rights, room, encodings. */
 
+import { msg } from '@perennial/messages/message';
 import { listedBecause } from '../back/listed.ts';
-import { planFinding } from '../messages/catalogue.ts';
+import { planFinding } from '../message.ts';
 import { isKeyless, modeOf } from '../plan/keyless.ts';
 import { type Encoding, encodings, type Plan, type TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
@@ -16,7 +17,7 @@ export type LoadFacts = { loadedBy?: Record<string, string> };
 
 /** Rows that were there before would collide with those of the load, be counted with them, and be lost when it is taken back. */
 const rowFindings = (plan: Plan, { targetRows, loadedBy = {} }: PlanFacts & LoadFacts): Finding[] => {
-  if (!targetRows) return [unmeasured('rows that the target holds already', 'targetRows')];
+  if (!targetRows) return [unmeasured(msg('unchecked.targetRows'), 'targetRows')];
   const writers = new Map<string, number>();
   return plan.tables.flatMap((table, i) =>
     tablesWritten(table).flatMap((name): Finding[] => {
@@ -24,19 +25,17 @@ const rowFindings = (plan: Plan, { targetRows, loadedBy = {} }: PlanFacts & Load
       if (before === undefined) writers.set(name, i);
       if (before !== undefined) {
         if (table.mode !== 'copy' || before === i) return [];
-        const message = `"${name}" is written by /tables/${before} too, and copy needs it empty`;
-        return [error(`/tables/${i}/mode`, 'not-empty', message, 'use mode: upsert')];
+        const message = msg('target.writtenTwice', { name, index: before });
+        return [error(`/tables/${i}/mode`, 'not-empty', message, msg('remedy.upsert'))];
       }
       const rows = targetRows[name];
-      if (rows === undefined) return [unmeasured(`rows of "${name}" in the target`, 'targetRows')];
+      if (rows === undefined) return [unmeasured(msg('unchecked.tableRows', { name }), 'targetRows')];
       if (rows === 0) return [];
       const no = Object.hasOwn(loadedBy, name) ? loadedBy[name] : undefined;
       if (no !== undefined)
         return [planFinding('error', `/tables/${i}/to`, 'load.ownRows', { table: name, no }, 'not-empty')];
-      const message = `"${name}" of the target holds rows already`;
-      return [
-        error(`/tables/${i}/to`, 'not-empty', message, 'save what is needed of them, then empty the table'),
-      ];
+      const message = msg('target.notEmpty', { name });
+      return [error(`/tables/${i}/to`, 'not-empty', message, msg('remedy.emptyTable'))];
     }),
   );
 };
@@ -68,20 +67,20 @@ const missing = (
   path: string,
 ): Finding[] => {
   const has = held[name];
-  if (!has) return [unmeasured(`rights on "${name}" of the ${side}`, 'rights')];
+  if (!has) return [unmeasured(msg('unchecked.tableRights', { name, side }), 'rights')];
   const lacks = [...new Set(wants)].filter((right) => !has.includes(right));
   if (lacks.length === 0) return [];
   const words = lacks.join(', ').toUpperCase();
   const grant =
     schema === undefined
-      ? `GRANT ${words} ON "${name}" to that user`
-      : `GRANT ${words} ON "${schema}"."${name}" to that user`;
+      ? msg('remedy.grant', { rights: words, name })
+      : msg('remedy.grantInSchema', { rights: words, schema, name });
   // Who has no right at all mostly cannot even look into the schema.
   const remedy =
     has.length === 0 && schema !== undefined
-      ? `GRANT USAGE ON SCHEMA "${schema}" and GRANT ${words} ON "${schema}"."${name}" to that user`
+      ? msg('remedy.grantWithUsage', { schema, rights: words, name })
       : grant;
-  return [error(path, 'rights', `the ${side}'s user lacks ${words} on "${name}"`, remedy)];
+  return [error(path, 'rights', msg('rights.missing', { side, rights: words, name }), remedy)];
 };
 
 const rightFindings = (
@@ -90,9 +89,9 @@ const rightFindings = (
   target: SchemaInfo,
   { rights }: PlanFacts,
 ): Finding[] => {
-  if (!rights) return [unmeasured('rights of the users at source and target', 'rights')];
+  if (!rights) return [unmeasured(msg('unchecked.rights'), 'rights')];
   const { source: there, target: here } = rights;
-  const ledger = 'the target\'s user may not create the schema "perennial", where the ledger is kept';
+  const ledger = msg('rights.ledger');
   const reading = (table: TablePlan, i: number): Finding[] =>
     there === undefined
       ? []
@@ -115,30 +114,21 @@ const rightFindings = (
         missing('target', plan.target.schema, here, name, needed(plan, table), `/tables/${i}/to`),
       );
   return [
-    ...(rights.ledger
-      ? []
-      : [error('/target', 'rights', ledger, 'GRANT CREATE ON DATABASE, or create the schema for that user')]),
+    ...(rights.ledger ? [] : [error('/target', 'rights', ledger, msg('remedy.grantCreate'))]),
     ...plan.tables.flatMap((table, i) => [...reading(table, i), ...writing(table, i)]),
   ];
 };
 
 const hidden = {
-  source: (name: string) => `policies of "${name}" (row level security) hide rows from the source's user`,
-  target: (name: string) => `policies of "${name}" (row level security) hide rows from the target's user`,
+  source: (name: string) => msg('rights.sourceRowSecurity', { name }),
+  target: (name: string) => msg('rights.targetRowSecurity', { name }),
 };
 
 /** Whoever may read such a table gets part of it, and no error: what is hidden would not be missed anywhere. */
 const policyFindings = (plan: Plan, { policed }: PlanFacts): Finding[] => {
   const told = (side: 'source' | 'target', name: string, path: string): Finding[] =>
     policed?.[side].includes(name) === true
-      ? [
-          error(
-            path,
-            'policies',
-            hidden[side](name),
-            'ALTER ROLE that user BYPASSRLS; or, where it owns the table, ALTER TABLE … NO FORCE ROW LEVEL SECURITY for the time of the move',
-          ),
-        ]
+      ? [error(path, 'policies', hidden[side](name), msg('remedy.bypassRls'))]
       : [];
   return plan.tables.flatMap((table, i) => [
     ...[...tablesRead(table)].flatMap((name) => told('source', name, `/tables/${i}/from`)),
@@ -149,7 +139,7 @@ const policyFindings = (plan: Plan, { policed }: PlanFacts): Finding[] => {
 const roleFindings = ({ cutover }: Plan, { targetRoles }: PlanFacts): Finding[] => {
   const smoke = cutover?.smoke ?? [];
   if (smoke.every(({ role }) => role === undefined)) return [];
-  if (!targetRoles) return [unmeasured('roles that the checks of `smoke` take on', 'targetRoles')];
+  if (!targetRoles) return [unmeasured(msg('unchecked.smokeRoles'), 'targetRoles')];
   return smoke.flatMap(({ role }, i) =>
     role === undefined || targetRoles.includes(role)
       ? []
@@ -157,8 +147,8 @@ const roleFindings = ({ cutover }: Plan, { targetRoles }: PlanFacts): Finding[] 
           error(
             `/cutover/smoke/${i}/role`,
             'role',
-            `the target's user cannot take on the role "${role}"`,
-            `CREATE ROLE "${role}" where there is none, and GRANT "${role}" to that user`,
+            msg('rights.setRole', { name: role }),
+            msg('remedy.grantRole', { name: role }),
           ),
         ],
   );
@@ -166,12 +156,7 @@ const roleFindings = ({ cutover }: Plan, { targetRoles }: PlanFacts): Finding[] 
 
 const queryFindings = ({ refusedQueries = {} }: PlanFacts): Finding[] =>
   Object.entries(refusedQueries).map(([path, why]) =>
-    error(
-      path,
-      'query',
-      `the target refuses this query: ${why}`,
-      'correct it, or grant its role USAGE on the schema and SELECT on the tables',
-    ),
+    error(path, 'query', msg('target.queryRejected', { why }), msg('remedy.fixQuery')),
   );
 
 const inGb = (bytes: number): string =>
@@ -186,19 +171,19 @@ const diskFindings = (plan: Plan, source: SchemaInfo, { diskFree }: PlanFacts): 
     .filter((table) => from.has(table.name))
     .reduce((sum, t) => sum + (t.bytes ?? 0), 0);
   const need = bytes * roomFactor;
-  const needed = `about ${inGb(need)} are needed at the target`;
+
   if (diskFree === undefined)
     return [
       warning(
         '/target',
         'unmeasured',
-        `${needed}; how much is free was not measured, as only a superuser may ask it`,
-        'look at the disk of the target (df), or check with such a user',
+        msg('unchecked.disk', { needed: inGb(need) }),
+        msg('remedy.checkDisk'),
       ),
     ];
   if (need <= diskFree) return [];
-  const message = `${needed}, ${inGb(diskFree)} are free`;
-  return [error('/target', 'disk', message, `free ${inGb(need - diskFree)} or more`)];
+  const message = msg('target.disk', { needed: inGb(need), free: inGb(diskFree) });
+  return [error('/target', 'disk', message, msg('remedy.freeSpace', { size: inGb(need - diskFree) }))];
 };
 
 const readAs: Readonly<Record<string, Encoding>> = {
@@ -221,25 +206,20 @@ const encodingFindings = (plan: Plan, source: SchemaInfo, target: SchemaInfo): F
   const found: Finding[] = [];
   if (target.encoding.toUpperCase() !== 'UTF8')
     found.push(
-      error(
-        '/target',
-        'encoding',
-        `the target is kept in ${target.encoding}, which not every character has`,
-        'create it with ENCODING UTF8',
-      ),
+      error('/target', 'encoding', msg('encoding.target', { encoding: target.encoding }), msg('remedy.utf8')),
     );
   if (encoding === undefined && own === undefined && !columnsSay)
     found.push(
       error(
         '/source/encoding',
         'encoding',
-        `the source (${source.encoding || 'files'}) does not say how its bytes are to be read`,
-        `give one of ${encodings.join(', ')}`,
+        msg('encoding.unknown', { encoding: source.encoding || 'files' }),
+        msg('remedy.encodings', { encodings }),
       ),
     );
   if (source.engine === 'postgres' && encoding !== undefined && encoding !== 'utf-8' && own === 'utf-8') {
-    const message = `the source is kept in ${source.encoding}; read as ${encoding} every character beyond ASCII is wrong`;
-    found.push(error('/source/encoding', 'encoding', message, 'leave `encoding` out'));
+    const message = msg('encoding.mismatch', { own: source.encoding, encoding });
+    found.push(error('/source/encoding', 'encoding', message, msg('remedy.remove', { field: 'encoding' })));
   }
   return found;
 };

@@ -1,6 +1,7 @@
 /** One table of the plan against both schemas. */
 
-import { planFinding } from '../messages/catalogue.ts';
+import { msg } from '@perennial/messages/message';
+import { planFinding } from '../message.ts';
 import { isKeyless } from '../plan/keyless.ts';
 import type { ColumnPlan, Plan, Split, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo, TableInfo } from '../schema-info/rules.ts';
@@ -30,8 +31,8 @@ const rowRuleFindings = ({ rules = [] }: TablePlan, scope: Scope, path: string):
   rules.flatMap((rule, i) => {
     if ('unless' in rule) return inferTest(rule.unless, scope, `${path}/rules/${i}/unless`);
     if ('fix' in rule) return [];
-    const message = `rule "${rule.id}" gives a default, but stands at the table`;
-    return [error(`${path}/rules/${i}`, 'fix', message, 'move it to the column it is the default of')];
+    const message = msg('column.defaultOnTable', { id: rule.id });
+    return [error(`${path}/rules/${i}`, 'fix', message, msg('remedy.moveRule'))];
   });
 
 const mergeFindings = (
@@ -60,11 +61,13 @@ const mergeFindings = (
       ),
     );
     if (unknown.length > 0 || uniqueKeys(other).some((key) => sameSet(key, on))) return unknown;
-    const message = `several rows of "${table}" may belong to one of "${from.name}": no unique key on (${on.join(', ')})`;
+    const message = msg('key.joinNotUnique', { table, from: from.name, on });
     // A file has no keys: whether a row has one partner shows when both are read.
     if (source.engine === 'files')
-      return [warning(`${at}/on`, 'key', `${message}; such rows are held back`, 'join by what is unique')];
-    return [error(`${at}/on`, 'key', message, 'join by a unique key of the merged table')];
+      return [
+        warning(`${at}/on`, 'key', msg('key.joinQuarantined', { why: message }), msg('remedy.joinUnique')),
+      ];
+    return [error(`${at}/on`, 'key', message, msg('remedy.joinUniqueKey'))];
   });
 
 type Written = { columns: readonly ColumnPlan[]; scope: Scope; target: TableInfo; path: string };
@@ -85,17 +88,9 @@ const splitKey = (split: Split, into: TableInfo, path: string): Finding[] => {
   const mapped = new Set(split.columns.map((column) => column.to));
   const absent = into.primaryKey.filter((name) => !mapped.has(name));
   if (into.primaryKey.length > 0 && absent.length === 0) return [];
-  const why =
-    into.primaryKey.length === 0 ? 'it has no primary key' : `nothing is written to ${absent.join(', ')}`;
-  const message = `rows of "${into.name}" cannot be recognised again: ${why}`;
-  return [
-    error(
-      path,
-      'upsert-key',
-      message,
-      'give the table a primary key of the parent’s key and $index, and map it',
-    ),
-  ];
+  const why = into.primaryKey.length === 0 ? msg('key.missing') : msg('key.unmapped', { columns: absent });
+  const message = msg('key.splitUnmatched', { table: into.name, why });
+  return [error(path, 'upsert-key', message, msg('remedy.splitKey'))];
 };
 
 const splitFindings = (

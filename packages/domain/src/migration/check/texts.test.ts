@@ -11,29 +11,29 @@ const sample = (column: string, unread: number, utf8: number, gb18030: number): 
 const told = (encoding: Encoding, sourceTexts: TextSample[], engine: 'postgres' | 'files' = 'postgres') => {
   const plan: Plan = { ...aPlan(), source: { kind: engine, connection: 'secret:old', encoding } };
   return textFindings(plan, { ...legacy(), engine }, { sourceTexts }).map(
-    ({ level, message, remedy }) => `${level} ${message}: ${remedy}`,
+    ({ level, message, remedy }) => `${level} ${message} ${remedy}`,
   );
 };
 const gbk = (column: string) => sample(column, 99, 1, 100);
 
 test('the worst column stands for all', () => {
   expect(told('utf-8', [sample('note', 90, 10, 100), gbk('fname'), gbk('funit')])).toEqual([
-    'error 99 of 100 texts looked at in "t_item"."fname" cannot be read as utf-8; nor can those of 2 more columns: say encoding: gb18030, which reads them',
+    'error 99 of 100 sampled values of "t_item"."fname" cannot be read as utf-8. The same applies to 2 more columns. Set `encoding: gb18030`, which reads them correctly.',
   ]);
 });
 
 test('an exception does not make the plan wrong, or nobody could start it', () => {
   const sound = [sample('a', 0, 3, 100), sample('b', 1, 3, 99)];
   const other = sample('c', 60, 100, 40);
-  const message = 'warning 60 of 100 texts looked at in "t_item"."c" cannot be read as gbk';
+  const message = 'warning 60 of 100 sampled values of "t_item"."c" cannot be read as gbk';
   expect(told('gbk', [...sound, other])).toEqual([
-    `${message}: migrate "t_item" by a plan of its own with encoding: utf-8`,
+    `${message}. Migrate "t_item" in a separate plan with \`encoding: utf-8\`.`,
   ]);
   expect(told('gbk', [...sound, other], 'files')).toEqual([
-    `${message}: say "encoding": "utf-8" in t_item.columns beside the file`,
+    `${message}. Set "encoding": "utf-8" in t_item.columns beside the file.`,
   ]);
   expect(told('gbk', [...sound, sample('c', 60, 0, 40)])).toEqual([
-    `${message}: look at what the source holds`,
+    `${message}. Check the values in the source.`,
   ]);
 });
 
@@ -49,7 +49,7 @@ test('latin1 that nobody has named gives way to one column that is Chinese', () 
     textFindings({ ...plan, source }, { ...legacy(), engine: 'mysql' }, { sourceTexts: samples }).map(
       ({ level, message }) => `${level} ${message}`,
     );
-  const message = '99 of 100 texts looked at in "t_item"."fname" cannot be read as latin1';
+  const message = '99 of 100 sampled values of "t_item"."fname" cannot be read as latin1.';
   expect(levels(plan.source)).toEqual([`error ${message}`]);
   expect(levels({ ...plan.source, encoding: 'latin1' })).toEqual([`warning ${message}`]);
 });

@@ -1,4 +1,6 @@
 /** Whether the texts of the source are written in the encoding in which the plan has them read. */
+
+import { type Message, msg } from '@perennial/messages/message';
 import { encodingOf } from '../plan/encoding-of.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
@@ -20,10 +22,10 @@ const fits =
   ({ texts, readAs }: TextSample): boolean =>
     readAs[encoding] >= texts * goodShare;
 
-const ownRemedy = (encoding: Other, { table }: TextSample, { engine }: SchemaInfo): string =>
+const ownRemedy = (encoding: Other, { table }: TextSample, { engine }: SchemaInfo): Message =>
   engine === 'files'
-    ? `say "encoding": "${encoding}" in ${table}.columns beside the file`
-    : `migrate "${table}" by a plan of its own with encoding: ${encoding}`;
+    ? msg('remedy.fileEncoding', { encoding, table })
+    : msg('remedy.ownPlan', { table, encoding });
 
 /**
  * An error where another encoding reads more of the columns than the plan's. Else the plan is right, and a column that
@@ -35,8 +37,15 @@ export const textFindings = (plan: Plan, source: SchemaInfo, { sourceTexts = [] 
   const [worst] = misread;
   if (worst === undefined) return [];
   const encoding = encodingOf(plan.source);
-  const one = `${worst.unread} of ${worst.texts} texts looked at in "${worst.table}"."${worst.column}" cannot be read as ${encoding}`;
-  const message = misread.length === 1 ? one : `${one}; nor can those of ${misread.length - 1} more columns`;
+  const one = msg('encoding.misread', {
+    unread: worst.unread,
+    texts: worst.texts,
+    table: worst.table,
+    column: worst.column,
+    encoding,
+  });
+  const message =
+    misread.length === 1 ? one : msg('encoding.misreadMore', { first: one, count: misread.length - 1 });
   // What nobody has said is no opinion that others would have to outnumber.
   const isSaid = plan.source.encoding !== undefined;
   const better = others.find(
@@ -44,14 +53,14 @@ export const textFindings = (plan: Plan, source: SchemaInfo, { sourceTexts = [] 
       fits(other)(worst) && (!isSaid || judged.filter(fits(other)).length > judged.length - misread.length),
   );
   if (better !== undefined)
-    return [error('/source/encoding', 'encoding', message, `say encoding: ${better}, which reads them`)];
+    return [error('/source/encoding', 'encoding', message, msg('remedy.useEncoding', { encoding: better }))];
   const own = others.find((other) => fits(other)(worst));
   return [
     warning(
       '/source/encoding',
       'encoding',
       message,
-      own === undefined ? 'look at what the source holds' : ownRemedy(own, worst, source),
+      own === undefined ? msg('remedy.inspect') : ownRemedy(own, worst, source),
     ),
   ];
 };

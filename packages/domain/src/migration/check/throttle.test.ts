@@ -15,7 +15,7 @@ const found = (kind: Source['kind'], facts: PlanFacts) =>
   ).map(({ level, path, code, remedy }) => [`${level} ${path} ${code}`, remedy]);
 
 const blind: PlanFacts = { seesLag: true, sourceSees: { sessions: false, lag: false } };
-const grant = 'GRANT pg_read_all_stats to that user';
+const grant = 'Run GRANT pg_read_all_stats for that user.';
 
 test.each<[Source['kind'], PlanFacts, [finding: string, remedy: string][]]>([
   ['postgres', { seesLag: true, sourceSees: { sessions: true, lag: true } }, []],

@@ -1,4 +1,6 @@
 /** Whether a plan that keeps its cut-over to the maintenance windows of its site has one that is long enough. */
+
+import { msg } from '@perennial/messages/message';
 import type { SiteSchedule } from '../../freeze/rules.ts';
 import { nextWindow } from '../../freeze/windows.ts';
 import type { Plan } from '../plan/rules.ts';
@@ -12,8 +14,8 @@ export const windowFindings = (plan: Plan, schedule: SiteSchedule, now: number):
     error(
       '/cutover/withinWindows',
       'window',
-      `${plan.site} has no maintenance window within 400 days that is as long as cutover.freezeMs`,
-      'agree on one and enter it as `maintenance` of the site, or leave `withinWindows` out',
+      msg('gates.noWindow', { site: plan.site }),
+      msg('remedy.windowOrRemove'),
     ),
   ];
 };

@@ -1,4 +1,6 @@
 /** How long the old system stands still in a cut-over, roughly, and whether the plan gives it that long. */
+
+import { msg } from '@perennial/messages/message';
 import { tableOf, warning } from '../check/find.ts';
 import type { Finding } from '../check/rules.ts';
 import { isReadAgain, methodOf } from '../plan/delta-method.ts';
@@ -78,10 +80,8 @@ export const downtimeFindings = (plan: Plan, source: SchemaInfo, copied?: Copied
     warning(
       '/cutover/freezeMs',
       'downtime',
-      `the cut-over takes about ${inWords(downtime.ms)}, and the old system goes back into service after ${inWords(freezeMs)}`,
-      longest === undefined
-        ? 'lengthen `freezeMs`'
-        : `lengthen \`freezeMs\`, or have fewer rows read again meanwhile: delta: { by: log } and no lookup for ${tables}`,
+      msg('gates.downtime', { estimate: inWords(downtime.ms), freeze: inWords(freezeMs) }),
+      longest === undefined ? msg('remedy.longerFreeze') : msg('remedy.fewerRereads', { tables }),
     ),
   ];
 };

@@ -102,7 +102,7 @@ test('the old system stands still longer the more of it is read again, and that 
       level: 'warning',
       path: '/cutover/freezeMs',
       message: expect.stringMatching(
-        /^the cut-over takes about \d min, and the old system goes back into service after 60 s$/,
+        /The cutover takes about 3 min, but the source is unfrozen after 60 s\./,
       ),
       remedy: expect.stringContaining('for items'),
     },

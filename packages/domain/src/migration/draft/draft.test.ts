@@ -147,7 +147,7 @@ test('a draft can be cut over and taken back as it is; what cannot go back is li
   const demanding = schema([table('item', [id, col('warehouse', 'integer', { nullable: false })])]);
   const listed = draftPlan(demanding, schema([table('item', [id])]));
   expect(listed.plan.tables[0]?.back).toBe('listed');
-  expect(listed.text).toContain('"item" demands warehouse');
+  expect(listed.text).toContain('"item" requires warehouse');
 });
 
 test('what is not sure stands in comments', () => {

@@ -77,7 +77,9 @@ export const guessColumn = (
 ): Guess => {
   const value = valueFor(from, to, zone);
   const plain = 'from' in value;
-  const { fit, why } = castOf(formOf(from), to, true);
+  const cast = castOf(formOf(from), to, true);
+  const { fit } = cast;
+  const why = 'why' in cast ? cast.why.message : '';
   if (plain && fit === 'never') return { never: why };
   const shape = plain && fit === 'parse' ? shapes[to.kind] : undefined;
   const fitting = plain && fit === 'lossy' ? fittingShape(from, to) : undefined;

@@ -1,4 +1,6 @@
 /** Expressions of a plan as functions of a row: built once for a table, called for every row. */
+
+import { english, msg } from '@perennial/messages/message';
 import type { Expression } from '../plan/rules.ts';
 import { readNumber } from '../value/number-text.ts';
 import { type Evaluate, type Scope, UnusablePlan } from './cell.ts';
@@ -40,7 +42,8 @@ const part = ({ part: { separator, index } }: Of<'part'>, of: Evaluate): Evaluat
 
 const replace = ({ replace: { pattern: source, with: by } }: Of<'replace'>, of: Evaluate): Evaluate => {
   const pattern = compilePattern(source);
-  if ('fault' in pattern) throw new UnusablePlan(`the pattern ${source} cannot be used: ${pattern.fault}`);
+  if ('fault' in pattern)
+    throw new UnusablePlan(english('plan.unusablePattern', { pattern: source, detail: pattern.fault }));
   return (row, cell) => {
     const text = of(row, cell);
     return text === null ? null : pattern.replace(text, by);
@@ -63,7 +66,7 @@ const lookup = (
     const found = map.get(lookupKey(parts));
     if (found === undefined && otherwise === 'null') return null;
     return found === undefined
-      ? cell.refuse('lookup.missing', `${table} has no row with the key ${parts.map(shown).join(', ')}`)
+      ? cell.refuse('lookup.missing', msg('row.lookupMissing', { table, key: parts.map(shown).join(', ') }))
       : found;
   };
 };
@@ -78,17 +81,17 @@ const codes = ({ codes: { map, else: otherwise = 'reject' } }: Of<'codes'>, of: 
     if (otherwise === 'keep') return text;
     return otherwise === 'null'
       ? null
-      : cell.refuse('codes.unknown', `the code ${shown(text)} is not in the plan`);
+      : cell.refuse('codes.unknown', msg('row.unknownCode', { code: shown(text) }));
   };
 };
 
 const convert = ({ convert: { factor, scale } }: Of<'convert'>, of: Evaluate): Evaluate => {
   const by = readNumber(factor);
-  if (by === undefined) throw new UnusablePlan(`the factor ${factor} is no decimal number`);
+  if (by === undefined) throw new UnusablePlan(english('plan.badFactor', { factor }));
   const times = converter(by, scale);
   return (row, cell) => {
     const text = of(row, cell);
-    return text === null ? null : (times(text) ?? cell.refuse('convert.number', 'is no decimal number'));
+    return text === null ? null : (times(text) ?? cell.refuse('convert.number', msg('row.notDecimal')));
   };
 };
 

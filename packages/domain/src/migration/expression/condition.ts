@@ -1,3 +1,4 @@
+import { english } from '@perennial/messages/message';
 import type { Condition, Expression } from '../plan/rules.ts';
 import { checkers } from '../rule/check/checkers.ts';
 import { type Evaluate, type Holds, UnusablePlan } from './cell.ts';
@@ -17,7 +18,7 @@ export const compileCondition = (condition: Condition, operand: (e: Expression) 
     conditions.map((one) => compileCondition(one, operand));
   if ('equals' in condition) {
     const [left, right] = condition.equals.map(operand);
-    if (left === undefined || right === undefined) throw new UnusablePlan('`equals` compares two values');
+    if (left === undefined || right === undefined) throw new UnusablePlan(english('plan.equalsArity'));
     return (row, cell) => {
       const text = left(row, cell);
       return text !== null && text === right(row, cell);
@@ -30,7 +31,9 @@ export const compileCondition = (condition: Condition, operand: (e: Expression) 
   if ('matches' in condition) {
     const pattern = compilePattern(condition.matches.pattern);
     if ('fault' in pattern)
-      throw new UnusablePlan(`the pattern ${condition.matches.pattern} cannot be used: ${pattern.fault}`);
+      throw new UnusablePlan(
+        english('plan.unusablePattern', { pattern: condition.matches.pattern, detail: pattern.fault }),
+      );
     return ofValue(operand(condition.matches.value), pattern.test);
   }
   if ('in' in condition) {

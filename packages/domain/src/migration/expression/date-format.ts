@@ -3,6 +3,8 @@
  * `s` of one or two, `f` to `ffffff` for up to so many digits of a second, `A` for AM, PM, 上午 and 下午, `Z` for an offset;
  * `[...]` may be missing; other letters stand in 'quotes'; anything else stands for itself.
  */
+
+import { type Message, msg } from '@perennial/messages/message';
 import type { Moment } from '../value/moment.ts';
 import { readOffset } from '../value/read-iso.ts';
 
@@ -123,7 +125,7 @@ const steps: Readonly<Record<string, Step>> = {
 export const dateToken = /'([^']*)'|(YYYY|YY|MM?|DD?|HH?|mm?|ss?|f{1,6}|A|Z)|(\[)|(\])|([A-Za-z])|(.)/gsu;
 
 /** `fault` says what is wrong with the format. */
-export const compileDateFormat = (format: string): DateFormat | { fault: string } => {
+export const compileDateFormat = (format: string): DateFormat | { fault: Message } => {
   const open: Step[][] = [[]];
   const names = new Set<string>();
   const add = (step: Step): void => void open.at(-1)?.push(step);
@@ -135,15 +137,15 @@ export const compileDateFormat = (format: string): DateFormat | { fault: string 
     } else if (opens !== undefined) open.push([]);
     else if (closes !== undefined) {
       const inner = open.pop();
-      if (inner === undefined || open.length === 0) return { fault: 'closes a bracket that was not opened' };
+      if (inner === undefined || open.length === 0) return { fault: msg('plan.formatUnopened') };
       add(optional(run(inner)));
-    } else if (letter !== undefined)
-      return { fault: `"${letter}" means nothing in a date; quote it if it stands for itself` };
+    } else if (letter !== undefined) return { fault: msg('plan.formatLetter', { letter }) };
     else if (other !== undefined) add(literal(other));
   }
-  if (open.length > 1) return { fault: 'has a bracket that is not closed' };
+  if (open.length > 1) return { fault: msg('plan.formatUnclosed') };
   const has = (...any: string[]): boolean => any.some((name) => names.has(name));
-  if (!has('YYYY', 'YY') || !has('MM', 'M') || !has('DD', 'D')) return { fault: 'needs year, month and day' };
+  if (!has('YYYY', 'YY') || !has('MM', 'M') || !has('DD', 'D'))
+    return { fault: msg('plan.formatIncomplete') };
   const whole = run(open[0] ?? []);
   return {
     read: (text, moment) => {

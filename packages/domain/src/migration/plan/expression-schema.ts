@@ -1,3 +1,4 @@
+import { type Message, msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { timeZone } from '../../calendar/time-zone.ts';
 import { closed } from '../../input/closed.ts';
@@ -9,27 +10,27 @@ import { type Condition, checks, type Expression } from './rules.ts';
 
 /** A name as the database has it; quoting is the adapters' matter. */
 export const identifier = z
-  .string('write the name as text')
-  .min(1, 'give the name')
+  .string(rule('input.quoted'))
+  .min(1, rule('input.notEmpty'))
   .max(128)
-  .refine((name) => !name.includes('\0'), { params: { code: 'text' }, message: 'must not hold NUL' });
+  .refine((name) => !name.includes('\0'), { params: { code: 'text' }, ...rule('input.noNul') });
 
-const literal = z.string('write the value as text, in quotes').max(10_000);
+const literal = z.string(rule('input.quoted')).max(10_000);
 
 /** `fault` in words, as whoever will carry the plan out has them. */
-const compiled = (most: number, code: string, faultIn: (text: string) => string | undefined) =>
+const compiled = (most: number, code: string, faultIn: (text: string) => Message | undefined) =>
   z
-    .string('write it as text, in quotes')
+    .string(rule('input.quoted'))
     .min(1, rule('input.notEmpty'))
     .max(most)
     .superRefine((text, ctx) => {
       const message = faultIn(text);
-      if (message !== undefined) ctx.addIssue({ code: 'custom', params: { code }, message });
+      if (message !== undefined) ctx.addIssue({ code: 'custom', params: { code }, ...message });
     });
 
 const pattern = compiled(1_000, 'pattern', (source) => {
   const made = compilePattern(source);
-  return 'fault' in made ? `is no pattern of RE2: ${made.fault}` : undefined;
+  return 'fault' in made ? msg('plan.badPattern', { detail: made.fault }) : undefined;
 });
 
 const dateFormat = compiled(60, 'format', (format) => {
@@ -38,9 +39,9 @@ const dateFormat = compiled(60, 'format', (format) => {
 });
 
 const decimal = z
-  .string('write the number as text, in quotes')
+  .string(rule('plan.decimalQuoted'))
   .max(60)
-  .regex(/^-?\d+(\.\d+)?$/, 'write a decimal number in quotes, such as "0.001"');
+  .regex(/^-?\d+(\.\d+)?$/, rule('plan.decimalQuoted'));
 
 const operand: z.ZodType<Expression> = z.lazy(() => expression);
 const operands = z.array(operand).min(1).max(100);
@@ -48,7 +49,6 @@ const test: z.ZodType<Condition> = z.lazy(() => condition);
 const tests = z.array(test).min(1).max(100);
 
 export const expression: z.ZodType<Expression> = oneOf<Expression>(
-  'a value',
   {
     from: closed({ from: identifier }),
     constant: closed({ constant: literal.nullable() }),
@@ -72,7 +72,7 @@ export const expression: z.ZodType<Expression> = oneOf<Expression>(
         of: operand,
         map: z.record(z.string(), literal).refine((map) => Object.keys(map).length > 0, {
           params: { code: 'missing' },
-          message: 'give at least one code',
+          ...rule('plan.codesRequired'),
         }),
         else: z.enum(['keep', 'null', 'reject']).optional(),
       }),
@@ -93,7 +93,6 @@ export const expression: z.ZodType<Expression> = oneOf<Expression>(
 );
 
 export const condition: z.ZodType<Condition> = oneOf<Condition>(
-  'a condition',
   {
     equals: closed({ equals: z.tuple([operand, operand]) }),
     null: closed({ null: operand }),

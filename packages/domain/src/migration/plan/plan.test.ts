@@ -107,9 +107,27 @@ test.each([
     'either',
     'from, constant',
   ],
-  ['text for a value', inValue('fid'), '/tables/0/columns/0/value', 'invalid_type', 'write one of from'],
-  ['no value', inTable({ columns: [{ to: 'id' }] }), '/tables/0/columns/0/value', 'missing', 'give a value'],
-  ['an empty value', inValue({}), '/tables/0/columns/0/value', 'missing', 'is empty'],
+  [
+    'text for a value',
+    inValue('fid'),
+    '/tables/0/columns/0/value',
+    'invalid_type',
+    'Must be an object with exactly one of: from, constant, concat, coalesce, part, replace, lookup, codes, convert, date, when.',
+  ],
+  [
+    'no value',
+    inTable({ columns: [{ to: 'id' }] }),
+    '/tables/0/columns/0/value',
+    'missing',
+    'This field is required.',
+  ],
+  [
+    'an empty value',
+    inValue({}),
+    '/tables/0/columns/0/value',
+    'missing',
+    'Give exactly one of: from, constant, concat, coalesce, part, replace, lookup, codes, convert, date, when.',
+  ],
   [
     'a fault deep inside',
     inValue({ concat: [{ from: 'a' }, { part: { of: { from: 'b' }, separator: ',', index: 0 } }] }),
@@ -122,7 +140,7 @@ test.each([
     inValue({ replace: { in: { from: 'a' }, pattern: '(', with: '' } }),
     '/tables/0/columns/0/value/replace/pattern',
     'pattern',
-    'is no pattern of RE2',
+    'Not a valid RE2 pattern: error parsing regexp: missing closing ): `(`',
   ],
   [
     'a pattern that could stall a load',
@@ -136,7 +154,7 @@ test.each([
     inValue({ date: { of: { from: 'a' }, format: 'HH:mm' } }),
     '/tables/0/columns/0/value/date/format',
     'format',
-    'year, month and day',
+    'The date format needs a year, a month and a day.',
   ],
   [
     'an unknown check',
@@ -150,7 +168,7 @@ test.each([
     inTable({ rules: [{ id: 'value.range', action: 'fix', fix: 'trim' }] }),
     '/tables/0/rules/0/id',
     'reserved',
-    'another id',
+    'another ID',
   ],
   [
     'a number that was not quoted',
@@ -185,7 +203,7 @@ test.each([
     inTable({ rules: [{ id: 'a', action: 'warn' }] }),
     '/tables/0/rules/0/unless',
     'missing',
-    'a condition',
+    'This field is required.',
   ],
   [
     'a policy nobody has',
@@ -208,7 +226,7 @@ test.each([
     { ...aPlan(), tables: Array.from({ length: 2_001 }, (_, i) => ({ ...items(), name: `t${i}` })) },
     '/tables',
     'too_big',
-    'split the plan',
+    'Split the plan',
   ],
   [
     'an irreversible column without table',
@@ -237,7 +255,7 @@ test('names that stand twice are faults, beside all others', () => {
   const { path, message } = faultsIn({ ...aPlan(), tables: [items(), twice] })[1] ?? {};
   expect({ path, message }).toEqual({
     path: '/tables/1/name',
-    message: 'table "items" stands at /tables/0 already: keep one, or rename',
+    message: 'The table "items" already appears at /tables/0. Keep one, or rename it.',
   });
   expect(faultsIn({ ...aPlan(), tables: [items(), twice] }).map((f) => [f.path, f.code])).toEqual([
     ['/tables/1/colour', 'unknown'],

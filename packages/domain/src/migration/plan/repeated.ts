@@ -1,4 +1,6 @@
 /** What stands twice in a plan, or means two things. */
+
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import { memberOf } from '../../input/salvage.ts';
 import { builtInRules } from '../value/trace.ts';
@@ -18,8 +20,8 @@ const repeated = (list: readonly unknown[], path: string, field: string, what: s
       first.set(name, i);
       return [];
     }
-    const message = `${what} "${name}" stands at ${path}/${before} already: keep one, or rename`;
-    return [{ path: `${path}/${i}/${field}`, code: 'duplicate', message }];
+    const message = msg('plan.duplicate', { what, name, path, index: before });
+    return [{ path: `${path}/${i}/${field}`, code: 'duplicate', ...message }];
   });
 };
 
@@ -50,15 +52,15 @@ const ruleFaults = (rules: readonly Found[]): FieldFault[] => {
     const id = memberOf(rule, 'id');
     if (typeof id !== 'string') return [];
     if (reserved.has(id)) {
-      const message = `"${id}" is a rule that always holds: give yours another id`;
-      return [{ path: `${path}/id`, code: 'reserved', message }];
+      const message = msg('plan.builtInRule', { id });
+      return [{ path: `${path}/id`, code: 'reserved', ...message }];
     }
     const deed = deedOf(rule);
     const first = deeds.get(id);
     if (first === undefined) deeds.set(id, { deed, path });
     if (first === undefined || first.deed === deed) return [];
-    const message = `rule "${id}" does something else at ${first.path}: give one of them another id`;
-    return [{ path: `${path}/id`, code: 'duplicate', message }];
+    const message = msg('plan.ruleConflict', { id, path: first.path });
+    return [{ path: `${path}/id`, code: 'duplicate', ...message }];
   });
 };
 

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
 import type { Plan } from './rules.ts';
 
@@ -16,7 +17,7 @@ export const requirementFaults = ({ requirements = [], tables, verify }: Plan): 
               {
                 path: `/requirements/${i}/${list}/${j}`,
                 code: 'unknown',
-                message: `the plan has no ${list === 'tables' ? 'table' : 'invariant'} "${name}": name one it has`,
+                ...msg('plan.unknownReference', { what: list === 'tables' ? 'table' : 'invariant', name }),
               },
             ],
       ),

@@ -4,6 +4,7 @@ import { timeZone } from '../../calendar/time-zone.ts';
 import { phasePlan } from '../../flow/phase-plan/schema.ts';
 import { closed } from '../../input/closed.ts';
 import { milliseconds } from '../../input/milliseconds.ts';
+import { rule } from '../../input/rule.ts';
 import { registerId } from '../../register/schema.ts';
 import { createTarget } from '../target/schema.ts';
 import { identifier } from './expression-schema.ts';
@@ -17,10 +18,10 @@ const isConnection = (name: string): name is ConnectionName =>
 /** The fault never repeats what was written: it may be the credential. */
 const connection = z.string().refine(isConnection, {
   params: { code: 'connection' },
-  message: 'name the connection as secret:NAME or env:NAME; the credential itself never stands in a plan',
+  ...rule('plan.connection'),
 });
 
-const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'use HH:MM in quotes, 00:00 to 23:59');
+const wallTime = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, rule('input.clockTime'));
 const database = {
   connection,
   schema: identifier.optional(),
@@ -78,7 +79,7 @@ const exclusion = closed({
   largeObjects: z.literal(true).optional(),
 }).refine(
   (one) => one.largeObjects || exclusionKinds.some((kind) => one[kind]?.length),
-  'name what is excluded: schemas, tables, columns, sequences or largeObjects',
+  rule('plan.exclusionEmpty'),
 );
 
 const policy = z.enum(policyIds);
@@ -94,11 +95,8 @@ export const planFile = closed({
   target: closed({ kind: z.literal('postgres'), connection, schema: identifier.optional() }),
   tables: z
     .array(tablePlan)
-    .min(1, 'name at least one table')
-    .max(
-      mostTables,
-      `one run takes ${mostTables} tables: split the plan, and keep those together that refer to each other`,
-    ),
+    .min(1, rule('plan.tablesRequired'))
+    .max(mostTables, rule('plan.tooManyTables', { max: mostTables })),
   // Listed for its error messages: a valid list has been moved into `tables` by now.
   plainTables: plainTables.optional(),
   zeroDatesAsNull: z.boolean().optional(),
@@ -111,14 +109,14 @@ export const planFile = closed({
   }).optional(),
   throttle: closed({
     rowsPerSecond: z.int().positive().optional(),
-    maxSourceSessions: z.int().min(2, 'a lane has two sessions with the source').max(1_000).optional(),
+    maxSourceSessions: z.int().min(2, rule('plan.minSessions')).max(1_000).optional(),
     maxActiveSessions: z.int().min(0).max(100_000).optional(),
     maxLagMs: milliseconds.optional(),
     hours: closed({ from: wallTime, to: wallTime }).optional(),
   })
     .refine(({ hours, rowsPerSecond }) => hours === undefined || rowsPerSecond !== undefined, {
       path: ['hours'],
-      error: 'say with `rowsPerSecond` how fast it may be outside these hours',
+      ...rule('plan.rateRequired'),
     })
     .optional(),
   verify: closed({ level: z.enum(verifyLevels), invariants: z.array(invariant).max(500).optional() }),
@@ -147,7 +145,7 @@ export const planFile = closed({
     note: planText.optional(),
   }).optional(),
   irreversible: z
-    .array(z.string().regex(/^[^.].*\..*[^.]$/s, 'write table.column of the target'))
+    .array(z.string().regex(/^[^.].*\..*[^.]$/s, rule('plan.targetColumn')))
     .max(1_000)
     .optional(),
   createTarget: createTarget.optional(),

@@ -1,17 +1,14 @@
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import { closed } from '../../input/closed.ts';
+import { rule } from '../../input/rule.ts';
 import { condition, expression, identifier } from './expression-schema.ts';
 import { fixes, type Rule } from './rules.ts';
 
-const id = z
-  .string()
-  .regex(
-    /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u,
-    'use 1-63 letters, digits, . _ or -, starting with a letter or digit',
-  );
+const id = z.string().regex(/^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u, rule('input.idWithDots'));
 export const planId = id;
 
-const text = z.string().trim().min(1, 'say it in words').max(500);
+const text = z.string().trim().min(1, rule('input.notEmpty')).max(500);
 const sql = z.string().trim().min(1).max(20_000);
 
 export { sql as planSql, text as planText };
@@ -28,14 +25,15 @@ const member = (value: unknown, name: string): unknown =>
     : undefined;
 
 /** Which of the three is meant is told by `action`, and for `fix` by whether it has a `default`. */
-export const rule: z.ZodType<Rule> = z.unknown().transform((value, ctx): Rule => {
+export const planRule: z.ZodType<Rule> = z.unknown().transform((value, ctx): Rule => {
   const action = member(value, 'action');
   const fix = member(value, 'default') === undefined ? fixRule : defaultRule;
   const known = action === 'fix' || action === 'warn' || action === 'reject' || action === 'stop';
   if (typeof value === 'object' && value !== null && !Array.isArray(value) && !known) {
-    const message = `${action === undefined ? 'is missing: ' : ''}use one of fix, warn, reject, stop`;
+    const hint = msg('input.oneOf', { values: ['fix', 'warn', 'reject', 'stop'] });
+    const message = action === undefined ? msg('input.requiredWith', { hint }) : hint;
     const code = action === undefined ? 'missing' : 'invalid_value';
-    ctx.addIssue({ code: 'custom', params: { code }, message, path: ['action'], input: value });
+    ctx.addIssue({ code: 'custom', params: { code }, ...message, path: ['action'], input: value });
     return z.NEVER;
   }
   const schema: z.ZodType<Rule> = action === 'fix' ? fix : testRule;
@@ -45,7 +43,7 @@ export const rule: z.ZodType<Rule> = z.unknown().transform((value, ctx): Rule =>
   return z.NEVER;
 });
 
-const rules = z.array(rule).max(100);
+const rules = z.array(planRule).max(100);
 
 export const columnPlan = closed({
   to: identifier,
@@ -55,7 +53,7 @@ export const columnPlan = closed({
 });
 
 const someColumns = z.array(columnPlan).max(1_600);
-const noColumns = 'map at least one column';
+const noColumns = rule('plan.columnsRequired');
 const columns = someColumns.min(1, noColumns);
 
 const split = closed({
@@ -79,7 +77,7 @@ const back = z.union(
       .min(1)
       .max(1_600),
   ],
-  'write `listed`, or columns of the old system: [{ to: …, value: … }]',
+  rule('plan.backFormat'),
 );
 
 export const tablePlan = closed({
@@ -104,5 +102,5 @@ export const tablePlan = closed({
 }).refine((table) => table.columns.length > 0 || table.otherColumns !== undefined, {
   path: ['columns'],
   params: { code: 'too_small' },
-  message: noColumns,
+  ...noColumns,
 });

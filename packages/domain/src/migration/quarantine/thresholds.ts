@@ -1,5 +1,5 @@
 import { addRows, noRows } from '../accounts/rules.ts';
-import { english } from '../messages/catalogue.ts';
+import { explained } from '../message.ts';
 import type { Plan } from '../plan/rules.ts';
 import type { Finding, RowCounts } from '../run/rules.ts';
 
@@ -23,10 +23,12 @@ export const thresholdFindings = (
   const head = { id: 'quarantine.threshold', verdict: 'failed' } as const;
   const overall = excessOf(tables.reduce(addRows, noRows), maxPercent);
   return [
-    ...(overall ? [{ ...head, evidence: english('quarantine.overall', overall) }] : []),
+    ...(overall ? [{ ...head, evidence: explained('quarantine.overall', overall).message }] : []),
     ...tables.flatMap((table) => {
       const excess = excessOf(table, own.get(table.name) ?? maxTablePercent);
-      return excess ? [{ ...head, table: table.name, evidence: english('quarantine.table', excess) }] : [];
+      return excess
+        ? [{ ...head, table: table.name, evidence: explained('quarantine.table', excess).message }]
+        : [];
     }),
   ];
 };

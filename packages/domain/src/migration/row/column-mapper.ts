@@ -1,3 +1,4 @@
+import { english } from '@perennial/messages/message';
 import type { Cell, Evaluate, Scope } from '../expression/cell.ts';
 import { compileExpression } from '../expression/compile.ts';
 import type { ColumnPlan } from '../plan/rules.ts';
@@ -51,7 +52,7 @@ export const judge = (
       rule: id,
       ...(column === undefined ? {} : { column }),
       ...shown(cell.value),
-      message: `does not meet the rule ${id}`,
+      message: english('row.rule', { id }),
     };
     if (action === 'stop') verdicts.stopped ??= rejection;
     else verdicts.rejections.push(rejection);
@@ -95,7 +96,7 @@ export const compileColumn = (
   const refused = (cell: Cell, value: string | null, verdicts: Verdicts): null => {
     const { rule, message } = cell.fault ?? {
       rule: 'value.null',
-      message: 'is NULL, which the column refuses',
+      message: english('row.null'),
     };
     verdicts.rejections.push({ rule, column: to, ...shown(value), message });
     cell.reset();

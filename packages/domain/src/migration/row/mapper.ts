@@ -1,4 +1,6 @@
 /** The mapping of one table, built from plan and schemas: source rows in, rows as the target prints them out. */
+
+import { english } from '@perennial/messages/message';
 import { isComputed } from '../check/find.ts';
 import { Cell, type Evaluate, type Scope, UnusablePlan } from '../expression/cell.ts';
 import { compileExpression } from '../expression/compile.ts';
@@ -41,7 +43,7 @@ type Target = Writes & { made: readonly Made[] };
 
 const tableOf = (targets: readonly TableInfo[], name: string): TableInfo => {
   const found = targets.find((table) => table.name === name);
-  if (found === undefined) throw new UnusablePlan(`the target has no table ${name}`);
+  if (found === undefined) throw new UnusablePlan(english('plan.targetLacksTable', { name }));
   return found;
 };
 
@@ -54,7 +56,7 @@ const targetOf = (
 ): Target => {
   const missing = key.find((column) => !plans.some((plan) => plan.to === column));
   if (missing !== undefined)
-    throw new UnusablePlan(`${info.name}.${missing} is part of the key and has no value`);
+    throw new UnusablePlan(english('plan.keyUnmapped', { table: info.name, column: missing }));
   const rest = plans.filter((plan) => !key.includes(plan.to));
   const ordered = [...key.flatMap((column) => plans.filter((plan) => plan.to === column)), ...rest];
   return {
@@ -103,7 +105,7 @@ export const mapperOf = ({
     column: (name) => columns.read(name),
     lookup: (name, by, value) => {
       const map = lookups?.get(lookupId(name, by, value));
-      if (map === undefined) throw new UnusablePlan(`the lookup of ${value} in ${name} was not loaded`);
+      if (map === undefined) throw new UnusablePlan(english('plan.lookupNotLoaded', { value, name }));
       return map;
     },
   };
@@ -114,8 +116,10 @@ export const mapperOf = ({
   };
   const compile = (within: Scope) => (plan: ColumnPlan, info: TableInfo) => {
     const column = info.columns.find((one) => one.name === plan.to);
-    if (column === undefined) throw new UnusablePlan(`${info.name} has no column ${plan.to}`);
-    if (isComputed(column)) throw new UnusablePlan(`${info.name}.${plan.to} is computed by the database`);
+    if (column === undefined)
+      throw new UnusablePlan(english('plan.noColumn', { table: info.name, column: plan.to }));
+    if (isComputed(column))
+      throw new UnusablePlan(english('plan.generated', { table: info.name, column: plan.to }));
     const { from, printed, untouched } = (engine === 'postgres' && passingOf(plan, column, known)) || {};
     const origin = 'from' in plan.value ? columns.infoOf(plan.value.from) : undefined;
     const convert = origin && conversionOf(origin, column)?.forward;
@@ -151,7 +155,7 @@ export const mapperOf = ({
     for (const { split: plan, of, target } of parts) {
       const whole = of(row, cell);
       if (cell.fault !== undefined) {
-        verdicts.rejections.push({ ...cell.fault, message: `${plan.into}: ${cell.fault.message}` });
+        verdicts.rejections.push({ rule: cell.fault.rule, message: `${plan.into}: ${cell.fault.message}` });
       }
       cell.reset();
       let index = 0;
@@ -169,7 +173,8 @@ export const mapperOf = ({
   const judgeRow = (row: SourceRow): void => {
     cell.value = null;
     judge(judgements, undefined, row, cell, verdicts);
-    if (cell.fault !== undefined) verdicts.rejections.push({ ...cell.fault });
+    if (cell.fault !== undefined)
+      verdicts.rejections.push({ rule: cell.fault.rule, message: cell.fault.message });
     cell.reset();
   };
 

@@ -1,3 +1,4 @@
+import { english, type Message, msg } from '@perennial/messages/message';
 import type { Evaluate } from '../expression/cell.ts';
 import { UnusablePlan } from '../expression/cell.ts';
 import type { ApplyFixes } from '../rule/compile.ts';
@@ -8,9 +9,9 @@ import type { RawBytes } from './rules.ts';
 /** Enough to recognise a value by, whatever its length. */
 const shownBytes = 64;
 
-const undecodable = (column: string, bytes: Uint8Array): string => {
+const undecodable = (column: string, bytes: Uint8Array): Message => {
   const hex = Buffer.from(bytes.subarray(0, shownBytes)).toString('hex');
-  return `column ${column} holds bytes that are no text in the source's encoding: ${hex}${bytes.length > shownBytes ? '…' : ''}`;
+  return msg('row.encoding', { column, hex: `${hex}${bytes.length > shownBytes ? '…' : ''}` });
 };
 
 const isBytes = (field: string | RawBytes): field is RawBytes => typeof field !== 'string';
@@ -43,7 +44,8 @@ export class SourceColumns {
   #indexOf(name: string): number {
     const there = this.names.indexOf(name);
     if (there !== -1) return there;
-    if (!this.infoOf(name)) throw new UnusablePlan(`${this.#source.name} has no column ${name}`);
+    if (!this.infoOf(name))
+      throw new UnusablePlan(english('plan.noColumn', { table: this.#source.name, column: name }));
     return this.names.push(name) - 1;
   }
 

@@ -1,4 +1,6 @@
 /** Cleansing rules as functions: fixes change a value and say so, conditions only judge. */
+
+import { english } from '@perennial/messages/message';
 import { type Cell, type Evaluate, type Holds, UnusablePlan } from '../expression/cell.ts';
 import { compileCondition } from '../expression/condition.ts';
 import type { Expression, Rule, RuleAction } from '../plan/rules.ts';
@@ -37,8 +39,7 @@ export const compileFixes = (rules: readonly Rule[], kind: ValueKind): ApplyFixe
 /** Fixes of a whole table, for every text read from the source. */
 export const compileTableFixes = (rules: readonly Rule[]): ApplyFixes | undefined => {
   const misplaced = rules.find((rule) => 'default' in rule);
-  if (misplaced !== undefined)
-    throw new UnusablePlan(`rule ${misplaced.id}: a default belongs to a column, not to a table`);
+  if (misplaced !== undefined) throw new UnusablePlan(english('plan.defaultOnTable', { id: misplaced.id }));
   return compileFixes(rules, 'text');
 };
 

@@ -1,5 +1,5 @@
 /** Turns a schema definition into the scripts and notes of a plan. */
-import { english } from '../messages/catalogue.ts';
+import { explained } from '../message.ts';
 import { sqlName, sqlText } from './names.ts';
 import {
   type ColumnDefinition,
@@ -46,7 +46,7 @@ export const renderTarget = ({ prelude, tables, notes }: SchemaDefinition): Crea
   const byKind = Map.groupBy(notes, ({ kind }) => kind);
   const sentences = noteKinds.flatMap((kind) => {
     const objects = byKind.get(kind)?.map(({ object }) => object);
-    return objects ? [english(`target.note.${kind}`, { objects: objects.join(', ') })] : [];
+    return objects ? [explained(`target.note.${kind}`, { objects: objects.join(', ') }).message] : [];
   });
   const afterLoad = script(
     tables.flatMap(({ indexes }) => indexes),

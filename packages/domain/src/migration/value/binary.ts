@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { ColumnInfo } from '../schema-info/rules.ts';
 import type { Canonical } from './trace.ts';
 
@@ -8,9 +9,7 @@ export const hexOf = (bytes: Uint8Array): string =>
 
 /** Whether text cannot be told from bytes is not guessed: only the hexadecimal form is taken. */
 export const canonicalBytes: Canonical = (text, trace) =>
-  hexForm.test(text)
-    ? text.toLowerCase()
-    : trace.refuse('value.bytes', 'is text, not bytes in hexadecimal form (\\x00ff)');
+  hexForm.test(text) ? text.toLowerCase() : trace.refuse('value.bytes', msg('row.notHex'));
 
 const bitForm = /^[01]*$/;
 
@@ -29,12 +28,9 @@ export const bitsOf = ({ type, length }: ColumnInfo): Canonical => {
   const room = length ?? (varying ? undefined : 1);
   return (text, trace) => {
     const bits = hexForm.test(text) ? bitsOfHex(text, room ?? 0) : text;
-    if (!bitForm.test(bits)) return trace.refuse('value.bits', 'is not a row of zeros and ones');
+    if (!bitForm.test(bits)) return trace.refuse('value.bits', msg('row.notBits'));
     if (room !== undefined && (varying ? bits.length > room : bits.length !== room))
-      return trace.refuse(
-        'value.length',
-        `has ${bits.length} bits, ${type} takes ${varying ? 'at most ' : ''}${room}`,
-      );
+      return trace.refuse('value.length', msg('row.bitLength', { length: bits.length, type, room }));
     return bits;
   };
 };
@@ -47,6 +43,6 @@ export const canonicalUuid: Canonical = (text, trace) => {
   if (uuidForm.test(text)) return text;
   const parts = looseForm.exec(text.toLowerCase());
   if (parts === null || (parts[1] === undefined) !== (parts[7] === undefined))
-    return trace.refuse('value.uuid', 'is no UUID');
+    return trace.refuse('value.uuid', msg('row.notUuid'));
   return parts.slice(2, 7).join('-');
 };

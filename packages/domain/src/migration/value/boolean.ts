@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { Canonical } from './trace.ts';
 
 const known: ReadonlyMap<string, string> = new Map([
@@ -13,5 +14,4 @@ const known: ReadonlyMap<string, string> = new Map([
 
 /** What databases print for booleans. Y, N, 是 and the like mean what the site made of them: `codes` says what. */
 export const canonicalBoolean: Canonical = (text, trace) =>
-  known.get(text) ??
-  trace.refuse('value.boolean', 'is neither true (t, true, 1) nor false (f, false, 0); map it with `codes`');
+  known.get(text) ?? trace.refuse('value.boolean', msg('row.notBoolean'));

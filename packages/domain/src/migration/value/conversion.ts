@@ -1,4 +1,6 @@
 /** Pairs of types whose text differs in more than spelling. They apply where a target column takes one source column as it is. */
+
+import { msg } from '@perennial/messages/message';
 import type { ColumnInfo } from '../schema-info/rules.ts';
 import { arrayItems, arrayText } from './array.ts';
 import type { Canonical } from './trace.ts';
@@ -24,7 +26,7 @@ const setToArray: Conversion = {
 
 const bitsToNumber = (length = 1): Conversion => ({
   forward: (text, trace) =>
-    /^[01]+$/.test(text) ? `${BigInt(`0b${text}`)}` : trace.refuse('value.bits', 'is not a bit string'),
+    /^[01]+$/.test(text) ? `${BigInt(`0b${text}`)}` : trace.refuse('value.bits', msg('row.notBits')),
   reverse: (text) => (/^\d+$/.test(text) ? BigInt(text).toString(2).padStart(length, '0') : text),
 });
 

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { mostScale, type NumberText, printNumber, readNumber, rounded } from './number-text.ts';
 import type { Canonical } from './trace.ts';
 
@@ -46,7 +47,7 @@ const free: Canonical = (text, trace) => {
   if (plainPoint(text) !== -2) return text;
   const number = readNumber(text);
   if (number !== undefined) return printNumber(number);
-  return special[text.toLowerCase()] ?? trace.refuse('value.decimal', 'is no decimal number');
+  return special[text.toLowerCase()] ?? trace.refuse('value.decimal', msg('row.notDecimal'));
 };
 
 /**
@@ -69,18 +70,14 @@ export const decimalOf = (precision: number | undefined, scale: number, lossy: b
     }
     const number = readNumber(text);
     if (number === undefined)
-      return text.toLowerCase() === 'nan' ? 'NaN' : trace.refuse('value.decimal', 'is no decimal number');
+      return text.toLowerCase() === 'nan' ? 'NaN' : trace.refuse('value.decimal', msg('row.notDecimal'));
     const result = rounded(number, scale);
     if (!result.exact) {
-      if (!lossy)
-        return trace.refuse(
-          'value.precision',
-          `has more than ${scale} decimals, which ${room} would round away`,
-        );
+      if (!lossy) return trace.refuse('value.precision', msg('row.decimals', { scale, type: room }));
       trace.lost = true;
     }
     if (result.number.digits.length - Math.min(scale, mostScale) > whole)
-      return trace.refuse('value.range', `is too large for ${room}`);
+      return trace.refuse('value.range', msg('row.tooLarge', { type: room }));
     return printScaled(result.number, scale);
   };
 };

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { isZero, type NumberText, readNumber } from './number-text.ts';
 import { shortestBetween } from './shortest.ts';
 import type { Canonical } from './trace.ts';
@@ -50,12 +51,12 @@ const layOut = (exponential: string, sign: string, limit: number): string => {
 export const floatOf = (type: string): Canonical => {
   const single = type === 'real' || type === 'float4';
   const limit = single ? 6 : 15;
-  const tooFar = `is out of the range of ${type}`;
+  const tooFar = msg('row.range', { type });
   return (text, trace) => {
     const special = named[text.toLowerCase()];
     if (special !== undefined) return special;
     const number: NumberText | undefined = readNumber(text);
-    if (number === undefined) return trace.refuse('value.float', 'is no number');
+    if (number === undefined) return trace.refuse('value.float', msg('row.notNumber'));
     const value = single ? Math.fround(Number(text)) : Number(text);
     if (!Number.isFinite(value) || (value === 0 && !isZero(number)))
       return trace.refuse('value.range', tooFar);

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { dateText, eraText, Moment, offsetText, timeText } from './moment.ts';
 import { isZeroDate, readDateTime, readTime } from './read-iso.ts';
 import type { Canonical, Trace } from './trace.ts';
@@ -14,11 +15,8 @@ const firstYear = -4712;
 
 const notDate = (text: string, trace: Trace): null =>
   isZeroDate(text)
-    ? trace.refuse(
-        'value.zero-date',
-        'is the date that is none; `null-if-zero-date` or `zero: null` makes it NULL',
-      )
-    : trace.refuse('value.date', 'is not of the form YYYY-MM-DD HH:mm:ss; name its format with `date`');
+    ? trace.refuse('value.zero-date', msg('row.zeroDate'))
+    : trace.refuse('value.date', msg('row.notTimestamp'));
 
 /** False where it was refused. */
 const read = (text: string, moment: Moment, lastYear: number, trace: Trace): boolean => {
@@ -33,7 +31,7 @@ const read = (text: string, moment: Moment, lastYear: number, trace: Trace): boo
     return false;
   }
   if (moment.year >= firstYear && moment.year <= lastYear) return true;
-  trace.refuse('value.range', 'is beyond the years PostgreSQL knows');
+  trace.refuse('value.range', msg('row.year'));
   return false;
 };
 
@@ -42,7 +40,7 @@ const fit = (moment: Moment, precision: number, lossy: boolean, trace: Trace): b
   if (moment.fraction.length <= precision) return true;
   if (/[1-9]/.test(moment.fraction.slice(precision))) {
     if (!lossy) {
-      trace.refuse('value.precision', `has more than ${precision} digits of a second`);
+      trace.refuse('value.precision', msg('row.fraction', { precision }));
       return false;
     }
     trace.lost = true;
@@ -55,10 +53,7 @@ const fit = (moment: Moment, precision: number, lossy: boolean, trace: Trace): b
 const toWallClock = (moment: Moment, clock: ZoneClock | undefined, trace: Trace): boolean => {
   if (moment.offset === undefined) return true;
   if (clock === undefined) {
-    trace.refuse(
-      'zone.missing',
-      'is an instant, and the plan names no zone (`timeZone` of the source) whose wall clock to write',
-    );
+    trace.refuse('zone.missing', msg('row.noTargetZone'));
     return false;
   }
   const instant = moment.localSeconds() - moment.offset;
@@ -72,12 +67,12 @@ const toUtc = (moment: Moment, clock: ZoneClock | undefined, trace: Trace): bool
   let { offset } = moment;
   if (offset === undefined) {
     if (clock === undefined) {
-      trace.refuse('zone.missing', 'carries no zone, and the plan names none (`timeZone` of the source)');
+      trace.refuse('zone.missing', msg('row.noZone'));
       return false;
     }
     const found = clock.ofLocal(moment.localSeconds());
     if (found === 'gap') {
-      trace.refuse('zone.gap', 'is a time the clocks skipped when they were put forward');
+      trace.refuse('zone.gap', msg('row.zoneGap'));
       return false;
     }
     if (clock.twice) trace.ambiguous = true;
@@ -96,7 +91,7 @@ export const dateOf = ({ clock, lossy }: TimeOptions): Canonical => {
     if (!moment.hasTime && text.length === 10) return text;
     if (!toWallClock(moment, clock, trace)) return null;
     if (moment.hasTime && !moment.isMidnight()) {
-      if (!lossy) return trace.refuse('value.precision', 'has a time of day, which a date would lose');
+      if (!lossy) return trace.refuse('value.precision', msg('row.hasTime'));
       trace.lost = true;
     }
     return dateText(moment) + eraText(moment);
@@ -138,7 +133,7 @@ export const timeOf = (type: string, { lossy }: TimeOptions): Canonical => {
   const precision = precisionOf(type);
   const zoned = type.includes('with time zone') || type === 'timetz';
   const moment = new Moment();
-  const badTime = 'is not a time of day of the form HH:mm:ss';
+  const badTime = msg('row.notTime');
   return (text, trace) => {
     if (!readTime(text, moment)) return trace.refuse('value.time', badTime);
     const endOfDay =
@@ -148,7 +143,7 @@ export const timeOf = (type: string, { lossy }: TimeOptions): Canonical => {
     if (zoned !== (moment.offset !== undefined))
       return trace.refuse(
         'zone.missing',
-        zoned ? `carries no offset, which ${type} keeps` : `carries an offset, which ${type} cannot keep`,
+        zoned ? msg('row.noOffset', { type }) : msg('row.hasOffset', { type }),
       );
     if (!fit(moment, precision, lossy, trace)) return null;
     return timeText(moment) + (moment.offset === undefined ? '' : offsetText(moment.offset));

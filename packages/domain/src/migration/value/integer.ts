@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { printNumber, readNumber, rounded } from './number-text.ts';
 import type { Canonical } from './trace.ts';
 
@@ -31,17 +32,16 @@ export const integerOf = (type: string, lossy: boolean): Canonical => {
     let plain = text;
     if (!isPlain(text)) {
       const number = readNumber(text);
-      if (number === undefined) return trace.refuse('value.integer', 'is no whole number');
+      if (number === undefined) return trace.refuse('value.integer', msg('row.notInteger'));
       const { number: whole, exact } = rounded(number, 0);
-      if (!exact && !lossy)
-        return trace.refuse('value.precision', `has decimals, which ${type} would round away`);
+      if (!exact && !lossy) return trace.refuse('value.precision', msg('row.hasDecimals', { type }));
       if (!exact) trace.lost = true;
       plain = printNumber(whole);
     }
     if (plain.length <= safe && plain.charCodeAt(0) !== 0x2d) return plain;
     const negative = plain.charCodeAt(0) === 0x2d;
     if (beyond(negative ? plain.slice(1) : plain, negative ? least : most))
-      return trace.refuse('value.range', `is out of the range of ${type}`);
+      return trace.refuse('value.range', msg('row.range', { type }));
     return plain;
   };
 };

@@ -1,4 +1,6 @@
 /** JSON as text. Numbers keep every digit, so `jsonb` is read without JSON.parse. */
+
+import { msg } from '@perennial/messages/message';
 import { printNumber, readNumber } from './number-text.ts';
 import type { Canonical } from './trace.ts';
 
@@ -125,8 +127,8 @@ const unstorable = /(?<!\\)(?:\\\\)*\\u(?:0000|d[89a-f])/;
 
 /** The text as it is. */
 const plainJson: Canonical = (text, trace) => {
-  if (!isJson(text)) return trace.refuse('value.json', 'is no valid JSON');
-  return text.isWellFormed() ? text : trace.refuse('value.text', 'holds half of a character');
+  if (!isJson(text)) return trace.refuse('value.json', msg('row.notJson'));
+  return text.isWellFormed() ? text : trace.refuse('value.text', msg('row.loneSurrogate'));
 };
 
 /** Source: PostgreSQL documentation, "JSON Types"; members in the order and numbers in the form it prints. */
@@ -135,11 +137,9 @@ const binaryJson: Canonical = (text, trace) => {
   if (value === undefined)
     return trace.refuse(
       'value.json',
-      isJson(text) ? `has a number beyond any range, or more than ${deepest} levels` : 'is no valid JSON',
+      isJson(text) ? msg('row.jsonLimits', { levels: deepest }) : msg('row.notJson'),
     );
-  return unstorable.test(value)
-    ? trace.refuse('value.json', 'holds \\u0000 or half of a character, which jsonb cannot store')
-    : value;
+  return unstorable.test(value) ? trace.refuse('value.json', msg('row.jsonb')) : value;
 };
 
 export const jsonOf = (type: string): Canonical => (type === 'json' ? plainJson : binaryJson);

@@ -1,3 +1,4 @@
+import { type Message, msg } from '@perennial/messages/message';
 import { civilOf, daysOf, monthLength } from './civil.ts';
 
 /**
@@ -31,12 +32,11 @@ export class Moment {
   }
 
   /** What is wrong with it; undefined where such a day and time exist. */
-  problem(): string | undefined {
-    if (this.month < 1 || this.month > 12) return `has no such month: ${this.month}`;
+  problem(): Message | undefined {
+    if (this.month < 1 || this.month > 12) return msg('row.month', { month: this.month });
     const length = monthLength(this.year, this.month);
-    if (this.day < 1 || this.day > length)
-      return `has no such day: that month has ${length}, not ${this.day}`;
-    if (this.hour > 23 || this.minute > 59 || this.second > 59) return 'has no such time of day';
+    if (this.day < 1 || this.day > length) return msg('row.day', { length, day: this.day });
+    if (this.hour > 23 || this.minute > 59 || this.second > 59) return msg('row.timeOfDay');
     return undefined;
   }
 

@@ -1,4 +1,6 @@
 /** PostgreSQL prints `money` by its lc_monetary. The format is learned from how the server printed ±1234567. */
+
+import { msg } from '@perennial/messages/message';
 import type { ColumnInfo } from '../schema-info/rules.ts';
 import { decimalOf } from './decimal.ts';
 import { type Canonical, Trace } from './trace.ts';
@@ -19,7 +21,8 @@ export const moneyOf = (column: ColumnInfo, lossy: boolean): Canonical => {
     if (number === null) return null;
     const [, sign, whole = '', fraction = ''] = /^(-?)(\d+)\.?(\d*)$/.exec(number) ?? [];
     const format = sign === '' ? positive : negative;
-    if (sign === undefined || format === undefined) return trace.refuse('value.decimal', 'is not an amount');
+    if (sign === undefined || format === undefined)
+      return trace.refuse('value.decimal', msg('row.notAmount'));
     const { prefix, group, point, suffix } = format;
     return prefix + whole.replaceAll(/\B(?=(\d{3})+$)/g, group) + point + fraction + suffix;
   };

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import { floatOf } from './float.ts';
 import type { Canonical } from './trace.ts';
 
@@ -13,12 +14,12 @@ export const pointOf =
   (text, trace) => {
     const [, srid, hex] = mysqlPoint.exec(text) ?? [];
     if (srid !== undefined && srid !== '00000000') {
-      if (!lossy) return trace.refuse('value.precision', 'has an SRID, which point cannot store');
+      if (!lossy) return trace.refuse('value.precision', msg('row.srid'));
       trace.lost = true;
     }
     const bytes = hex === undefined ? undefined : Buffer.from(hex, 'hex');
     const numbers = bytes ? [0, 8].map((at) => `${bytes.readDoubleLE(at)}`) : pair.exec(text)?.slice(1);
-    if (numbers === undefined) return trace.refuse('value.float', 'is not a point');
+    if (numbers === undefined) return trace.refuse('value.float', msg('row.notPoint'));
     const printed = numbers.map((number) => double(number, trace));
     return printed.includes(null) ? null : `(${printed.join(',')})`;
   };

@@ -1,3 +1,4 @@
+import { msg } from '@perennial/messages/message';
 import type { ColumnInfo } from '../schema-info/rules.ts';
 import type { Canonical, Trace } from './trace.ts';
 
@@ -23,14 +24,11 @@ const firstOf = (text: string, count: number): string => {
 /** Also refuses halves of characters, which would turn into another character on the wire. */
 const isStorable = (text: string, trace: Trace): boolean => {
   if (text.includes('\0')) {
-    trace.refuse(
-      'value.nul',
-      'holds a NUL character, which PostgreSQL cannot store; the fix `strip-nul` removes it',
-    );
+    trace.refuse('value.nul', msg('row.nul'));
     return false;
   }
   if (text.isWellFormed()) return true;
-  trace.refuse('value.text', 'holds half of a character');
+  trace.refuse('value.text', msg('row.loneSurrogate'));
   return false;
 };
 
@@ -48,7 +46,7 @@ const varying =
     if (!lossy)
       return trace.refuse(
         'value.length',
-        `has ${characters} characters, ${length} fit${spaces ? '; the fix `trim-padding` removes the spaces at its end' : ''}`,
+        msg(spaces ? 'row.lengthPadded' : 'row.length', { characters, length }),
       );
     trace.lost = true;
     return firstOf(text, length);
@@ -70,12 +68,12 @@ const oneByte: Canonical = (text, trace) => {
   if (!isStorable(text, trace)) return null;
   return text === '' || (text.length === 1 && text < '\x80')
     ? text
-    : trace.refuse('value.length', 'is not one ASCII character');
+    : trace.refuse('value.length', msg('row.notChar'));
 };
 
 const nameType: Canonical = (text, trace) => {
   if (!isStorable(text, trace)) return null;
-  return Buffer.byteLength(text) < 64 ? text : trace.refuse('value.length', 'is longer than 63 bytes');
+  return Buffer.byteLength(text) < 64 ? text : trace.refuse('value.length', msg('row.nameLength'));
 };
 
 export const textOf = ({ type, length }: ColumnInfo, lossy: boolean): Canonical => {

@@ -1,3 +1,5 @@
+import type { Message } from '@perennial/messages/message';
+
 /** Rules that hold without being written in a plan; their ids stand in quarantine and report like an author's own. */
 export const builtInRules = [
   'encoding',
@@ -29,7 +31,7 @@ export const builtInRules = [
 ] as const;
 export type BuiltInRule = (typeof builtInRules)[number];
 
-export type Fault = { rule: BuiltInRule; message: string };
+export type Fault = Message & { rule: BuiltInRule };
 
 /**
  * What a value met on its way. One serves all values of a mapper in turn, since rows come by the million; whoever
@@ -42,8 +44,8 @@ export class Trace {
   /** Of two instants with one wall clock the earlier was taken. */
   ambiguous = false;
 
-  refuse(rule: BuiltInRule, message: string): null {
-    this.fault ??= { rule, message };
+  refuse(rule: BuiltInRule, message: Message): null {
+    this.fault ??= { rule, ...message };
     return null;
   }
 

@@ -1,6 +1,7 @@
 /** What a check of a migration found. Only `passed` lets a gate open: what was skipped or could not be measured does not. */
 
-import type { Message } from '../messages/rules.ts';
+/** A message's code in the catalogue, and its parameters. */
+export type CodedText = { code: string; params: Readonly<Record<string, string | number>> };
 
 export const verdicts = ['passed', 'failed', 'inconclusive', 'skipped'] as const;
 export type Verdict = (typeof verdicts)[number];
@@ -15,7 +16,7 @@ export type CheckResult = {
   /** What was compared, in words and figures; for a failure what is wrong and where. */
   evidence: string;
   /** What `evidence` was rendered from. */
-  text?: Message;
+  text?: CodedText;
   /** The same without values of rows, for where these must not stand; the evidence itself unless given. */
   summary?: string;
 };

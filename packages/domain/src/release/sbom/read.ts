@@ -1,13 +1,16 @@
 /** What a release is made of, from its SBOM: CycloneDX, or SPDX 2, both as JSON. Only what is compared is read. */
+
+import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { FieldFault } from '../../errors.ts';
 import { faultsOf } from '../../input/faults.ts';
+import { rule } from '../../input/rule.ts';
 import { memberOf } from '../../input/salvage.ts';
 import type { Component } from './changes.ts';
 
 export type Sbom = { format: 'cyclonedx' | 'spdx'; specVersion: string; components: Component[] };
 
-const name = z.string().trim().min(1, 'name the component');
+const name = z.string().trim().min(1, rule('release.componentName'));
 const version = z.string().optional();
 
 /** `pkg:npm/%40scope/name@1.2.3?x#y` without version, qualifiers and subpath. */
@@ -43,8 +46,8 @@ const flat = (parts: readonly Part[] = []): Component[] =>
 const cyclonedx = z
   .object({
     bomFormat: z.literal('CycloneDX'),
-    specVersion: z.string().regex(/^1\.\d+$/, 'give the version of CycloneDX, as 1.6'),
-    components: z.array(part, 'list the components; an empty list says that there are none'),
+    specVersion: z.string().regex(/^1\.\d+$/, rule('release.cycloneDxVersion')),
+    components: z.array(part, rule('release.components')),
   })
   .transform(
     ({ specVersion, components }): Sbom => ({
@@ -56,7 +59,7 @@ const cyclonedx = z
 
 const spdx = z
   .object({
-    spdxVersion: z.string().regex(/^SPDX-2\.\d+$/, 'export it as SPDX 2.3 or CycloneDX: others are not read'),
+    spdxVersion: z.string().regex(/^SPDX-2\.\d+$/, rule('release.sbomVersion')),
     documentDescribes: z.array(z.string()).default([]),
     relationships: z
       .array(z.object({ relationshipType: z.string(), relatedSpdxElement: z.string() }))
@@ -102,8 +105,8 @@ const parsed = (bytes: Uint8Array): unknown => {
 export const readSbom = (bytes: Uint8Array): { sbom: Sbom } | { errors: FieldFault[] } => {
   const value = parsed(bytes);
   const schema = [cyclonedx, spdx].find((_, i) => memberOf(value, i === 0 ? 'bomFormat' : 'spdxVersion'));
-  const message = 'is no SBOM: give a CycloneDX or an SPDX 2 document in JSON';
-  if (!schema) return { errors: [{ path: '', code: 'sbom', message }] };
+  const message = msg('release.notSbom');
+  if (!schema) return { errors: [{ path: '', code: 'sbom', ...message }] };
   const read = schema.safeParse(value, { reportInput: true });
   return read.success ? { sbom: read.data } : { errors: faultsOf(read.error) };
 };

@@ -1,6 +1,7 @@
 /** What agents and the vendor take from each other, once its signature holds. */
 import { z } from 'zod';
 import { closed } from '../../input/closed.ts';
+import { rule } from '../../input/rule.ts';
 import { webUrl } from '../../input/web-url.ts';
 import { reasonText } from '../../reason/schema.ts';
 import { registerId } from '../../register/schema.ts';
@@ -94,7 +95,7 @@ export const agentConfig = closed({
   /** Its own private key, and the vendor's public one. */
   key: z.string().min(1),
   vendorKey: z.string().min(1),
-  folder: z.string().regex(/^\//, 'use an absolute path'),
+  folder: z.string().regex(/^\//, rule('input.absolutePath')),
   /** What scripts see besides; the values of `secrets` are blotted out of whatever they print. */
   env: env.optional(),
   secrets: env.optional(),

@@ -1,4 +1,6 @@
 /** Whether there is anybody to sign what the plan needs signed. */
+
+import { msg } from '@perennial/messages/message';
 import { policies } from '../../approval/policies.ts';
 import { leftEmpty } from '../../approval/quorum/seating.ts';
 import type { ApprovalPolicy, PolicyId } from '../../approval/rules.ts';
@@ -28,20 +30,17 @@ const lacking = <P extends Place>(places: readonly P[], spare: number): P[] => {
 };
 
 const nobodySigns = ({ path, id, customer }: Asked, { role, people }: RolePlace): PlanFinding => {
-  const [of, ofZh] = isCustomerRole(role) && customer ? [` of ${customer}`, `客户 ${customer} 中`] : ['', ''];
-  const [why, whyZh] =
-    people.length === 0
-      ? [`nobody${of} who may give it holds the role`, `${ofZh}没有可签名的人持有该角色`]
-      : [
-          'whoever holds the role is needed for another of its signatures',
-          '持有该角色的人须以另一角色签名，而每人只能签一次',
-        ];
+  const nobody =
+    isCustomerRole(role) && customer
+      ? msg('rollout.noCustomerHolder', { customer })
+      : msg('rollout.noHolder');
+  const why = people.length === 0 ? nobody : msg('rollout.holderBusy');
   const grant = `\`perennial user grant PERSON --role ${role}\``;
   return error(
     path,
     'role',
-    [`the approval \`${id}\` needs a signature as ${role}, and ${why}`, `grant it: ${grant}`],
-    [`审批 \`${id}\` 需要 ${role} 签名，但${whyZh}`, `请授予该角色：${grant}`],
+    msg('rollout.signerMissing', { id, role, why }),
+    msg('remedy.grantSigner', { command: grant }),
   );
 };
 
@@ -52,14 +51,8 @@ const nobodyReviews = ({ path }: Asked, reviewers: readonly Role[]): PlanFinding
   return warning(
     path,
     'review',
-    [
-      'nobody would be left to review this emergency: its author and its signers may not',
-      `grant somebody else one of ${roles.join(', ')}: ${grant}`,
-    ],
-    [
-      '没有人可以事后复核此紧急变更：作者和签名人均不得复核',
-      `请授予其他人 ${roles.join('、')} 之一：${grant}`,
-    ],
+    msg('rollout.noReviewer'),
+    msg('remedy.grantReviewer', { role: roles, command: grant }),
   );
 };
 
@@ -89,14 +82,7 @@ const policyFindings = ({ path, id, least }: Asked): PlanFinding[] => {
   const enough = [least, ...(orMore[least] ?? [])];
   return enough.includes(id)
     ? []
-    : [
-        error(
-          path,
-          'policy',
-          [`\`${id}\` does not approve this upgrade`, `use ${enough.join(' or ')}, or leave it out`],
-          [`\`${id}\` 不能用于审批此升级`, `请使用 ${enough.join(' 或 ')}，或删除该项`],
-        ),
-      ];
+    : [error(path, 'policy', msg('rollout.weakPolicy', { id }), msg('remedy.policy', { policies: enough }))];
 };
 
 export const approvalFindings = (

@@ -1,7 +1,7 @@
 /** What the check of an upgrade's plan has to know of the registers, and what it finds. Instants are epoch ms, durations ms. */
 import type { ChangeRecord } from '../../change/rules.ts';
 import type { SiteSchedule } from '../../freeze/rules.ts';
-import type { Advice } from '../../input/advice.ts';
+import type { BilingualAdvice } from '../../input/advice.ts';
 import type { Release, SiteInventory } from '../../release/rules.ts';
 import type { Role } from '../../scope/rules.ts';
 import type { RingedSite } from '../waves/rules.ts';
@@ -10,7 +10,7 @@ import type { RingedSite } from '../waves/rules.ts';
  * `path` is a JSON pointer into the plan; `line` its line where the plan came as text. An `error` forbids the start; a
  * `warning` is for whoever approves.
  */
-export type PlanFinding = Advice & {
+export type PlanFinding = BilingualAdvice & {
   level: 'error' | 'warning';
   path: string;
   code: string;

@@ -1,21 +1,32 @@
-import { type Advice, advice, type Words } from '../../input/advice.ts';
+import { type Message, msg } from '@perennial/messages/message';
+import { type BilingualAdvice, bilingualAdvice } from '../../input/advice.ts';
 import { nearest } from '../../input/nearest.ts';
 import type { PlanFinding } from './facts.ts';
 
-type Find = (path: string, code: string, en: Words, zh: Words) => PlanFinding;
-export const error: Find = (path, code, en, zh) => ({ level: 'error', path, code, ...advice(en, zh) });
-export const warning: Find = (path, code, en, zh) => ({ level: 'warning', path, code, ...advice(en, zh) });
+type Find = (path: string, code: string, problem: Message, remedy: Message) => PlanFinding;
+export const error: Find = (path, code, ...words) => ({
+  level: 'error',
+  path,
+  code,
+  ...bilingualAdvice(...words),
+});
+export const warning: Find = (path, code, ...words) => ({
+  level: 'warning',
+  path,
+  code,
+  ...bilingualAdvice(...words),
+});
 
 /** What was found elsewhere, at its place in the plan. */
-export const at = <F extends Advice & Pick<PlanFinding, 'level' | 'code'>>(
+export const at = <F extends BilingualAdvice & Pick<PlanFinding, 'level' | 'code'>>(
   path: string,
-  { level, code, message, remedy, zh }: F,
-): PlanFinding => ({ level, path, code, message, remedy, zh });
+  finding: F,
+): PlanFinding => ({ ...finding, path });
 
 /** A name that no register has, with the one it resembles. */
 export const unknown = (
   path: string,
-  [en, zh]: readonly [en: string, zh: string],
+  problem: Message,
   name: string,
   known: readonly string[],
 ): PlanFinding => {
@@ -23,10 +34,7 @@ export const unknown = (
   return error(
     path,
     'unknown',
-    [
-      `there is no ${en} ${name}`,
-      near === undefined ? `enter the ${en} first, or leave it out` : `write ${near}`,
-    ],
-    [`没有${zh} ${name}`, near === undefined ? `请先登记该${zh}，或将其去掉` : `请改为 ${near}`],
+    problem,
+    near === undefined ? msg('remedy.enterOrRemove') : msg('input.didYouMean', { name: near }),
   );
 };

@@ -1,4 +1,6 @@
 /** By which hours the phases of an upgrade are to count. */
+
+import { msg } from '@perennial/messages/message';
 import { calendarsKnown, daysInMs, unknownCalendars } from '../../flow/phase-plan/of-plan.ts';
 import type { SoundFields } from '../plan/sound-fields.ts';
 import { upgradePhases } from '../run/phases/rules.ts';
@@ -14,25 +16,16 @@ export const hourFindings = (
     error(
       `/phases/${phase}/hours`,
       'unknown',
-      [
-        `calendar ${calendar} is not known here, or not in this version`,
-        'import it first: `perennial calendar import`, or leave `hours` out',
-      ],
-      [`此处没有日历 ${calendar}，或没有该版本`, '请先导入：`perennial calendar import`，或去掉 `hours`'],
+      msg('gates.unknownCalendar', { calendar }),
+      msg('remedy.importCalendar'),
     ),
   ),
   ...daysInMs(upgradePhases, said, waitingPhases).map(({ phase, workingDays }) =>
     warning(
       `/phases/${phase}/plannedMs`,
       'hours',
-      [
-        `"${phase}" waits for people, and only the hours in which they work count: that is longer than ${workingDays} days`,
-        `say ${phase}: { workingDays: ${workingDays} }, or add hours: 24x7`,
-      ],
-      [
-        `“${phase}”阶段等待人工处理，只计工作时间：实际将超过 ${workingDays} 天`,
-        `请改为 ${phase}: { workingDays: ${workingDays} }，或加上 hours: 24x7`,
-      ],
+      msg('gates.workingHours', { phase, workingDays }),
+      msg('remedy.workingDays', { phase, workingDays }),
     ),
   ),
 ];

@@ -1,4 +1,6 @@
 /** Whether every check can be asked at every site: found out in a window, it would turn each of them back. */
+
+import { msg } from '@perennial/messages/message';
 import type { Probe } from '../plan/rules.ts';
 import type { SoundFields } from '../plan/sound-fields.ts';
 import type { KnownSite, PlanFinding, SiteAddress } from './facts.ts';
@@ -32,14 +34,8 @@ export const probeFindings = (
         error(
           `/${part}/${i}/probe`,
           'address',
-          [
-            `\`${id}\` asks by ${kind}, and the register has no \`${field}\` of ${namesOf(without)}`,
-            'enter it, or measure by a `command` at the site',
-          ],
-          [
-            `检查 \`${id}\` 采用 ${kind} 方式，而台账中未登记 \`${field}\` 的站点：${namesOf(without)}`,
-            '请在台账中登记，或改用在站点执行的 `command`',
-          ],
+          msg('rollout.noProbe', { id, kind, field, sites: namesOf(without) }),
+          msg('remedy.enterProbe'),
         ),
       ];
     }),

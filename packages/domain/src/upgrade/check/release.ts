@@ -1,4 +1,6 @@
 /** The release itself: whether it is there, may be installed, and could be at all. */
+
+import { msg } from '@perennial/messages/message';
 import { stateFindings } from '../../release/compatibility.ts';
 import { dependencyCycle } from '../../release/dependencies.ts';
 import { type Release, releaseId } from '../../release/rules.ts';
@@ -22,14 +24,8 @@ const unmet = (release: Release, usable: readonly Release[]): PlanFinding[] =>
       error(
         '/release',
         'unmet',
-        [
-          `${releaseId(release)} needs ${product} ${range}, and no such version is released`,
-          `release ${product} first, or correct the range in the release`,
-        ],
-        [
-          `${releaseId(release)} 依赖 ${product} ${range}，但尚无符合的已发布版本`,
-          `请先发布 ${product}，或更正该版本中的依赖范围`,
-        ],
+        msg('rollout.unmetDependency', { release: releaseId(release), product, range }),
+        msg('remedy.releaseDependency', { product }),
       ),
     );
 
@@ -43,7 +39,7 @@ export const releaseFindings = (plan: SoundFields, facts: UpgradeFacts): PlanFin
       ? [
           unknown(
             '/release/version',
-            [`${product} release`, `${product} 版本`],
+            msg('rollout.unknownRelease', { product, name: plan.release.version }),
             plan.release.version,
             versions,
           ),
@@ -51,7 +47,7 @@ export const releaseFindings = (plan: SoundFields, facts: UpgradeFacts): PlanFin
       : [
           unknown(
             '/release/product',
-            ['released product', '已发布产品'],
+            msg('rollout.unknownProduct', { name: product }),
             product,
             facts.releases.map((one) => one.product),
           ),
@@ -67,11 +63,8 @@ export const releaseFindings = (plan: SoundFields, facts: UpgradeFacts): PlanFin
           error(
             '/release',
             'cycle',
-            [
-              `releases wait for each other: ${cycle.join(' needs ')}`,
-              'drop one of the dependencies, or widen its range',
-            ],
-            [`版本之间循环依赖：${cycle.join(' 依赖 ')}`, '请去掉其中一个依赖，或放宽其范围'],
+            msg('rollout.cycle', { cycle: cycle.join(' → ') }),
+            msg('remedy.breakCycle'),
           ),
         ]
       : []),

@@ -1,4 +1,6 @@
 /** Who takes part, and whether each of them can. */
+
+import { msg } from '@perennial/messages/message';
 import { siteFindings } from '../../release/compatibility.ts';
 import type { Release } from '../../release/rules.ts';
 import { compareVersions } from '../../release/versions.ts';
@@ -6,10 +8,10 @@ import type { SoundFields } from '../plan/sound-fields.ts';
 import type { KnownSite, PlanFinding, UpgradeFacts } from './facts.ts';
 import { at, error, unknown, warning } from './find.ts';
 
-const names = {
-  site: ['site', '站点'],
-  customer: ['site of the customer', '属于该客户的站点：'],
-  ring: ['site in the ring', '属于该升级环的站点：'],
+const unknownCodes = {
+  site: 'rollout.unknownSite',
+  customer: 'rollout.unknownCustomer',
+  ring: 'rollout.unknownRing',
 } as const;
 
 /** Where the plan speaks of a site: by its name, or by whatever else has chosen it. */
@@ -25,9 +27,15 @@ export const nameFindings = (plan: SoundFields, { sites }: UpgradeFacts): PlanFi
     customer: [...new Set(sites.map(({ customer }) => customer))],
     ring: [...new Set(sites.flatMap(({ ring }) => ring ?? []))],
   };
-  const unknownIn = (kind: keyof typeof names, path: string, given: readonly string[] = []): PlanFinding[] =>
+  const unknownIn = (
+    kind: keyof typeof unknownCodes,
+    path: string,
+    given: readonly string[] = [],
+  ): PlanFinding[] =>
     given.flatMap((name, i) =>
-      known[kind].includes(name) ? [] : [unknown(`${path}/${i}`, names[kind], name, known[kind])],
+      known[kind].includes(name)
+        ? []
+        : [unknown(`${path}/${i}`, msg(unknownCodes[kind], { name }), name, known[kind])],
     );
   const { select, rehearsal, waves = [] } = plan;
   return [
@@ -37,27 +45,32 @@ export const nameFindings = (plan: SoundFields, { sites }: UpgradeFacts): PlanFi
     ...unknownIn('site', '/select/except', select?.except),
     ...(rehearsal === undefined || known.site.includes(rehearsal.site)
       ? []
-      : [unknown('/rehearsal/site', names.site, rehearsal.site, known.site)]),
+      : [
+          unknown(
+            '/rehearsal/site',
+            msg(unknownCodes.site, { name: rehearsal.site }),
+            rehearsal.site,
+            known.site,
+          ),
+        ]),
     ...waves.flatMap(({ take }, i) => [
       ...('sites' in take ? unknownIn('site', `/waves/${i}/take/sites`, take.sites) : []),
       ...('ring' in take && !known.ring.includes(take.ring)
-        ? [unknown(`/waves/${i}/take/ring`, names.ring, take.ring, known.ring)]
+        ? [
+            unknown(
+              `/waves/${i}/take/ring`,
+              msg(unknownCodes.ring, { name: take.ring }),
+              take.ring,
+              known.ring,
+            ),
+          ]
         : []),
     ]),
   ];
 };
 
 const targetFindings = (path: string, { id, hasTarget }: KnownSite): PlanFinding[] =>
-  hasTarget
-    ? []
-    : [
-        error(
-          path,
-          'target',
-          [`how steps are carried out at ${id} is not known`, 'enter the `target` of the site'],
-          [`未登记如何在 ${id} 执行升级步骤`, '请登记该站点的 `target`'],
-        ),
-      ];
+  hasTarget ? [] : [error(path, 'target', msg('rollout.noTarget', { id }), msg('remedy.enterTarget'))];
 
 /** Whether a site is reached, and can take the release. */
 export const partFindings = (path: string, site: KnownSite, release: Release | undefined): PlanFinding[] => [
@@ -90,8 +103,8 @@ export const rehearsalFindings = (
           error(
             path,
             'productive',
-            [`${site.id} is in use, and a rehearsal takes the release back again`, 'name a staging site'],
-            [`${site.id} 正在使用，而预演会装上新版本再回退`, '请指定预演站点（staging）'],
+            msg('rollout.productionRehearsal', { site: site.id }),
+            msg('remedy.stagingSite'),
           ),
         ]),
     ...partFindings(path, site, release),
@@ -101,8 +114,8 @@ export const rehearsalFindings = (
           warning(
             path,
             'rehearsal',
-            [`it is rehearsed from ${from}, and sites have ${others.join(', ')}`, 'rehearse from those, too'],
-            [`预演从 ${from} 开始，而有站点为 ${others.join('、')}`, '请也从这些版本预演'],
+            msg('rollout.otherVersions', { from, others }),
+            msg('remedy.rehearseOthers'),
           ),
         ]),
   ];

@@ -1,4 +1,6 @@
 /** Whether there is a time for it: windows, freezes, and the notice customers were promised. */
+
+import { msg } from '@perennial/messages/message';
 import { isoIn } from '../../calendar/iso.ts';
 import { frozenSpans } from '../../freeze/frozen.ts';
 import type { Freeze } from '../../freeze/rules.ts';
@@ -26,14 +28,12 @@ const freezeFinding = (
   return error(
     '/startAt',
     'freeze',
-    [
-      `${id} is frozen then, until ${iso(frozenUntil)}: ${freeze.name.en}`,
-      next === undefined ? 'begin after it' : `begin at ${iso(next)} or later`,
-    ],
-    [
-      `${id} 当时处于封网期，至 ${iso(frozenUntil)}：${freeze.name.zh}`,
-      next === undefined ? '请在封网结束后开始' : `请在 ${iso(next)} 或之后开始`,
-    ],
+    msg('rollout.frozen', {
+      id,
+      name: msg('rollout.freezeName', { en: freeze.name.en, zh: freeze.name.zh }),
+      until: iso(frozenUntil),
+    }),
+    next === undefined ? msg('remedy.afterFreeze') : msg('remedy.startLater', { time: iso(next) }),
   );
 };
 
@@ -43,14 +43,7 @@ const ofSite = (plan: SoundFields, site: KnownSite, facts: UpgradeFacts): PlanFi
   const path = placeOf(plan, id);
   const { weekly, extra } = schedule.windows;
   if (weekly.length + extra.length === 0)
-    return [
-      error(
-        path,
-        'window',
-        [`${id} has agreed to no maintenance windows`, 'enter them as `maintenance` of the site'],
-        [`${id} 未约定维护窗口`, '请在站点台账中登记 `maintenance`'],
-      ),
-    ];
+    return [error(path, 'window', msg('rollout.noWindows', { id }), msg('remedy.enterWindows'))];
   const emergency = passes(plan);
   const startAt = startOf(plan);
   const from = Math.max(facts.now, startAt ?? facts.now);
@@ -66,18 +59,7 @@ const ofSite = (plan: SoundFields, site: KnownSite, facts: UpgradeFacts): PlanFi
   const minutes = Math.ceil(needMs / minute);
   return [
     ...frozen,
-    error(
-      path,
-      'window',
-      [
-        `no window of ${id} within 400 days is ${minutes} minutes long, and the upgrade takes that long as rehearsed`,
-        'agree on a longer window, or make the steps shorter and rehearse again',
-      ],
-      [
-        `${id} 在 400 天内没有长达 ${minutes} 分钟的维护窗口，而预演表明升级需要这么久`,
-        '请约定更长的窗口，或缩短步骤后重新预演',
-      ],
-    ),
+    error(path, 'window', msg('rollout.windowsTooShort', { id, minutes }), msg('remedy.longerWindow')),
   ];
 };
 
@@ -97,14 +79,8 @@ const emergencyFindings = (
     warning(
       '/approvals/passFreeze',
       'freeze',
-      [
-        `${held.id} is frozen now, and this emergency waits for the end of it`,
-        'add `approvals: { passFreeze: fleet }`, so that it may pass with signatures',
-      ],
-      [
-        `${held.id} 当前处于封网期，本次紧急升级将等待其结束`,
-        '请加上 `approvals: { passFreeze: fleet }`，经签署后即可在封网期内进行',
-      ],
+      msg('rollout.emergencyWaits', { id: held.id }),
+      msg('remedy.passFreeze'),
     ),
   ];
 };
@@ -125,14 +101,10 @@ const noticeFindings = (
       error(
         '/startAt',
         'notice',
-        [
-          `the notice period of ${customer} ${date === undefined ? 'is not known' : `ends ${date}`}`,
-          date === undefined ? 'give notice first' : `begin at ${date} at the earliest`,
-        ],
-        [
-          `客户 ${customer} 的预告期${date === undefined ? '未知' : `至 ${date} 结束`}`,
-          date === undefined ? '请先发出变更预告' : `最早可于 ${date} 开始`,
-        ],
+        date === undefined
+          ? msg('rollout.noticeUnknown', { customer })
+          : msg('rollout.noticeEnds', { customer, date }),
+        date === undefined ? msg('remedy.giveNotice') : msg('remedy.startLater', { time: date }),
       ),
     ];
   });

@@ -20,8 +20,6 @@ export const warningsOf = (
   { planHash, at }: Pick<PlanWarnings, 'planHash' | 'at'>,
 ): PlanWarnings => {
   const found = findings.filter(({ level }) => level === 'warning');
-  const items = found
-    .slice(0, most)
-    .map(({ path, code, message, remedy, zh }) => ({ path, code, message, remedy, zh }));
+  const items = found.slice(0, most).map(({ level: _level, line: _line, ...warning }) => warning);
   return { planHash, at, total: found.length, items };
 };

@@ -1,4 +1,6 @@
 /** Whether all that is done can be taken back. */
+
+import { msg } from '@perennial/messages/message';
 import { type Release, releaseId } from '../../release/rules.ts';
 import type { SoundFields } from '../plan/sound-fields.ts';
 import { missingWaysBack } from '../plan/way-back.ts';
@@ -15,14 +17,8 @@ export const wayBackFindings = ({ recipe }: SoundFields, release: Release | unde
           error(
             '/recipe/snapshot',
             'rollback',
-            [
-              `${releaseId(release)} has migrations that cannot be taken back: ${oneWay.join(', ')}`,
-              'give a snapshot whose `undo` restores the data',
-            ],
-            [
-              `${releaseId(release)} 含不可逆的数据库迁移：${oneWay.join('、')}`,
-              '请提供可用 `undo` 恢复数据的快照',
-            ],
+            msg('rollout.oneWay', { release: releaseId(release), migrations: oneWay }),
+            msg('remedy.snapshot'),
           ),
         ]
       : []),

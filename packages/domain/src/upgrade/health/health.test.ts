@@ -35,7 +35,7 @@ describe('one measurement', () => {
     expect(judgeHealth(check({ expect: { max: 10 } }), [value('12')])).toEqual({
       id: 'orders',
       verdict: 'failed',
-      evidence: 'answered "12", above 10',
+      evidence: 'answered "12" The maximum is 10.',
       value: '12',
     });
   });
@@ -176,5 +176,7 @@ test('an invariant is the same to the letter, or it is not', () => {
   expect(judge(nothing, nothing)).toBe('inconclusive');
   expect(judge(value('1'), nothing)).toBe('inconclusive');
   expect(judge(nothing, value('1'))).toBe('inconclusive');
-  expect(judgeInvariant(stock, value('9'), value('8')).evidence).toBe('"8", before the upgrade "9"');
+  expect(judgeInvariant(stock, value('9'), value('8')).evidence).toBe(
+    'The value is "8", but was "9" before the upgrade.',
+  );
 });

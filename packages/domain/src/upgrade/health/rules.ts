@@ -1,4 +1,6 @@
 /** Judges what was measured at a site. What could not be measured never passes. */
+
+import { english } from '@perennial/messages/plain';
 import type { Verdict } from '../../migration/verdict/rules.ts';
 import type { HealthCheck, Invariant } from '../plan/rules.ts';
 
@@ -28,22 +30,24 @@ type Judged = { verdict: 'passed' | 'failed' | 'inconclusive'; evidence: string 
 
 const judgeOne = ({ expect, baseline }: HealthCheck, { value, pass, evidence }: Measurement): Judged => {
   if (pass === false) return { verdict: 'failed', evidence };
-  const unclear = (why: string): Judged => ({ verdict: 'inconclusive', evidence: `${evidence}: ${why}` });
+  const unclear = (why: string): Judged => ({ verdict: 'inconclusive', evidence: `${evidence} ${why}` });
   if (expect === undefined) {
     if (pass === true) return { verdict: 'passed', evidence };
     if (value === undefined) return { verdict: 'inconclusive', evidence };
-    return baseline ? { verdict: 'passed', evidence } : unclear('nothing says what it should be');
+    return baseline ? { verdict: 'passed', evidence } : unclear(english('health.noExpectation'));
   }
   if (value === undefined) return { verdict: 'inconclusive', evidence };
   const { min, max, equals } = expect;
   if (equals !== undefined && value !== equals)
-    return { verdict: 'failed', evidence: `${evidence}, not "${equals}"` };
+    return { verdict: 'failed', evidence: english('health.expected', { evidence, equals }) };
   if (min === undefined && max === undefined)
-    return equals === undefined ? unclear('nothing says what it should be') : { verdict: 'passed', evidence };
+    return equals === undefined ? unclear(english('health.noExpectation')) : { verdict: 'passed', evidence };
   const number = numberOf(value);
-  if (number === undefined) return unclear('it is no number');
-  if (min !== undefined && number < min) return { verdict: 'failed', evidence: `${evidence}, below ${min}` };
-  if (max !== undefined && number > max) return { verdict: 'failed', evidence: `${evidence}, above ${max}` };
+  if (number === undefined) return unclear(english('health.notNumber'));
+  if (min !== undefined && number < min)
+    return { verdict: 'failed', evidence: english('health.belowMin', { evidence, min }) };
+  if (max !== undefined && number > max)
+    return { verdict: 'failed', evidence: english('health.aboveMax', { evidence, max }) };
   return { verdict: 'passed', evidence };
 };
 
@@ -68,12 +72,15 @@ const againstBaseline = (
   if (now === undefined || then === undefined)
     return {
       verdict: 'inconclusive',
-      evidence: `${now === undefined ? 'now' : 'before the upgrade'} no number was measured to compare`,
+      evidence: english('health.notComparable'),
     };
   const most = then + (Math.abs(then) * baseline.maxIncreasePct) / 100;
-  const seen = `${now}, before the upgrade ${then}`;
+  const seen = english('health.compared', { now, then });
   return now > most && now - then > (baseline.ignoreBelow ?? 0)
-    ? { verdict: 'failed', evidence: `${seen}: more than ${baseline.maxIncreasePct} % above it` }
+    ? {
+        verdict: 'failed',
+        evidence: english('health.increase', { evidence: seen, percent: baseline.maxIncreasePct }),
+      }
     : { verdict: 'passed', evidence: seen };
 };
 
@@ -94,7 +101,10 @@ export const judgeHealth = (
   const result = ({ verdict, evidence }: Judged): HealthResult => ({
     id,
     verdict,
-    evidence: judged.length > 1 ? `${passed.length} of ${judged.length} passed; ${evidence}` : evidence,
+    evidence:
+      judged.length > 1
+        ? english('health.passedOf', { passed: passed.length, total: judged.length, evidence })
+        : evidence,
     ...(value === undefined ? {} : { value }),
   });
   const [worst, vague, fine] = [failed.at(-1), unclear.at(-1), passed.at(-1)];
@@ -102,7 +112,12 @@ export const judgeHealth = (
   if (vague && unclear.length > inconclusiveLimit) return result(vague);
   if (measured.length < count) return undefined;
   const compared = fine && againstBaseline(check, value, before);
-  return result(compared ?? fine ?? worst ?? vague ?? { verdict: 'inconclusive', evidence: 'not measured' });
+  return result(
+    compared ??
+      fine ??
+      worst ??
+      vague ?? { verdict: 'inconclusive', evidence: english('health.notMeasured') },
+  );
 };
 
 /** The same before and after, to the letter. */
@@ -115,6 +130,11 @@ export const judgeInvariant = (
   if (missing) return { id, verdict: 'inconclusive', evidence: missing.evidence };
   const value = after.value ?? '';
   return before.value === value
-    ? { id, verdict: 'passed', evidence: `"${value}" as before`, value }
-    : { id, verdict: 'failed', evidence: `"${value}", before the upgrade "${before.value}"`, value };
+    ? { id, verdict: 'passed', evidence: english('health.unchanged', { value }), value }
+    : {
+        id,
+        verdict: 'failed',
+        evidence: english('health.changed', { value, before: before.value ?? '' }),
+        value,
+      };
 };

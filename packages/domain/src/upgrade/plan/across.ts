@@ -1,16 +1,19 @@
 /** What is wrong between the fields of a plan: names that stand twice, steps nobody could take back. */
+
+import { msg } from '@perennial/messages/message';
 import type { FieldFault } from '../../errors.ts';
+import { withRemedy } from '../../input/advice.ts';
 import { duplicateFaults } from '../../input/pairs.ts';
 import { memberOf } from '../../input/salvage.ts';
 import { changing, type Found, listAt, missingWaysBack } from './way-back.ts';
 
 const textIn = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);
 
-const repeated = (found: readonly Found[], field: string, what: string): FieldFault[] =>
+const repeated = (found: readonly Found[], field: string): FieldFault[] =>
   duplicateFaults(
     found.map(({ value }) => textIn(memberOf(value, field))),
     (i) => `${found[i]?.path}/${field}`,
-    (name) => `${what} "${name}" stands there already: rename one of them`,
+    (name) => msg('plan.duplicateName', { name }),
   );
 
 const single = ['backup', 'restoreCheck', 'snapshot', 'drain'];
@@ -29,7 +32,7 @@ const emergencyFaults = (plan: unknown): FieldFault[] =>
         {
           path: '/approvals/passFreeze',
           code: 'risk',
-          message: 'only an emergency passes a freeze: leave it out, or say `risk: emergency`',
+          ...msg('plan.passFreeze'),
         },
       ]
     : [];
@@ -42,7 +45,7 @@ const restFaults = (waves: readonly Found[]): FieldFault[] => {
     : waves.slice(first + 1).map(({ path }) => ({
         path: `${path}/take`,
         code: 'empty',
-        message: `nothing is left after ${waves[first]?.path}, which takes the rest: put that one last`,
+        ...msg('plan.waveAfterRest', { path: waves[first]?.path ?? '' }),
       }));
 };
 
@@ -65,8 +68,7 @@ const boundless = (checks: readonly Found[]): FieldFault[] =>
           {
             path: `${path}/expect`,
             code: 'missing',
-            message:
-              'is missing: say what the measurement should be: `expect: { equals: "ok" }`, `min` or `max`, or compare it with a `baseline`',
+            ...msg('plan.expectationRequired'),
           },
         ]
       : [];
@@ -79,15 +81,11 @@ export const acrossFaults = (plan: unknown): FieldFault[] => {
     listAt(memberOf(plan, name), `/${name}`),
   );
   return [
-    ...repeated(stepsOf(recipe), 'id', 'step'),
-    ...repeated(checks, 'id', 'check'),
-    ...repeated(waves, 'name', 'wave'),
+    ...repeated(stepsOf(recipe), 'id'),
+    ...repeated(checks, 'id'),
+    ...repeated(waves, 'name'),
     ...boundless(['checks', 'regression'].flatMap((name) => listAt(memberOf(plan, name), `/${name}`))),
-    ...missingWaysBack(recipe).map(({ path, code, message, remedy }) => ({
-      path,
-      code,
-      message: `${message}: ${remedy}`,
-    })),
+    ...missingWaysBack(recipe).map((found) => ({ path: found.path, code: found.code, ...withRemedy(found) })),
     ...emergencyFaults(plan),
     ...restFaults(waves),
   ];

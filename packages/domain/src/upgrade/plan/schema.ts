@@ -12,12 +12,10 @@ import { upgradePhases } from '../run/phases/rules.ts';
 import { siteStages } from '../site/rules.ts';
 import type { Invariant, Probe, WaveTake } from './rules.ts';
 
-const text = (max: number) => z.string().trim().min(1, 'say it in words').max(max);
+const text = (max: number) => z.string().trim().min(1, rule('input.notEmpty')).max(max);
 const script = z.string().trim().min(1).max(20_000);
 /** Of a step or a check. It names a file in the site's journal and a field in the store. */
-const id = z
-  .string()
-  .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'use 1-63 of a-z 0-9 -, starting with a letter or digit');
+const id = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}$/, rule('input.idDashes'));
 const title = closed({ zh: text(200), en: text(200) }).optional();
 
 export const step = closed({
@@ -31,7 +29,7 @@ export const step = closed({
 
 const http = closed({
   kind: z.literal('http'),
-  path: z.string().max(2_000).regex(/^\//, 'use a path at the site’s own address: /health'),
+  path: z.string().max(2_000).regex(/^\//, rule('plan.sitePath')),
   expectStatus: z.int().min(100).max(599).optional(),
   expectText: text(500).optional(),
 });
@@ -53,7 +51,7 @@ const check = closed({
   expect: closed({
     min: z.number().optional(),
     max: z.number().optional(),
-    equals: z.string('write it in quotes: "1"').max(1_000).optional(),
+    equals: z.string(rule('input.quoted')).max(1_000).optional(),
   }).optional(),
   baseline: closed({
     maxIncreasePct: z.number().min(0).max(10_000),
@@ -64,7 +62,7 @@ const check = closed({
 const invariantProbe: z.ZodType<Invariant['probe']> = z.discriminatedUnion('kind', [sql, command]);
 
 const names = z.array(registerId).min(1).max(5_000);
-const take = oneOf<WaveTake>('what the wave takes', {
+const take = oneOf<WaveTake>({
   ring: closed({ ring: registerId }),
   sites: closed({ sites: names }),
   count: closed({ count: z.int().min(1).max(5_000) }),
@@ -90,10 +88,10 @@ export const sitePart = closed({
     restoreCheck: step,
     snapshot: step.optional(),
     drain: step.optional(),
-    apply: z.array(step).min(1, 'name at least one step that installs the release').max(50),
+    apply: z.array(step).min(1, rule('plan.stepsRequired')).max(50),
     migrate: z.array(step).max(50),
   }),
-  checks: z.array(check).min(1, 'name at least one check that says whether the site is healthy').max(100),
+  checks: z.array(check).min(1, rule('plan.checksRequired')).max(100),
   regression: z.array(check).max(200),
   invariants: z.array(closed({ id, title, probe: invariantProbe })).max(200),
 });
@@ -113,7 +111,7 @@ export const upgradePlanFile = closed({
     except: names.optional(),
   }),
   rehearsal: closed({ site: registerId }),
-  waves: z.array(wave).min(1, 'name at least one wave').max(100),
+  waves: z.array(wave).min(1, rule('plan.wavesRequired')).max(100),
   soakMs: milliseconds.optional(),
   preflight: closed({
     freeBytes: z.int().min(0).optional(),

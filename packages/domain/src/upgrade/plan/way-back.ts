@@ -1,5 +1,7 @@
 /** Steps nobody could take back. Read from any value, sound or not. */
-import { type Advice, advice } from '../../input/advice.ts';
+
+import { msg } from '@perennial/messages/message';
+import { type BilingualAdvice, bilingualAdvice } from '../../input/advice.ts';
 import { itemsOf, memberOf } from '../../input/salvage.ts';
 
 export type Found = { value: unknown; path: string };
@@ -10,7 +12,7 @@ export const listAt = (value: unknown, path: string): Found[] =>
 /** Lists of steps that change the system. */
 export const changing = ['apply', 'migrate'];
 
-export type WayBackMissing = Advice & { path: string; code: 'rollback' };
+export type WayBackMissing = BilingualAdvice & { path: string; code: 'rollback' };
 
 /** A step that changes something is taken back by its own `undo`, or by the snapshot. */
 export const missingWaysBack = (recipe: unknown): WayBackMissing[] => {
@@ -25,7 +27,7 @@ export const missingWaysBack = (recipe: unknown): WayBackMissing[] => {
           {
             path: '/recipe/drain/undo',
             code: 'rollback' as const,
-            ...advice(['is missing', 'say how users are let in again'], ['缺失', '请写明如何恢复用户访问']),
+            ...bilingualAdvice(msg('input.required'), msg('plan.reopenRequired')),
           },
         ]
       : []),
@@ -34,10 +36,7 @@ export const missingWaysBack = (recipe: unknown): WayBackMissing[] => {
       .map(({ path }) => ({
         path: `${path}/undo`,
         code: 'rollback' as const,
-        ...advice(
-          ['is missing', 'say how the step is taken back, or give a snapshot whose `undo` restores it'],
-          ['缺失', '请写明如何撤销该步骤，或提供可用 `undo` 恢复的快照'],
-        ),
+        ...bilingualAdvice(msg('input.required'), msg('plan.undoRequired')),
       })),
   ];
 };

@@ -1,4 +1,6 @@
 /** The upgrade of a site as a change to its customer's system: how its entry in the register follows it. */
+
+import { english } from '@perennial/messages/message';
 import type { ChangeRecord, ChangeStep, RollbackResult } from '../../change/rules.ts';
 import type { Person } from '../../signature/rules.ts';
 import { checkKinds } from '../../ticket/rules.ts';
@@ -18,7 +20,7 @@ const lastSteps = ({ outcome, rollback }: Site): ChangeStep[] => {
       { name: 'verify', checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) },
       { name: 'close' },
     ];
-  const { verdict, reason = 'it was left to people' } = rollback ?? {};
+  const { verdict, reason = english('site.handedOver') } = rollback ?? {};
   return [
     {
       name: 'rollback',

@@ -10,4 +10,7 @@ export const auditGrant = {
   'auditGrant.self': 'You cannot grant audit access to yourself. Ask another administrator.',
   'auditGrant.expiry': 'Must be in the future, and at most a year ahead.',
   'auditGrant.scopesRequired': 'Choose read, export or both.',
+  'auditGrant.notFound': 'Audit grant {id} does not exist.',
+  'auditGrant.unknownHolder': '{person} is neither a person nor an auditor key.',
+  'auditGrant.period': 'Your audit grant covers {granted}, not all of {period}. Choose a period within it.',
 } as const;

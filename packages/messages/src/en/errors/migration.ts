@@ -1,4 +1,24 @@
 export const migration = {
   'migration.numberFormat': 'Use a migration number, such as M-1001.',
   'migration.notFound': 'Migration {no} does not exist.',
+  'migration.throttleFields':
+    "Give `lanes`, `rowsPerSecond` or both. To return to the plan's limits, give only `off: true`.",
+  'migration.checklistFormat': "List the completed items of the plan's checklist, or [] if it has none.",
+  'migration.otherSite': 'This migration is for site {site}. Open another one for {other}.',
+  'migration.notConfigured': 'Migrations are not configured on this installation.',
+  'migration.valuesRequired': 'Give at least one column and its corrected value.',
+  'migration.rowNotFound': 'Migration {no} has no quarantined row {row}.',
+  'migration.rowResolved': 'The row {row} was already fixed or excluded.',
+  'migration.noSuchRehearsal':
+    'Migration {no} has had only {count, plural, one {# rehearsal} other {# rehearsals}}.',
+  'migration.sourceOrTarget': 'Give either `source` or `target`, as in a plan.',
+  'migration.jobWithoutResult': 'The job {id} ended without a result.',
+  'migration.outsideWindow':
+    'Site {site} cannot be stopped at {time}. Start the cutover at {earliest} or later, for the window that opens at {opens}.',
+  'migration.noWindow':
+    'Site {site} has no maintenance window that is long enough. Agree on one, and enter it as `maintenance` of the site.',
+  'migration.approvalPending':
+    'Approval {no} is waiting for signatures ({seats}). Once it is signed (`perennial approve {no}`), send the same request again.',
+  'migration.approvalRequested':
+    'Approval {no} has been requested ({seats}). Once it is signed (`perennial approve {no}`), send the same request again.',
 } as const;

@@ -1,5 +1,22 @@
 export const reason = {
   'reason.encoding': 'Percent-encode the {header} header as UTF-8, such as %E6%97%A7.',
   'reason.repeated': 'Give the reason once, in {header} or in ?reason=.',
-  'reason.required': 'Give a reason.',
+  'reason.how':
+    'Give a reason: `reason` in a JSON body, or else the X-Reason header (percent-encoded UTF-8) or ?reason=.',
+  'reason.needed': '{why} {how}',
+  'reason.blank': 'The reason is blank.',
+  'reason.calendarExists': 'Calendar {id} already exists.',
+  'reason.contractExists': 'Contract {id} already exists.',
+  'reason.recordExists': '{register}/{id} already exists.',
+  'reason.draftExists': 'A draft of release {id} already exists.',
+  'reason.holidaysChange': 'This changes the holidays of {set} {year}.',
+  'reason.secretExists': 'The secret {name} already exists.',
+  'reason.grantRevoked': 'This revokes the grant {id}.',
+  'reason.passkeyRemoved': 'This removes the passkey {id}.',
+  'reason.providerRemoved': 'This removes the identity provider {name}.',
+  'reason.sessionEnded': 'This ends the session {id}.',
+  'reason.keyRevoked': 'This revokes the key {id}.',
+  'reason.planChanges': 'This changes the plan.',
+  'reason.recordRemoved': 'This removes {register}/{id}.',
+  'reason.secretRemoved': 'This removes the secret {name}.',
 } as const;

@@ -4,4 +4,18 @@ export const release = {
   'release.immutable': 'Release {id} is {state} and its content cannot change. Use a new version number.',
   'release.draftNotWithdrawn':
     'Release {id} is a draft and cannot be installed, so there is nothing to withdraw.',
+  'release.dependsOnItself':
+    'A release cannot depend on its own product. Put the versions it upgrades in `from`.',
+  'release.componentName': 'Give the name of the component.',
+  'release.cycloneDxVersion': 'Give the CycloneDX version, such as 1.6.',
+  'release.components': 'List the components. Use an empty list if there are none.',
+  'release.sbomVersion': 'Only SPDX 2 and CycloneDX are supported. Export the SBOM as one of them.',
+  'release.notSbom': 'This is not an SBOM. Send a CycloneDX or SPDX 2 document in JSON.',
+  'release.versionQuoted': 'Write the version in quotes, such as "1.3.0".',
+  'release.versionFormat': 'Use a version of three numbers, such as 1.3.0 or 1.3.0-rc.1.',
+  'release.rangeQuoted': 'Write the range in quotes, such as ">=1.1.0 <1.3.0".',
+  'release.rangeFormat': 'Use a version range, such as ">=1.1.0 <1.3.0", "^1.2.0", or "*" for any version.',
+  'release.notFound': 'Release {id} does not exist. Name it as in erp@1.3.0.',
+  'release.otherSbom': 'The file names another SBOM ({format} {sha256}). Remove it from the file.',
+  'release.idFormat': 'Name a release as product@version.',
 } as const;

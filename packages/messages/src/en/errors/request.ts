@@ -16,4 +16,6 @@ export const request = {
   'request.badEventId':
     'The event ID does not belong to this stream. Send the ID of one of its events, or none.',
   'request.invalidInput': 'The input is not valid.',
+  'request.notYamlType': 'Send the body as application/yaml or application/json, not {type}.',
+  'request.verbatim': '{detail}',
 } as const;

@@ -5,4 +5,8 @@ export const role = {
   'role.exclusive':
     '{person} has the role {held}, which cannot be combined with {role} (separation of duties). Revoke it first.',
   'role.list': '{role}',
+  'role.vendorPerson': '{person} belongs to the vendor. Grant a vendor role.',
+  'role.customerPerson': '{person} belongs to the customer {customer}. Grant a customer role.',
+  'role.expiry': 'Must be after `from`, in the future, and at most a year ahead.',
+  'role.grantNotFound': '{person} has no role grant {grant}.',
 } as const;

@@ -2,4 +2,22 @@ export const ticket = {
   'ticket.notStored': 'Workflow {workflowId} accepted the command, but its ticket is missing from the store.',
   'ticket.numberFormat': 'Use a ticket number, such as T-1001.',
   'ticket.notFound': 'Ticket {no} does not exist.',
+  'ticket.planOnlyAcknowledges': 'An acknowledgement is not a plan. Describe how you will solve the problem.',
+  'ticket.planTooShort': 'The plan is too short. Describe how you will solve the problem.',
+  'ticket.levelDiffers': 'Give a reason why the level differs from the priority matrix.',
+  'ticket.classOrKind':
+    'Give the class (configuration, data, interface, code), or `requestKind` for a service request.',
+  'ticket.assigneeOrGroup': 'Give an assignee, a group, or both.',
+  'ticket.stepsRequired': 'Give at least one next step, with its owner and due time.',
+  'ticket.interimRequired':
+    'Give a rollback, a temporary replacement, or `none` with the reason why neither is needed.',
+  'ticket.interimConflict': 'Use `none` only without a rollback or a replacement.',
+  'ticket.workTooLong': 'One work entry covers at most 24 hours.',
+  'ticket.unknownName':
+    'The {what} {id} does not exist. Choose one from GET /v1/registers/{register}, or add it first.',
+  'ticket.customerAssignee':
+    "{id} belongs to the customer {customer}. A ticket can be assigned only to the vendor's staff.",
+  'ticket.asOfFuture': 'The time must not be later than now, {now}.',
+  'ticket.asOfEarly': 'Ticket {no} was opened at {time}. Choose a later time.',
+  'ticket.noSuchClock': 'The ticket had no clock {name} at that time. Its clocks: {clocks}.',
 } as const;

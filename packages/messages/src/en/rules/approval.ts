@@ -1,3 +1,45 @@
 export const approval = {
   'approval.state.closed': 'The approval is already decided. Request a new one.',
+  'approval.signature.unknown': 'The signature does not exist.',
+  'approval.signature.forged': 'The signature differs from what was recorded at signing.',
+  'approval.signature.copied': 'The signature was made for another approval.',
+  'approval.signature.stale':
+    'The record or the policy has changed since the statement was shown. Start signing again.',
+  'approval.signature.replayed': 'The challenge was used for another signature. Start signing again.',
+  'approval.signature.expired': 'The challenge has expired. Start signing again.',
+  'approval.signature.duplicate': 'This signature was already submitted.',
+  'approval.signature.clock': 'The signature is dated in the future. Synchronise the clocks of the services.',
+  'approval.signature.purpose': 'The signature was made for another purpose.',
+  'approval.quorum.broken':
+    'An earlier signature no longer matches its record. Security staff must investigate.',
+  'approval.role.notHeld': 'The signer did not have this role.',
+  'approval.role.notAsked':
+    'The policy needs no signature from this role. The approval lists the missing roles.',
+  'approval.role.seatTaken': 'This role has already given all its signatures.',
+  'approval.role.otherCustomer': 'The signer belongs to another customer.',
+  'approval.person.author': 'The author of a record cannot approve it, in person or through a delegate.',
+  'approval.person.notAuthor': 'Only the author can change the record.',
+  'approval.person.alreadySigned':
+    'This person has already signed, possibly through another account or a delegation. Revoke that signature first.',
+  'approval.person.executor': 'The executor cannot be the author or one of the approvers.',
+  'approval.person.brokeGlass': 'The person who gave the emergency approval cannot review it.',
+  'approval.delegation.none': 'The signer has no active delegation for this role.',
+  'approval.delegation.notAllowed': 'The policy does not allow delegation.',
+  'approval.delegation.notHeld': 'You can delegate only a role that you have.',
+  'approval.delegation.notTransitive': 'A delegate cannot delegate further. Ask the holder of the role.',
+  'approval.delegation.self': 'You cannot delegate to yourself. Name another person.',
+  'approval.delegation.period':
+    'The period must end after it begins, and be no longer than the policy allows.',
+  'approval.delegation.past': 'The period has already ended.',
+  'approval.state.notApproved': 'The approval is not complete yet. It lists the missing roles.',
+  'approval.state.executing': 'Execution has begun, so the approval can no longer be changed.',
+  'approval.state.alreadyApproved': 'The approval is already complete.',
+  'approval.window.outside': 'The approval is for another time window.',
+  'approval.revoke.none': 'You have no signature to revoke.',
+  'approval.edit.same': 'The record has not changed.',
+  'approval.edit.version': 'The edited record needs a higher version than the one under approval.',
+  'approval.subject.own':
+    'This approval is managed by its ticket, change or run. Use the commands of that record.',
+  'approval.breakGlass.notAllowed': 'The policy does not allow emergency approval.',
+  'approval.review.none': 'There is no emergency approval to review.',
 } as const;

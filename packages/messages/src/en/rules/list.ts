@@ -1,3 +1,4 @@
 export const list = {
   'list.none': 'none',
+  'list.items': '{items}',
 } as const;

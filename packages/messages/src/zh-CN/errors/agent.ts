@@ -4,4 +4,12 @@ import type { Translation } from '../../translate.ts';
 export const agent = {
   'agent.registeredElsewhere': '站点代理 {id} 已登记在站点 {site}，请先撤销，或使用其他标识。',
   'agent.notActive': '站点 {site} 没有启用中的站点代理 {agent}。',
+  'agent.unsigned': '消息的签名与站点代理登记的密钥不符。',
+  'agent.stale': '消息的时间戳过旧或超前，请校准站点代理的时间，或重新发送。',
+  'agent.replayed': '该消息已接收过。',
+  'agent.revoked': '站点代理已被撤销，请重新登记。',
+  'agent.notPlanned': '该消息的内容不在方案中。',
+  'agent.unknown': '站点代理不存在。',
+  'agent.messageRefused': '消息被拒绝（{reason}）。{why}',
+  'agent.notFound': '站点代理 {id} 不存在。',
 } satisfies Translation<typeof en>;

@@ -10,4 +10,7 @@ export const auditGrant = {
   'auditGrant.self': '不能为自己授予审计权限，请联系其他管理员。',
   'auditGrant.expiry': '必须是未来一年以内的时间。',
   'auditGrant.scopesRequired': '请选择 read、export 或两者。',
+  'auditGrant.notFound': '审计授权 {id} 不存在。',
+  'auditGrant.unknownHolder': '{person} 既不是人员，也不是审计员密钥。',
+  'auditGrant.period': '您的审计授权范围为 {granted}，未完整覆盖 {period}，请选择授权范围内的期间。',
 } satisfies Translation<typeof en>;

@@ -15,4 +15,5 @@ export const entitlement = {
   'entitlement.workEndsEarly': '工作的结束时间早于开始时间，请对调。',
   'entitlement.badUnits': '数量 {units} 无效，请填写不小于 0 的整数。',
   'entitlement.wrongCounter': '该额度占用属于 {counter}，而非 {key}。',
+  'entitlement.wrongRequest': '{ticket} 不是本方案所涉客户的、类别为“{category}”的未关闭服务请求。',
 } satisfies Translation<typeof en>;

@@ -2,60 +2,106 @@ import type { errors as en } from '../../en/errors/index.ts';
 import type { Translation } from '../../translate.ts';
 import { account } from './account.ts';
 import { agent } from './agent.ts';
+import { alert } from './alert.ts';
+import { approval } from './approval.ts';
 import { attachment } from './attachment.ts';
 import { audit } from './audit.ts';
 import { auditGrant } from './audit-grant.ts';
 import { auth } from './auth.ts';
 import { calendar } from './calendar.ts';
+import { change } from './change.ts';
+import { codec } from './codec.ts';
 import { contract } from './contract.ts';
 import { credit } from './credit.ts';
+import { customer } from './customer.ts';
 import { delivery } from './delivery.ts';
+import { duration } from './duration.ts';
 import { entitlement } from './entitlement.ts';
 import { erasure } from './erasure.ts';
+import { file } from './file.ts';
+import { freeze } from './freeze.ts';
+import { holidays } from './holidays.ts';
+import { improvement } from './improvement.ts';
 import { input } from './input.ts';
+import { key } from './key.ts';
+import { list } from './list.ts';
 import { migration } from './migration.ts';
 import { oversight } from './oversight.ts';
 import { person } from './person.ts';
+import { phase } from './phase.ts';
+import { plan } from './plan.ts';
 import { problem } from './problem.ts';
+import { proof } from './proof.ts';
+import { provider } from './provider.ts';
 import { reason } from './reason.ts';
 import { register } from './register.ts';
+import { regulation } from './regulation.ts';
 import { release } from './release.ts';
+import { remedy } from './remedy.ts';
 import { report } from './report.ts';
 import { request } from './request.ts';
 import { role } from './role.ts';
+import { run } from './run.ts';
+import { secret } from './secret.ts';
 import { securityEvent } from './security-event.ts';
 import { service } from './service.ts';
 import { site } from './site.ts';
+import { table } from './table.ts';
 import { ticket } from './ticket.ts';
+import { upgrade } from './upgrade.ts';
+import { url } from './url.ts';
 import { vendor } from './vendor.ts';
 
 export const errors = {
   ...account,
   ...agent,
+  ...alert,
+  ...approval,
   ...attachment,
   ...audit,
   ...auditGrant,
   ...auth,
   ...calendar,
+  ...change,
+  ...codec,
   ...contract,
   ...credit,
+  ...customer,
   ...delivery,
+  ...duration,
   ...entitlement,
   ...erasure,
+  ...file,
+  ...freeze,
+  ...holidays,
+  ...improvement,
   ...input,
+  ...key,
+  ...list,
   ...migration,
   ...oversight,
   ...person,
+  ...phase,
+  ...plan,
   ...problem,
+  ...proof,
+  ...provider,
   ...reason,
   ...register,
+  ...regulation,
   ...release,
+  ...remedy,
   ...report,
   ...request,
   ...role,
+  ...run,
+  ...secret,
   ...securityEvent,
   ...service,
   ...site,
+  ...table,
   ...ticket,
+  ...upgrade,
+  ...url,
   ...vendor,
 } satisfies Translation<typeof en>;

@@ -4,4 +4,21 @@ import type { Translation } from '../../translate.ts';
 export const migration = {
   'migration.numberFormat': '请填写迁移编号，例如 M-1001。',
   'migration.notFound': '迁移 {no} 不存在。',
+  'migration.throttleFields': '请填写 `lanes` 或 `rowsPerSecond`；如需恢复方案的设置，请只填写 `off: true`。',
+  'migration.checklistFormat': '请列出检查清单中已完成的项；如方案没有检查清单，请填写 []。',
+  'migration.otherSite': '本次迁移针对站点 {site}，站点 {other} 请另建迁移。',
+  'migration.notConfigured': '本系统未配置迁移功能。',
+  'migration.valuesRequired': '请至少填写一列及其更正后的值。',
+  'migration.rowNotFound': '迁移 {no} 的隔离区中没有行 {row}。',
+  'migration.rowResolved': '行 {row} 已修正或排除。',
+  'migration.noSuchRehearsal': '迁移 {no} 只进行过 {count} 次演练。',
+  'migration.sourceOrTarget': '请按方案中的写法填写 `source` 或 `target` 之一。',
+  'migration.jobWithoutResult': '作业 {id} 已结束，但没有返回结果。',
+  'migration.outsideWindow':
+    '站点 {site} 不能在 {time} 停机。请在 {earliest} 或之后开始割接，以使用 {opens} 开始的维护窗口。',
+  'migration.noWindow': '站点 {site} 没有足够长的维护窗口，请约定窗口并登记到站点的 `maintenance`。',
+  'migration.approvalPending':
+    '审批 {no} 正在等待签署（{seats}）。签署后（`perennial approve {no}`）请原样再次提交。',
+  'migration.approvalRequested':
+    '已发起审批 {no}（{seats}）。签署后（`perennial approve {no}`）请原样再次提交。',
 } satisfies Translation<typeof en>;

@@ -17,4 +17,6 @@ export const request = {
   'request.idempotencyKeyReused': '该 Idempotency-Key 已用于内容不同的请求，新的请求请使用新的键。',
   'request.badEventId': '事件编号不属于此事件流，请传入此事件流中的事件编号，或不传。',
   'request.invalidInput': '输入有误。',
+  'request.notYamlType': '请求体须为 application/yaml 或 application/json，不支持 {type}。',
+  'request.verbatim': '{detail}',
 } satisfies Translation<typeof en>;

@@ -1,4 +1,75 @@
 import type { findings as en } from '../../en/findings/index.ts';
 import type { Translation } from '../../translate.ts';
+import { approval } from './approval.ts';
+import { capture } from './capture.ts';
+import { cast } from './cast.ts';
+import { column } from './column.ts';
+import { compatibility } from './compatibility.ts';
+import { delta } from './delta.ts';
+import { edit } from './edit.ts';
+import { encoding } from './encoding.ts';
+import { engine } from './engine.ts';
+import { freeze } from './freeze.ts';
+import { gates } from './gates.ts';
+import { health } from './health.ts';
+import { key } from './key.ts';
+import { list } from './list.ts';
+import { load } from './load.ts';
+import { loadOnly } from './load-only.ts';
+import { lookup } from './lookup.ts';
+import { plan } from './plan.ts';
+import { proof } from './proof.ts';
+import { quarantine } from './quarantine.ts';
+import { remedy } from './remedy.ts';
+import { reverse } from './reverse.ts';
+import { rights } from './rights.ts';
+import { risk } from './risk.ts';
+import { rollout } from './rollout.ts';
+import { row } from './row.ts';
+import { run } from './run.ts';
+import { scope } from './scope.ts';
+import { site } from './site.ts';
+import { smoke } from './smoke.ts';
+import { source } from './source.ts';
+import { target } from './target.ts';
+import { throttle } from './throttle.ts';
+import { unchecked } from './unchecked.ts';
+import { verify } from './verify.ts';
 
-export const findings = {} satisfies Translation<typeof en>;
+export const findings = {
+  ...approval,
+  ...capture,
+  ...cast,
+  ...column,
+  ...compatibility,
+  ...delta,
+  ...edit,
+  ...encoding,
+  ...engine,
+  ...freeze,
+  ...gates,
+  ...health,
+  ...key,
+  ...list,
+  ...load,
+  ...loadOnly,
+  ...lookup,
+  ...plan,
+  ...proof,
+  ...quarantine,
+  ...remedy,
+  ...reverse,
+  ...rights,
+  ...risk,
+  ...rollout,
+  ...row,
+  ...run,
+  ...scope,
+  ...site,
+  ...smoke,
+  ...source,
+  ...target,
+  ...throttle,
+  ...unchecked,
+  ...verify,
+} satisfies Translation<typeof en>;

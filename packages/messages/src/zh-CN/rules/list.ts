@@ -3,4 +3,5 @@ import type { Translation } from '../../translate.ts';
 
 export const list = {
   'list.none': '无',
+  'list.items': '{items}',
 } satisfies Translation<typeof en>;

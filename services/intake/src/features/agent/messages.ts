@@ -17,6 +17,7 @@ import {
   agentReply,
 } from '@perennial/domain/upgrade/agent/schema';
 import { type ShownPlan, showPlan } from '@perennial/domain/upgrade/plan/hash';
+import { type Message, msg } from '@perennial/messages/message';
 import type { App } from '@perennial/service-kit/app';
 import { parseJson, readText } from '@perennial/service-kit/body';
 import type { NoteRefusal } from '@perennial/service-kit/refusals';
@@ -27,12 +28,12 @@ import { tag } from './view.ts';
 
 export type MessageDeps = IntakeDeps & { noteRefusal: NoteRefusal };
 
-const words: Record<AgentRefusal, string> = {
-  'unsigned': 'it is not signed with the key the agent was registered with',
-  'stale': 'it is too old or from the future: set the clock of the agent, or send it anew',
-  'replayed': 'it was said before',
-  'revoked': 'the agent was revoked: register it again',
-  'not-planned': 'it does not stand in the plan',
+const words: Record<AgentRefusal, Message> = {
+  'unsigned': msg('agent.unsigned'),
+  'stale': msg('agent.stale'),
+  'replayed': msg('agent.replayed'),
+  'revoked': msg('agent.revoked'),
+  'not-planned': msg('agent.notPlanned'),
 };
 
 /** What the tasks stand in, as far as it is signed: the agent runs nothing of a plan it is not shown. */
@@ -99,7 +100,7 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
     handle: async (c) => {
       const { tenant, id } = c.req.param();
       const found = await store.agents.find(tenant, id);
-      if (!found) throw new DomainError('auth.invalid', 'there is no such agent');
+      if (!found) throw new DomainError('auth.invalid', msg('agent.unknown'));
       const { agent, sign } = found;
       const scope = scopeOf(agent, c.get('requestId'));
       const note = (reason: AgentRefusal, by: 'us' | 'agent'): Promise<void> => {
@@ -109,7 +110,7 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
       };
       const refuse = async (reason: AgentRefusal): Promise<never> => {
         await note(reason, 'us');
-        throw new DomainError('auth.invalid', `the message is ${reason}: ${words[reason]}`);
+        throw new DomainError('auth.invalid', msg('agent.messageRefused', { reason, why: words[reason] }));
       };
       const text = await readText(c);
       if (!isSignedBy(agent.publicKey, text, c.req.header(signatureHeader))) return refuse('unsigned');

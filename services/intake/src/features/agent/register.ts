@@ -1,4 +1,5 @@
 import { type AgentConfig, registerAgentBody } from '@perennial/domain/upgrade/agent/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -34,7 +35,7 @@ export const registerAgentRoute: Routes = (app, { store, urls }) => {
       const { scope } = c.var;
       const { id, site, folder, facts } = await readBody(c, registerAgentBody);
       const place = await store.registers.get(scope, 'sites', site);
-      if (!place) throw invalid([{ path: '/site', code: 'unknown', message: `there is no site ${site}` }]);
+      if (!place) throw invalid([{ path: '/site', code: 'unknown', ...msg('site.notFound', { site }) }]);
       const { customer } = place;
       const {
         agent,

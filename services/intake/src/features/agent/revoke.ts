@@ -1,5 +1,6 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { revokeAgentBody } from '@perennial/domain/upgrade/agent/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
@@ -19,7 +20,7 @@ export const revokeAgentRoute: Routes = (app, { store }) => {
     response: agentSchema,
     handle: async (c) => {
       const id = c.req.param('id');
-      const missing = new DomainError('notFound', `there is no agent ${id}`);
+      const missing = notFound(msg('agent.notFound', { id }));
       if (!(await store.agents.list(c.var.scope)).some((agent) => agent.id === id)) throw missing;
       const { reason } = await readBody(c, revokeAgentBody);
       const agent = await store.agents.revoke(c.var.scope, id, reason);

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { openTicket } from '@perennial/use-cases/ticket/open-ticket';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { openWorld, type World } from '../../testing/world.ts';
@@ -357,7 +358,7 @@ describe('the end of an alert', () => {
     for (const row of await world.store.starts.lease(world.clock.now, 1_000, 500))
       await world.store.starts.done(row.id);
     world.flow.answer = async () => {
-      throw new DomainError('ticket.archived', 'over');
+      throw new DomainError('ticket.archived', coded({ message: 'over' }));
     };
     const { status } = await send([anAlert('f-gone', ended), anAlert('f-after-gone')]);
     expect(status).toBe(200);
@@ -367,7 +368,7 @@ describe('the end of an alert', () => {
   test('while the workflow service is away is a 503, so that Alertmanager repeats it', async () => {
     await send([anAlert('f-away')]);
     world.flow.answer = async () => {
-      throw new DomainError('flow.unavailable', 'away', { retryAfterS: 5 });
+      throw new DomainError('flow.unavailable', coded({ message: 'away' }), { retryAfterS: 5 });
     };
     expect((await send([anAlert('f-away', ended)])).status).toBe(503);
   });

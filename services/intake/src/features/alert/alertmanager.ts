@@ -2,6 +2,7 @@
 
 import { alert, alertGroup } from '@perennial/domain/alert/schema';
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -43,17 +44,19 @@ export const alertmanagerRoute: Routes = (app, deps) => {
         const outcome = result.success ? outcomes.get(result.data) : invalid(faultsOf(result.error));
         if (!outcome) throw new Error(`alert ${at} has no outcome`);
         if (outcome instanceof DomainError)
-          for (const fault of outcome.details.errors ?? [
-            { path: '', code: outcome.code, message: outcome.message },
-          ])
+          for (const fault of outcome.details.errors ?? [{ path: '', code: outcome.code, ...outcome.text }])
             errors.push({ ...fault, path: `/alerts/${at}${fault.path}` });
         else items.push({ fingerprint: result.data?.fingerprint, ...outcome });
       }
       if (errors.length === 0) return c.json({ items });
-      const { code, message } = invalid(errors);
-      throw new DomainError(code, `${items.length} of ${parsed.length} alerts were taken; ${message}`, {
-        errors,
-      });
+      const { code, text: message } = invalid(errors);
+      throw new DomainError(
+        code,
+        msg('alert.partlyAccepted', { accepted: items.length, total: parsed.length, cause: message }),
+        {
+          errors,
+        },
+      );
     },
   });
 };

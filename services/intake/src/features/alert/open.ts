@@ -3,6 +3,7 @@ import type { Alert } from '@perennial/domain/alert/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { shorten } from '@perennial/domain/text/rules';
 import { alertRemarks, alertTicketText } from '@perennial/i18n/alert';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { moduleOf } from '@perennial/use-cases/ticket/module-of';
 import { type OpenRequest, openTicket } from '@perennial/use-cases/ticket/open-ticket';
@@ -28,7 +29,7 @@ const namedModule = async (
 
 const requestOf = async (batch: Batch, { alerts, priority, previous }: Opening): Promise<OpenRequest> => {
   const { deps, scope, site, truncated } = batch;
-  if (site === '') throw invalid([{ path: '/labels/site', code: 'required', message: 'is required' }]);
+  if (site === '') throw invalid([{ path: '/labels/site', code: 'required', ...msg('input.required') }]);
   const [first] = alerts;
   const named = await namedModule(batch, first);
   const module = named ?? (await moduleOf(deps.store, scope, site));

@@ -8,7 +8,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
-import { findApproval, refusedBy, requirePerson, tag } from './find.ts';
+import { findApproval, requirePerson, ruleError, tag } from './find.ts';
 import { asSigned, manifestOf } from './manifest.ts';
 import { passkeyFor } from './passkey.ts';
 import { challengeSchema } from './responses.ts';
@@ -47,8 +47,8 @@ export const challengeRoute: Routes = (app, { store, now, identity }) => {
           ? 'role.notHeld'
           : refusalOfSignature(record, asSigned(manifest, at));
       if (refusal) {
-        await store.signatures.refuse(scope, record.no, { reason: refusals[refusal] });
-        throw refusedBy(refusal);
+        await store.signatures.refuse(scope, record.no, { reason: refusals[refusal].message });
+        throw ruleError(refusal);
       }
       const hash = manifestHash(manifest);
       const expiresAt = at + challengeTtlMs;

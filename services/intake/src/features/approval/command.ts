@@ -5,6 +5,7 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { identityOf } from '@perennial/domain/flow/identity/rules';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { workflowMissing } from '@perennial/use-cases/once-started';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { ApprovalDeps, IntakeDeps } from '../../deps.ts';
@@ -25,11 +26,7 @@ export const updateApproval = async (
     const stored = saysClosed ? await deps.store.approvals.get(scope, no) : undefined;
     if (!stored || isClosed(stored) || stored.state === 'rejected' || stored.state === 'expired') throw e;
     if (!starting) throw workflowMissing('approval', workflow.id);
-    throw new DomainError(
-      'flow.unavailable',
-      `the workflow of ${no} has not started yet; repeat in a moment`,
-      { retryAfterS: 2 },
-    );
+    throw new DomainError('flow.unavailable', msg('approval.starting'), { retryAfterS: 2 });
   }
 };
 

@@ -1,5 +1,6 @@
 import { delegateBody } from '@perennial/domain/approval/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { invalidField } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -30,10 +31,8 @@ export const delegateRoute: Routes = (app, deps) => {
       const { to, since, ...body } = await readBody(c, delegateBody);
       const person = await findPerson(store, scope, to);
       if (!person) {
-        const message = `there is no person ${to}`;
-        throw new DomainError('request.invalid', message, {
-          errors: [{ path: '/to', code: 'unknown', message }],
-        });
+        const message = msg('person.notFound', { person: to });
+        throw invalidField('/to', 'unknown', message);
       }
       const what = {
         name: 'delegate',

@@ -1,7 +1,8 @@
 import type { ApprovalRecord, Refusal } from '@perennial/domain/approval/rules';
 import { refusals } from '@perennial/domain/approval/rules';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import type { ApprovalDeps, IntakeDeps } from '../../deps.ts';
 import { ownCommand } from './own-gate.ts';
@@ -11,30 +12,25 @@ export const tag = 'Approvals';
 /** @throws DomainError `notFound` when absent or another's. */
 export const findApproval = async (store: Store, scope: Scope, no: string): Promise<ApprovalRecord> => {
   const record = await store.approvals.get(scope, no);
-  if (!record) throw new DomainError('notFound', `there is no approval ${no}`);
+  if (!record) throw notFound(msg('approval.notFound', { no }));
   return record;
 };
 
 /** Approving and signing are a person's; a key that acts for nobody has no name to do it with. */
 export const requirePerson = ({ actor }: Scope): void => {
   if (actor.kind !== 'person' && actor.kind !== 'customer')
-    throw new DomainError(
-      'auth.forbidden',
-      'only a person approves or signs; sign in, or use a key that names its person',
-    );
+    throw new DomainError('auth.forbidden', msg('approval.personRequired'));
 };
 
-export const refusedBy = (refusal: Refusal): DomainError =>
-  new DomainError('approval.refused', refusals[refusal], {
-    errors: [{ path: '', code: refusal, message: refusals[refusal] }],
-  });
+export const ruleError = (refusal: Refusal): DomainError =>
+  refusedBy('approval.refused', refusal, refusals[refusal]);
 
 /** @throws DomainError where what is approved tells the approval itself. */
 export const requireNotOwn = (record: ApprovalRecord): void => {
-  if (ownCommand(record) !== undefined) throw refusedBy('subject.own');
+  if (ownCommand(record) !== undefined) throw ruleError('subject.own');
 };
 
 export const approvalDeps = ({ approvals }: IntakeDeps): ApprovalDeps => {
-  if (!approvals) throw new DomainError('flow.unavailable', 'signing is not set up here');
+  if (!approvals) throw new DomainError('flow.unavailable', msg('approval.notConfigured'));
   return approvals;
 };

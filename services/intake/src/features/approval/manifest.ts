@@ -5,6 +5,7 @@ import type { challengeBody } from '@perennial/domain/approval/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { type Role, rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import type { Manifest, Meaning, Person } from '@perennial/domain/signature/rules';
+import { msg } from '@perennial/messages/message';
 import type { z } from 'zod';
 import { iso } from './view.ts';
 
@@ -23,7 +24,7 @@ const roleFor = (record: ApprovalRecord, { actor }: Scope, body: Body): Role => 
   const delegated = record.delegations.filter((d) => d.to.id === actor.id && d.from.id === body.onBehalfOf);
   const held = body.onBehalfOf === undefined ? rolesOf(actor) : delegated.map((d) => d.role);
   const role = wanted.find((one) => held.includes(one)) ?? held[0];
-  if (!role) throw new DomainError('auth.forbidden', 'this person holds no role');
+  if (!role) throw new DomainError('auth.forbidden', msg('approval.noRole'));
   return role;
 };
 
@@ -46,7 +47,7 @@ export const manifestOf = (
 ): Manifest => {
   const { workflow, policy, statement, no, tenant } = record;
   if (workflow.runId === undefined)
-    throw new DomainError('flow.notStarted', 'the approval has not started yet; repeat in a few seconds', {
+    throw new DomainError('flow.notStarted', msg('approval.starting'), {
       retryAfterS: 2,
     });
   const onBehalfOf = principalOf(record, body);

@@ -1,6 +1,7 @@
 import { policies } from '@perennial/domain/approval/policies';
 import { requestBody } from '@perennial/domain/approval/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -18,10 +19,8 @@ type Asked = Pick<z.output<typeof requestBody>, 'subject' | 'gate'>;
 const checkGate = (asked: Asked): void => {
   const remedy = ownCommand(asked);
   if (remedy === undefined) return;
-  const message = `the gate ${asked.gate} of a ${asked.subject.type} is reserved; ${remedy}`;
-  throw new DomainError('request.invalid', message, {
-    errors: [{ path: '/gate', code: 'reserved', message }],
-  });
+  const message = msg('approval.gateReserved', { gate: asked.gate, type: asked.subject.type, remedy });
+  throw invalidField('/gate', 'reserved', message);
 };
 
 export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
@@ -44,16 +43,12 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
       checkGate(body);
       const { policy, window, ...rest } = body;
       if (!(await store.registers.get(scope, 'customers', body.customer))) {
-        const message = `there is no customer ${body.customer}`;
-        throw new DomainError('request.invalid', message, {
-          errors: [{ path: '/customer', code: 'unknown', message }],
-        });
+        const message = msg('customer.notFound', { customer: body.customer });
+        throw invalidField('/customer', 'unknown', message);
       }
       if (window && window.to <= now()) {
-        const message = 'the window is over already';
-        throw new DomainError('request.invalid', message, {
-          errors: [{ path: '/window/to', code: 'past', message }],
-        });
+        const message = msg('approval.windowOver');
+        throw invalidField('/window/to', 'past', message);
       }
       const { tenant, actor } = scope;
       const asked = await store.approvals.request(
@@ -72,12 +67,9 @@ export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
         },
       );
       if (asked.kind === 'conflict')
-        throw new DomainError('idempotency.conflict', 'this Idempotency-Key was used with another body');
+        throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
       if (asked.kind === 'open')
-        throw new DomainError(
-          'approval.open',
-          `${asked.no} is under way; wait for its end, or change its record`,
-        );
+        throw new DomainError('approval.open', msg('approval.inProgress', { no: asked.no }));
       wake();
       return c.json(approvalView(asked.record, scope, urls, now()), 201);
     },

@@ -4,17 +4,18 @@ import { randomUUID } from 'node:crypto';
 import { type SignatureUpdate, signatureUpdates } from '@perennial/definitions/approval/contract';
 import { type ApprovalRecord, refusals } from '@perennial/domain/approval/rules';
 import { signBody } from '@perennial/domain/approval/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
 import { identityOf } from '@perennial/domain/flow/identity/rules';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import type { Challenge, Signature } from '@perennial/domain/signature/rules';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
 import { updateApproval } from './command.ts';
-import { approvalDeps, findApproval, refusedBy, requirePerson, tag } from './find.ts';
+import { approvalDeps, findApproval, requirePerson, ruleError, tag } from './find.ts';
 import { signedApprovalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
@@ -24,10 +25,8 @@ type Body = z.output<typeof signBody>;
 const wakeUpAfterMs = 15_000;
 
 const differs = (path: string): DomainError => {
-  const message = 'is not what the challenge was issued for; ask for a new one';
-  return new DomainError('request.invalid', `${path} ${message}`, {
-    errors: [{ path, code: 'differs', message }],
-  });
+  const message = msg('approval.challengeMismatch');
+  return invalidField(path, 'differs', message);
 };
 
 /** A challenge is answered once, in time, for the same approval, purpose and words. */
@@ -53,8 +52,8 @@ const openChallenge = async (
             : undefined;
   if (!found || refusal) {
     const why = refusal ?? 'signature.unknown';
-    await store.signatures.refuse(scope, no, { reason: refusals[why], challenge: body.challenge });
-    throw refusedBy(why);
+    await store.signatures.refuse(scope, no, { reason: refusals[why].message, challenge: body.challenge });
+    throw ruleError(why);
   }
   const { verdict, meaning, reason, authentication } = found.manifest;
   if (body.verdict !== verdict) throw differs('/verdict');
@@ -90,9 +89,9 @@ const prove = async (
     };
   const reason = proven.ok ? 'other-authentication' : proven.reason;
   await store.signatures.refuse(scope, manifest.approval, { reason, challenge: hash });
-  const message = 'the signer could not be proven; nothing was signed';
+  const message = msg('approval.signerNotVerified');
   throw new DomainError('signature.stepUp', message, {
-    errors: [{ path: body.assertion ? '/assertion' : '/password', code: reason, message }],
+    errors: [{ path: body.assertion ? '/assertion' : '/password', code: reason, ...message }],
   });
 };
 
@@ -145,7 +144,7 @@ const signRoute =
           { id, hash, manifest, ...proof, roles: rolesOf(actor), signedAt, requestId },
           { workflowId: record.workflow.id, dueAt: signedAt + wakeUpAfterMs, target },
         );
-        if ('refused' in made) throw refusedBy(made.refused);
+        if ('refused' in made) throw ruleError(made.refused);
         const argument = { signature: id, requestId, target };
         const delivered = await deliver(deps, made.wakeUpId, () =>
           updateApproval(deps, scope, record, {

@@ -1,5 +1,6 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
@@ -39,11 +40,7 @@ const typeOf = async (bytes: Uint8Array): Promise<string> => {
   return isText(bytes) ? 'text/plain; charset=utf-8' : 'application/octet-stream';
 };
 
-const missing = (): DomainError =>
-  new DomainError(
-    'notFound',
-    'there is no such attachment; a customer reads it at /v1/tickets/{no}/attachments/{sha256}',
-  );
+const missing = (): DomainError => notFound(msg('attachment.notFound'));
 
 const disposition = (name: string): string =>
   `attachment; filename*=UTF-8''${encodeURIComponent(name).replaceAll("'", '%27')}`;
@@ -66,14 +63,10 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     handle: async (c) => {
       const { name } = readQuery(c, query);
       const bytes = new Uint8Array(await c.req.arrayBuffer());
-      if (bytes.length === 0)
-        throw invalid([{ path: '', code: 'empty', message: 'send the file as the body' }]);
+      if (bytes.length === 0) throw invalid([{ path: '', code: 'empty', ...msg('attachment.empty') }]);
       const type = await typeOf(bytes);
       if (refused.has(type))
-        throw new DomainError(
-          'request.unsupportedMedia',
-          `programs (${type}) are not taken; put it into an archive`,
-        );
+        throw new DomainError('request.unsupportedMedia', msg('attachment.executable', { type }));
       const meta = await store.attachments.put(c.var.scope, {
         bytes,
         type,

@@ -2,8 +2,9 @@
 
 import { type AuditGrant, grantFaults, isInForce } from '@perennial/domain/access/auditor';
 import { auditGrantBody } from '@perennial/domain/access/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
@@ -34,7 +35,7 @@ const isKnown = async ({ registers, keys }: Store, scope: Scope, id: string): Pr
   (await registers.get(scope, 'people', id)) !== undefined ||
   (await keys.list(scope)).some(({ id: key, role }) => key === id && role === 'auditor');
 
-const absent = (id: string): DomainError => new DomainError('notFound', `there is no grant ${id}`);
+const absent = (id: string): DomainError => notFound(msg('auditGrant.notFound', { id }));
 
 export const auditGrantRoutes: Routes = (app, { store, now }) => {
   const { auditGrants } = store;
@@ -65,8 +66,8 @@ export const auditGrantRoutes: Routes = (app, { store, now }) => {
       const faults = grantFaults(draft, scope.actor.id, now());
       if (faults.length > 0) throw invalid(faults);
       if (!(await isKnown(store, scope, draft.person))) {
-        const message = `there is no person and no auditor key ${draft.person}`;
-        throw invalid([{ path: '/person', code: 'unknown', message }]);
+        const message = msg('auditGrant.unknownHolder', { person: draft.person });
+        throw invalid([{ path: '/person', code: 'unknown', ...message }]);
       }
       return c.json(view(await auditGrants.create(scope, draft), now()), 201);
     },
@@ -83,7 +84,7 @@ export const auditGrantRoutes: Routes = (app, { store, now }) => {
       const { scope } = c.var;
       const id = c.req.param('id');
       if (!(await auditGrants.get(scope, id))) throw absent(id);
-      const grant = await auditGrants.revoke(scope, id, needReason(c, `the grant ${id} ends`));
+      const grant = await auditGrants.revoke(scope, id, needReason(c, msg('reason.grantRevoked', { id })));
       if (!grant) throw absent(id);
       return c.json(view(grant, now()));
     },

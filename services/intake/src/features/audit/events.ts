@@ -1,4 +1,5 @@
 import { narrowedTo } from '@perennial/domain/access/period';
+import { rule } from '@perennial/domain/input/rule';
 import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -7,7 +8,7 @@ import type { Routes } from '../../deps.ts';
 import { sealedEventSchema } from './responses.ts';
 
 const instant = z.iso
-  .datetime({ offset: true, message: 'use ISO-8601 with an offset, e.g. 2026-01-05T09:00:00+08:00' })
+  .datetime({ offset: true, ...rule('input.timestamp') })
   .transform((iso) => Date.parse(iso));
 
 const question = z
@@ -22,7 +23,7 @@ const question = z
   })
   .refine(({ from, to }) => from === undefined || to === undefined || from < to, {
     path: ['to'],
-    message: 'has to be later than `from`',
+    ...rule('input.afterFrom', { from: 'from' }),
   });
 
 export const auditEventsRoute: Routes = (app, { store }) => {

@@ -2,9 +2,11 @@ import { PassThrough, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { coversPeriod } from '@perennial/domain/access/period';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -19,7 +21,7 @@ import { bundleFiles } from './bundle/write.ts';
 const question = z.strictObject({
   period: z
     .string()
-    .regex(periodPattern, 'is a year, quarter or month: 2026, 2026-Q3 or 2026-03')
+    .regex(periodPattern, rule('input.period'))
     .describe('A year, quarter or month, such as 2026-Q3'),
   customer: registerId
     .optional()
@@ -38,7 +40,7 @@ const customerFor = async (
   if (customer === undefined) return;
   const known = asked === undefined || asked === customer;
   if (!known || !(await store.registers.get(scope, 'customers', customer)))
-    throw new DomainError('notFound', `there is no customer ${asked ?? customer}`);
+    throw notFound(msg('customer.notFound', { customer: asked ?? customer }));
   return customer;
 };
 
@@ -48,7 +50,7 @@ const requireCovered = (scope: Scope, { name, from, to }: Period): void => {
   const granted = [scope.period?.from, scope.period?.to].map((at) => new Date(at ?? 0).toISOString());
   throw new DomainError(
     'auth.forbidden',
-    `the auditor's grant covers ${granted.join(' to ')}, not the whole of ${name}; ask for a period within it`,
+    msg('auditGrant.period', { granted: granted.join(' – '), period: name }),
   );
 };
 
@@ -69,10 +71,9 @@ export const auditExportRoute: Routes = (app, deps) => {
       const { tenant } = scope;
       const { store, master, now, logger } = deps;
       const customer = await customerFor(deps, scope, asked.customer);
-      if (!master)
-        throw new DomainError('store.unavailable', 'nothing is sealed here: PERENNIAL_MASTER_KEY is not set');
+      if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
       const source = await storedSource(store.seals, tenant, await store.seals.key(tenant, master));
-      if (!source) throw new DomainError('notFound', 'nothing has been sealed yet');
+      if (!source) throw notFound(msg('audit.noCheckpoint'));
       const period = periodOf(asked.period);
       requireCovered(scope, period);
       const { from, to } = await store.seals.rangeOf(tenant, period);

@@ -1,8 +1,9 @@
 import { parseCheckpoint } from '@perennial/domain/audit/checkpoint';
 import { openNote, type Verifier } from '@perennial/domain/audit/note';
 import { nameRestore, restoreText } from '@perennial/domain/audit/restore';
-import { DomainError } from '@perennial/domain/errors';
+import { invalidField } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -32,10 +33,8 @@ const noteIn = (text: string): string => {
 const newestOf = (verifier: Verifier, given: string | undefined, kept: string | undefined): string => {
   const note = given ?? kept;
   if (note === undefined) {
-    const message = 'no checkpoint is kept here; give the newest one you have';
-    throw new DomainError('request.invalid', message, {
-      errors: [{ path: '/checkpoint', code: 'required', message }],
-    });
+    const message = msg('audit.checkpointRequired');
+    throw invalidField('/checkpoint', 'required', message);
   }
   const read = (text: string) => parseCheckpoint(openNote(text, verifier) ?? '');
   const [mine, theirs] = [read(note), kept === undefined ? undefined : read(kept)];

@@ -1,6 +1,7 @@
 import { restoreLines } from '@perennial/domain/audit/bundle/verify';
 import { nameRestore } from '@perennial/domain/audit/restore';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { SealKey } from '@perennial/store/ports';
@@ -25,8 +26,7 @@ const question = z.strictObject({
 
 /** @throws DomainError where nothing is sealed. */
 export const sealKeyOf = async ({ store, master }: IntakeDeps, tenant: string): Promise<SealKey> => {
-  if (!master)
-    throw new DomainError('store.unavailable', 'nothing is sealed here: PERENNIAL_MASTER_KEY is not set');
+  if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
   return store.seals.key(tenant, master);
 };
 
@@ -45,8 +45,7 @@ const verifyLog = async (deps: IntakeDeps, tenant: string, given: string | undef
 
 const verifyStream = async ({ store }: IntakeDeps, tenant: string, stream: string) => {
   const { events, brokenAt, why = '' } = await store.audit.verify(tenant, stream);
-  if (events === 0 && brokenAt === undefined)
-    throw new DomainError('notFound', `there is no audit event of ${stream}`);
+  if (events === 0 && brokenAt === undefined) throw notFound(msg('audit.noEvents', { stream }));
   if (brokenAt === undefined) return { ok: true, events };
   return { ok: false, events, bad: { what: `${tenant}/${stream}/${brokenAt}`, why } };
 };
@@ -64,7 +63,7 @@ export const auditRoutes: Routes = (app, deps) => {
     handle: async (c) => {
       const { scope } = c.var;
       const note = await deps.store.seals.checkpoint(scope.tenant);
-      if (!note) throw new DomainError('notFound', 'nothing has been sealed yet');
+      if (!note) throw notFound(msg('audit.noCheckpoint'));
       return c.text(note);
     },
   });

@@ -1,6 +1,7 @@
 import type { Calendar } from '@perennial/domain/calendar/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 
 /** @throws DomainError `notFound` */
@@ -15,7 +16,7 @@ export const findCalendar = async (
   throw new DomainError(
     'notFound',
     version === undefined
-      ? `there is no calendar ${id}`
-      : `there is no version ${version} of a calendar ${id}`,
+      ? msg('calendar.notFound', { id })
+      : msg('calendar.versionNotFound', { version: String(version), id }),
   );
 };

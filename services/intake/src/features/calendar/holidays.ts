@@ -3,7 +3,9 @@ import { holidaySets } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { webUrl } from '@perennial/domain/input/web-url';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
@@ -34,7 +36,7 @@ const query = z
     number: text.max(60).optional(),
     url: webUrl.optional(),
   })
-  .refine(({ add, replace }) => !(add && replace), { path: ['add'], message: 'use either add or replace' });
+  .refine(({ add, replace }) => !(add && replace), { path: ['add'], ...rule('holidays.addOrReplace') });
 
 const takes = /^(text\/|application\/(([a-z.+-]+\+)?json|octet-stream|vnd\.(ms-excel|openxmlformats)))/i;
 
@@ -46,8 +48,8 @@ const setIn = (
   const sets = file?.holidaySets.map((one) => one.set) ?? [];
   const set = asked ?? sets[0];
   if (file && set !== undefined && sets.includes(set)) return { file, set };
-  const message = `calendar ${id} follows no holiday set: apply its file with holidaySets: [{ set: ${holidaySets[0]} }]`;
-  throw invalid([{ path: '/set', code: 'unknown', message }]);
+  const message = msg('holidays.noSet', { id, set: holidaySets[0] });
+  throw invalid([{ path: '/set', code: 'unknown', ...message }]);
 };
 
 export const importHolidaysRoute: Routes = (app, { store }) => {
@@ -82,10 +84,7 @@ export const importHolidaysRoute: Routes = (app, { store }) => {
       const reason = readReason(c);
       const type = c.req.header('Content-Type') ?? 'text/csv';
       if (!takes.test(type))
-        throw new DomainError(
-          'request.unsupportedMedia',
-          `send text/csv, text/calendar, application/json or an Excel workbook, not ${type}`,
-        );
+        throw new DomainError('request.unsupportedMedia', msg('holidays.contentType', { type }));
       const calendar = await findCalendar(store, scope, c.req.param('id'));
       const { file, set } = setIn(await store.calendars.file(scope, calendar.id), calendar.id, asked);
       const today = localDate(calendar.spec.tz, now);

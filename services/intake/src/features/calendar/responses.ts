@@ -1,5 +1,5 @@
 import { weekdays } from '@perennial/domain/calendar/rules';
-import { model } from '@perennial/service-kit/response';
+import { messageFields, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { deadlineChangeSchema, impactTotalsSchema, versionRefSchema } from '../../http/schemas.ts';
 
@@ -59,5 +59,5 @@ export const calendarResultSchema = model('CalendarResult', {
 
 export const holidayResultSchema = model('HolidayResult', {
   ...calendarResultSchema.shape,
-  ignored: z.array(z.object({ message: z.string(), zh: z.string(), code: z.string() })),
+  ignored: z.array(z.object({ message: z.string(), ...messageFields, zh: z.string(), code: z.string() })),
 });

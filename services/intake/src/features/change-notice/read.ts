@@ -1,3 +1,4 @@
+import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
@@ -10,7 +11,7 @@ import { noticeView } from './view.ts';
 
 const query = z.strictObject({
   customer: registerId.optional(),
-  silent: z.enum(['true', 'false'], 'use true for those nobody has acknowledged').default('false'),
+  silent: z.enum(['true', 'false'], rule('input.trueOnly')).default('false'),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(400).optional(),
 });

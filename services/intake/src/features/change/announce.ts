@@ -4,6 +4,7 @@ import { changeRefusals } from '@perennial/domain/change/rules';
 import { noticeKindOf } from '@perennial/domain/change-notice/periods';
 import { announceBody } from '@perennial/domain/change-notice/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -30,9 +31,13 @@ export const announceChangeRoute: Routes = (app, { store }) => {
       await readBody(c, announceBody);
       const { no, customer, sites, title, impact, risk, state } = record;
       if (customer === undefined || !stepsFrom(state).includes('withdraw'))
-        throw new DomainError('change.refused', `${no} is ${state}: ${changeRefusals.state}`, {
-          errors: [{ path: '', code: 'state', message: changeRefusals.state }],
-        });
+        throw new DomainError(
+          'change.refused',
+          msg('change.refused', { no, state, cause: changeRefusals.state }),
+          {
+            errors: [{ path: '', code: 'state', ...changeRefusals.state }],
+          },
+        );
       const { notices } = await giveNotice(store, scope, {
         subject: { type: 'change', id: no },
         content: changeRef(record).hash,

@@ -4,6 +4,7 @@ import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
 import { changeRefusals } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
@@ -35,10 +36,14 @@ export const approveChangeRoute: Routes = (app, { store, wake }) => {
       if (record.state === 'approving') return c.json(changeView(record));
       const { tenant, no, customer = '', title, author, state } = record;
       if (refusalOfStep(record, { name: 'ask', approval: '' }, scope.actor.id))
-        throw new DomainError('change.refused', `${no} is ${state}: ${changeRefusals.state}`, {
-          errors: [{ path: '', code: 'state', message: changeRefusals.state }],
-          allowed: stepsFrom(state),
-        });
+        throw new DomainError(
+          'change.refused',
+          msg('change.refused', { no, state, cause: changeRefusals.state }),
+          {
+            errors: [{ path: '', code: 'state', ...changeRefusals.state }],
+            allowed: stepsFrom(state),
+          },
+        );
       // Two at once find the same approval open: the change follows it, whoever asked first.
       await store.approvals.request(
         scope,

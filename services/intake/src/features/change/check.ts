@@ -2,12 +2,13 @@
 import type { ChangeContent } from '@perennial/domain/change/rules';
 import type { FieldFault } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type Message, msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { Store } from '@perennial/store/ports';
 
 type Stores = Pick<Store, 'registers' | 'attachments'>;
 
-const unknown = (path: string, message: string): FieldFault => ({ path, code: 'unknown', message });
+const unknown = (path: string, message: Message): FieldFault => ({ path, code: 'unknown', ...message });
 
 /** @throws DomainError `request.invalid` */
 export const customerOf = async (
@@ -23,18 +24,16 @@ export const customerOf = async (
   const errors = [
     ...body.sites.flatMap((id, i): FieldFault[] => {
       const site = sites[i];
-      if (!site) return [unknown(`/sites/${i}`, `there is no site ${id}`)];
-      const message = `${id} belongs to ${site.customer}: open a change for each customer, whose owner signs it`;
-      return site.customer === customer ? [] : [{ path: `/sites/${i}`, code: 'customer', message }];
+      if (!site) return [unknown(`/sites/${i}`, msg('site.notFound', { site: id }))];
+      const message = msg('change.otherCustomer', { site: id, customer: site.customer });
+      return site.customer === customer ? [] : [{ path: `/sites/${i}`, code: 'customer', ...message }];
     }),
     ...body.modules.flatMap((id, i) =>
-      modules[i] ? [] : [unknown(`/modules/${i}`, `there is no module ${id}`)],
+      modules[i] ? [] : [unknown(`/modules/${i}`, msg('site.unknownModule', { module: id }))],
     ),
     ...body.evidence.flatMap(({ attachments }, i) =>
       attachments.flatMap((hash, j) =>
-        kept.has(hash)
-          ? []
-          : [unknown(`/evidence/${i}/attachments/${j}`, 'upload it first: POST /v1/attachments')],
+        kept.has(hash) ? [] : [unknown(`/evidence/${i}/attachments/${j}`, msg('attachment.notUploaded'))],
       ),
     ),
   ];

@@ -1,6 +1,7 @@
 import type { ChangeContent, ChangeRecord } from '@perennial/domain/change/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { Store } from '@perennial/store/ports';
 import { nameOf } from '@perennial/use-cases/people/name-of';
@@ -20,6 +21,6 @@ export const enterChange = async (
     ...(key === undefined ? {} : { request: { key, bodyHash: bodyHash(body) } }),
   });
   if (opened.kind === 'conflict')
-    throw new DomainError('idempotency.conflict', 'this Idempotency-Key was used with another body');
+    throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
   return opened.record;
 };

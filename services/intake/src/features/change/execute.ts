@@ -1,5 +1,6 @@
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -35,7 +36,7 @@ export const executeChangeRoute: Routes = (app, deps) => {
       const key = idempotencyKey(c);
       await readBody(c, changeStepBodies.execute);
       if (approval === undefined)
-        throw new DomainError('approval.needed', `${no} is ${state}: POST /v1/changes/${no}/approve first`);
+        throw new DomainError('approval.needed', msg('change.approvalRequired', { no, state }));
       await requireNoticeOf(store, scope, record, receivedAt);
       const { id } = scope.actor;
       const body = { executor: { id, name: await nameOf(store, scope, id) } };

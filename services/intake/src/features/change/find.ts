@@ -1,11 +1,12 @@
 import type { ChangeRecord } from '@perennial/domain/change/rules';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 
 export const tag = 'Changes';
 
-const missing = (no: string): DomainError => new DomainError('notFound', `there is no change ${no}`);
+const missing = (no: string): DomainError => notFound(msg('change.notFound', { no }));
 
 /** @throws DomainError `notFound` when absent or another's. */
 export const findChange = async (
@@ -22,6 +23,6 @@ export const findChange = async (
 export const findOwnChange = async (...of: Parameters<typeof findChange>): Promise<ChangeRecord> => {
   const record = await findChange(...of);
   if (record.kind !== 'upgrade') return record;
-  const message = `${record.no} is carried out by ${record.source?.id ?? 'an upgrade'}: use the commands of the upgrade`;
-  throw new DomainError('change.refused', message, { errors: [{ path: '', code: 'upgrade', message }] });
+  const message = msg('change.ofUpgrade', { no: record.no, upgrade: record.source?.id ?? '-' });
+  throw refusedBy('change.refused', 'upgrade', message);
 };

@@ -1,4 +1,5 @@
 import { changeKinds, changeStates } from '@perennial/domain/change/rules';
+import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
@@ -15,7 +16,7 @@ const query = z.strictObject({
   customer: registerId.optional(),
   model: z
     .string()
-    .regex(/^C-\d{1,12}$/, 'give the number of a change, as C-1001')
+    .regex(/^C-\d{1,12}$/, rule('change.numberFormat'))
     .optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(400).optional(),

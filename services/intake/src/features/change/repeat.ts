@@ -1,6 +1,7 @@
 import { refusalOfModel, repeatOf } from '@perennial/domain/change/repeat';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { messageOf, msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
@@ -33,16 +34,20 @@ export const repeatChangeRoute: Routes = (app, { store }) => {
       const model = await findOwnChange(store, scope, c.req.param('no'));
       const { source, sites, ...given } = await readBody(c, changeStepBodies.repeat);
       const others = sites?.flatMap((site, i) => {
-        const message = `${model.no} was not signed for ${site}: open a change for it`;
-        return model.sites.includes(site) ? [] : [{ path: `/sites/${i}`, code: 'model.site', message }];
+        const message = msg('change.siteNotCovered', { no: model.no, site });
+        return model.sites.includes(site) ? [] : [{ path: `/sites/${i}`, code: 'model.site', ...message }];
       });
       if (others && others.length > 0) throw invalid(others);
       const repeats = await everyItem((page) => store.changes.list(scope, { model: model.no, ...page }));
       const refusal = refusalOfModel(model, repeats, receivedAt);
       if (refusal)
-        throw new DomainError('change.refused', `${model.no} cannot be repeated: ${refusal.message}`, {
-          errors: [{ path: '', ...refusal }],
-        });
+        throw new DomainError(
+          'change.refused',
+          msg('change.cannotRepeat', { no: model.no, cause: messageOf(refusal) }),
+          {
+            errors: [{ path: '', ...refusal }],
+          },
+        );
       const more = { ...(source ? { source } : {}), ...(sites ? { sites } : {}) };
       const content = repeatOf(model, { ...given, ...more });
       await customerOf(store, scope, content);

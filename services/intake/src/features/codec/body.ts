@@ -1,3 +1,5 @@
+import { rule } from '@perennial/domain/input/rule';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { z } from 'zod';
 
@@ -5,7 +7,7 @@ export const mostPayloads = 500;
 /** Of the body, in bytes. */
 export const codecBytes = 4 * 1_048_576;
 
-const base64 = z.base64({ error: 'must be base64' });
+const base64 = z.base64(rule('input.base64'));
 
 /** What it holds beyond these two goes back as it came: Temporal may add fields. */
 const payload = z.looseObject({
@@ -15,7 +17,10 @@ const payload = z.looseObject({
 
 /** As Temporal UI and the `temporal` command send it; the command leaves an empty list out. */
 export const codecBody = z.strictObject({
-  payloads: z.array(payload).max(mostPayloads, `send at most ${mostPayloads} payloads at a time`).default([]),
+  payloads: z
+    .array(payload)
+    .max(mostPayloads, rule('codec.tooManyPayloads', { max: mostPayloads }))
+    .default([]),
 });
 
 /** Stands in the trail, so it has to be one. */
@@ -25,7 +30,7 @@ export const namespaceOf = (header: string | undefined): string => {
     {
       path: '/X-Namespace',
       code: 'header',
-      message: 'send the Temporal namespace in the header X-Namespace, as Temporal UI does',
+      ...msg('codec.namespace'),
     },
   ]);
 };

@@ -1,4 +1,5 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { type KeyRing, MissingKeyError, PayloadRefusedError } from '@perennial/temporal/codec/keys';
 import { keysFor, openWith } from '@perennial/temporal/codec/reader';
@@ -13,7 +14,7 @@ export const openAll = async (
   const sealed = wires.map(fromWire);
   const keys = await keysFor(ring, tenant, sealed).catch((e: unknown) => {
     if (!(e instanceof MissingKeyError)) throw e;
-    throw new DomainError('notFound', 'a payload names a key that is not there; nothing was decoded');
+    throw notFound(msg('codec.unknownKey'));
   });
   const payloads = wires.map((wire, i) => {
     try {
@@ -21,8 +22,8 @@ export const openAll = async (
       return opened ? toWire(opened) : wire;
     } catch (e) {
       if (!(e instanceof PayloadRefusedError)) throw e;
-      const message = 'does not fit its key: it was cut or changed; fetch it from Temporal again';
-      throw invalid([{ path: `/payloads/${i}/data`, code: 'sealed', message }]);
+      const message = msg('codec.damaged');
+      throw invalid([{ path: `/payloads/${i}/data`, code: 'sealed', ...message }]);
     }
   });
   return { payloads, keys: [...keys.keys()].sort() };

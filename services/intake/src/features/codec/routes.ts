@@ -1,6 +1,7 @@
 /** Temporal UI and the `temporal` command ask here to show payloads in clear and to send encrypted ones. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { guarded } from '@perennial/store/core/outage';
@@ -20,10 +21,7 @@ export const codecRoutes: Routes = (app, { store }) => {
     find: async (id: string) => store.dataKeys.find(id),
   });
   const onError = () => {
-    throw new DomainError(
-      'request.tooLarge',
-      `the body may have at most ${codecBytes} bytes; send it in parts`,
-    );
+    throw new DomainError('request.tooLarge', msg('codec.tooLarge', { bytes: codecBytes }));
   };
   app.use('/codec/*', bodyLimit({ maxSize: codecBytes, onError }));
   route(app, {

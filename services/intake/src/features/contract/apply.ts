@@ -1,6 +1,7 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { contractFaults } from '@perennial/domain/contract/check';
 import { contractFile } from '@perennial/domain/contract/schema';
+import { rule } from '@perennial/domain/input/rule';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { readReason, reasonQuery } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
@@ -16,9 +17,7 @@ import { contractResultSchema, contractSchema } from './responses.ts';
 const applyQuery = z.strictObject({
   dryRun: z.stringbool().default(false),
   effectiveFrom: z
-    .union([z.iso.date(), z.iso.datetime({ offset: true })], {
-      error: 'use a date such as 2026-07-01, or an instant with its offset such as 2026-07-01T08:00:00+08:00',
-    })
+    .union([z.iso.date(), z.iso.datetime({ offset: true })], rule('freeze.dateOrTime'))
     .optional(),
   encoding: fileOptions.encoding,
   dateOrder: fileOptions.dateOrder,

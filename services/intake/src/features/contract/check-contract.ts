@@ -7,6 +7,7 @@ import { itemsOf, memberOf, membersOf } from '@perennial/domain/input/salvage';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Hours } from '@perennial/domain/sla/policy/rules';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { Store } from '@perennial/store/ports';
 import { calendarVersions } from '@perennial/use-cases/sla/pinning';
@@ -23,12 +24,12 @@ const customerFaults = async (
   const [id, customer] = [memberOf(value, 'id'), memberOf(value, 'customer')];
   const old = typeof id === 'string' ? await contracts.get(scope, id) : undefined;
   if (old && old.customer !== customer) {
-    const message = `contract ${id} is one with ${old.customer}: give a contract with another customer another id`;
-    return [{ path: '/customer', code: 'fixed', message }];
+    const message = msg('contract.otherCustomer', { id: String(id), customer: String(old.customer) });
+    return [{ path: '/customer', code: 'fixed', ...message }];
   }
   if (typeof customer !== 'string' || (await registers.get(scope, 'customers', customer))) return [];
-  const message = `there is no customer ${customer} in the register; put it there first`;
-  return [{ path: '/customer', code: 'unknown', message }];
+  const message = msg('customer.addFirst', { customer });
+  return [{ path: '/customer', code: 'unknown', ...message }];
 };
 
 /** Calendars nobody knows, in a file that cannot be pinned because of its other faults. */
@@ -37,8 +38,8 @@ const calendarFaults = (value: unknown, versionOf: VersionOf, path = ''): FieldF
   const version = memberOf(value, 'version');
   if (typeof id === 'string') {
     const named = typeof version === 'number' ? version : undefined;
-    const message = `calendar ${id} is not known here: import it first, or name its version`;
-    return versionOf(id, named) === undefined ? [{ path, code: 'unknown', message }] : [];
+    const message = msg('contract.unknownCalendar', { calendar: id });
+    return versionOf(id, named) === undefined ? [{ path, code: 'unknown', ...message }] : [];
   }
   const members = Array.isArray(value)
     ? itemsOf(value).map((v, i) => [`${i}`, v] as const)

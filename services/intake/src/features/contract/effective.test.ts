@@ -34,5 +34,7 @@ test('both ends of the contract count, and a change that was agreed on late may 
 
 test.each(['2025-12-31', '2027-01-01', '2025-12-31T23:59:59+08:00'])('%s lies outside', (asked) => {
   expect(() => of(asked)).toThrow(DomainError);
-  expect(() => of(asked)).toThrow(/from 2026-01-01 to 2026-12-31/);
+  expect(() => of(asked)).toThrow(
+    /\/effectiveFrom: The change must take effect within the contract's term, 2026-01-01 to 2026-12-31\./,
+  );
 });

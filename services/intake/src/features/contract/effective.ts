@@ -3,6 +3,7 @@ import { dayMs, dayOf } from '@perennial/domain/calendar/dates';
 import { instantOf } from '@perennial/domain/calendar/zone';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 
 type Dates = Pick<Contract, 'from' | 'to' | 'timeZone'>;
@@ -25,6 +26,6 @@ export const effectiveFromOf = (
   const at = dayOf(asked) === undefined ? Date.parse(asked) : midnight(timeZone, asked);
   const date = localDate(timeZone, at);
   if (from <= date && date <= to) return at;
-  const message = `the contract runs from ${from} to ${to}: let the change take effect on one of these days`;
-  throw invalid([{ path: '/effectiveFrom', code: 'outside', message }]);
+  const message = msg('contract.effectiveOutside', { from, to });
+  throw invalid([{ path: '/effectiveFrom', code: 'outside', ...message }]);
 };

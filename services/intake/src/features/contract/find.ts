@@ -1,6 +1,7 @@
 import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import { z } from 'zod';
 
@@ -18,6 +19,8 @@ export const findContract = async (
   if (contract) return contract;
   throw new DomainError(
     'notFound',
-    of === undefined ? `there is no contract ${id}` : `there is no version ${of} of a contract ${id}`,
+    of === undefined
+      ? msg('contract.notFound', { contract: id })
+      : msg('contract.versionNotFound', { id, version: String(of) }),
   );
 };

@@ -1,5 +1,6 @@
 /** What HTTP accepts for each command on a credit, as the command it stands for. */
 import type { CreditCommand, CreditCommandName } from '@perennial/domain/credit/rules';
+import { rule } from '@perennial/domain/input/rule';
 import { reasonText as reason } from '@perennial/domain/reason/schema';
 import { z } from 'zod';
 
@@ -15,7 +16,7 @@ const settled = (name: 'apply' | 'reverse') =>
     })
     .refine((body) => (body.invoice === undefined) !== (body.nextFee === undefined), {
       path: ['invoice'],
-      message: 'say where the money goes: `invoice` with its number, or `nextFee: true`',
+      ...rule('credit.invoiceRequired'),
     })
     .transform(
       ({ reason, invoice }): CreditCommand => ({

@@ -1,6 +1,8 @@
 import { type CreditCommandName, creditCommands, creditStates } from '@perennial/domain/credit/rules';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
 import { page } from '@perennial/service-kit/response';
@@ -17,7 +19,7 @@ const query = z.strictObject({
   contract: registerId.optional(),
   period: z
     .string()
-    .regex(/^\d{4}(-Q[1-4]|-(0[1-9]|1[0-2]))?$/, 'use a year, quarter or month: 2026, 2026-Q1 or 2026-03')
+    .regex(/^\d{4}(-Q[1-4]|-(0[1-9]|1[0-2]))?$/, rule('input.period'))
     .optional(),
   state: z
     .string()
@@ -28,7 +30,7 @@ const query = z.strictObject({
   cursor: z.string().max(400).optional(),
 });
 
-const absent = (id: string): DomainError => new DomainError('notFound', `there is no credit ${id}`);
+const absent = (id: string): DomainError => notFound(msg('credit.notFound', { id }));
 
 const readRoutes: Routes = (app, { store }) => {
   route(app, {

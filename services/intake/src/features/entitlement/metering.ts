@@ -3,6 +3,7 @@ import type { Metering } from '@perennial/domain/entitlement/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { isEnded, type RequestKind } from '@perennial/domain/ticket/rules';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import { EntitlementsRefused } from '@perennial/store/entitlement/refused';
 import { askOverdraw } from '@perennial/use-cases/entitlement/ask-overdraw';
@@ -26,8 +27,8 @@ export const meteringOf = async (
     customers.includes(record.customer)
   )
     return { metered: true, serviceRequest: { no: ticket, customer: record.customer } };
-  const message = `${ticket} is not an open service request of kind ${kind} for a customer of this plan`;
-  throw invalid([{ path: '/ticket', code: 'unknown', message }]);
+  const message = msg('entitlement.wrongRequest', { ticket, category: kind });
+  throw invalid([{ path: '/ticket', code: 'unknown', ...message }]);
 };
 
 /** Turns the store's refusal into a 409 with one error per contract, and requests the approvals that the contracts call for. */
@@ -51,8 +52,8 @@ export const withinContracts = async <T>(
     }
     const missing = all.flatMap(({ details }) => details.missing ?? []);
     const code = missing.length === all.length ? 'approval.needed' : 'entitlement.exhausted';
-    throw new DomainError(code, all.map(({ message }) => message).join('; '), {
-      errors: all.map(({ code, message }) => ({ path: '', code, message })),
+    throw new DomainError(code, msg('list.sentences', { sentences: all.map(({ text }) => text) }), {
+      errors: all.map(({ code, text }) => ({ path: '', code, ...text })),
       ...(missing.length > 0 ? { missing } : {}),
     });
   }

@@ -1,4 +1,6 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -8,7 +10,7 @@ import { entitlementsView } from './view.ts';
 
 const query = z.strictObject({
   at: z.iso
-    .datetime({ offset: true, message: 'use ISO-8601 with an offset, e.g. 2026-03-31T18:00:00+08:00' })
+    .datetime({ offset: true, ...rule('input.timestamp') })
     .transform((iso) => Date.parse(iso))
     .optional(),
 });
@@ -31,7 +33,7 @@ export const entitlementRoutes: Routes = (app, { store, now }) => {
       // Before it took effect it is shown as it will be.
       const contract =
         (await store.contracts.versionAt(scope, id, at)) ?? (await store.contracts.get(scope, id));
-      if (!contract) throw new DomainError('notFound', `there is no contract ${id}`);
+      if (!contract) throw notFound(msg('contract.notFound', { contract: id }));
       return c.json(entitlementsView(contract, at, await store.entitlements.use(scope, contract, at)));
     },
   });

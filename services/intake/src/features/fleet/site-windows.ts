@@ -1,8 +1,10 @@
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { isoIn } from '@perennial/domain/calendar/iso';
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { frozenSpans } from '@perennial/domain/freeze/frozen';
 import { openWindows } from '@perennial/domain/freeze/windows';
+import { rule } from '@perennial/domain/input/rule';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { present } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -13,7 +15,7 @@ import { siteWindowsSchema } from './responses.ts';
 
 const query = z.strictObject({
   from: z.iso
-    .datetime({ offset: true, message: 'use ISO-8601 with an offset: 2026-02-01T00:00:00+08:00' })
+    .datetime({ offset: true, ...rule('input.timestamp') })
     .transform((iso) => Date.parse(iso))
     .optional(),
   days: z.coerce.number().int().min(1).max(400).default(60),
@@ -33,7 +35,7 @@ export const siteWindowsRoute: Routes = (app, { store, now }) => {
       const id = c.req.param('id');
       const { from = now(), days } = readQuery(c, query);
       const schedule = await siteSchedule(store, c.var.scope, id);
-      if (!schedule) throw new DomainError('notFound', `there is no site ${id}`);
+      if (!schedule) throw notFound(msg('site.notFound', { site: id }));
       const { timeZone } = schedule.windows;
       const to = from + days * dayMs;
       const names = new Map(schedule.freezes.map((freeze) => [freeze.id, freeze.name]));

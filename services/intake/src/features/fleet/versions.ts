@@ -1,4 +1,5 @@
 import { isDrift } from '@perennial/domain/fleet/versions';
+import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
@@ -11,7 +12,7 @@ import { fleetSiteSchema } from './responses.ts';
 const query = z.strictObject({
   customer: registerId.optional(),
   product: registerId.optional(),
-  drift: z.enum(['true', 'false'], 'use true for what is not as planned').default('false'),
+  drift: z.enum(['true', 'false'], rule('input.trueOnly')).default('false'),
   limit: z.coerce.number().int().min(1).max(500).default(200).describe('Sites per page'),
   cursor: z.string().max(300).optional(),
 });

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { Login } from '@perennial/store/identity/port';
 
 export const isLocked = ({ lockedUntil }: Login, now: number): boolean =>
@@ -10,7 +11,7 @@ export const refuseLocked = (login: Login, now: number): void => {
   const retryAfterS = Math.ceil((login.lockedUntil - now) / 1_000);
   throw new DomainError(
     'auth.locked',
-    `locked after too many failed attempts; try again after ${new Date(login.lockedUntil).toISOString()}`,
+    msg('account.lockedUntil', { time: new Date(login.lockedUntil).toISOString() }),
     { retryAfterS },
   );
 };

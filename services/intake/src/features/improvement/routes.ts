@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { improvementBody, improvementChange, improvementQuery } from '@perennial/domain/improvement/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -16,7 +17,7 @@ const tag = 'Improvements';
 /** @throws DomainError `request.invalid` for a person nobody knows: an action without an owner is not done. */
 const requireOwner = async (store: Store, scope: Scope, owner: string): Promise<void> => {
   if (await findPerson(store, scope, owner)) return;
-  throw invalid([{ path: '/owner', code: 'unknown', message: `there is no person ${owner}` }]);
+  throw invalid([{ path: '/owner', code: 'unknown', ...msg('person.notFound', { person: owner }) }]);
 };
 
 export const improvementRoutes: Routes = (app, { store, now }) => {
@@ -50,7 +51,7 @@ export const improvementRoutes: Routes = (app, { store, now }) => {
       const { scope } = c.var;
       const body = await readBody(c, improvementBody);
       const contract = await store.contracts.get(scope, body.contract);
-      if (!contract) throw new DomainError('notFound', `there is no contract ${body.contract}`);
+      if (!contract) throw notFound(msg('contract.notFound', { contract: body.contract }));
       await requireOwner(store, scope, body.owner);
       const opened = await store.improvements.open(scope, contract.customer, body);
       return c.json(improvementView(opened, now()), 201);
@@ -67,7 +68,7 @@ export const improvementRoutes: Routes = (app, { store, now }) => {
     handle: async (c) => {
       const { scope } = c.var;
       const no = c.req.param('no');
-      const gone = () => new DomainError('notFound', `there is no improvement action ${no}`);
+      const gone = () => notFound(msg('improvement.notFound', { no }));
       if (!(await store.improvements.get(scope, no))) throw gone();
       const change = await readBody(c, improvementChange);
       if (change.owner !== undefined) await requireOwner(store, scope, change.owner);

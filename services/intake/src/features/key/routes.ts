@@ -1,7 +1,9 @@
 import { refusalOfKey } from '@perennial/domain/access/keys';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
@@ -22,7 +24,7 @@ const body = z
   })
   .refine((k) => isCustomerRole(k.role) === (k.customer !== undefined), {
     path: ['customer'],
-    message: 'name the customer for the roles customer and customer-owner, and for no other',
+    ...rule('key.customer'),
   });
 
 const view = ({ createdAt, expiresAt, revokedAt, tenant: _, ...key }: ApiKey) => ({
@@ -61,16 +63,14 @@ export const keyRoutes: Routes = (app, { store, now }) => {
       const { customer, person, ...grant } = await readBody(c, body);
       const wanted = { role: grant.role, ...(person === undefined ? {} : { person }) };
       const refusal = refusalOfKey(c.var.scope.actor, wanted);
-      if (refusal?.code === 'role') throw new DomainError('auth.forbidden', refusal.message);
+      if (refusal?.code === 'role') throw new DomainError('auth.forbidden', refusal);
       if (refusal) throw invalid([{ path: refusal.code === 'self' ? '/person' : '/role', ...refusal }]);
       if (grant.expiresAt <= now() || grant.expiresAt > now() + yearMs)
-        throw invalid([
-          { path: '/expiresAt', code: 'range', message: 'must lie in the future, a year ahead at most' },
-        ]);
+        throw invalid([{ path: '/expiresAt', code: 'range', ...msg('auditGrant.expiry') }]);
       if (customer !== undefined && !(await store.registers.get(c.var.scope, 'customers', customer)))
-        throw invalid([{ path: '/customer', code: 'unknown', message: `there is no customer ${customer}` }]);
+        throw invalid([{ path: '/customer', code: 'unknown', ...msg('customer.notFound', { customer }) }]);
       if (person !== undefined && !(await store.registers.get(c.var.scope, 'people', person)))
-        throw invalid([{ path: '/person', code: 'unknown', message: `there is no person ${person}` }]);
+        throw invalid([{ path: '/person', code: 'unknown', ...msg('person.notFound', { person }) }]);
       const { secret, key } = await store.keys.create(c.var.scope, {
         ...grant,
         ...(customer === undefined ? {} : { customer }),
@@ -90,9 +90,9 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     handle: async (c) => {
       const { scope } = c.var;
       const id = c.req.param('id');
-      const absent = () => new DomainError('notFound', `there is no key ${id}`);
+      const absent = () => notFound(msg('key.notFound', { id }));
       if (!(await store.keys.list(scope)).some((key) => key.id === id)) throw absent();
-      const key = await store.keys.revoke(scope, id, needReason(c, `the key ${id} ends`));
+      const key = await store.keys.revoke(scope, id, needReason(c, msg('reason.keyRevoked', { id })));
       if (!key) throw absent();
       return c.json(view(key));
     },

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
 import { envelopeOf } from './command.ts';
-import { findRun, refusedBy, requireOpen, tag } from './find.ts';
+import { findRun, requireOpen, ruleError, tag } from './find.ts';
 import { giveMigration } from './give.ts';
 import { keyed } from './keyed.ts';
 import { migrationSchema } from './responses/run.ts';
@@ -26,7 +26,7 @@ const body = z.strictObject({
 
 /** @throws DomainError where there is nothing of the kind to accept. */
 const toSign = ({ no, planHash }: MigrationRecord, blocker: Blocker | undefined): ToSign => {
-  if (!blocker?.waivable || blocker.finding === undefined) throw refusedBy('finding.none');
+  if (!blocker?.waivable || blocker.finding === undefined) throw ruleError('finding.none');
   const { finding, table, reason: evidence } = blocker;
   const what = table === undefined ? finding : `${finding} (${table})`;
   return {

@@ -1,6 +1,6 @@
 /** One POST per command: the body is checked here, whether it is legal is the workflow's to say. */
 
-import { DomainError } from '@perennial/domain/errors';
+import { invalidField } from '@perennial/domain/errors';
 import {
   type MigrationCommand,
   type MigrationCommandBodies,
@@ -13,6 +13,7 @@ import {
   type PostedMigrationCommand,
 } from '@perennial/domain/migration/run/commands/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -50,10 +51,8 @@ export const envelopeOf = <N extends MigrationCommandName>(
 const checkTicket = async (store: Store, scope: Scope, body: object): Promise<void> => {
   if (!('ticket' in body) || typeof body.ticket !== 'string') return;
   if (await store.tickets.get(scope, body.ticket)) return;
-  const message = `there is no ticket ${body.ticket}`;
-  throw new DomainError('request.invalid', message, {
-    errors: [{ path: '/ticket', code: 'unknown', message }],
-  });
+  const message = msg('ticket.notFound', { no: body.ticket });
+  throw invalidField('/ticket', 'unknown', message);
 };
 
 const commandRoute =

@@ -1,6 +1,6 @@
 /** What an edit of a run's plan may change, and which of the plan's faults count then. */
-import { DomainError, type FieldFault } from '@perennial/domain/errors';
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { type FieldFault, refusedBy } from '@perennial/domain/errors';
+import { explained } from '@perennial/domain/migration/message';
 import { isCorrectable, loadChanges } from '@perennial/domain/migration/plan/correction';
 import { type Plan, phases } from '@perennial/domain/migration/plan/rules';
 import { thresholdFindings } from '@perennial/domain/migration/quarantine/thresholds';
@@ -12,10 +12,8 @@ const isLoaded = ({ phase }: MigrationRecord): boolean => phases.indexOf(phase) 
 export const requireSameLoad = (record: MigrationRecord, before: Plan, after: Plan): void => {
   const changed = isLoaded(record) ? loadChanges(before, after) : [];
   if (changed.length === 0) return;
-  const message = english('edit.changesLoad', { no: record.no, setting: changed.join(', ') });
-  throw new DomainError('migration.refused', message, {
-    errors: [{ path: '', code: 'phase.loaded', message }],
-  });
+  const message = explained('edit.changesLoad', { no: record.no, setting: changed.join(', ') });
+  throw refusedBy('migration.refused', 'phase.loaded', message);
 };
 
 /** Once the run has written to the databases, they no longer look as a plan must find them before a load. */

@@ -1,8 +1,9 @@
-import { DomainError } from '@perennial/domain/errors';
+import { invalidField } from '@perennial/domain/errors';
 import { loadChanges, smokeChanges } from '@perennial/domain/migration/plan/correction';
 import { runTermsOf } from '@perennial/domain/migration/run/terms/of-plan';
 import { maxReason, reasonText } from '@perennial/domain/reason/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
+import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
@@ -12,7 +13,7 @@ import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
 import { envelopeOf } from './command.ts';
 import { rehearsalHolds, relevantFaults, requireSameLoad } from './correction.ts';
-import { authorOf, findRun, refusedBy, requireOpen, tag } from './find.ts';
+import { authorOf, findRun, requireOpen, ruleError, tag } from './find.ts';
 import { giveMigration } from './give.ts';
 import { faultsAmong, inspectPlan, judgeOf } from './inspect.ts';
 import { keyed } from './keyed.ts';
@@ -47,17 +48,15 @@ export const editPlanRoute: Routes = (app, deps) => {
       const read = await readPlanBody(c, body, async (sound) =>
         relevantFaults(record, await judgeOf(deps, scope)(sound)),
       );
-      const reason = read.body?.reason ?? requireReason(readReason(c), 'the plan changes');
+      const reason = read.body?.reason ?? requireReason(readReason(c), msg('reason.planChanges'));
       const { given } = read;
       const { hash, plan, text } = given;
       requireOpen(record);
       if (plan.site !== record.site) {
-        const message = `the run moves ${record.site}; open another one for ${plan.site}`;
-        throw new DomainError('request.invalid', message, {
-          errors: [{ path: '/site', code: 'other', message }],
-        });
+        const message = msg('migration.otherSite', { site: record.site, other: plan.site });
+        throw invalidField('/site', 'other', message);
       }
-      if (hash === record.planHash) throw refusedBy('plan.same');
+      if (hash === record.planHash) throw ruleError('plan.same');
       const before = (await store.migrations.plan(scope.tenant, record.planHash))?.plan;
       if (before) requireSameLoad(record, before, plan);
       const faults = relevantFaults(

@@ -1,8 +1,9 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import { type MigrationRefusal, refusals } from '@perennial/domain/migration/run/refusals/rules';
 import { isOver, type MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Person } from '@perennial/domain/signature/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { IntakeDeps, MigrationDeps } from '../../deps.ts';
@@ -16,22 +17,20 @@ export const findRun = async (
   no: string,
 ): Promise<MigrationRecord> => {
   const record = await migrations.get(scope, no);
-  if (!record) throw new DomainError('notFound', `there is no migration ${no}`);
+  if (!record) throw notFound(msg('migration.notFound', { no }));
   return record;
 };
 
-export const refusedBy = (refusal: MigrationRefusal): DomainError =>
-  new DomainError('migration.refused', refusals[refusal], {
-    errors: [{ path: '', code: refusal, message: refusals[refusal] }],
-  });
+export const ruleError = (refusal: MigrationRefusal): DomainError =>
+  refusedBy('migration.refused', refusal, refusals[refusal]);
 
 /** For what changes something that the run still has to account for. */
 export const requireOpen = (record: MigrationRecord): void => {
-  if (isOver(record)) throw refusedBy('state.over');
+  if (isOver(record)) throw ruleError('state.over');
 };
 
 export const migrationDeps = ({ migrations }: IntakeDeps): MigrationDeps => {
-  if (!migrations) throw new DomainError('flow.unavailable', 'migrations are not set up here');
+  if (!migrations) throw new DomainError('flow.unavailable', msg('migration.notConfigured'));
   return migrations;
 };
 
@@ -39,9 +38,6 @@ export const migrationDeps = ({ migrations }: IntakeDeps): MigrationDeps => {
 export const authorOf = async (store: Store, scope: Scope): Promise<Person> => {
   const { id, kind } = scope.actor;
   if (kind !== 'person' && kind !== 'customer')
-    throw new DomainError(
-      'auth.forbidden',
-      'a plan has an author: sign in, or use a key that names its person',
-    );
+    throw new DomainError('auth.forbidden', msg('plan.authorRequired'));
   return { id, name: await nameOf(store, scope, id) };
 };

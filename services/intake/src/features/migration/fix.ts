@@ -1,5 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -14,7 +16,7 @@ const body = z.strictObject({
   row: heldRowName,
   values: z
     .record(z.string().min(1).max(200), z.string().max(1_000_000).nullable())
-    .refine((values) => Object.keys(values).length > 0, 'name at least one column and its corrected value'),
+    .refine((values) => Object.keys(values).length > 0, rule('migration.valuesRequired')),
   reason: reasonText,
 });
 
@@ -48,8 +50,7 @@ export const fixRoute: Routes = (app, deps) => {
         { no, customer, reason, key },
       );
       const name = textOfRow(row);
-      if (answer.kind === 'unknown')
-        throw new DomainError('notFound', `no row ${name} is held back in ${no}`);
+      if (answer.kind === 'unknown') throw notFound(msg('migration.rowNotFound', { no, row: name }));
       if (answer.kind === 'settled') throw refusedSettled(name);
       return c.json({ id: job, row: name, ...answer });
     },
@@ -57,8 +58,8 @@ export const fixRoute: Routes = (app, deps) => {
 };
 
 const refusedSettled = (name: string): DomainError => {
-  const message = `${name} was fixed or waived before; read the quarantine`;
+  const message = msg('migration.rowResolved', { row: name });
   return new DomainError('migration.refused', message, {
-    errors: [{ path: '/row', code: 'row.settled', message }],
+    errors: [{ path: '/row', code: 'row.settled', ...message }],
   });
 };

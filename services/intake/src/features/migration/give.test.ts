@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, refusedBy } from '@perennial/domain/errors';
 import { refusals } from '@perennial/domain/migration/run/refusals/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import { createLogger } from '@perennial/service-kit/logger';
 import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
@@ -13,10 +14,7 @@ const { record } = aMigration();
 const scope = { tenant: 'north', actor: systemActor, requestId: 'test' };
 const command = envelopeOf('start', { id: 'c', actor: systemActor, receivedAt: 0, requestId: 'test' }, {});
 
-const gone = () =>
-  new DomainError('migration.refused', refusals['state.over'], {
-    errors: [{ path: '', code: 'state.over', message: refusals['state.over'] }],
-  });
+const gone = () => refusedBy('migration.refused', 'state.over', refusals['state.over']);
 
 /** `starting`: whether the relay still has the start when it is asked, again and again. */
 const world = (starting: boolean[], answers: (Error | undefined)[], stored = record) => {
@@ -78,7 +76,7 @@ test('an open run without a workflow is not reported as over', async () => {
 });
 
 test('no other refusal is waited for, even while it starts', async () => {
-  const unavailable = new DomainError('flow.unavailable', 'no answer');
+  const unavailable = new DomainError('flow.unavailable', coded({ message: 'no answer' }));
   const { give, sent } = world([true], [unavailable]);
   await expect(give()).rejects.toBe(unavailable);
   expect(sent()).toBe(1);

@@ -1,6 +1,7 @@
 import type { HeldRowName } from '@perennial/domain/migration/job/rules';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
@@ -30,8 +31,8 @@ const query = z.strictObject({
 /** As the ledger calls it. Whoever mends the rules looks at the last rehearsal until there is a load. */
 const loadOf = ({ no, phases, rehearsals }: MigrationRecord, asked: number | undefined): string => {
   if (asked !== undefined && !rehearsals.some(({ number }) => number === asked)) {
-    const message = `${no} has had ${rehearsals.length} rehearsals`;
-    throw invalid([{ path: '/rehearsal', code: 'unknown', message }]);
+    const message = msg('migration.noSuchRehearsal', { no, count: rehearsals.length });
+    throw invalid([{ path: '/rehearsal', code: 'unknown', ...message }]);
   }
   const loaded = phases.some(({ phase }) => phase === 'load');
   const number = asked ?? (loaded ? undefined : rehearsals.at(-1)?.number);
@@ -43,7 +44,7 @@ const rowAfter = (cursor: string | undefined): { after?: HeldRowName } => {
   if (text === undefined) return {};
   const after = rowOfText(text);
   if (after) return { after };
-  throw invalid([{ path: '/cursor', code: 'invalid', message: 'pass `nextCursor` of the page before' }]);
+  throw invalid([{ path: '/cursor', code: 'invalid', ...msg('request.badCursor') }]);
 };
 
 export const heldRowsRoute: Routes = (app, deps) => {

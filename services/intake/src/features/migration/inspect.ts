@@ -1,5 +1,6 @@
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { calendarsKnown } from '@perennial/domain/flow/phase-plan/of-plan';
+import { advice, withRemedy } from '@perennial/domain/input/advice';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { checkPlan } from '@perennial/domain/migration/check/check';
 import { hourFindings } from '@perennial/domain/migration/check/hours';
@@ -7,11 +8,11 @@ import type { Finding } from '@perennial/domain/migration/check/rules';
 import { windowFindings } from '@perennial/domain/migration/check/windows';
 import { downtimeFindings } from '@perennial/domain/migration/describe/downtime';
 import { type Copied, copiedBefore } from '@perennial/domain/migration/describe/estimate';
-import { withRemedy } from '@perennial/domain/migration/messages/rules';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { siteSchedules } from '@perennial/store/site/schedule';
 import type { IntakeDeps } from '../../deps.ts';
 import { askWorker } from './job.ts';
@@ -33,8 +34,7 @@ const noSite = (name: string): Finding => ({
   level: 'error',
   path: '/site',
   code: 'unknown',
-  message: `there is no site ${name}`,
-  remedy: 'name one of the register: `perennial register list sites`',
+  ...advice(msg('site.notFound', { site: name }), msg('remedy.listSites')),
 });
 
 /** Freezes and calendars are read for those plans only that keep to them. */
@@ -62,7 +62,7 @@ const atLines = async <T>(lineOf: GivenPlan['lineOf'], ask: () => Promise<T>): P
   } catch (error) {
     if (!(error instanceof DomainError) || lineOf === undefined || !error.details.errors) throw error;
     const errors = withLines(error.details.errors, lineOf);
-    throw new DomainError(error.code, error.message, { ...error.details, errors }, { cause: error });
+    throw new DomainError(error.code, error.text, { ...error.details, errors }, { cause: error });
   }
 };
 
@@ -104,10 +104,10 @@ export const inspectPlan = async (
 export const faultsAmong = (findings: readonly Finding[]): FieldFault[] =>
   findings
     .filter(({ level }) => level === 'error')
-    .map(({ path, code, message, remedy, line }) => ({
+    .map(({ path, code, line, ...finding }) => ({
       path,
       code,
-      message: withRemedy(message, remedy),
+      ...withRemedy(finding),
       ...(line === undefined ? {} : { line }),
     }));
 

@@ -1,3 +1,4 @@
+import { rule } from '@perennial/domain/input/rule';
 import { planFile } from '@perennial/domain/migration/plan/schema';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
@@ -11,9 +12,7 @@ import { introspectionSchema } from './responses/plan.ts';
 const { source, target } = planFile.shape;
 const body = z
   .strictObject({ source: source.optional(), target: target.optional() })
-  .refine((b) => (b.source === undefined) !== (b.target === undefined), {
-    message: 'give either `source` or `target`, as a plan names it',
-  });
+  .refine((b) => (b.source === undefined) !== (b.target === undefined), rule('migration.sourceOrTarget'));
 
 export const introspectRoute: Routes = (app, deps) => {
   route(app, {

@@ -2,6 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { DomainError } from '@perennial/domain/errors';
 import type { JobKind, JobQuestion, Jobs } from '@perennial/domain/migration/job/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { coded, msg } from '@perennial/messages/message';
 import type { IntakeDeps } from '../../deps.ts';
 import { migrationDeps } from './find.ts';
 
@@ -33,17 +34,15 @@ export const askWorker = async <K extends JobKind>(
   const id = idOf(scope, kind, about);
   const { key: _, ...rest } = about;
   if ((await migrationJobs.put(scope, { id, question, ...rest })) === 'conflict')
-    throw new DomainError(
-      'idempotency.conflict',
-      'this Idempotency-Key was used with another body; use a new key for a new request',
-    );
+    throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
   let answer = await migrationJobs.answerOf(scope, kind, id);
   if (!answer) {
     await runJob({ tenant, id, kind });
     answer = await migrationJobs.answerOf(scope, kind, id);
   }
-  if (!answer) throw new DomainError('internal', `the job ${id} has ended without an answer`);
+  if (!answer) throw new DomainError('internal', msg('migration.jobWithoutResult', { id }));
   if ('ok' in answer) return { job: id, answer: answer.ok };
-  const { code, message, errors } = answer.problem;
-  throw new DomainError(code, message, errors ? { errors } : {});
+  const { code, errors, ...text } = answer.problem;
+  // A worker of an earlier release sends no message code.
+  throw new DomainError(code, coded(text), errors ? { errors } : {});
 };

@@ -1,5 +1,6 @@
 import { laterWriteStates } from '@perennial/domain/migration/back/rules';
 import type { LaterWriteName } from '@perennial/domain/migration/job/rules';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { page } from '@perennial/service-kit/response';
@@ -31,7 +32,7 @@ const writeAfter = (cursor: string | undefined): { after?: LaterWriteName } => {
     const [table = '', ...key] = place.parse(JSON.parse(text));
     return { after: { table, key } };
   } catch {
-    throw invalid([{ path: '/cursor', code: 'invalid', message: 'pass `nextCursor` of the page before' }]);
+    throw invalid([{ path: '/cursor', code: 'invalid', ...msg('request.badCursor') }]);
   }
 };
 

@@ -1,6 +1,7 @@
 import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { openRun } from '@perennial/domain/migration/run/open';
+import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
@@ -79,7 +80,7 @@ export const openRoute: Routes = (app, deps) => {
         }),
       );
       if (opened.kind === 'conflict')
-        throw new DomainError('idempotency.conflict', 'this Idempotency-Key was used with another plan');
+        throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
       wake();
       const { record } = opened;
       return c.json(

@@ -1,9 +1,10 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { proveReport } from '@perennial/domain/migration/report/prove';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Verdict, verdictOf } from '@perennial/domain/migration/verdict/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { english, msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -19,10 +20,9 @@ const body = z.strictObject({
 
 /** Why the databases say nothing any more, and what is left to do. */
 const gone = ({ no, outcome }: MigrationRecord): string | undefined => {
-  const rest = `what the report says was compared with the trail alone; hold a copy against it: perennial migrate report ${no} --verify FILE`;
-  if (outcome === 'rolled-back')
-    return `the old system is in service again, so the rows of both cannot be compared any more: ${rest}`;
-  return outcome === 'aborted' ? `the run was aborted and its load taken back: ${rest}` : undefined;
+  const rest = msg('proof.trailOnly', { no });
+  if (outcome === 'rolled-back') return english('proof.rolledBack', { remedy: rest });
+  return outcome === 'aborted' ? english('proof.aborted', { remedy: rest }) : undefined;
 };
 
 const inServiceSince = ({ cutover, outcome }: MigrationRecord): { inService?: { ended: boolean } } =>
@@ -74,16 +74,14 @@ const compare = async (
     store.migrationReports.sources(scope, no),
     store.migrationReports.trail(scope, no),
   ]);
-  if (!stored || !sources) throw new DomainError('notFound', `there is no migration ${no}`);
+  if (!stored || !sources) throw notFound(msg('migration.notFound', { no }));
   const { hash, sealedAt, report } = stored;
   const faults = [
     ...sources.faults,
-    ...(sealedAt !== undefined && trail.recorded !== hash
-      ? ['the report is not the one whose hash is in the trail']
-      : []),
+    ...(sealedAt !== undefined && trail.recorded !== hash ? [english('proof.otherHash')] : []),
     ...(trail.brokenAt === undefined
       ? []
-      : [`the trail of the report is broken at ${trail.brokenAt}: ${trail.why}`]),
+      : [english('proof.trailBroken', { at: trail.brokenAt, why: trail.why ?? '' })]),
   ];
   return { hash, report, differences: proveReport(report, sources, measured), faults };
 };

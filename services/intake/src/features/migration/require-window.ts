@@ -1,8 +1,9 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
-import { DomainError } from '@perennial/domain/errors';
+import { refusedBy } from '@perennial/domain/errors';
 import { nextWindow } from '@perennial/domain/freeze/windows';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import { siteSchedule } from '@perennial/store/site/schedule';
 
@@ -24,9 +25,12 @@ export const requireWindow = async (
   if (window?.from === freezeAt) return;
   const iso = isoIn(schedule?.windows.timeZone ?? 'UTC');
   const message = window
-    ? `${site} may not be stopped at ${iso(freezeAt)}: call the cut-over at ${iso(window.from - countdownMs)} or later, for the window that opens ${iso(window.from)}`
-    : `${site} has no maintenance window that is long enough: agree on one and enter it as \`maintenance\` of the site`;
-  throw new DomainError('migration.refused', message, {
-    errors: [{ path: '', code: 'window.closed', message }],
-  });
+    ? msg('migration.outsideWindow', {
+        site,
+        time: iso(freezeAt),
+        earliest: iso(window.from - countdownMs),
+        opens: iso(window.from),
+      })
+    : msg('migration.noWindow', { site });
+  throw refusedBy('migration.refused', 'window.closed', message);
 };

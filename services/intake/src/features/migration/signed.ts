@@ -5,11 +5,12 @@ import { DomainError } from '@perennial/domain/errors';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { RecordRef, Statement } from '@perennial/domain/signature/rules';
+import { msg } from '@perennial/messages/message';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { IntakeDeps } from '../../deps.ts';
 import { requirePerson } from '../approval/index.ts';
-import { refusedBy } from './find.ts';
+import { ruleError } from './find.ts';
 
 export type ToSign = {
   /** `rows` or `risk`; with the record's hash it names the gate, so that the same thing is asked for once. */
@@ -32,15 +33,13 @@ const lastOf = async (
   }
 };
 
-const seatsOf = ({ missing }: Pick<ApprovalRecord, 'missing'>): string =>
-  missing.map(({ role, count }) => `${count} ${role}`).join(', ');
-
-const needed = (approval: Pick<ApprovalRecord, 'no' | 'missing'>, asked: string): DomainError =>
-  new DomainError(
-    'approval.needed',
-    `${approval.no} ${asked} (${seatsOf(approval)}): once it is signed, \`perennial approve ${approval.no}\`, send exactly this again`,
-    { missing: [approval.no] },
-  );
+const needed = (
+  { no, missing }: Pick<ApprovalRecord, 'no' | 'missing'>,
+  code: 'migration.approvalPending' | 'migration.approvalRequested',
+): DomainError => {
+  const seats = missing.map(({ role, count }) => msg('approval.seat', { role, count }));
+  return new DomainError('approval.needed', msg(code, { no, seats }), { missing: [no] });
+};
 
 /**
  * Number of the approval that allows it, signed by the policy that the plan names in `approvals.waive`. Without one it is
@@ -57,12 +56,12 @@ export const signedFor = async (
   requirePerson(scope);
   const stored = await deps.store.migrations.plan(tenant, planHash);
   const policy = stored?.plan.approvals.waive;
-  if (policy === undefined) throw refusedBy('waive.nobody');
+  if (policy === undefined) throw ruleError('waive.nobody');
   const gate = `${what}-${record.hash.slice(0, 12)}`;
   const last = await lastOf(deps, scope, `${no}.${gate}`);
   if (last?.record.hash === record.hash) {
     if (last.state === 'approved' || last.state === 'executing') return last.no;
-    if (last.state === 'pending') throw needed(last, 'waits for signatures');
+    if (last.state === 'pending') throw needed(last, 'migration.approvalPending');
   }
   const { id } = scope.actor;
   const asked = await deps.store.approvals.request(
@@ -74,9 +73,9 @@ export const signedFor = async (
     },
     { workflowIdOf: (approval) => approvalWorkflowId(tenant, approval) },
   );
-  if (asked.kind === 'conflict') throw new DomainError('internal', 'a request without a key met one with');
+  if (asked.kind === 'conflict') throw new DomainError('internal', msg('approval.requestMismatch'));
   if (asked.kind === 'open')
-    throw new DomainError('approval.open', `${asked.no} is under way; send this again once it is decided`);
+    throw new DomainError('approval.open', msg('approval.decideFirst', { no: asked.no }));
   deps.wake();
-  throw needed(asked.record, 'has been asked for');
+  throw needed(asked.record, 'migration.approvalRequested');
 };

@@ -1,5 +1,6 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { reviewBody } from '@perennial/domain/oversight/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
@@ -26,10 +27,10 @@ export const oversightRoutes: Routes = (app, { store }) => {
       requirePerson(scope);
       const body = await readBody(c, reviewBody);
       const queue = await oversightQueue(store, scope, body);
-      if (!queue) throw new DomainError('notFound', `there is no contract ${body.contract}`);
+      if (!queue) throw notFound(msg('contract.notFound', { contract: body.contract }));
       if (!queue.tickets.some(({ ticket }) => ticket === body.ticket)) {
-        const message = `${body.ticket} was not drawn for ${body.period}: see the queue`;
-        throw invalid([{ path: '/ticket', code: 'notDrawn', message }]);
+        const message = msg('oversight.notSampled', { ticket: body.ticket, period: body.period });
+        throw invalid([{ path: '/ticket', code: 'notDrawn', ...message }]);
       }
       const { at, ...review } = await store.oversight.sign(scope, queue.customer, body);
       return c.json({ ...review, at: new Date(at).toISOString() });

@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { LinkMail, Login } from '@perennial/store/identity/port';
 import type { Store } from '@perennial/store/ports';
 
@@ -19,7 +20,7 @@ export const findPerson = async (
   id: string,
 ): Promise<Person> => {
   const found = await store.registers.get(scope, 'people', id);
-  if (!found) throw new DomainError('notFound', `there is no person ${id}`);
+  if (!found) throw notFound(msg('person.notFound', { person: id }));
   return found;
 };
 
@@ -33,11 +34,11 @@ export const findLogin = async (
   const all = await store.identity.logins.ofPerson(tenant, person);
   const named = account === undefined ? all : all.filter((login) => login.account === account);
   const [login] = named;
-  if (!login) throw new DomainError('notFound', `${person} has no such account`);
+  if (!login) throw notFound(msg('person.noSuchAccount', { person }));
   if (named.length > 1)
     throw new DomainError(
       'identity.conflict',
-      `${person} has several accounts; name one in \`account\`: ${named.map((one) => one.account).join(', ')}`,
+      msg('person.severalAccounts', { person, accounts: named.map((one) => one.account) }),
     );
   return login;
 };

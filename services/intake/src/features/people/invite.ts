@@ -4,6 +4,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { isPending } from '@perennial/domain/people/roles';
 import { invitationMs } from '@perennial/domain/people/sign-in';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -71,14 +72,11 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
           {
             path: '/email',
             code: 'required',
-            message: `the register holds no address of ${person.id}; give one`,
+            ...msg('person.emailRequired', { person: person.id }),
           },
         ]);
       if (await store.identity.logins.byEmail(email))
-        throw new DomainError(
-          'identity.conflict',
-          `${email} belongs to an account already; reset it, or give another`,
-        );
+        throw new DomainError('identity.conflict', msg('person.emailTaken', { email }));
       const { link } = await store.identity.links.create(
         scope,
         {

@@ -6,6 +6,7 @@
 import { DomainError } from '@perennial/domain/errors';
 import { resetLinkMs } from '@perennial/domain/people/sign-in';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -34,11 +35,7 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
       const { scope } = c.var;
       const given = await readBody(c, resetBody);
       const person = await findPerson(store, scope, c.req.param('id'));
-      if (person.id === scope.actor.id)
-        throw new DomainError(
-          'identity.conflict',
-          'nobody resets an account of one’s own; ask another administrator',
-        );
+      if (person.id === scope.actor.id) throw new DomainError('identity.conflict', msg('person.resetSelf'));
       const login = await findLogin(store, scope, person.id, given.account);
       if (given.what === 'password')
         await links.create(
@@ -84,12 +81,9 @@ export const resetRoutes: AuthRoutes = (app, { store, now, identity }) => {
       const login = await findLogin(store, scope, person.id, given.account);
       const { by } = login.signingSuspended ?? {};
       if (by === undefined)
-        throw new DomainError('identity.conflict', `${person.id} may sign; there is nothing to confirm`);
+        throw new DomainError('identity.conflict', msg('person.nothingToConfirm', { person: person.id }));
       if (by === scope.actor.id || person.id === scope.actor.id)
-        throw new DomainError(
-          'identity.conflict',
-          'a second person confirms: neither who reset it nor the one it is about',
-        );
+        throw new DomainError('identity.conflict', msg('person.confirmerInvolved'));
       await logins.restoreSigning(scope, login.account, given.reason);
       return c.json({ person: person.id, account: login.account });
     },

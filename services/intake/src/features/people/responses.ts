@@ -1,6 +1,6 @@
 import { erasureStates } from '@perennial/domain/erasure/rules';
 import { roles } from '@perennial/domain/scope/rules';
-import { instant, model } from '@perennial/service-kit/response';
+import { instant, messageFields, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { statementSchema } from '../../http/schemas.ts';
 
@@ -99,6 +99,7 @@ export const erasurePreviewSchema = model('ErasurePreview', {
         ]),
         subject: z.string(),
         message: z.string(),
+        ...messageFields,
       }),
     )
     .optional(),

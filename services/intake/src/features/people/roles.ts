@@ -1,10 +1,11 @@
 /** Which roles a person holds: granted for a time, with a reason, and revoked at once. */
 
 import { overlapsPeriod } from '@perennial/domain/access/period';
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { RoleGrant } from '@perennial/domain/people/roles';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -69,7 +70,9 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
           {
             path: '/role',
             code: 'audience',
-            message: `${id} is a person of ${customer ?? 'the vendor'}; grant a role of theirs`,
+            ...(customer === undefined
+              ? msg('role.vendorPerson', { person: id })
+              : msg('role.customerPerson', { person: id, customer })),
           },
         ]);
       const { from = now() } = given;
@@ -78,7 +81,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
           {
             path: '/expiresAt',
             code: 'range',
-            message: 'must lie after `from` and now, a year ahead at most',
+            ...msg('role.expiry'),
           },
         ]);
       const granted = await grants.grant(scope, {
@@ -104,7 +107,7 @@ export const peopleRoleRoutes: Routes = (app, { store, now }) => {
       const { id } = await findPerson(store, scope, c.req.param('id'));
       const given = await readBody(c, revokeBody);
       const revoked = await grants.revoke(scope, id, grant, given.reason);
-      if (!revoked) throw new DomainError('notFound', `${id} has no grant ${grant}`);
+      if (!revoked) throw notFound(msg('role.grantNotFound', { person: id, grant }));
       return c.json(viewOfGrant(revoked));
     },
   });

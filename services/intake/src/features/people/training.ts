@@ -1,8 +1,10 @@
 /** The small register of passed courses that roles stand on. */
 
 import { overlapsPeriod } from '@perennial/domain/access/period';
+import { rule } from '@perennial/domain/input/rule';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { registerId } from '@perennial/domain/register/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
@@ -22,7 +24,7 @@ const body = z
   })
   .refine((record) => record.expiresAt > record.date, {
     path: ['expiresAt'],
-    message: 'must be later than `date`',
+    ...rule('input.afterFrom', { from: 'date' }),
   });
 const query = z.strictObject({ person: registerId.optional() });
 
@@ -64,11 +66,13 @@ export const trainingRoutes: Routes = (app, { store, now }) => {
       const { scope } = c.var;
       const record = await readBody(c, body);
       if (record.date > now())
-        throw invalid([{ path: '/date', code: 'range', message: 'a course to come is not passed yet' }]);
+        throw invalid([{ path: '/date', code: 'range', ...msg('person.trainingInFuture') }]);
       if (record.person === scope.actor.id)
-        throw invalid([{ path: '/person', code: 'self', message: 'nobody records training of one’s own' }]);
+        throw invalid([{ path: '/person', code: 'self', ...msg('person.ownTraining') }]);
       if (!(await store.registers.get(scope, 'people', record.person)))
-        throw invalid([{ path: '/person', code: 'unknown', message: `there is no person ${record.person}` }]);
+        throw invalid([
+          { path: '/person', code: 'unknown', ...msg('person.notFound', { person: record.person }) },
+        ]);
       return c.json(view(await store.identity.training.add(scope, record)), 201);
     },
   });

@@ -22,14 +22,14 @@ describe('a webhook', () => {
     'no address',
   ])('%s is a 422 that names the row and the remedy', (url) => {
     expect(hook(url)).toMatchObject([
-      { path: '/rows/1/url', code: 'scheme', message: expect.stringContaining('use https') },
+      { path: '/rows/1/url', code: 'scheme', message: expect.stringContaining('https') },
     ]);
   });
   test.each(['https://127.0.0.1/', 'https://[::1]/', 'https://10.1.2.3/', 'https://169.254.169.254/'])(
     '%s is inside, and nobody has named it',
     (url) => {
       expect(hook(url)).toMatchObject([
-        { path: '/rows/1/url', code: 'address', message: expect.stringContaining('not be reached') },
+        { path: '/rows/1/url', code: 'address', message: expect.stringContaining('are not allowed') },
       ]);
     },
   );

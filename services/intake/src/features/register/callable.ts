@@ -60,7 +60,7 @@ export const callableFaults = (
     addressesOf(name, tenant, Object.fromEntries(membersOf(row)), open).flatMap(
       ({ path, url, allow, setting }) => {
         const found = destinationOf(url, allow, setting);
-        return 'fault' in found ? [{ path: `${at(i)}${path}`, code: found.code, message: found.fault }] : [];
+        return 'fault' in found ? [{ path: `${at(i)}${path}`, code: found.code, ...found.fault }] : [];
       },
     ),
   );

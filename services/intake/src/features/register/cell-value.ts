@@ -2,12 +2,14 @@
 import { isTimeZone } from '@perennial/domain/calendar/zone';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { plainName } from '@perennial/domain/input/nearest';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { type DateOrder, instantText, parseDateTime, parseTime } from '@perennial/tabular/dates';
-import type { Message } from '@perennial/tabular/error';
+import type { BilingualMessage } from '@perennial/tabular/error';
 import type { Column } from './columns.ts';
 
 /** `value` undefined: the cell is empty. */
-export type CellResult = { value: unknown } | { fault: Message & { code: string } };
+export type CellResult = { value: unknown } | { fault: BilingualMessage & { code: string } };
 
 export type CellContext = { dateOrder: DateOrder | undefined; timeZone: string; stored: unknown };
 
@@ -66,7 +68,7 @@ const jsonOf = (text: string): CellResult => {
     return { value: JSON.parse(text) };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return { fault: { code: 'json', message: `is not valid JSON: ${error.message}`, zh: '不是有效的 JSON' } };
+    return { fault: { code: 'json', ...withZh(msg('register.cellNotJson', { detail: error.message })) } };
   }
 };
 
@@ -102,8 +104,7 @@ export const cellValue = (text: string, column: Column, context: CellContext): C
     return {
       fault: {
         code: 'rounded',
-        message: `${text} has lost digits to scientific notation; format the column as text and type the value again`,
-        zh: `${text} 已被转成科学计数法而丢失位数，请将该列设为文本格式后重新录入`,
+        ...withZh(msg('register.scientificNotation', { text })),
       },
     };
   switch (type) {

@@ -3,6 +3,8 @@ import type { FieldFault } from '@perennial/domain/errors';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { Store } from '@perennial/store/ports';
 import { type Callable, callableFaults } from './callable.ts';
@@ -26,8 +28,7 @@ const duplicates = (rows: readonly unknown[], at: At): FieldFault[] => {
       {
         path: `${at(i)}/id`,
         code: 'duplicate',
-        message: `${id} already appears at ${at(before)}`,
-        zh: `${id} 与 ${at(before)} 重复`,
+        ...withZh(msg('register.duplicate', { id, place: at(before) })),
       },
     ];
   });

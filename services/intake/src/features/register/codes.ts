@@ -1,10 +1,12 @@
 /** Resolves the roles and references in rows to their codes, and finds those that nothing would match. */
 import type { FieldFault } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
-import { hint } from '@perennial/domain/input/nearest';
+import { suggest } from '@perennial/domain/input/nearest';
 import { memberOf, membersOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import { type At, maxFaults } from './check-rows.ts';
 import { roleVocabulary, rowsIn, termOf, type Vocabulary, vocabularyOf } from './vocabulary.ts';
@@ -63,21 +65,20 @@ const faultOf = (path: string, text: string, target: Target, { codes, find }: Vo
     return {
       path,
       code: 'ambiguous',
-      message: `"${text}" is the name of several ${target}; write one of the ids ${matches}`,
-      zh: `“${text}”有重名，请改用编号：${matches}`,
+      ...withZh(msg('register.ambiguous', { text, register: target, ids: matches })),
     };
   return {
     path,
     code: 'unknown',
     ...(target === 'roles'
-      ? {
-          message: `"${text}" is not a role, and no contract escalates to it; the roles are ${codes.join(', ')}`,
-          zh: `“${text}”不是系统角色，也没有合同将其用作升级对象；可用角色：${codes.join('、')}`,
-        }
-      : {
-          message: `there is no ${text} in the register ${target}; put it there first${codes.length > 1_000 ? '' : hint(text, codes)}`,
-          zh: `${target} 中不存在 ${text}，请先导入或新增`,
-        }),
+      ? withZh(msg('register.unknownRole', { text, roles: codes }))
+      : withZh(
+          msg('register.unknownCode', {
+            text,
+            register: target,
+            hint: codes.length > 1_000 ? '' : suggest(text, codes),
+          }),
+        )),
   };
 };
 

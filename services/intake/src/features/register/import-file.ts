@@ -1,5 +1,5 @@
 /** A file to import, whatever its format. */
-import type { Message } from '@perennial/tabular/error';
+import type { BilingualMessage } from '@perennial/tabular/error';
 import type { Note } from '@perennial/tabular/grid';
 import type { At } from './check-rows.ts';
 import type { Patch } from './merge.ts';
@@ -15,7 +15,7 @@ export type ImportRow = {
   patch: (
     stored: unknown,
     timeZone: string,
-    report: (field: string, fault: Message & { code: string }) => void,
+    report: (field: string, fault: BilingualMessage & { code: string }) => void,
   ) => Patch;
 };
 

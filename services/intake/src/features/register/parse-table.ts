@@ -2,6 +2,8 @@ import { isTimeZone } from '@perennial/domain/calendar/zone';
 import type { FieldFault } from '@perennial/domain/errors';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 
 /** A name that is no time zone would make every instant of the row's tickets unwritable. */
 const zoneFaults = (row: unknown, at: string): FieldFault[] =>
@@ -14,8 +16,7 @@ const zoneFaults = (row: unknown, at: string): FieldFault[] =>
         {
           path: `${at}/timeZone`,
           code: 'unknown',
-          message: 'use an IANA time zone such as Asia/Shanghai',
-          zh: '请使用 IANA 时区名，如 Asia/Shanghai',
+          ...withZh(msg('input.timeZone')),
         },
       ]
     : [];

@@ -3,6 +3,7 @@ import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import { itemsOf, memberOf } from '@perennial/domain/input/salvage';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import type { RegisterName } from '@perennial/domain/register/schema';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { DateOrder } from '@perennial/tabular/dates';
 import { tooManyRows } from '@perennial/tabular/read-table';
@@ -12,13 +13,13 @@ import { columnsOf } from './columns.ts';
 import { type ImportFile, type ImportRow, maxImportRows } from './import-file.ts';
 import { patchOf } from './merge.ts';
 
-const message = 'write a list of rows, each beginning with `- id:`';
+const message = msg('register.rowList');
 
 export const listFaults = (value: unknown): FieldFault[] =>
   itemsOf(value).length === 0
-    ? [{ path: '', code: 'list', message, line: 1 }]
+    ? [{ path: '', code: 'list', ...message, line: 1 }]
     : itemsOf(value).flatMap((row, i) =>
-        typeof row === 'object' ? [] : [{ path: `/${i}`, code: 'list', message }],
+        typeof row === 'object' ? [] : [{ path: `/${i}`, code: 'list', ...message }],
       );
 
 const textOf = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined);

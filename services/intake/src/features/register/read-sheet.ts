@@ -3,6 +3,8 @@ import { DomainError } from '@perennial/domain/errors';
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { memberOf } from '@perennial/domain/input/salvage';
 import type { RegisterName } from '@perennial/domain/register/schema';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
 import { readTable, type Table } from '@perennial/tabular/read-table';
 import { isZip } from '@perennial/tabular/workbook/open';
@@ -32,8 +34,7 @@ const settleAddress = (register: RegisterName, { header, rows, notes }: Table<st
   else
     notes.push({
       code: 'column',
-      message: 'the column "地址" (address) was ignored: this register stores no street address',
-      zh: '已忽略“地址”列：此登记册不保存通讯地址',
+      ...withZh(msg('register.addressIgnored')),
     });
 };
 
@@ -46,10 +47,7 @@ export const readSheet = async (
 ): Promise<ImportFile> => {
   // Windows browsers send CSV files as application/vnd.ms-excel, so the type alone proves nothing.
   if (!isZip(bytes) && (/spreadsheet/.test(contentType) || (/excel/.test(contentType) && bytes[0] === 0xd0)))
-    throw new DomainError(
-      'request.unsupportedMedia',
-      'this is not an .xlsx file, or it has a password; save the sheet as .xlsx or .csv without one',
-    );
+    throw new DomainError('request.unsupportedMedia', msg('register.notXlsx'));
   const columns = columnsOf(register);
   const names = [...columns.keys()];
   const dateColumns = names.filter((name) => dateTypes.includes(columns.get(name)?.type ?? 'text'));

@@ -1,5 +1,5 @@
 import { registers } from '@perennial/domain/register/schema';
-import { model } from '@perennial/service-kit/response';
+import { messageFields, model } from '@perennial/service-kit/response';
 import { fieldErrorSchema } from '@perennial/service-kit/route';
 import { z } from 'zod';
 
@@ -16,7 +16,14 @@ export const registerImportSchema = model('RegisterImport', {
   ...registerResultSchema.shape,
   dryRun: z.literal(true).optional(),
   ignored: z
-    .array(z.object({ message: z.string(), zh: z.string(), code: z.enum(['sheet', 'column', 'row']) }))
+    .array(
+      z.object({
+        message: z.string(),
+        ...messageFields,
+        zh: z.string(),
+        code: z.enum(['sheet', 'column', 'row']),
+      }),
+    )
     .optional(),
   changes: z
     .array(

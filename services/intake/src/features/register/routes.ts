@@ -1,7 +1,8 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
 import { type RegisterName, registerId, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { parseJson, readQuery, readText } from '@perennial/service-kit/body';
 import { requireAction } from '@perennial/service-kit/may';
 import { needReason, readReason, reasonQuery } from '@perennial/service-kit/reason';
@@ -27,8 +28,7 @@ const removable = ['freezes', 'version-plans', 'alert-severities'] as const sati
 
 const nameOf = (given: string): RegisterName => {
   const name = names.find((n) => n === given);
-  if (!name)
-    throw new DomainError('notFound', `there is no register ${given}; there are ${names.join(', ')}`);
+  if (!name) throw notFound(msg('register.unknown', { name: given, names }));
   return name;
 };
 
@@ -90,7 +90,7 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
       const { scope } = c.var;
       const name = nameOf(c.req.param('name'));
       const row = await store.registers.get(scope, name, c.req.param('id'));
-      if (!row) throw new DomainError('notFound', `there is no ${c.req.param('id')} in the register ${name}`);
+      if (!row) throw notFound(msg('register.notFound', { id: c.req.param('id'), register: name }));
       return c.json(row);
     },
   });
@@ -162,15 +162,12 @@ export const registerRoutes: Routes = (app, { store, webhookAllow, siteAllow }) 
     response: registerRowSchema,
     handle: async (c) => {
       const { name: given, id } = c.req.param();
-      const reason = needReason(c, `${given}/${id} goes`);
+      const reason = needReason(c, msg('reason.recordRemoved', { register: given, id }));
       const name = removable.find((one) => one === nameOf(given));
       if (!name)
-        throw new DomainError(
-          'register.conflict',
-          `rows of ${given} stay: records name them; change the row`,
-        );
+        throw new DomainError('register.conflict', msg('register.notDeletable', { register: given }));
       const row = await store.registers.remove(c.var.scope, name, id, reason);
-      if (!row) throw new DomainError('notFound', `there is no ${id} in the register ${name}`);
+      if (!row) throw notFound(msg('register.notFound', { id, register: name }));
       return c.json(row);
     },
   });

@@ -4,6 +4,7 @@ import type { FieldFault } from '@perennial/domain/errors';
 import type { Site } from '@perennial/domain/register/schema';
 import { type RegulationBody, regulationBody } from '@perennial/domain/regulation/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type Message, msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
@@ -19,7 +20,7 @@ import { regulationView, tag } from './view.ts';
 
 type Concerned = Map<string, Site[]>;
 
-const unknown = (path: string, message: string): FieldFault => ({ path, code: 'unknown', message });
+const unknown = (path: string, message: Message): FieldFault => ({ path, code: 'unknown', ...message });
 
 /** Sites in service by customer. @throws DomainError `request.invalid` with every name that is in no register. */
 const concernedBy = async (
@@ -37,13 +38,13 @@ const concernedBy = async (
   );
   const errors = [
     ...(customers ?? []).flatMap((id, i) =>
-      found.has(id) ? [] : [unknown(`/customers/${i}`, `no site in service belongs to ${id}`)],
+      found.has(id) ? [] : [unknown(`/customers/${i}`, msg('regulation.noSites', { customer: id }))],
     ),
     ...documents.flatMap(({ owner }, i) =>
-      people.has(owner) ? [] : [unknown(`/documents/${i}/owner`, `there is no person ${owner}`)],
+      people.has(owner) ? [] : [unknown(`/documents/${i}/owner`, msg('person.notFound', { person: owner }))],
     ),
     ...readers.flatMap((id, i) =>
-      people.has(id) ? [] : [unknown(`/readers/${i}`, `there is no person ${id}`)],
+      people.has(id) ? [] : [unknown(`/readers/${i}`, msg('person.notFound', { person: id }))],
     ),
   ];
   if (errors.length > 0) throw invalid(errors);

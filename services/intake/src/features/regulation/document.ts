@@ -1,5 +1,6 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { documentDoneBody } from '@perennial/domain/regulation/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
@@ -26,7 +27,7 @@ export const documentDoneRoute: Routes = (app, { store }) => {
         { regulation: id, document: which },
         { at, note },
       );
-      if (!done) throw new DomainError('notFound', `${id} names no document ${which}`);
+      if (!done) throw notFound(msg('regulation.noDocument', { id, document: which }));
       return c.json(regulationView(done));
     },
   });

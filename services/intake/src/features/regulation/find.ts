@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { Regulation } from '@perennial/domain/regulation/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 
 /** @throws DomainError `notFound` when absent or of no concern to the caller's customer. */
@@ -10,6 +11,6 @@ export const findRegulation = async (
   id: string,
 ): Promise<Regulation> => {
   const regulation = await regulations.get(scope, id);
-  if (!regulation) throw new DomainError('notFound', `there is no regulation ${id}`);
+  if (!regulation) throw notFound(msg('regulation.notFound', { id }));
   return regulation;
 };

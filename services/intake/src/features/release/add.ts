@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { checkRelease } from '@perennial/domain/release/check';
 import { releaseFile } from '@perennial/domain/release/schema';
@@ -16,7 +17,7 @@ import { withSbom } from './sbom.ts';
 const query = z.strictObject({
   sbom: z
     .string()
-    .regex(/^[0-9a-f]{64}$/, 'give the SHA-256 of the SBOM, as POST /v1/attachments answers it')
+    .regex(/^[0-9a-f]{64}$/, rule('attachment.hashFormat'))
     .optional(),
 });
 

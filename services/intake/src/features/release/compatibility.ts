@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { registerId } from '@perennial/domain/register/schema';
 import { compatibilityOf } from '@perennial/domain/release/compatibility';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -31,8 +32,7 @@ export const releaseCompatibilityRoute: Routes = (app, { store, now }) => {
         ({ id, installed = [] }) =>
           site === undefined ? installed.some((one) => one.product === release.product) : id === site,
       );
-      if (site !== undefined && sites.length === 0)
-        throw new DomainError('notFound', `there is no site ${site}`);
+      if (site !== undefined && sites.length === 0) throw notFound(msg('site.notFound', { site }));
       const inventoryOf = await siteInventories(store, scope, now());
       const items = sites.map((one) => {
         const findings = compatibilityOf(release, inventoryOf(one));

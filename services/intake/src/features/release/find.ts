@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Release, ReleaseRef } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 
 export const tag = 'Releases';
@@ -12,8 +13,7 @@ export const refOf = (id: string): ReleaseRef => {
 };
 
 /** @throws DomainError `notFound` */
-export const releaseMissing = (id: string): DomainError =>
-  new DomainError('notFound', `there is no release ${id}; write it as erp@1.3.0`);
+export const releaseMissing = (id: string): DomainError => notFound(msg('release.notFound', { id }));
 
 /** @throws DomainError `notFound` */
 export const findRelease = async (

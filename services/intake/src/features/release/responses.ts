@@ -1,5 +1,5 @@
 import { releaseKinds, releaseStates } from '@perennial/domain/release/rules';
-import { model } from '@perennial/service-kit/response';
+import { adviceFields, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { componentChangesSchema, localizedTextSchema } from '../../http/schemas.ts';
 
@@ -11,6 +11,7 @@ export const compatibilitySchema = model('Compatibility', {
       level: z.enum(['error', 'warning']),
       message: z.string(),
       remedy: z.string(),
+      ...adviceFields,
       zh: z.object({ message: z.string(), remedy: z.string() }),
       code: z.enum([
         'state',

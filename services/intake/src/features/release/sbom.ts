@@ -4,6 +4,7 @@ import { type ComponentChanges, componentChanges } from '@perennial/domain/relea
 import { readSbom, type Sbom } from '@perennial/domain/release/sbom/read';
 import { compareVersions } from '@perennial/domain/release/versions';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { Store } from '@perennial/store/ports';
 
@@ -12,8 +13,7 @@ type Stores = Pick<Store, 'attachments' | 'releases'>;
 /** @throws DomainError `request.invalid` with the faults of the document under `/sbom` */
 const readStored = async ({ attachments }: Stores, scope: Scope, sha256: string): Promise<Sbom> => {
   const file = await attachments.get(scope, sha256);
-  if (!file)
-    throw invalid([{ path: '/sbom', code: 'unknown', message: 'upload it first: POST /v1/attachments' }]);
+  if (!file) throw invalid([{ path: '/sbom', code: 'unknown', ...msg('attachment.notUploaded') }]);
   const read = readSbom(file.bytes);
   if ('sbom' in read) return read.sbom;
   throw invalid(read.errors.map((fault) => ({ ...fault, path: `/sbom${fault.path}` })));
@@ -29,8 +29,8 @@ export const withSbom = async (
   const { format, specVersion, components } = await readStored(store, scope, sha256);
   const { sbom } = release;
   if (sbom && (sbom.sha256 !== sha256 || sbom.format !== format)) {
-    const message = `the file names another one, ${sbom.format} ${sbom.sha256}: leave it out there`;
-    throw invalid([{ path: '/sbom', code: 'differs', message }]);
+    const message = msg('release.otherSbom', { format: sbom.format, sha256: sbom.sha256 });
+    throw invalid([{ path: '/sbom', code: 'differs', ...message }]);
   }
   return { ...release, sbom: { format, sha256, specVersion, components: components.length } };
 };

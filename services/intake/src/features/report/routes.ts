@@ -1,5 +1,6 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
@@ -23,7 +24,7 @@ export const reportRoutes: Routes = (app, { store }) => {
     handle: async (c) => {
       const key = await readBody(c, reportInput);
       const sealed = await store.quarterlyReports.seal(c.var.scope, key);
-      if (!sealed) throw new DomainError('notFound', `there is no contract ${key.contract}`);
+      if (!sealed) throw notFound(msg('contract.notFound', { contract: key.contract }));
       const { hash, sealedAt = 0, review } = sealed;
       return c.json({
         ...{ ...key, hash, sealedAt: new Date(sealedAt).toISOString() },

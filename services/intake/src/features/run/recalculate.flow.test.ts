@@ -1,6 +1,7 @@
 /** Runs carried out against the real store and the real reducer; only the server between them is left out. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { createLogger } from '@perennial/service-kit/logger';
 import type { Store } from '@perennial/store/ports';
 import { sized } from '@perennial/testkit/env';
@@ -182,7 +183,7 @@ test('while the workflow service is away nothing is lost and nothing fails; it g
   const nos = [await open(), await open(), await open()];
   const run = await apply('contracts', contractYaml({ p3: '60h' }));
   const away = deps({
-    command: () => Promise.reject(new DomainError('flow.unavailable', 'no answer')),
+    command: () => Promise.reject(new DomainError('flow.unavailable', coded({ message: 'no answer' }))),
   });
   await stepOnce(away);
   // No steps while the tickets wait for their retry.

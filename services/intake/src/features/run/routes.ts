@@ -1,4 +1,5 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -26,7 +27,7 @@ export const runRoutes: Routes = (app, { store }) => {
       const { scope } = c.var;
       const { limit, cursor } = readQuery(c, query);
       const run = await store.runs.get(scope, c.req.param('id'));
-      if (!run) throw new DomainError('notFound', `there is no run ${c.req.param('id')}`);
+      if (!run) throw notFound(msg('run.notFound', { id: c.req.param('id') }));
       const page = { limit, ...(cursor === undefined ? {} : { cursor }) };
       const { items, nextCursor } = await store.runs.items(scope, run.id, page);
       return c.json({

@@ -1,7 +1,9 @@
 /** Passwords and addresses that sites, migrations and upgrades name as `secret:NAME`. They go in and never come out. */
 
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { needReason } from '@perennial/service-kit/reason';
 import { list } from '@perennial/service-kit/response';
@@ -15,10 +17,11 @@ const tag = 'Secrets';
 
 /** Names as the site register takes them. */
 const secretBody = z.strictObject({
-  name: z
+  name: z.string().regex(/^[A-Z][A-Z0-9_]{0,62}$/, rule('secret.nameFormat')),
+  value: z
     .string()
-    .regex(/^[A-Z][A-Z0-9_]{0,62}$/, 'use capitals, digits and _, at most 63, a letter first: ACME_ERP'),
-  value: z.string().min(1, 'must hold something').max(16_384, 'at most 16384 characters'),
+    .min(1, rule('input.notEmpty'))
+    .max(16_384, rule('input.maxLength', { max: 16_384 })),
   reason: reasonIfChanged,
 });
 
@@ -68,9 +71,9 @@ export const secretRoutes: Routes = (app, { store }) => {
     response: secretSchema,
     handle: async (c) => {
       const name = c.req.param('name');
-      const reason = needReason(c, `the secret ${name} goes`);
+      const reason = needReason(c, msg('reason.secretRemoved', { name }));
       const deleted = await store.secrets.remove(c.var.scope, name, reason);
-      if (!deleted) throw new DomainError('notFound', `there is no secret ${name}`);
+      if (!deleted) throw notFound(msg('secret.notFound', { name }));
       return c.json(view(deleted));
     },
   });

@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { SecurityEvent } from '@perennial/domain/security-event/rules';
 import { securityQuery, securityReview } from '@perennial/domain/security-event/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -46,11 +47,10 @@ export const securityEventRoutes: Routes = (app, { store }) => {
     handle: async (c) => {
       const { scope } = c.var;
       const id = c.req.param('id');
-      if (!(await store.securityEvents.get(scope, id)))
-        throw new DomainError('notFound', `there is no security event ${id}`);
+      if (!(await store.securityEvents.get(scope, id))) throw notFound(msg('securityEvent.notFound', { id }));
       const { reason } = await readBody(c, securityReview);
       const event = await store.securityEvents.review(scope, id, reason);
-      if (!event) throw new DomainError('notFound', `there is no security event ${id}`);
+      if (!event) throw notFound(msg('securityEvent.notFound', { id }));
       return c.json(view(event));
     },
   });

@@ -2,6 +2,7 @@
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 
 type Body = AnyEnvelope['body'];
@@ -9,13 +10,13 @@ type Body = AnyEnvelope['body'];
 const unknown = (path: string, what: string, id: string, register: string): FieldFault => ({
   path,
   code: 'unknown',
-  message: `there is no ${what} ${id}; name one of GET /v1/registers/${register}, or add it there first`,
+  ...msg('ticket.unknownName', { what, id, register }),
 });
 
 const foreign = (id: string, customer: string): FieldFault => ({
   path: '/assignee',
   code: 'notStaff',
-  message: `${id} is of the customer ${customer}; a ticket is assigned to one of the vendor's own people`,
+  ...msg('ticket.customerAssignee', { id, customer }),
 });
 
 /** @throws DomainError `request.invalid` naming `/assignee`, `/group` or both. */
@@ -36,5 +37,5 @@ export const checkNames = async (
     ...(group !== undefined && !team ? [unknown('/group', 'group', group, 'groups')] : []),
   ];
   const [first] = errors;
-  if (first) throw new DomainError('request.invalid', first.message, { errors });
+  if (first) throw new DomainError('request.invalid', first, { errors });
 };

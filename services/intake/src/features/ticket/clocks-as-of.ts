@@ -2,30 +2,31 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import { isoIn } from '@perennial/domain/calendar/iso';
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { clocksAsOf } from '@perennial/domain/sla/as-of';
 import { clocksBefore } from '@perennial/domain/sla/as-of/undo';
 import type { Clock } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { type Message, msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../deps.ts';
 
 /** An ISO-8601 instant with its offset, as epoch ms. */
 export const asOfQuery = z.iso
-  .datetime({ offset: true, error: 'use ISO-8601 with an offset, e.g. 2026-02-24T10:00:00%2B08:00' })
+  .datetime({ offset: true, ...rule('input.timestampInQuery') })
   .transform((text) => Date.parse(text))
   .optional();
 
 export type ClocksAt = { at: number; clocks: Clock[]; calendars: CalendarLookup };
 
-const refuse = (code: string, message: string): DomainError =>
-  new DomainError('request.invalid', message, { errors: [{ path: '/asOf', code, message }] });
+const refuse = (code: string, message: Message): DomainError => invalidField('/asOf', code, message);
 
 const checkAsOf = ({ no, openedAt, context }: TicketRecord, at: number, now: number): void => {
   const iso = isoIn(context.timeZone);
-  if (at > now) throw refuse('future', `nothing is known of the future: ask up to now, ${iso(now)}`);
-  if (at < openedAt) throw refuse('beforeOpening', `${no} was opened at ${iso(openedAt)}: ask from then on`);
+  if (at > now) throw refuse('future', msg('ticket.asOfFuture', { now: iso(now) }));
+  if (at < openedAt) throw refuse('beforeOpening', msg('ticket.asOfEarly', { no, time: iso(openedAt) }));
 };
 
 /** The whole timeline, also what a customer does not see of it: what it says of clocks is shown by kind. */

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { coded } from '@perennial/messages/message';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { aBody } from '../../testing/tenant.ts';
 import { morning, openWorld, type World } from '../../testing/world.ts';
@@ -144,7 +145,7 @@ describe('Idempotency-Key of a command that was not carried out', () => {
     ['ticket.missing', 409],
     ['request.invalid', 422],
   ] as const)('refused with %s it is free for a corrected body', async (code, status) => {
-    says(new DomainError(code, 'not so'));
+    says(new DomainError(code, coded({ message: 'not so' })));
     expect((await command('updates', { text: 'wrong' }, 'k-5')).status).toBe(status);
     world.flow.answer = stored;
     expect((await command('updates', { text: 'corrected' }, 'k-5')).status).toBe(200);
@@ -161,7 +162,7 @@ describe('Idempotency-Key of a command that was not carried out', () => {
   });
 
   test('refused it may also be sent again as it was, once the ticket has moved on', async () => {
-    says(new DomainError('ticket.illegalTransition', 'not yet'));
+    says(new DomainError('ticket.illegalTransition', coded({ message: 'not yet' })));
     expect((await command('start', {}, 'k-6')).status).toBe(409);
     world.flow.answer = stored;
     expect((await command('start', {}, 'k-6')).status).toBe(200);
@@ -170,7 +171,7 @@ describe('Idempotency-Key of a command that was not carried out', () => {
   test.each(['flow.unavailable', 'store.unavailable'] as const)(
     'without an answer (%s) it stays with its body: the command may have been applied',
     async (code) => {
-      says(new DomainError(code, 'no answer', { retryAfterS: 5 }));
+      says(new DomainError(code, coded({ message: 'no answer' }), { retryAfterS: 5 }));
       expect((await command('updates', { text: 'we are at it' }, 'k-7')).status).toBe(503);
       world.flow.answer = stored;
       expect(await command('updates', { text: 'something else' }, 'k-7')).toMatchObject({
@@ -240,7 +241,11 @@ describe('when the workflow says no', () => {
   };
 
   test('an illegal step is a 409 with the legal ones', async () => {
-    says(new DomainError('ticket.illegalTransition', 'not while new', { allowed: ['triage', 'respond'] }));
+    says(
+      new DomainError('ticket.illegalTransition', coded({ message: 'not while new' }), {
+        allowed: ['triage', 'respond'],
+      }),
+    );
     const { status, json } = await command('start', {});
     expect(status).toBe(409);
     expect(json).toMatchObject({
@@ -251,14 +256,14 @@ describe('when the workflow says no', () => {
   });
 
   test('no answer in time is a 503 that says when to repeat', async () => {
-    says(new DomainError('flow.unavailable', 'no answer', { retryAfterS: 5 }));
+    says(new DomainError('flow.unavailable', coded({ message: 'no answer' }), { retryAfterS: 5 }));
     const { status, headers } = await command('start', {});
     expect(status).toBe(503);
     expect(headers.get('retry-after')).toBe('5');
   });
 
   test('an open ticket without a workflow is a 503 that names the remedy', async () => {
-    says(new DomainError('ticket.archived', 'over'));
+    says(new DomainError('ticket.archived', coded({ message: 'over' })));
     expect(await command('acknowledge', {})).toMatchObject({
       status: 503,
       json: { code: 'flow.notStarted', detail: expect.stringContaining('perennial reconcile') },
@@ -276,7 +281,7 @@ describe('when the workflow says no', () => {
         events: [],
         archive: true,
       });
-      throw new DomainError('ticket.archived', 'over');
+      throw new DomainError('ticket.archived', coded({ message: 'over' }));
     };
     expect(await command('reopen', { reason: 'again' })).toMatchObject({
       status: 409,
@@ -297,7 +302,7 @@ test('a ticket whose start has not been sent answers 503 and may be repeated', a
   no = (await world.as('agent', 'POST', '/v1/tickets', { body: aBody() })).json.no;
   world.flow.answer = async () => {
     world.clock.now += 2_500;
-    throw new DomainError('ticket.archived', 'there is no such workflow');
+    throw new DomainError('ticket.archived', coded({ message: 'there is no such workflow' }));
   };
   const { status, json, headers } = await command('start', {});
   expect(status).toBe(503);

@@ -6,6 +6,7 @@ import { isCustomerRole } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -78,7 +79,7 @@ const commandRoute =
         const key = idempotencyKey(c);
         const body = await readBody(c, commandBodies[name]);
         if (archived)
-          throw new DomainError('ticket.archived', `${record.no} is closed for good; open a new ticket`, {
+          throw new DomainError('ticket.archived', msg('ticket.archived'), {
             allowed: [],
           });
         await checkNames(store, scope, body);

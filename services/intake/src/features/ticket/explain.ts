@@ -1,6 +1,7 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
-import { DomainError } from '@perennial/domain/errors';
+import { invalidField } from '@perennial/domain/errors';
 import type { Clock } from '@perennial/domain/sla/rules';
+import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -17,10 +18,11 @@ const named = (clocks: Clock[], name: string | undefined): Clock[] => {
   if (name === undefined) return clocks;
   const found = clocks.filter((clock) => clock.name === name);
   if (found.length > 0) return found;
-  const message = `the ticket had no clock ${name} then; it had ${clocks.map((c) => c.name).join(', ') || 'none'}`;
-  throw new DomainError('request.invalid', message, {
-    errors: [{ path: '/clock', code: 'unknown', message }],
+  const message = msg('ticket.noSuchClock', {
+    name,
+    clocks: clocks.length > 0 ? clocks.map((c) => c.name) : msg('list.none'),
   });
+  throw invalidField('/clock', 'unknown', message);
 };
 
 export const explainRoute: Routes = (app, deps) => {

@@ -1,6 +1,7 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 
 /** @throws DomainError `notFound`, also for what belongs to somebody else. */
@@ -10,6 +11,6 @@ export const findTicket = async (
   no: string,
 ): Promise<{ record: TicketRecord; archived: boolean }> => {
   const found = await tickets.get(scope, no);
-  if (!found) throw new DomainError('notFound', `there is no ticket ${no}`);
+  if (!found) throw notFound(msg('ticket.notFound', { no }));
   return found;
 };

@@ -9,7 +9,7 @@ import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
 import { keyed } from '../migration/index.ts';
-import { findUpgrade, refusedBy, tag } from './find.ts';
+import { findUpgrade, ruleError, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { refuseNewerIn } from './newest.ts';
 import { upgradeSchema } from './responses.ts';
@@ -56,7 +56,7 @@ const commandRoute =
         // Sites of an upgrade that has ended may be rolling back, and are held after a restore like any other.
         const confirms =
           isOver && name === 'resume' && (await store.upgrades.restoreHold(scope.tenant, record.no));
-        if (isOver && name !== 'rollback' && !confirms) throw refusedBy('state.over');
+        if (isOver && name !== 'rollback' && !confirms) throw ruleError('state.over');
         const upgraded = name === 'rollback' ? await refuseNewerIn(store, scope, record, waveOf(body)) : [];
         const { actor, requestId } = scope;
         const after = await keyed(store, scope, record, { name, key, body }, async (id) => {

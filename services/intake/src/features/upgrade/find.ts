@@ -1,8 +1,9 @@
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type UpgradeRefusal, upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import type { IntakeDeps, UpgradeDeps } from '../../deps.ts';
 
@@ -15,7 +16,7 @@ export const findUpgrade = async (
   no: string,
 ): Promise<UpgradeRecord> => {
   const record = await upgrades.get(scope, no);
-  if (!record) throw new DomainError('notFound', `there is no upgrade ${no}`);
+  if (!record) throw notFound(msg('upgrade.notFound', { no }));
   return record;
 };
 
@@ -27,16 +28,14 @@ export const findSite = async (
   site: string,
 ): Promise<SiteUpgrade> => {
   const record = await siteUpgrades.get(scope, no, site);
-  if (!record) throw new DomainError('notFound', `there is no site ${site} in an upgrade ${no}`);
+  if (!record) throw notFound(msg('upgrade.siteNotFound', { no, site }));
   return record;
 };
 
-export const refusedBy = (refusal: UpgradeRefusal): DomainError =>
-  new DomainError('upgrade.refused', upgradeRefusals[refusal], {
-    errors: [{ path: '', code: refusal, message: upgradeRefusals[refusal] }],
-  });
+export const ruleError = (refusal: UpgradeRefusal): DomainError =>
+  refusedBy('upgrade.refused', refusal, upgradeRefusals[refusal]);
 
 export const upgradeDeps = ({ upgrades }: IntakeDeps): UpgradeDeps => {
-  if (!upgrades) throw new DomainError('flow.unavailable', 'upgrades are not set up here');
+  if (!upgrades) throw new DomainError('flow.unavailable', msg('upgrade.notConfigured'));
   return upgrades;
 };

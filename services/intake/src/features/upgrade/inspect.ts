@@ -1,4 +1,5 @@
 import type { FieldFault } from '@perennial/domain/errors';
+import { withRemedy } from '@perennial/domain/input/advice';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { checkUpgrade, chosenSites } from '@perennial/domain/upgrade/check/check';
 import type { KnownSite, PlanFinding, UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
@@ -6,6 +7,7 @@ import { planHash } from '@perennial/domain/upgrade/plan/hash';
 import { parseUpgradePlan, readUpgradePlan } from '@perennial/domain/upgrade/plan/read';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { type SoundFields, soundFields } from '@perennial/domain/upgrade/plan/sound-fields';
+import { withZh } from '@perennial/messages/localize';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import type { IntakeDeps } from '../../deps.ts';
 import { type Given, type OtherFaults, planBodyReader } from '../../http/plan-body.ts';
@@ -48,8 +50,10 @@ export const inspectPlan = async (
 export const faultsAmong = (findings: readonly PlanFinding[]): FieldFault[] =>
   findings
     .filter(({ level }) => level === 'error')
-    .map(({ path, code, message, remedy, zh, line }) => ({
-      ...{ path, code, message: `${message}: ${remedy}`, zh: `${zh.message}：${zh.remedy}` },
+    .map(({ path, code, line, ...finding }) => ({
+      path,
+      code,
+      ...withZh(withRemedy(finding)),
       ...(line === undefined ? {} : { line }),
     }));
 

@@ -1,8 +1,9 @@
 /** What was installed over a version stands on it: it has to go first. */
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { type Message, msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '@perennial/store/ports';
 
@@ -11,8 +12,8 @@ type Registers = Pick<Store, 'registers' | 'siteUpgrades'>;
 const most = 5;
 
 /** What the store knows against a way back, before a workflow is asked. */
-export const refused = (code: string, message: string): DomainError =>
-  new DomainError('upgrade.refused', message, { errors: [{ path: '', code, message }] });
+export const refused = (code: string, message: Message): DomainError =>
+  refusedBy('upgrade.refused', code, message);
 
 /** @throws DomainError `upgrade.refused` naming the sites that have got another version since. */
 const refuseNewer = async (
@@ -25,13 +26,13 @@ const refuseNewer = async (
     sites.map(async ({ site, to }) => {
       const { installed = [] } = (await registers.get(scope, 'sites', site)) ?? {};
       const version = installed.find(({ product }) => product === release.product)?.version;
-      return version === undefined || version === to ? [] : [`${site} has ${version}`];
+      return version === undefined || version === to ? [] : [`${site} ${version}`];
     }),
   );
   const newer = found.flat();
   if (newer.length === 0) return;
   const named = `${newer.slice(0, most).join(', ')}${newer.length > most ? ` (+${newer.length - most})` : ''}`;
-  const message = `${named} by now, and this upgrade knows the way back from ${release.version} alone: roll back the later upgrade first`;
+  const message = msg('upgrade.newerInstalled', { sites: named, version: release.version });
   throw refused('site.newer', message);
 };
 
@@ -42,7 +43,7 @@ export const refuseBusyAt = async (
 ): Promise<void> => {
   const other = await siteUpgrades.claim(record);
   if (other !== undefined)
-    throw refused('site.busy', `${other} is at work at ${record.site}: wait until it has ended there`);
+    throw refused('site.busy', msg('site.busy', { upgrade: other, site: record.site }));
 };
 
 /** Of one site, where nobody else may be at work, either. */

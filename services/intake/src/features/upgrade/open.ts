@@ -1,6 +1,8 @@
 import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import { openUpgrade } from '@perennial/domain/upgrade/run/open';
+import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
@@ -20,7 +22,7 @@ const body = planBody.extend({
   ticket: serviceRequestNo,
   change: z
     .string()
-    .regex(/^C-\d{1,12}$/, 'use the number of a change record: C-1001')
+    .regex(/^C-\d{1,12}$/, rule('change.numberFormat'))
     .optional(),
 });
 
@@ -88,7 +90,7 @@ export const openRoute: Routes = (app, deps) => {
         }),
       );
       if (opened.kind === 'conflict')
-        throw new DomainError('idempotency.conflict', 'this Idempotency-Key was used with another plan');
+        throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
       wake();
       const { record } = opened;
       return c.json(

@@ -1,3 +1,4 @@
+import { rule } from '@perennial/domain/input/rule';
 import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
 import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
@@ -19,7 +20,7 @@ const query = z.strictObject({
     .optional(),
   release: z
     .string()
-    .regex(/^[^@\s]+@[^@\s]+$/, 'name a release as product@version')
+    .regex(/^[^@\s]+@[^@\s]+$/, rule('release.idFormat'))
     .transform((text) => {
       const [product = '', version = ''] = text.split('@');
       return { product, version };

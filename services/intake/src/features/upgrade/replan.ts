@@ -2,6 +2,7 @@ import { maxReason, reasonText } from '@perennial/domain/reason/schema';
 import { requireReason } from '@perennial/domain/reason/wanted';
 import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
 import { upgradeTermsOf } from '@perennial/domain/upgrade/run/terms/of-plan';
+import { msg } from '@perennial/messages/message';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
@@ -12,7 +13,7 @@ import type { Routes } from '../../deps.ts';
 import { planBody } from '../../http/plan-body.ts';
 import { toResponse } from '../../http/to-response.ts';
 import { authorOf, keyed } from '../migration/index.ts';
-import { findUpgrade, refusedBy, tag } from './find.ts';
+import { findUpgrade, ruleError, tag } from './find.ts';
 import { envelopeOf, giveUpgrade } from './give.ts';
 import { faultsAmong, inspectPlan, othersIn, readPlanBody } from './inspect.ts';
 import { upgradeSchema } from './responses.ts';
@@ -36,7 +37,7 @@ export const replanRoute: Routes = (app, deps) => {
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
-      if (isUpgradeOver(record)) throw refusedBy('state.over');
+      if (isUpgradeOver(record)) throw ruleError('state.over');
       // Said before anything of the plan: held against a wave under way it would have faults it does not have.
       const { no, planVersion, change } = record;
       const sites = await everyItem((page) => store.siteUpgrades.list(scope, no, page));
@@ -44,13 +45,13 @@ export const replanRoute: Routes = (app, deps) => {
       // The upgrade hears a little later that a single site was taken up again.
       const isUnderWay = touched.some(({ outcome }) => outcome === undefined);
       if (isUnderWay || record.waves.some(({ state, sites: of }) => state !== 'planned' && of.open > 0))
-        throw refusedBy('wave.running');
+        throw ruleError('wave.running');
       const { id: author } = await authorOf(store, scope);
       const key = idempotencyKey(c);
       const { given, body: json } = await readPlanBody(c, body, othersIn(deps, scope));
-      const reason = json?.reason ?? requireReason(readReason(c), 'the plan changes');
+      const reason = json?.reason ?? requireReason(readReason(c), msg('reason.planChanges'));
       const { hash, plan, text } = given;
-      if (hash === record.planHash) throw refusedBy('plan.same');
+      if (hash === record.planHash) throw ruleError('plan.same');
       const begun = touched.map(({ site }) => site);
       const about = { author, begun, ...(change === undefined ? {} : { change }) };
       const { findings, customer } = await inspectPlan(deps, scope, given, about);

@@ -13,7 +13,7 @@ import {
   siteStages,
   siteStates,
 } from '@perennial/domain/upgrade/site/rules';
-import { instant, model } from '@perennial/service-kit/response';
+import { adviceFields, instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import {
   actorSchema,
@@ -35,6 +35,7 @@ export const upgradeWarningSchema = model('UpgradeWarning', {
   code: z.string(),
   zh: z.object({ message: z.string(), remedy: z.string() }),
   remedy: z.string(),
+  ...adviceFields,
 });
 
 export const upgradeFindingSchema = model('UpgradeFinding', {

@@ -5,6 +5,7 @@ import { identityOf } from '@perennial/domain/flow/identity/rules';
 import type { UpgradeEnvelope } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { messageOf, msg } from '@perennial/messages/message';
 import type { IntakeDeps } from '../../deps.ts';
 import { upgradeDeps } from './find.ts';
 import { refuseBusyAt, refused } from './newest.ts';
@@ -17,7 +18,7 @@ const faultOf = (site: string, reason: unknown): FieldFault => {
   return {
     path: '',
     code: reason.details.errors?.[0]?.code ?? reason.code,
-    message: `${site}: ${reason.message}`,
+    ...msg('list.labelled', { name: site, cause: reason.text }),
   };
 };
 
@@ -35,8 +36,7 @@ export const takeBack = async (
   sites: readonly SiteUpgrade[],
   { id, body: { wave, ...body }, ...head }: UpgradeEnvelope<'rollback'>,
 ): Promise<void> => {
-  if (sites.length === 0 && !isBack(run, wave))
-    throw refused('site.none', 'no site there has its version from this upgrade');
+  if (sites.length === 0 && !isBack(run, wave)) throw refused('site.none', msg('upgrade.nothingToRollBack'));
   const faults: FieldFault[] = [];
   const waves = [...Map.groupBy(sites, (site) => site.wave)].toSorted(([a], [b]) => b - a);
   for (const [, ones] of waves) {
@@ -52,5 +52,11 @@ export const takeBack = async (
   }
   if (faults.length === 0) return;
   const errors = faults.slice(0, most);
-  throw new DomainError('upgrade.refused', errors.map(({ message }) => message).join('; '), { errors });
+  throw new DomainError(
+    'upgrade.refused',
+    msg('list.sentences', { sentences: errors.map((fault) => messageOf(fault)) }),
+    {
+      errors,
+    },
+  );
 };

@@ -1,5 +1,6 @@
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { instant } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -31,7 +32,7 @@ export const webhookSecretRoutes: Routes = (app, { store }) => {
     response: z.object({ earlierUntil: instant.optional(), secret: z.string() }),
     handle: async (c) => {
       const id = c.req.param('id');
-      const gone = new DomainError('notFound', `there is no ${id} in the register webhooks`);
+      const gone = notFound(msg('register.notFound', { id, register: 'webhooks' }));
       if (!(await store.registers.get(c.var.scope, 'webhooks', id))) throw gone;
       const { reason, overlapHours } = await readBody(c, rotation);
       const rotated = await store.webhooks.rotate(c.var.scope, id, {

@@ -1,5 +1,5 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
-import { DomainError } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
 import { oversightQueue } from '@perennial/store/oversight/queue';
 import { procedureFor } from '../trpc.ts';
@@ -9,6 +9,6 @@ export const oversight = procedureFor('oversight.read')
   .input(reportInput)
   .query(async ({ ctx, input }) => {
     const queue = await oversightQueue(ctx.store, ctx.scope, input);
-    if (!queue) throw new DomainError('notFound', msg('contract.notFound', { contract: input.contract }));
+    if (!queue) throw notFound(msg('contract.notFound', { contract: input.contract }));
     return queue;
   });

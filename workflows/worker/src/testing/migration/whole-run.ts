@@ -12,6 +12,7 @@ import { riskRecord } from '@perennial/domain/migration/run/risk';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Verdict, verdictOf } from '@perennial/domain/migration/verdict/rules';
 import type { Actor, Scope } from '@perennial/domain/scope/rules';
+import { coded } from '@perennial/messages/message';
 import { commandRun } from '@perennial/temporal/command-run';
 import { migrationWorkflowId } from '@perennial/temporal/ids';
 import { runMigrationJob } from '@perennial/temporal/run-migration-job';
@@ -48,7 +49,7 @@ export const openWholeRun = async (
   };
   const say = async <N extends MigrationCommandName>(name: N, body: MigrationCommandBodies[N]) => {
     const command = { id: randomUUID(), name, actor: lead, receivedAt: Date.now(), requestId: 'test', body };
-    const over = () => new DomainError('migration.refused', `${no} is over`);
+    const over = () => new DomainError('migration.refused', coded({ message: `${no} is over` }));
     await commandRun(client, workflowId, command, over, 20_000);
   };
 

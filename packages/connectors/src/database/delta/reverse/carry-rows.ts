@@ -1,6 +1,7 @@
 /** Rows of the new system carried into the old one, in one transaction of it. */
 import type { BackOutcome, NewRow } from '@perennial/domain/migration/back/rules';
 import type { Rejection } from '@perennial/domain/migration/row/rules';
+import { english } from '@perennial/messages/message';
 import { settleEntries } from '../held-back.ts';
 import { type BackTable, json, type Touched } from './back-table.ts';
 import { type Noted, noteWrites } from './later-writes.ts';
@@ -57,7 +58,7 @@ const operationsOf = (
       const reasons = outcome.left.map((column) => ({
         rule: 'irreversible',
         column,
-        message: 'stays in the new system, as the plan says',
+        message: english('row.staysInTarget'),
       }));
       verdicts.set(name, { reasons, held: false });
       if (outcome.kind === 'write')
@@ -130,7 +131,7 @@ const checked = async (
     const columns = outcome.kind === 'write' ? [...outcome.values.keys()].join(', ') : '';
     const changed = {
       rule: 'back.changed',
-      message: `the old system has made something else of it: ${columns}`,
+      message: english('row.alteredBySource', { columns }),
     };
     found.set(json(key), { reasons: outcome.kind === 'write' ? [changed] : outcome.rejections, held: true });
   }

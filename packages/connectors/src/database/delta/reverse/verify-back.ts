@@ -1,6 +1,7 @@
 /** The gate before the old system takes over again: what was written since the flip, and everything else, on both sides. */
 import type { VerifyLevel } from '@perennial/domain/migration/plan/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
+import { english } from '@perennial/messages/message';
 import { type BackTable, json } from './back-table.ts';
 import { listLaterWrites } from './later-writes.ts';
 import { newRowsOf } from './new-rows.ts';
@@ -72,7 +73,10 @@ const named = 20;
 const differ = (id: string, keys: readonly string[], rows: string): Omit<CheckResult, 'level'> => ({
   id,
   verdict: 'failed',
-  evidence: `${rows} are not the same on both sides: ${keys.slice(0, named).join(', ')}${keys.length > named ? ', …' : ''}`,
+  evidence: english('verify.backDiffers', {
+    rows,
+    keys: `${keys.slice(0, named).join(', ')}${keys.length > named ? ', …' : ''}`,
+  }),
   summary: `${rows} are not the same on both sides`,
 });
 
@@ -82,11 +86,15 @@ const verifyOne = async (job: VerifyBack, table: BackTable): Promise<CheckResult
   const written: CheckResult = {
     level: 'L2',
     ...(differing.length > 0
-      ? differ('back.written', differing, `${differing.length} of ${carried} rows written since the flip`)
+      ? differ(
+          'back.written',
+          differing,
+          english('verify.ofWritten', { differing: differing.length, carried }),
+        )
       : {
           id: 'back.written',
           verdict: 'passed',
-          evidence: `${carried} rows written since the flip are the same on both sides`,
+          evidence: english('verify.backEqual', { carried }),
         }),
   };
   if (job.level === 'L0') {
@@ -99,7 +107,7 @@ const verifyOne = async (job: VerifyBack, table: BackTable): Promise<CheckResult
         level: 'L0',
         id: 'back.counts',
         verdict: now === old ? 'passed' : 'failed',
-        evidence: `of rows nobody has written since, the old system has ${old}, the new one ${now}`,
+        evidence: english('verify.untouchedCount', { old, now }),
       },
     ];
   }
@@ -110,11 +118,11 @@ const verifyOne = async (job: VerifyBack, table: BackTable): Promise<CheckResult
     {
       level: 'L1',
       ...(others.length > 0
-        ? differ('back.others', others, `${many} rows that nobody has written since the flip`)
+        ? differ('back.others', others, english('verify.untouched', { many }))
         : {
             id: 'back.others',
             verdict: 'passed',
-            evidence: `all ${rows} others are the same on both sides`,
+            evidence: english('verify.othersEqual', { rows }),
           }),
     },
   ];

@@ -1,6 +1,7 @@
 /** From messages of the log to the rows they name. */
 
 import type { Field } from '@perennial/domain/migration/row/rules';
+import { english } from '@perennial/messages/message';
 import { nameOf } from '../../postgres/identifier.ts';
 import type { StrictDecoder } from '../../text-decoder.ts';
 import { CannotFollow, type Change, type Followed } from '../ports.ts';
@@ -24,13 +25,11 @@ const keyText = (
 ): string => {
   const value = tuples.map((tuple) => tuple[at]).find((v) => v !== undefined && v !== null);
   if (value === undefined || value === null)
-    throw new CannotFollow(
-      `${table}: the log does not tell "${column}", which names its rows; give it REPLICA IDENTITY FULL and begin a new run`,
-    );
+    throw new CannotFollow(english('capture.logLacksKey', { table, column }));
   const field = fieldOf(value, decoder);
   if (typeof field === 'string') return field;
   throw new CannotFollow(
-    `${table}: "${column}" of a key is no text in the encoding of the plan: ${Buffer.from(value).toString('hex')}`,
+    english('capture.keyColumnEncoding', { column, table, hex: Buffer.from(value).toString('hex') }),
   );
 };
 

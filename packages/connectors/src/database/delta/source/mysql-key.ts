@@ -1,5 +1,6 @@
 /** Keys of MySQL rows as the source prints them in its rows: what a trigger notes, and how a row is looked up by it. */
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
+import { english } from '@perennial/messages/message';
 import { catalogColumns } from '../../mysql/catalog.ts';
 import { ident, literal } from '../../mysql/identifier.ts';
 import { keyColumn } from '../../mysql/key-column.ts';
@@ -65,7 +66,7 @@ export const notedColumn = (column: CatalogColumn): NotedColumn => {
     }
     default:
       if (isAddressType(column.dataType)) return { note: plain, literal };
-      throw new CannotFollow(english('capture.keyType', { table, column: name, type }));
+      throw new CannotFollow(explained('capture.keyType', { table, column: name, type }).message);
   }
 };
 
@@ -74,7 +75,7 @@ export const notedKey = (
   columns: readonly CatalogColumn[],
   { table, key }: Followed,
 ): readonly NotedColumn[] => {
-  if (key.length === 0) throw new CannotFollow(english('capture.noKey', { table }));
+  if (key.length === 0) throw new CannotFollow(explained('capture.noKey', { table }).message);
   const own = columns.filter((column) => column.table === table);
   if (own.length === 0) throw new CannotFollow(english('capture.noTable', { table }));
   return key.map((name) => {

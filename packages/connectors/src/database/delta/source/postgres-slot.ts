@@ -1,5 +1,5 @@
 /** Changes of a PostgreSQL database by its replication log, read with plain SQL: no replication connection is needed. */
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import type pg from 'pg';
 import { ident } from '../../postgres/identifier.ts';
@@ -76,7 +76,7 @@ export const postgresSlot = async (options: PostgresSlotOptions): Promise<Change
       'SELECT confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = $1',
       [name],
     );
-    if (row === undefined) throw new CannotFollow(english('capture.slotGone', { slot: name }));
+    if (row === undefined) throw new CannotFollow(explained('capture.slotGone', { slot: name }).message);
     return parseLsn(row[0] ?? '');
   };
 

@@ -1,5 +1,6 @@
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
+import { english } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { TableDdl } from '../../postgres/alter-tables.ts';
 import { ident, literal, qualified } from '../../postgres/identifier.ts';
@@ -162,9 +163,7 @@ class PostgresNotes implements NoteBook {
       try {
         return decoder.decode(Buffer.from(hex, 'hex'));
       } catch {
-        throw new CannotFollow(
-          `${table}: a key holds bytes that are no text in the encoding of the plan: ${hex}`,
-        );
+        throw new CannotFollow(english('capture.keyEncoding', { table, hex }));
       }
     };
     return {
@@ -208,7 +207,7 @@ class PostgresNotes implements NoteBook {
   #ddlOf(followed: Followed, state: TableState | undefined, isWorking: boolean): TableDdl {
     const { table, key } = followed;
     if (key.length === 0 && !this.#options.wholeRows)
-      throw new CannotFollow(english('capture.noKey', { table }));
+      throw new CannotFollow(explained('capture.noKey', { table }).message);
     if (state === undefined) throw new CannotFollow(english('capture.noTable', { table }));
     const column = key.find((name) => !state.columns.includes(name));
     if (column !== undefined) throw new CannotFollow(english('capture.noColumn', { table, column }));

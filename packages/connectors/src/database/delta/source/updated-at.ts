@@ -2,6 +2,8 @@
  * Changes by a column with the instant of a row's last change, where nothing may be set up at the source. Rows that
  * vanish are not seen, nor those whose column is NULL; a comparison of counts finds them.
  */
+
+import { english } from '@perennial/messages/message';
 import * as mysql from '../../mysql/identifier.ts';
 import type { ReadSpec, SourcePort } from '../../ports.ts';
 import * as postgres from '../../postgres/identifier.ts';
@@ -32,8 +34,7 @@ export const earlier = (instant: string, byMs: number): string => {
   const [, date, time = '00:00:00', zone = ''] =
     /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d:\d\d(?:\.\d{1,6})?))?(\+00)?$/.exec(instant) ?? [];
   const at = date === undefined ? Number.NaN : Date.parse(`${date}T${time}Z`);
-  if (Number.isNaN(at))
-    throw new CannotFollow(`"${instant}" is no instant to go on from; the column has to be a date with time`);
+  if (Number.isNaN(at)) throw new CannotFollow(english('capture.badInstant', { instant }));
   return `${new Date(at - byMs).toISOString().replace('T', ' ').replace('Z', '')}${zone}`;
 };
 
@@ -64,9 +65,7 @@ export const updatedAt = (options: UpdatedAtOptions): ChangeSource => {
     const there = await watermarks.load();
     for (const followed of tables) {
       if (followed.key.length === 0)
-        throw new CannotFollow(
-          `${followed.table} has no key, so a changed row cannot be found again; copy it after the freeze`,
-        );
+        throw new CannotFollow(english('capture.keyless', { table: followed.table }));
       if (there.has(followed.table)) continue;
       const [latest] = (await source.upperBound(specOf(followed))) ?? [];
       // An empty table: everything that comes is a change.
@@ -83,7 +82,8 @@ export const updatedAt = (options: UpdatedAtOptions): ChangeSource => {
     looks += 1;
     for (const followed of tables) {
       const since = from.get(followed.table);
-      if (since === undefined) throw new CannotFollow(`${followed.table} is not followed; begin first`);
+      if (since === undefined)
+        throw new CannotFollow(english('capture.notStarted', { table: followed.table }));
       const spec = specOf(followed, since);
       const bound = await source.upperBound(spec);
       if (bound === undefined) continue;
@@ -101,7 +101,7 @@ export const updatedAt = (options: UpdatedAtOptions): ChangeSource => {
     for await (const batch of source.read(spec, range, never))
       batch.each((row) => {
         const key = row.map((field) => {
-          if (typeof field !== 'string') throw new CannotFollow(`${table}: a row has a key that is no text`);
+          if (typeof field !== 'string') throw new CannotFollow(english('capture.binaryKey', { table }));
           return field;
         });
         items.push({ table, key, op: 'touched' });

@@ -3,7 +3,7 @@
  * queue behind it. It therefore waits only briefly, lets them through, and tries again.
  */
 import { setTimeout as wait } from 'node:timers/promises';
-import { english } from '@perennial/domain/migration/messages/catalogue';
+import { explained } from '@perennial/domain/migration/message';
 import type pg from 'pg';
 import { type MysqlSession, textRows } from '../../mysql/session.ts';
 import { alterTables, type TableDdl, tryDdl } from '../../postgres/alter-tables.ts';
@@ -18,7 +18,7 @@ const whenUnlocked = async (table: string, attempt: () => Promise<boolean>): Pro
     if (await attempt()) return;
     await wait(pauseMs);
   }
-  throw new CannotFollow(english('capture.tableBusy', { table }));
+  throw new CannotFollow(explained('capture.tableBusy', { table }).message);
 };
 
 /** @throws CannotFollow when a table stays in use for about two minutes. */

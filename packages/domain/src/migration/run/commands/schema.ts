@@ -5,6 +5,7 @@
 
 import { z } from 'zod';
 import { causedBy } from '../../../entitlement/schema.ts';
+import { rule } from '../../../input/rule.ts';
 import { reasonText } from '../../../reason/schema.ts';
 import { isLimited } from '../rules.ts';
 import type { MigrationCommandBodies, MigrationCommandName } from './rules.ts';
@@ -27,19 +28,17 @@ export const migrationBodies = {
     })
     .refine(({ off, ...limits }) => (off === true) !== isLimited(limits), {
       path: ['off'],
-      error: 'give `lanes`, `rowsPerSecond` or both; or `off: true` alone, to go on as planned',
+      ...rule('migration.throttleFields'),
     }),
   'abort': z.strictObject({ reason: reasonText }),
   'retry': z.strictObject({ table: table.optional(), note }),
   'cutover': z.strictObject({
-    checklist: z
-      .array(text(200), 'name every item of the plan’s checklist that is done; [] where it has none')
-      .max(200),
+    checklist: z.array(text(200), rule('migration.checklistFormat')).max(200),
   }),
   'rollback': z.strictObject({ reason: reasonText, causedBy }),
   'finish-hypercare': z.strictObject({ note }),
   'add-issue': z.strictObject({
-    ticket: z.string().regex(/^T-\d{1,12}$/, 'use the number of a ticket: T-1042'),
+    ticket: z.string().regex(/^T-\d{1,12}$/, rule('ticket.numberFormat')),
   }),
 } satisfies {
   [N in Exclude<MigrationCommandName, 'edit-plan' | 'accept-risk'>]: z.ZodType<

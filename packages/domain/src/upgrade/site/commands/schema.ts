@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { causedBy } from '../../../entitlement/schema.ts';
+import { rule } from '../../../input/rule.ts';
 import { reasonText } from '../../../reason/schema.ts';
 
 const text = (max: number) => z.string().trim().min(1).max(max);
@@ -16,9 +17,7 @@ export const siteBodies = {
   }),
   'accept': z.strictObject({ finding: text(400), reason: reasonText }),
   'extend-window': z.strictObject({
-    until: z.iso
-      .datetime({ offset: true, error: 'use ISO-8601 with an offset: 2026-02-01T04:00:00+08:00' })
-      .transform((iso) => Date.parse(iso)),
+    until: z.iso.datetime({ offset: true, ...rule('input.timestamp') }).transform((iso) => Date.parse(iso)),
     reason: reasonText,
   }),
 };

@@ -1,6 +1,8 @@
 /** Dates, ranges and lists as notices write them: `2027-02-05~2027-02-13`, `2月5日（周五）至13日`, `2027/1/31、2/14`. */
 import { dateOf, dayOf } from '@perennial/domain/calendar/dates';
 import { halfWidth } from '@perennial/domain/input/half-width';
+import { withZh } from '@perennial/messages/localize';
+import { type Message, msg } from '@perennial/messages/message';
 import { type DateFault, type DateOrder, parseDateTime } from '@perennial/tabular/dates';
 
 export type DateContext = { year?: number | undefined; order?: DateOrder | undefined };
@@ -10,7 +12,7 @@ const dayOnly = /^(\d{1,2})\s*[日号]?$/;
 const rangeMark = /\s*(?:~|至|到|\.\.+|\bto\b|-+)\s*/gi;
 const maxDays = 366;
 
-const fault = (message: string, zh: string): DateFault => ({ fault: { code: 'date', message, zh } });
+const fault = (message: Message): DateFault => ({ fault: { code: 'date', ...withZh(message) } });
 
 /** A date may leave out the year and month of the one `before` it. */
 const oneDate = (text: string, { year, order }: DateContext, before?: string): string | DateFault => {
@@ -21,30 +23,19 @@ const oneDate = (text: string, { year, order }: DateContext, before?: string): s
   if (short && (text.includes('月') || (before && order !== 'dmy'))) {
     const wraps = before?.slice(5, 7) === '12' && Number(short[1]) === 1;
     const of = before ? Number(before.slice(0, 4)) + Number(wraps) : year;
-    if (of === undefined)
-      return fault(
-        `"${text}" has no year: write it, or use --year (API: year=)`,
-        `“${text}”缺少年份，请补全，或用 --year（API 参数 year）指定`,
-      );
+    if (of === undefined) return fault(msg('holidays.noYear', { text }));
     full = `${of}-${short[1]}-${short[2]}`;
   }
   const parsed = parseDateTime(full, order);
   if ('fault' in parsed) return parsed;
   return parsed.time === undefined || parsed.time === '00:00:00'
     ? parsed.date
-    : fault(
-        `"${text}" has a time of day; holidays are whole days`,
-        `“${text}”带有时刻，节假日只能按整天导入`,
-      );
+    : fault(msg('holidays.hasTime', { text }));
 };
 
 const span = (text: string, from: string, to: string): string[] | DateFault => {
   const [first = 0, last = 0] = [dayOf(from), dayOf(to)];
-  if (last < first || last - first >= maxDays)
-    return fault(
-      `the range "${text}" must end after it starts, within a year`,
-      `日期范围“${text}”的结束日期须晚于开始日期，且不超过一年`,
-    );
+  if (last < first || last - first >= maxDays) return fault(msg('holidays.badRange', { text }));
   return Array.from({ length: last - first + 1 }, (_, i) => dateOf(first + i));
 };
 

@@ -1,8 +1,10 @@
 /** Turns the rows of a holiday file into checked days. */
 import { dayOf, weekdayOf } from '@perennial/domain/calendar/dates';
 import type { FieldFault } from '@perennial/domain/errors';
+import { withZh } from '@perennial/messages/localize';
+import { messageOf, msg } from '@perennial/messages/message';
 import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
-import type { Message } from '@perennial/tabular/error';
+import type { BilingualMessage } from '@perennial/tabular/error';
 import { type DateContext, datesIn } from './date-ranges.ts';
 import type { HolidayRow, HolidayRows } from './rows.ts';
 import { type DayKind, kindOf, kindWords, makeUpNames, namesOf } from './words.ts';
@@ -25,26 +27,12 @@ const yearOf = (rows: readonly HolidayRow[], context: DateContext): number | und
 };
 
 const messages = {
-  kind: (kind: string): Message => ({
-    message: `"${kind}" is not a kind of day: use one of ${kindWords}`,
-    zh: `无法识别日期类型“${kind}”，可用：${kindWords}`,
-  }),
-  name: {
-    message: `give the name of the holiday, in at most ${maxName} characters`,
-    zh: `请填写节日名称，不超过 ${maxName} 个字`,
-  },
-  year: (date: string, year: number): Message => ({
-    message: `${date} is not in ${year}: import each year from a file of its own`,
-    zh: `${date} 不属于 ${year} 年，请按年份分别导入`,
-  }),
-  duplicate: (date: string, first: string): Message => ({
-    message: `${date} is at ${first} already: keep one of them`,
-    zh: `${date} 与 ${first} 重复，请只保留一处`,
-  }),
-  weekday: (date: string): Message => ({
-    message: `${date} is a weekday, so it cannot be a make-up working day. If it is a day off, write holiday or 放假; otherwise remove it`,
-    zh: `${date} 是周一至周五的工作日，不能设为调休上班日。如果当天休息，请把类型改为“放假”，否则请删除该日期`,
-  }),
+  kind: (kind: string): BilingualMessage => withZh(msg('holidays.badKind', { kind, kinds: kindWords })),
+  name: withZh(msg('holidays.name', { max: maxName })),
+  year: (date: string, year: number): BilingualMessage => withZh(msg('holidays.otherYear', { date, year })),
+  duplicate: (date: string, first: string): BilingualMessage =>
+    withZh(msg('calendar.duplicateDate', { date, earlier: first })),
+  weekday: (date: string): BilingualMessage => withZh(msg('holidays.weekday', { date })),
 };
 
 /** Returns all errors at once. `year` is undefined only if no row has a date. */
@@ -59,15 +47,15 @@ export const daysOf = (
     errors.push({
       path: '/year',
       code: 'year',
-      message: `the file is for ${read.year}, not for ${year}`,
-      zh: `文件是 ${read.year} 年的，不是 ${year} 年`,
+      ...withZh(msg('holidays.fileYear', { found: read.year, year: String(year) })),
     });
   const days: HolidayDay[] = [];
   const seen = new Map<string, string>();
   for (const row of read.rows) {
-    const label = row.path.replace(/^\/line\/(\d+)$|.*/, (_, line) => (line ? `line ${line}: ` : ''));
-    const refuse = (field: string, code: string, { message, zh }: Message): void => {
-      errors.push({ path: `${row.path}/${field}`, code, message: label + message, zh });
+    const line = /^\/line\/(\d+)$/.exec(row.path)?.[1];
+    const refuse = (field: string, code: string, cause: BilingualMessage): void => {
+      const message = line ? msg('table.atLine', { line, cause: messageOf(cause) }) : messageOf(cause);
+      errors.push({ path: `${row.path}/${field}`, code, ...message, zh: cause.zh });
     };
     const found = datesIn(row.dates, { year, order });
     const dates = Array.isArray(found) ? found : [];

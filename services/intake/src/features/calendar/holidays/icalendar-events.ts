@@ -1,6 +1,7 @@
 /** The events of an iCalendar file as local dates, with recurrences expanded. */
 import { dateOf, dayOf } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
+import { type Message, msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import ICAL from 'ical.js';
 
@@ -19,8 +20,7 @@ export type CalendarEvent = {
 
 const maxSteps = 100_000;
 
-const refuse = (message: string, zh: string, line?: number): TableError =>
-  new TableError('icalendar', { message, zh }, line);
+const refuse = (message: Message, line?: number): TableError => new TableError('icalendar', message, line);
 
 /** A time in UTC is read in the calendar's zone, any other by its own wall clock. `earlierS` steps back from an exclusive end. */
 const dateAt = (time: ICAL.Time, timeZone: string, earlierS = 0): string => {
@@ -50,8 +50,7 @@ const eventsOf = (text: string, timeZone: string): CalendarEvent[] => {
     const event = new ICAL.Event(component, { exceptions: [] });
     // ical.js would move 30 February into March.
     const written = `${component.getFirstProperty('dtstart')?.toJSON()[3]}`.slice(0, 10);
-    if (!event.startDate || dayOf(written) === undefined)
-      throw refuse('the event has no valid DTSTART', '该日程缺少有效的 DTSTART', line);
+    if (!event.startDate || dayOf(written) === undefined) throw refuse(msg('holidays.noStart'), line);
     const seconds = Math.max(event.duration.toSeconds(), 1);
     const daysFrom = (start: ICAL.Time): string[] => {
       const first = dayOf(dateAt(start, timeZone)) ?? 0;
@@ -61,15 +60,11 @@ const eventsOf = (text: string, timeZone: string): CalendarEvent[] => {
     const startsUntil = (year: number): ICAL.Time[] => {
       if (!event.isRecurring()) return [event.startDate];
       if (!component.getAllProperties('rrule').every((rule) => isBounded(rule.getFirstValue())))
-        throw refuse(
-          'this repetition rule is not supported; list the dates instead',
-          '不支持该重复规则，请逐一列出日期',
-          line,
-        );
+        throw refuse(msg('holidays.recurrence'), line);
       const starts: ICAL.Time[] = [];
       const iterator = event.iterator();
       for (let start = iterator.next(); start && start.year <= year; start = iterator.next()) {
-        if (++steps > maxSteps) throw refuse('the events repeat too often', '日程重复次数过多', line);
+        if (++steps > maxSteps) throw refuse(msg('holidays.tooManyRepeats'), line);
         if (start.year >= year - 1 && !moved.has(`${uidOf(component)} ${start}`)) starts.push(start.clone());
       }
       return starts;
@@ -100,7 +95,7 @@ const parsing = <T>(work: () => T): T => {
   } catch (e) {
     if (e instanceof TableError || !(e instanceof Error)) throw e;
     const cause = e.message.slice(0, 200);
-    throw refuse(`the file is not valid iCalendar: ${cause}`, `文件不是有效的 iCalendar：${cause}`);
+    throw refuse(msg('holidays.notIcalendar', { detail: cause }));
   }
 };
 

@@ -1,5 +1,7 @@
 /** Tells days off and make-up days from the other events of a calendar feed. */
 import { halfWidth } from '@perennial/domain/input/half-width';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import { someOf } from '@perennial/tabular/grid';
 import { type CalendarEvent, calendarEvents } from './icalendar-events.ts';
@@ -44,10 +46,7 @@ const onlyYear = (events: readonly CalendarEvent[]): number => {
   const years = [...new Set(events.flatMap(({ year }) => year ?? []))].sort();
   if (years[0] !== undefined && years.length === 1) return years[0];
   const list = someOf(years) || '…';
-  throw new TableError('year', {
-    message: `the file covers several years (${list}); choose one with --year (API: year=)`,
-    zh: `文件包含多个年份（${list}），请用 --year（API 参数 year）指定要导入的年份`,
-  });
+  throw new TableError('year', withZh(msg('holidays.severalYears', { years: list })));
 };
 
 export const icalendarRows = (text: string, timeZone: string, asked: number | undefined): HolidayRows => {
@@ -70,8 +69,7 @@ export const icalendarRows = (text: string, timeZone: string, asked: number | un
   const names = someOf([...new Set(skipped.map(({ summary }) => `"${summary.slice(0, 40)}"`))]);
   const note = {
     code: 'event',
-    message: `ignored events that are not whole days off: ${names}`,
-    zh: `已忽略不是全天放假的日程：${names}`,
+    ...withZh(msg('holidays.ignoredEvents', { names })),
   };
   return { rows: [...rows.values()], errors: [], ignored: skipped.length > 0 ? [note] : [], year };
 };

@@ -1,5 +1,7 @@
 /** Applies the days of a holiday file to the years that a vendor has. */
 import type { HolidaySetName, HolidaySetYear, HolidaySource } from '@perennial/domain/calendar/rules';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { invalid } from '@perennial/service-kit/problem';
 import type { HolidayDay } from './days.ts';
@@ -34,9 +36,9 @@ const refuseLoss = (old: HolidaySetYear, next: Dates): void => {
   const all = keysOf(old);
   const dropped = all.filter((key) => !kept.has(key)).length;
   if (dropped * 2 <= all.length) return;
-  const message = `the file would remove ${dropped} of the ${all.length} dates of ${old.year}. Use --add to keep them, or --replace to remove them (API: add=true or replace=true)`;
-  const zh = `导入该文件会删除 ${old.year} 年现有 ${all.length} 个日期中的 ${dropped} 个。如需保留请使用 --add（追加），确需删除请使用 --replace（替换）`;
-  throw invalid([{ path: '', code: 'dropsMost', message, zh }]);
+  const message = msg('holidays.dropsMost', { dropped, total: all.length, year: old.year });
+
+  throw invalid([{ path: '', code: 'dropsMost', ...withZh(message) }]);
 };
 
 /**
@@ -59,8 +61,7 @@ export const nextYears = (
         {
           path: '',
           code: 'empty',
-          message: `${year} would have no holidays`,
-          zh: `导入后 ${year} 年将没有任何节假日`,
+          ...withZh(msg('holidays.noneLeft', { year })),
         },
       ]);
     if (old && bodyHash(merged(old, [])) === bodyHash(next)) return [];

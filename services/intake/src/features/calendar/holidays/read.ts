@@ -3,6 +3,8 @@ import { DomainError } from '@perennial/domain/errors';
 import type { LineOf } from '@perennial/domain/input/yaml/lines';
 import { parseFile } from '@perennial/domain/input/yaml/parse';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
 import { invalid } from '@perennial/service-kit/problem';
 import type { DateOrder } from '@perennial/tabular/dates';
 import { decodeText } from '@perennial/tabular/decode';
@@ -47,7 +49,7 @@ const rowsOf = async (
 const asRefusal = ({ fault }: TableError): DomainError => {
   const errors = [{ ...fault, path: fault.line === undefined ? '' : `/line/${fault.line}` }];
   return fault.code === 'encoding'
-    ? new DomainError('request.malformed', fault.message, { errors })
+    ? new DomainError('request.malformed', fault, { errors })
     : invalid(errors);
 };
 
@@ -59,15 +61,8 @@ export const readHolidayFile = async (bytes: Uint8Array, options: ReadOptions): 
   const { days, year, errors } = daysOf(read, options);
   if (errors.length > 0) throw invalid(withLines(errors, read.lineOf ?? lineInPath));
   if (year === undefined || days.length === 0) {
-    const message = `the file has no holidays${year === undefined ? '' : ` in ${year}`}`;
-    throw invalid([
-      {
-        path: '',
-        code: 'empty',
-        message,
-        zh: `文件中没有${year === undefined ? '' : ` ${year} 年的`}节假日`,
-      },
-    ]);
+    const message = year === undefined ? msg('holidays.none') : msg('holidays.noneIn', { year });
+    throw invalid([{ path: '', code: 'empty', ...withZh(message) }]);
   }
   return { year, days, ignored: read.ignored };
 };

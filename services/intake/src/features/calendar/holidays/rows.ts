@@ -1,6 +1,6 @@
 /** What the readers of the three file formats return. */
 import type { FieldFault } from '@perennial/domain/errors';
-import type { Message } from '@perennial/tabular/error';
+import type { BilingualMessage } from '@perennial/tabular/error';
 
 export type HolidayRow = {
   /** `/line/3`, or a JSON pointer. */
@@ -15,7 +15,7 @@ export type HolidayRows = {
   rows: HolidayRow[];
   errors: FieldFault[];
   /** What the file has that was not read. */
-  ignored: (Message & { code: string })[];
+  ignored: (BilingualMessage & { code: string })[];
   /** The year that the file says it is for. */
   year?: number | undefined;
 };

@@ -1,4 +1,6 @@
 /** Holidays in CSV or Excel: a row for each day or range, or a row for each festival with its days off and its make-up days. */
+
+import { msg } from '@perennial/messages/message';
 import { TableError } from '@perennial/tabular/error';
 import { readTable } from '@perennial/tabular/read-table';
 import type { HolidayRows } from './rows.ts';
@@ -43,12 +45,8 @@ export const tableRows = async (
     !header.columns.includes('name') && 'name',
   ].find(Boolean);
   if (missing) {
-    const message = `there is no column \`${missing}\`: begin with date,kind,name or 日期,类型,名称`;
-    throw new TableError(
-      'header',
-      { message, zh: `表头缺少 ${missing} 列，应包含：日期、类型、名称` },
-      header.line,
-    );
+    const message = msg('holidays.missingColumn', { column: missing });
+    throw new TableError('header', message, header.line);
   }
   return {
     rows: rows.flatMap(

@@ -7,6 +7,7 @@ import {
   saysEmailVerified,
   saysMfa,
 } from '@perennial/domain/people/provider';
+import { msg } from '@perennial/messages/message';
 import * as oidc from 'openid-client';
 import type { Begun } from './begun.ts';
 import { SignInRefused } from './refusal.ts';
@@ -40,7 +41,7 @@ const keptMs = 10 * 60_000;
 
 const unavailable = (provider: IdentityProvider, cause: unknown): DomainError =>
   Object.assign(
-    new DomainError('identity.unavailable', `the identity provider ${provider.name} does not answer as one`, {
+    new DomainError('identity.unavailable', msg('provider.unavailable', { name: provider.name }), {
       retryAfterS: 10,
     }),
     { cause },

@@ -3,6 +3,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { type IdentityProvider, speaksFor } from '@perennial/domain/people/provider';
 import { rolesAt } from '@perennial/domain/people/roles';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { Login } from '@perennial/store/identity/port';
 import type { Store } from '@perennial/store/ports';
 import { isLocked } from '../refuse-locked.ts';
@@ -37,7 +38,7 @@ export const requireFit = async (
   return login;
 };
 
-const entraHint = 'for Microsoft Entra ID, add the optional claims email and xms_edov to the ID token';
+const entraHint = msg('provider.entraClaims');
 
 const byAddress = async (
   deps: FindDeps,

@@ -1,5 +1,6 @@
 import { DomainError } from '@perennial/domain/errors';
 import { type ProviderRefusal, providerRefusals } from '@perennial/domain/people/provider';
+import { type Message, msg } from '@perennial/messages/message';
 
 /** A refused sign-in by a provider; the caller hears the reason, the security administrators read it. */
 export class SignInRefused extends DomainError {
@@ -9,11 +10,14 @@ export class SignInRefused extends DomainError {
 
   constructor(
     reason: ProviderRefusal,
-    { person, retryAfterS, hint }: { person?: string; hint?: string; retryAfterS?: number } = {},
+    { person, retryAfterS, hint }: { person?: string; hint?: Message; retryAfterS?: number } = {},
   ) {
-    const message = hint === undefined ? providerRefusals[reason] : `${providerRefusals[reason]}; ${hint}`;
+    const message =
+      hint === undefined
+        ? providerRefusals[reason]
+        : msg('list.sentences', { sentences: [providerRefusals[reason], hint] });
     super(reason === 'account-locked' ? 'auth.locked' : 'auth.invalid', message, {
-      errors: [{ path: '', code: reason, message }],
+      errors: [{ path: '', code: reason, ...message }],
       ...(retryAfterS === undefined ? {} : { retryAfterS }),
     });
     this.name = 'SignInRefused';

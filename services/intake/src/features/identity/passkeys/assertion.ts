@@ -1,5 +1,6 @@
 /** Judges what a passkey says. */
 import { createHash } from 'node:crypto';
+import { rule } from '@perennial/domain/input/rule';
 import type { PasskeyFault } from '@perennial/domain/people/passkey';
 import type { AssertionEvidence } from '@perennial/domain/signature/rules';
 import type { Passkey } from '@perennial/store/identity/port';
@@ -9,7 +10,7 @@ import type { RelyingParty } from './relying-party.ts';
 
 const part = z
   .string()
-  .regex(/^[\w-]+$/, 'give base64url without padding')
+  .regex(/^[\w-]+$/, rule('input.base64url'))
   .max(8_000);
 
 /** As `PublicKeyCredential.toJSON()` writes it. */

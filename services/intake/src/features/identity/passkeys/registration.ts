@@ -1,11 +1,13 @@
 /** A new passkey, as the browser made it. */
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
+import { msg } from '@perennial/messages/message';
 import type { Passkey } from '@perennial/store/identity/port';
 import { generateRegistrationOptions, verifyRegistrationResponse } from '@simplewebauthn/server';
 import { z } from 'zod';
 import type { RelyingParty } from './relying-party.ts';
 
-const part = z.string().regex(/^[\w-]+$/, 'give base64url without padding');
+const part = z.string().regex(/^[\w-]+$/, rule('input.base64url'));
 
 /** As `PublicKeyCredential.toJSON()` writes it. */
 export const registrationShape = z.object({
@@ -54,11 +56,8 @@ export const challengeIn = (clientDataJSON: string): string | undefined => {
 };
 
 const refused = (): DomainError => {
-  const message =
-    'was not made for this site, or the device did not check who holds it (PIN, finger or face); begin anew';
-  return new DomainError('request.invalid', `/credential ${message}`, {
-    errors: [{ path: '/credential', code: 'refused', message }],
-  });
+  const message = msg('account.passkeyRejected');
+  return invalidField('/credential', 'refused', message);
 };
 
 export type Registered = Pick<Passkey, 'id' | 'publicKey' | 'counter' | 'transports' | 'aaguid' | 'backedUp'>;

@@ -1,5 +1,6 @@
 /** For which site passkeys are made, and on which pages they may answer. */
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 
 export type RelyingParty = { id: string; origins: readonly string[] };
 
@@ -11,10 +12,7 @@ export const relyingParty = (
 ): RelyingParty => {
   const { hostname } = new URL(self);
   if (id !== undefined && id !== hostname && !hostname.endsWith(`.${id}`))
-    throw new DomainError(
-      'request.invalid',
-      `PASSKEY_RP_ID must be ${hostname} or a domain above it, not ${id}`,
-    );
+    throw new DomainError('request.invalid', msg('account.relyingParty', { hostname, id }));
   const site = id ?? hostname;
   const below = origins.filter((origin) => {
     const host = new URL(origin).hostname;

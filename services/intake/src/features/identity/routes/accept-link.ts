@@ -1,5 +1,7 @@
 /** What the person behind a mailed link does with it: choose the password of a new account, or a new one. */
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { Link } from '@perennial/store/identity/link';
@@ -9,17 +11,19 @@ import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
 
 const body = z.strictObject({
   token: z.string().min(20).max(200),
-  password: z.string().min(12, 'needs at least 12 characters').max(128),
+  password: z
+    .string()
+    .min(12, rule('input.minLength', { min: 12 }))
+    .max(128),
 });
 
-const over = (): DomainError =>
-  new DomainError('auth.expired', 'this link was used or is over; ask an administrator for a new one');
+const over = (): DomainError => new DomainError('auth.expired', msg('account.linkExpired'));
 
 /** While a person is being erased, and ever after. */
 const refuseErased = async ({ erasures }: AuthDeps['store'], { tenant, person }: Link): Promise<void> => {
   const state = (await erasures.get({ tenant }, person))?.state;
   if (state !== undefined && state !== 'asked' && state !== 'cancelled')
-    throw new DomainError('erasure.conflict', `${person} was erased and stays so`);
+    throw new DomainError('erasure.conflict', msg('erasure.final', { person }));
 };
 
 /** The account exists before the link is used, and gets its login after: who dies in between is invited anew. */
@@ -32,7 +36,7 @@ const acceptInvitation = async (
   const { logins, links } = store.identity;
   const { person, email, customer, tenant } = link;
   if (await logins.byEmail(email))
-    throw new DomainError('identity.conflict', `${email} belongs to an account already; sign in with it`);
+    throw new DomainError('identity.conflict', msg('account.emailTakenSignIn', { email }));
   await refuseErased(store, link);
   const account = await identity.accounts.create({ email, name: person, password: given.password });
   const earlier = await logins.ofPerson(tenant, person);

@@ -1,5 +1,6 @@
 /** Whom a request about the second factor is from: a session, or a sign-in that has got as far as the password. */
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { refuseEnded } from '@perennial/service-kit/auth';
 import { cookiePrefix, credentialOf, requireOwnOrigin } from '@perennial/service-kit/credential';
@@ -18,8 +19,7 @@ export type Asker = {
   enrolling?: string;
 };
 
-const nobody = (): DomainError =>
-  new DomainError('auth.missing', 'sign in with address and password first: POST /auth/sign-in/email');
+const nobody = (): DomainError => new DomainError('auth.missing', msg('account.passwordFirst'));
 
 /** @throws DomainError `auth.*` where there is no session that lasts. */
 export const askingSession = async (
@@ -30,7 +30,7 @@ export const askingSession = async (
   if (!credential) throw nobody();
   requireOwnOrigin(c, credential, identity.origins);
   const session = await store.identity.sessions.find(credential.text);
-  if (!session) throw new DomainError('auth.invalid', 'the session is unknown; sign in again');
+  if (!session) throw new DomainError('auth.invalid', msg('account.unknownSession'));
   refuseEnded(session, now());
   return { session, token: credential.text };
 };
@@ -51,10 +51,6 @@ export const secondFactorAsker = async (c: Context<AppEnv>, deps: AuthDeps): Pro
   const pending = await pendingSignIn(c, deps);
   if (pending) return pending;
   const { session, token } = await askingSession(c, deps);
-  if (session.enrolled)
-    throw new DomainError(
-      'identity.conflict',
-      'this session has its second factor already; nothing is to be proved',
-    );
+  if (session.enrolled) throw new DomainError('identity.conflict', msg('account.alreadyVerified'));
   return { account: session.account, shown: 'as-asked', enrolling: token };
 };

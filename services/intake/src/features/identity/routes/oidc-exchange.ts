@@ -1,6 +1,7 @@
 /** A program on the user's machine comes for the session that its browser has signed in for. */
 
 import { createHash } from 'node:crypto';
+import { rule } from '@perennial/domain/input/rule';
 import type { IdentityProvider } from '@perennial/domain/people/provider';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
@@ -13,9 +14,7 @@ import { noteRefused, openSession } from './oidc-session.ts';
 
 const body = z.strictObject({
   code: z.string().min(1).max(4_000),
-  verifier: z
-    .string()
-    .regex(/^[\w.~-]{43,128}$/, 'needs the verifier of the challenge, 43 to 128 characters'),
+  verifier: z.string().regex(/^[\w.~-]{43,128}$/, rule('provider.verifier')),
 });
 
 const sealed = z.strictObject({

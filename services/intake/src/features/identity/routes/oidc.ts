@@ -1,6 +1,8 @@
 /** Sign-in by an identity provider: off to it, and back with its answer. A first factor; both, where it is trusted so far. */
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
 import type { IdentityProvider } from '@perennial/domain/people/provider';
+import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { readQuery } from '@perennial/service-kit/body';
 import { cookiePrefix } from '@perennial/service-kit/credential';
@@ -19,12 +21,12 @@ const startQuery = z
     loopback: z.coerce.number().int().min(1_024).max(65_535).optional(),
     challenge: z
       .string()
-      .regex(/^[\w-]{43}$/, 'needs the SHA-256 of the verifier in base64url')
+      .regex(/^[\w-]{43}$/, rule('provider.challenge'))
       .optional(),
   })
   .refine(({ loopback, challenge }) => (loopback === undefined) === (challenge === undefined), {
     path: ['challenge'],
-    message: 'a loopback port and a challenge belong together',
+    ...rule('provider.portAndChallenge'),
   });
 
 const pathOf = ({ id }: IdentityProvider): string => `/auth/oidc/${id}`;
@@ -39,8 +41,7 @@ const loopbackUrl = ({ port }: Loopback, query: Record<string, string>): string 
 const requireProvider = async (c: Context<AppEnv>, { store }: AuthDeps): Promise<IdentityProvider> => {
   const id = c.req.param('provider') ?? '';
   const provider = await store.identity.providers.find(id);
-  if (!provider?.active)
-    throw new DomainError('notFound', `there is no identity provider ${id}, or it is switched off`);
+  if (!provider?.active) throw notFound(msg('provider.notEnabled', { id }));
   return provider;
 };
 

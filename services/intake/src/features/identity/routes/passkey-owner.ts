@@ -1,6 +1,7 @@
 /** Whose passkeys a request is about: the account of a session that is signed in with every factor. */
 import { DomainError } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import type { Cause, KnownSession, PasskeyMail } from '@perennial/store/identity/port';
 import type { Context } from 'hono';
@@ -12,11 +13,7 @@ export type Owner = { session: KnownSession; cause: Cause };
 /** @throws DomainError `auth.*` */
 export const passkeyOwner = async (c: Context<AppEnv>, deps: AuthDeps): Promise<Owner> => {
   const { session } = await askingSession(c, deps);
-  if (!session.enrolled)
-    throw new DomainError(
-      'auth.forbidden',
-      'set up the second factor first: POST /auth/two-factor/enable, then /auth/two-factor/verify-totp',
-    );
+  if (!session.enrolled) throw new DomainError('auth.forbidden', msg('auth.secondFactorRequired'));
   const { tenant, person, customer } = session;
   const kind = customer === undefined ? 'person' : 'customer';
   return { session, cause: { tenant, actor: { id: person, kind }, requestId: c.get('requestId') } };
@@ -28,7 +25,7 @@ export const mailOf = async (
   { session: { person, account, tenant }, cause }: Owner,
 ): Promise<PasskeyMail> => {
   const login = await store.identity.logins.get(account);
-  if (!login) throw new DomainError('auth.invalid', 'this account has no login; ask an administrator');
+  if (!login) throw new DomainError('auth.invalid', msg('account.noLogin'));
   const known = await store.registers.get({ ...cause, tenant, actor: systemActor }, 'people', person);
   return {
     email: login.email,

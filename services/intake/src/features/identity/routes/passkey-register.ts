@@ -1,6 +1,8 @@
 /** A new passkey: password and code first, so that a session left open adds none. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -20,34 +22,26 @@ const most = 20;
 
 const optionsBody = z.strictObject({
   password: z.string().min(1).max(128),
-  totp: z.string().regex(/^\d{6}$/, 'needs the six digits the app shows'),
+  totp: z.string().regex(/^\d{6}$/, rule('approval.codeFormat')),
 });
-export const passkeyName = z.string().trim().min(1, 'say which device it is').max(60);
+export const passkeyName = z.string().trim().min(1, rule('account.deviceName')).max(60);
 const registerBody = z.strictObject({ name: passkeyName, credential: registrationShape });
 
 type Refused = Exclude<StepUpResult, { ok: true }>['reason'];
 
 const unproven = (reason: Refused): DomainError => {
-  if (reason === 'locked')
-    return new DomainError('auth.locked', 'locked after too many failed attempts; try again in 15 minutes');
+  if (reason === 'locked') return new DomainError('auth.locked', msg('account.locked'));
   if (reason === 'may-not-sign')
-    return new DomainError(
-      'auth.forbidden',
-      'a security administrator has to confirm who you are before you add a passkey',
-    );
-  if (reason === 'not-enrolled')
-    return new DomainError(
-      'identity.conflict',
-      'there is no authenticator app to prove yourself with; set one up first: POST /auth/two-factor/enable',
-    );
+    return new DomainError('auth.forbidden', msg('account.confirmationRequired'));
+  if (reason === 'not-enrolled') return new DomainError('identity.conflict', msg('account.noAuthenticator'));
   const path = reason === 'wrong-password' ? '/password' : '/totp';
   const message = {
-    'wrong-password': 'is wrong',
-    'wrong-totp': 'is wrong; check the clock of the device',
-    'replayed-totp': 'was used before; wait for the next one',
+    'wrong-password': msg('account.wrongPassword'),
+    'wrong-totp': msg('account.wrongCode'),
+    'replayed-totp': msg('account.usedCode'),
   }[reason === 'wrong-totp' || reason === 'replayed-totp' ? reason : 'wrong-password'];
-  return new DomainError('auth.invalid', `${path.slice(1)} ${message}`, {
-    errors: [{ path, code: reason, message }],
+  return new DomainError('auth.invalid', message, {
+    errors: [{ path, code: reason, ...message }],
   });
 };
 
@@ -83,7 +77,7 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
       if (proven.account !== account || !login) throw unproven('wrong-password');
       const known = await passkeys.ofPerson(tenant, person);
       if (known.length >= most)
-        throw new DomainError('identity.conflict', `there are ${most} passkeys; remove one that is not used`);
+        throw new DomainError('identity.conflict', msg('account.tooManyPasskeys', { max: most }));
       const challenge = await ceremonies.begin('register', account);
       const { email, name } = await mailOf(deps, owner);
       return c.json(await registrationOptions(identity.party, { challenge, account, email, name, known }));
@@ -105,7 +99,7 @@ export const passkeyRegisterRoutes: AuthRoutes = (app, deps) => {
       const challenge = challengeIn(credential.response.clientDataJSON) ?? '';
       const begun = await ceremonies.take(challenge);
       if (begun?.purpose !== 'register' || begun.account !== account)
-        throw new DomainError('auth.expired', 'this registration was used or is over; begin anew');
+        throw new DomainError('auth.expired', msg('account.registrationExpired'));
       const registered = await verifyRegistration(credential, challenge, identity.party);
       const passkey = await passkeys.add(
         owner.cause,

@@ -1,6 +1,7 @@
 /** Signing in with a passkey alone: holding the device and its own check of the holder are two factors. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -14,8 +15,7 @@ import type { AuthRoutes } from './auth-routes.ts';
 const body = z.strictObject({ assertion: assertionShape });
 
 /** The same for whatever is wrong: who guesses learns nothing. The record says it. */
-const wrong = (): DomainError =>
-  new DomainError('auth.invalid', 'this passkey was not accepted; begin anew, or use password and code');
+const wrong = (): DomainError => new DomainError('auth.invalid', msg('account.passkeyNotAccepted'));
 
 export const passkeySignInRoutes: AuthRoutes = (app, deps) => {
   const { store, now, identity } = deps;

@@ -1,7 +1,8 @@
 /** The own passkeys: which there are, what they are called, and their end. */
 
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { needReason } from '@perennial/service-kit/reason';
 import { list } from '@perennial/service-kit/response';
@@ -15,7 +16,7 @@ import { passkeyView } from './passkey-view.ts';
 
 const renameBody = z.strictObject({ name: passkeyName, reason: reasonText });
 
-const absent = (id: string): DomainError => new DomainError('notFound', `you have no passkey ${id}`);
+const absent = (id: string): DomainError => notFound(msg('account.passkeyNotFound', { id }));
 
 export const passkeyRoutes: AuthRoutes = (app, deps) => {
   const { store, identity } = deps;
@@ -66,7 +67,7 @@ export const passkeyRoutes: AuthRoutes = (app, deps) => {
       const owner = await passkeyOwner(c, deps);
       const { account } = owner.session;
       const id = c.req.param('id');
-      const reason = needReason(c, `the passkey ${id} goes`);
+      const reason = needReason(c, msg('reason.passkeyRemoved', { id }));
       const needsAnother = (await identity.accounts.totpSecret(account)) === undefined;
       const how = { reason, needsAnother, mail: await mailOf(deps, owner) };
       const removed = await passkeys.remove(owner.cause, account, id, how);

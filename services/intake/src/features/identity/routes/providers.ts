@@ -1,6 +1,6 @@
 /** Who signs in by a provider of its own organisation: which providers there are. What anybody may do is granted here. */
 
-import { DomainError, type FieldFault } from '@perennial/domain/errors';
+import { type FieldFault, notFound } from '@perennial/domain/errors';
 import { destinationOf } from '@perennial/domain/net/destination';
 import {
   type IdentityProvider,
@@ -10,6 +10,7 @@ import {
 } from '@perennial/domain/people/provider';
 import { reasonText } from '@perennial/domain/reason/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { needReason } from '@perennial/service-kit/reason';
@@ -42,17 +43,19 @@ const faultsOf = async (
   const known =
     customer === undefined || (await store.registers.get(scope, 'customers', customer)) !== undefined;
   return [
-    ...('fault' in found ? [{ path: '/issuer', code: found.code, message: found.fault }] : []),
+    ...('fault' in found ? [{ path: '/issuer', code: found.code, ...found.fault }] : []),
     ...(secrets.some((one) => one.name === name)
       ? []
       : [
           {
             path: '/clientSecret',
             code: 'unknown',
-            message: `there is no secret ${name}; have it put first (POST /v1/secrets)`,
+            ...msg('secret.addFirst', { name }),
           },
         ]),
-    ...(known ? [] : [{ path: '/customer', code: 'unknown', message: `there is no customer ${customer}` }]),
+    ...(known
+      ? []
+      : [{ path: '/customer', code: 'unknown', ...msg('customer.notFound', { customer: customer ?? '' }) }]),
   ];
 };
 
@@ -85,7 +88,7 @@ export const identityProviderRoutes: Routes = (app, deps) => {
       const named = providerName.safeParse(c.req.param('name'));
       const faults: FieldFault[] = named.success
         ? []
-        : [{ path: '/name', code: 'pattern', message: named.error.issues[0]?.message ?? 'is no name' }];
+        : [{ path: '/name', code: 'pattern', ...msg('input.id') }];
       faults.push(...(await faultsOf(deps, scope, draft)));
       if (faults.length > 0 || !named.success) throw invalid(faults);
       return c.json(view(urls.self, await providers.put(scope, { ...draft, name: named.data, reason: why })));
@@ -102,9 +105,9 @@ export const identityProviderRoutes: Routes = (app, deps) => {
     response: identityProviderSchema,
     handle: async (c) => {
       const name = c.req.param('name');
-      const reason = needReason(c, `the identity provider ${name} goes`);
+      const reason = needReason(c, msg('reason.providerRemoved', { name }));
       const removed = await providers.remove(c.var.scope, name, reason);
-      if (!removed) throw new DomainError('notFound', `there is no identity provider ${name}`);
+      if (!removed) throw notFound(msg('provider.notFound', { name }));
       return c.json(view(urls.self, removed));
     },
   });

@@ -1,7 +1,8 @@
 /** The caller's own sessions, of all accounts of the person. */
 
-import { DomainError } from '@perennial/domain/errors';
+import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { needReason } from '@perennial/service-kit/reason';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -19,7 +20,7 @@ const view = ({ id, createdAt, seenAt, endsAt, userAgent }: Omit<KnownSession, '
 
 const requirePerson = ({ actor }: Scope): string => {
   if (actor.kind !== 'person' && actor.kind !== 'customer')
-    throw new DomainError('auth.forbidden', 'an API key without a person has no sessions');
+    throw new DomainError('auth.forbidden', msg('account.keyHasNoSessions'));
   return actor.id;
 };
 
@@ -52,9 +53,9 @@ export const sessionRoutes: Routes = (app, { store }) => {
       const id = c.req.param('id');
       const { sessions } = store.identity;
       const person = requirePerson(scope);
-      const absent = () => new DomainError('notFound', `there is no open session ${id} of yours`);
+      const absent = () => notFound(msg('account.sessionNotFound', { id }));
       if (!(await sessions.list(scope, person)).some((one) => one.id === id)) throw absent();
-      const reason = needReason(c, `the session ${id} ends`);
+      const reason = needReason(c, msg('reason.sessionEnded', { id }));
       if (!(await sessions.revoke(scope, person, id, reason))) throw absent();
       return c.body(null, 204);
     },

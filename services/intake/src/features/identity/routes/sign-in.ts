@@ -1,6 +1,7 @@
 /** The first factor. Without a second one the session it opens may only enrol one; with one, the answer asks for it. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -11,7 +12,7 @@ import type { AuthRoutes } from './auth-routes.ts';
 
 const body = z.strictObject({ email: z.email().max(254), password: z.string().min(1).max(128) });
 
-const wrong = (): DomainError => new DomainError('auth.invalid', 'the address or the password is wrong');
+const wrong = (): DomainError => new DomainError('auth.invalid', msg('account.wrongCredentials'));
 
 export const signInRoute: AuthRoutes = (app, { store, now, identity: { auth, serially } }) => {
   const { logins } = store.identity;
@@ -33,8 +34,7 @@ export const signInRoute: AuthRoutes = (app, { store, now, identity: { auth, ser
         // Also for an unknown address: it must take as long as a known one.
         const response = await forward(c, auth, 'nothing', given);
         if (response.ok) return response;
-        if (response.status !== 401)
-          throw new DomainError('auth.forbidden', 'sign-in was refused; ask from a page of Perennial');
+        if (response.status !== 401) throw new DomainError('auth.forbidden', msg('account.signInRefused'));
         const failed = login && (await logins.failed(login.account, 'wrong-password', c.get('requestId')));
         if (failed) refuseLocked(failed, now());
         throw wrong();

@@ -1,4 +1,5 @@
 import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
 import { credentialOf, requireOwnOrigin } from '@perennial/service-kit/credential';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
@@ -15,7 +16,7 @@ export const signOutRoute: AuthRoutes = (app, { store, identity: { auth, origins
     response: z.object({ success: z.boolean() }),
     handle: async (c) => {
       const credential = credentialOf(c);
-      if (!credential) throw new DomainError('auth.missing', 'there is no session to end');
+      if (!credential) throw new DomainError('auth.missing', msg('account.notSignedIn'));
       requireOwnOrigin(c, credential, origins);
       // Ours first: from here on nobody takes the token, whatever becomes of the rest.
       await store.identity.sessions.end(credential.text, c.get('requestId'));

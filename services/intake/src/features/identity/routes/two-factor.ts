@@ -1,6 +1,8 @@
 /** The second factor: enrolling an authenticator app, and its codes at sign-in. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
+import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { Login } from '@perennial/store/identity/port';
@@ -16,7 +18,7 @@ import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
 
 const enableBody = z.strictObject({ password: z.string().min(1).max(128) });
 const offeredShape = z.object({ totpURI: z.string(), backupCodes: z.array(z.string()).optional() });
-const codeBody = z.strictObject({ code: z.string().regex(/^\d{6}$/, 'needs the six digits the app shows') });
+const codeBody = z.strictObject({ code: z.string().regex(/^\d{6}$/, rule('approval.codeFormat')) });
 
 /** One attempt of a person at a time, on the login as it then is. @throws DomainError `auth.locked` */
 const attempt = async <T>(
@@ -26,7 +28,7 @@ const attempt = async <T>(
 ): Promise<T> => {
   const { logins } = store.identity;
   const known = await logins.get(account);
-  if (!known) throw new DomainError('auth.invalid', 'this account has no login; ask an administrator');
+  if (!known) throw new DomainError('auth.invalid', msg('account.noLogin'));
   return identity.serially(`${known.tenant}/${known.person}`, async () => {
     const login = (await logins.get(account)) ?? known;
     refuseLocked(login, now());
@@ -61,17 +63,14 @@ export const twoFactorRoutes: AuthRoutes = (app, deps) => {
         if (!(await accounts.passwordFits(account, given.password))) {
           const failed = await logins.failed(account, 'wrong-password', c.get('requestId'));
           if (failed) refuseLocked(failed, now());
-          throw new DomainError('auth.invalid', 'the password is wrong');
+          throw new DomainError('auth.invalid', msg('account.wrongPassword'));
         }
         const response = await forward(c, auth, 'as-asked', given);
         if (response.ok) {
           const offered = offeredShape.parse(await response.json());
           return answerWith(response, { ...offered, qr: qrOf(offered.totpURI) });
         }
-        throw new DomainError(
-          'identity.conflict',
-          'a second factor is enrolled already; an administrator resets it',
-        );
+        throw new DomainError('identity.conflict', msg('account.alreadyEnrolled'));
       });
     },
   });
@@ -90,26 +89,20 @@ export const twoFactorRoutes: AuthRoutes = (app, deps) => {
       const requestId = c.get('requestId');
       return attempt(deps, account, async ({ tenant, person, customer }) => {
         const secret = await accounts.totpSecret(account, enrolling !== undefined);
-        if (secret === undefined)
-          throw new DomainError(
-            'identity.conflict',
-            'no second factor is set up: POST /auth/two-factor/enable first',
-          );
+        if (secret === undefined) throw new DomainError('identity.conflict', msg('account.noAuthenticator'));
         const fault = await totpFault(store, { account, secret, code: given.code, now: now(), requestId });
         if (fault) {
           const failed = await logins.failed(account, fault, requestId);
           if (failed) refuseLocked(failed, now());
           throw new DomainError(
             'auth.invalid',
-            fault === 'wrong-totp'
-              ? 'the code is wrong; check the clock of the device'
-              : 'this code was used before; wait for the next one',
+            fault === 'wrong-totp' ? msg('account.wrongCode') : msg('account.usedCode'),
           );
         }
         const response = await forward(c, auth, shown, { code: libraryCode(secret) });
         const token = openedToken(response);
         if (!response.ok || token === undefined)
-          throw new DomainError('auth.invalid', 'this sign-in is over; begin anew with address and password');
+          throw new DomainError('auth.invalid', msg('account.signInExpired'));
         if (enrolling !== undefined) {
           const actor = { id: person, kind: customer === undefined ? 'person' : 'customer' } as const;
           await logins.changed({ tenant, actor, requestId }, account, 'totpEnrolled');

@@ -1,6 +1,6 @@
 import { ruleActions } from '@perennial/domain/migration/plan/rules';
 import { objectKinds, valueKinds } from '@perennial/domain/migration/schema-info/rules';
-import { model } from '@perennial/service-kit/response';
+import { adviceFields, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import { messageSchema } from '../../../http/schemas.ts';
 
@@ -10,6 +10,7 @@ export const migrationFindingSchema = model('MigrationFinding', {
   code: z.string(),
   message: z.string(),
   remedy: z.string(),
+  ...adviceFields,
   text: messageSchema.optional(),
   line: z.number().optional(),
 });

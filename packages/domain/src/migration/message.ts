@@ -1,0 +1,47 @@
+/** Migration messages whose remedy is in the catalogue too, under `<code>.remedy`, with the same parameters. */
+import {
+  catalogue,
+  type Message,
+  type MessageArgs,
+  type MessageCode,
+  type MessageParams,
+  msg,
+} from '@perennial/messages/message';
+import { advice, withRemedy } from '../input/advice.ts';
+import type { Finding, FindingLevel } from './check/rules.ts';
+import type { CodedText } from './verdict/rules.ts';
+
+type Named<Code> = Code extends MessageCode
+  ? MessageArgs<Code> extends [infer Params]
+    ? Params
+    : unknown
+  : unknown;
+export type ParamsFor<Code extends MessageCode> = CodedText['params'] & Named<Code> & Named<`${Code}.remedy`>;
+
+const adviceFor = (code: string, params: MessageParams) => {
+  const build = msg as (code: string, params: MessageParams) => Message;
+  const remedy = `${code}.remedy`;
+  return advice(build(code, params), Object.hasOwn(catalogue, remedy) ? build(remedy, params) : undefined);
+};
+
+/** The message, followed by its remedy. */
+export const explained = <Code extends MessageCode>(code: Code, params: ParamsFor<Code>): Message =>
+  withRemedy(adviceFor(code, params));
+
+/** The `evidence` and `text` of a check's result or a run's finding. */
+export const evidenceOf = <Code extends MessageCode>(
+  code: Code,
+  params: ParamsFor<Code>,
+): { evidence: string; text: CodedText } => ({
+  evidence: explained(code, params).message,
+  text: { code, params },
+});
+
+/** A finding of `migrate validate`. Its `code` is the message's, unless a released `kind` has to stay. */
+export const planFinding = <Code extends MessageCode>(
+  level: FindingLevel,
+  path: string,
+  code: Code,
+  params: ParamsFor<Code>,
+  kind: string = code,
+): Finding => ({ level, path, code: kind, ...adviceFor(code, params), text: { code, params } });

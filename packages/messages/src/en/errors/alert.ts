@@ -1,0 +1,3 @@
+export const alert = {
+  'alert.partlyAccepted': '{accepted} of {total} alerts were accepted. {cause}',
+} as const;

@@ -1,0 +1,3 @@
+export const improvement = {
+  'improvement.notFound': 'Improvement action {no} does not exist.',
+} as const;

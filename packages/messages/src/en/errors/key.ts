@@ -1,0 +1,8 @@
+export const key = {
+  'key.approverRole': 'An API key cannot have the role {role}. Approvers must sign in personally.',
+  'key.securityAdministratorOnly':
+    'Only a security administrator can create keys with the role {role}. Ask one, or choose another role.',
+  'key.forYourself': 'You cannot create a key with the role {role} for yourself. Ask someone else.',
+  'key.customer': 'The roles customer and customer-owner need a customer. Other roles must not have one.',
+  'key.notFound': 'API key {id} does not exist.',
+} as const;

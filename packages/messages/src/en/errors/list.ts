@@ -1,0 +1,3 @@
+export const list = {
+  'list.sentences': '{sentences}',
+} as const;

@@ -1,0 +1,33 @@
+export const provider = {
+  'provider.domainFormat': 'Use a domain, such as example.com.',
+  'provider.issuerUrl': 'Use the URL of the issuer, such as https://login.example.com.',
+  'provider.issuerParts': 'Remove the query, fragment and user name from the URL.',
+  'provider.secretName': 'Name a stored secret, such as `secret:OIDC_NAME`.',
+  'provider.stateMissing': 'No sign-in was started in this browser. Sign in again.',
+  'provider.stateForeign': 'This response belongs to another sign-in attempt. Sign in again.',
+  'provider.stateExpired': 'The sign-in timed out. Sign in again.',
+  'provider.stateUsed': 'This response was already used. Sign in again.',
+  'provider.refused': 'The identity provider refused the sign-in.',
+  'provider.wrongNonce': 'The token belongs to another sign-in attempt.',
+  'provider.wrongIssuer': 'The token was not issued by this identity provider.',
+  'provider.wrongAudience': 'The token was issued for another application.',
+  'provider.tokenExpired':
+    'The token has expired or is not valid yet. Check the clock of the identity provider.',
+  'provider.badToken': 'The response of the identity provider, or the signature of its token, is not valid.',
+  'provider.emailMissing': 'The identity provider sent no email address, and the account is not linked yet.',
+  'provider.emailUnverified': 'The identity provider has not verified the email address.',
+  'provider.emailForeign': 'The domain of the email address is not configured for this identity provider.',
+  'provider.personUnknown': 'No account of this organisation has this email address. Ask an administrator.',
+  'provider.personDisabled': 'This account has no active role. Ask an administrator to grant one.',
+  'provider.accountLinked':
+    'The account is linked to another identity of this provider. Ask an administrator.',
+  'provider.accountLocked': 'The account is locked after too many failed attempts. Try again later.',
+  'provider.unavailable': 'The identity provider {name} did not respond as expected.',
+  'provider.entraClaims':
+    'For Microsoft Entra ID, add the optional claims email and xms_edov to the ID token.',
+  'provider.verifier': 'Give the verifier of the challenge, 43 to 128 characters.',
+  'provider.challenge': 'Give the SHA-256 of the verifier, in base64url.',
+  'provider.portAndChallenge': 'Give both a loopback port and a challenge, or neither.',
+  'provider.notEnabled': 'The identity provider {id} does not exist or is disabled.',
+  'provider.notFound': 'The identity provider {name} does not exist.',
+} as const;

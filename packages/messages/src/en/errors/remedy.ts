@@ -1,0 +1,3 @@
+export const remedy = {
+  'remedy.listSites': 'Use a site from `perennial register list sites`.',
+} as const;

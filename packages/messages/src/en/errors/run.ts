@@ -1,0 +1,3 @@
+export const run = {
+  'run.notFound': 'Run {id} does not exist.',
+} as const;

@@ -1,0 +1,6 @@
+export const secret = {
+  'secret.addFirst': 'The secret {name} does not exist. Store it first: POST /v1/secrets',
+  'secret.nameFormat':
+    'Use up to 63 capital letters, digits and _, starting with a letter, such as ACME_ERP.',
+  'secret.notFound': 'The secret {name} does not exist.',
+} as const;

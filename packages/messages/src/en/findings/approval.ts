@@ -1,0 +1,3 @@
+export const approval = {
+  'approval.notFound': 'Approval {no} does not exist.',
+} as const;

@@ -1,0 +1,3 @@
+export const list = {
+  'list.labelled': '{name}: {cause}',
+} as const;

@@ -1,0 +1,29 @@
+export const reverse = {
+  'reverse.stalled':
+    'Reverse replication of table {table} is stalled; its writes are kept and retried. Cause: {reason}',
+  'reverse.uncaptured':
+    'Writes to target table {table} are not captured for reverse replication: its capture trigger is missing or disabled.',
+  'reverse.uncaptured.remedy':
+    'Enable the trigger again. A rollback compares the table and reports the rows that were missed.',
+  'reverse.files': 'Changes cannot be written back to files.',
+  'reverse.noKey': 'Its rows have no key.',
+  'reverse.joined': 'Its rows were joined from several tables.',
+  'reverse.merged': 'Several source rows were merged into one, so the original row is unknown.',
+  'reverse.sharedTarget': 'It also receives rows from {table}, and nothing distinguishes them.',
+  'reverse.noSourceKey': 'Nothing in {to} identifies the original row of {from}.',
+  'reverse.lookup':
+    'The table {table} is in the source, and the reverse mapping cannot look values up there.',
+  'reverse.notWritten': 'The plan does not write the column {table}.{column}.',
+  'reverse.keyMissing':
+    'Writes to "{to}" cannot be replicated back: nothing in it identifies the original row of "{from}".',
+  'reverse.columnUnmapped':
+    'A change to "{to}.{column}" cannot be replicated back, because "{from}" has no matching column. Such a row is held and listed.',
+  'reverse.splitLacksKey': '"{into}" does not contain the key of "{table}".',
+  'reverse.splitNoColumn': 'The source has no column for the joined text.',
+  'reverse.split': 'The rows of "{into}" cannot be joined back together. {why}',
+  'reverse.requiredColumns':
+    'New rows of "{to}" cannot be replicated back: "{from}" requires {columns}, and the plan gives no value.',
+  'reverse.newColumns':
+    'The source has no column for {columns}. Values written there stay in the target only.',
+  'reverse.impossible': 'Writes to "{table}" cannot be replicated back. {why}',
+} as const;

@@ -1,0 +1,37 @@
+export const rollout = {
+  'rollout.noHolder': 'Nobody who may sign has this role.',
+  'rollout.holderBusy': 'Everyone with this role is needed for another of its signatures.',
+  'rollout.signerMissing': 'The approval `{id}` needs a signature from the role {role}. {why}',
+  'rollout.noReviewer':
+    'Nobody would be left to review this emergency, because its author and signers cannot.',
+  'rollout.weakPolicy': 'The policy `{id}` is not sufficient for this upgrade.',
+  'rollout.noChange': 'The change record {no} does not exist.',
+  'rollout.changeState': 'The change record {no} is {state}.',
+  'rollout.changeRisk':
+    'The risk class of the plan is {risk}, but that of the change record {no} is {entered}.',
+  'rollout.unknownSite': 'Site {name} does not exist.',
+  'rollout.unknownCustomer': 'Customer {name} has no site.',
+  'rollout.unknownRing': 'The ring {name} has no site.',
+  'rollout.unknownRelease': '{product} has no release {name}.',
+  'rollout.unknownProduct': 'The product {name} has no release.',
+  'rollout.noProbe': 'The check `{id}` uses {kind}, but the master data has no `{field}` for {sites}.',
+  'rollout.unmetDependency': '{release} needs {product} {range}, but no such version is released.',
+  'rollout.cycle': 'These releases depend on each other: {cycle}.',
+  'rollout.noTarget': 'Site {id} has no `target`, so steps cannot run there.',
+  'rollout.productionRehearsal':
+    '{site} is a production site, and a rehearsal installs the release and rolls it back.',
+  'rollout.otherVersions': 'The rehearsal starts from {from}, but some sites have {others}.',
+  'rollout.frozen': 'At that time {id} is in the change freeze "{name}", until {until}.',
+  'rollout.freezeName': '{en}{zh, select, other {}}',
+  'rollout.noWindows': 'Site {id} has no maintenance windows.',
+  'rollout.windowsTooShort':
+    'Within 400 days, {id} has no window of {minutes} minutes, the time that the rehearsal took.',
+  'rollout.emergencyWaits': '{id} is in a change freeze, and this emergency upgrade will wait until it ends.',
+  'rollout.noticeUnknown': 'The end of the notice period of {customer} is unknown.',
+  'rollout.noticeEnds': 'The notice period of {customer} ends at {date}.',
+  'rollout.noSites': 'No site takes part.',
+  'rollout.emptyWave': 'No site is left for this wave.',
+  'rollout.sitesLeft': 'Sites in no wave: {count} ({sites}).',
+  'rollout.oneWay': '{release} has irreversible migrations: {migrations}.',
+  'rollout.noCustomerHolder': 'Nobody at {customer} who may sign has this role.',
+} as const;

@@ -1,0 +1,33 @@
+export const source = {
+  'source.folder': 'The folder cannot be read ({code}).',
+  'source.sameTable': 'The files {files} would be the same table. Move one of them out of the folder.',
+  'source.format': 'The format of {file} is not supported. Save it as .xlsx or .csv, or exclude it.',
+  'source.unreadable': 'The file cannot be read ({code}).',
+  'source.noFile': 'No file holds the table "{table}". Available: {names}',
+  'source.noSheet': 'The file {file} has no table "{table}". Available: {names}',
+  'source.mysqlPercent': 'The mysql:// URL contains a % that does not start an escape. Write it as %25.',
+  'source.notMysql': 'This is not a mysql:// URL. For PostgreSQL, set `kind: postgres`.',
+  'source.mysqlUrl': 'The mysql:// URL is not valid. Percent-encode special characters.',
+  'source.mysqlOptions': 'The mysql:// URL has unknown options ({options}). Supported: ssl-mode, socket.',
+  'source.sslMode': 'ssl-mode must be one of: {modes}.',
+  'source.verifyIdentity':
+    'ssl-mode=VERIFY_IDENTITY needs the host name in the certificate, not an IP address. Use that name, or ssl-mode=VERIFY_CA.',
+  'source.noDatabase': 'The database "{database}" does not exist. Available: {names}',
+  'source.databaseRequired':
+    'Neither the plan nor the connection names a database. Set `schema` of the source.',
+  'source.noTable': 'The table "{table}" does not exist in "{database}".',
+  'source.noSchema': 'The schema "{schema}" does not exist. Available: {names}',
+  'source.notPostgres': 'This is not a postgres:// URL. For MySQL, set `kind: mysql`.',
+  'source.postgresUrl': 'The postgres:// URL is not valid. Percent-encode special characters.',
+  'source.foreignSchema':
+    'The schema {schema} exists and was not created for this rehearsal. Rename or drop it.',
+  'source.credentials': 'The database rejected the credentials. {remedy}',
+  'source.unknownDatabase': 'The database does not exist. {remedy}',
+  'source.unreachable': 'The database is unreachable.',
+  'source.unexpected': 'The database returned an unexpected error. See the log of the worker.',
+  'source.noSetting': 'The worker has no setting {key}.',
+  'source.noSecret': 'The secret {key} does not exist. Store it with `perennial secret put {key}`.',
+  'source.envNotAllowed':
+    '{name} is not available to {tenant}. An operator can allow it with PERENNIAL_ENV_ALLOW={tenant}={key}, or you can store the URL as a secret: `perennial secret put {secret}`',
+  'source.fileFailed': 'Cannot read {file}: {detail}',
+} as const;

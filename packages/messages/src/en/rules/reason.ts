@@ -1,0 +1,3 @@
+export const reason = {
+  'reason.required': 'Give a reason.',
+} as const;

@@ -1,0 +1,3 @@
+export const risk = {
+  'risk.state': 'Approval {no} is {approvalState}.',
+} as const;

@@ -1,0 +1,32 @@
+import type { approval as en } from '../../en/errors/approval.ts';
+import type { Translation } from '../../translate.ts';
+
+export const approval = {
+  'approval.windowOrder': '窗口的结束时间须晚于开始时间。',
+  'approval.passkeyId': '请填写 GET /auth/passkeys 返回的通行密钥标识。',
+  'approval.challengeFormat': '请原样提交签署请求（challenge）。',
+  'approval.codeFormat': '请输入 6 位验证码。',
+  'approval.proofRequired': '请提供 `password` 和 `totp`，或通行密钥的 `assertion`。',
+  'approval.subjectFormat': '格式应为“类型/编号”，例如 migration/M-1001。',
+  'approval.starting': '审批尚未启动，请稍后重试。',
+  'approval.personRequired': '须由本人审批或签署，请登录或使用个人 API 密钥。',
+  'approval.notConfigured': '本系统未配置签署功能。',
+  'approval.noRole': '此人没有任何角色。',
+  'approval.gateOfFix': '该审批在提交修复方案时发起：POST /v1/tickets/NO/propose-fix',
+  'approval.gateOfEntitlement': '该审批在工单所需额度不足时发起：POST /v1/tickets',
+  'approval.gateOfMigration': '该审批由迁移在到达此关口时发起：POST /v1/migrations/NO/start',
+  'approval.gateOfUpgrade': '该审批由升级在演练后发起：POST /v1/upgrades/NO/start',
+  'approval.gateOfChange': '请在变更上发起并执行：先 POST /v1/changes/NO/approve，再 /execute',
+  'approval.credentialUnexpected': '仅在 `"authentication": "passkey"` 时可以填写。',
+  'approval.noPasskey': '您还没有通行密钥，请先注册，或使用密码和验证码签署。',
+  'approval.foreignPasskey': '这不是您的通行密钥，可通过 GET /auth/passkeys 查看。',
+  'approval.choosePasskey': '您有多个通行密钥，请指定要使用的一个。',
+  'approval.gateReserved': '{type} 的关口 {gate} 为系统保留。{remedy}',
+  'approval.windowOver': '该时间窗口已结束。',
+  'approval.inProgress': '审批 {no} 正在进行，请等待其结束，或修改被审批的记录。',
+  'approval.challengeMismatch': '签署内容与签署请求不符，请重新签署。',
+  'approval.signerNotVerified': '身份验证失败，未完成签署。',
+  'approval.seat': '{role} {count} 人',
+  'approval.requestMismatch': '本次审批申请与此前的申请冲突。',
+  'approval.decideFirst': '审批 {no} 正在进行，请在审批结束后重新提交。',
+} satisfies Translation<typeof en>;

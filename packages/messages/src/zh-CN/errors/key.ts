@@ -1,0 +1,11 @@
+import type { key as en } from '../../en/errors/key.ts';
+import type { Translation } from '../../translate.ts';
+
+export const key = {
+  'key.approverRole': 'API 密钥不能使用“{role}”角色，审批人须本人登录。',
+  'key.securityAdministratorOnly':
+    '只有安全管理员可以创建“{role}”角色的密钥，请联系安全管理员，或选择其他角色。',
+  'key.forYourself': '不能为自己创建“{role}”角色的密钥，请由他人创建。',
+  'key.customer': 'customer 和 customer-owner 角色须指定客户，其他角色不能指定。',
+  'key.notFound': 'API 密钥 {id} 不存在。',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,33 @@
+import type { provider as en } from '../../en/errors/provider.ts';
+import type { Translation } from '../../translate.ts';
+
+export const provider = {
+  'provider.domainFormat': '请填写域名，例如 example.com。',
+  'provider.issuerUrl': '请填写签发方的 URL，例如 https://login.example.com。',
+  'provider.issuerParts': 'URL 中不能包含查询参数、片段或用户名。',
+  'provider.secretName': '请指定已保存的密钥，例如 `secret:OIDC_NAME`。',
+  'provider.stateMissing': '此浏览器没有发起过登录，请重新登录。',
+  'provider.stateForeign': '该响应属于另一次登录，请重新登录。',
+  'provider.stateExpired': '登录已超时，请重新登录。',
+  'provider.stateUsed': '该响应已使用过，请重新登录。',
+  'provider.refused': '身份提供方拒绝了本次登录。',
+  'provider.wrongNonce': '该令牌属于另一次登录。',
+  'provider.wrongIssuer': '该令牌不是由此身份提供方签发的。',
+  'provider.wrongAudience': '该令牌是签发给其他应用的。',
+  'provider.tokenExpired': '令牌已过期或尚未生效，请检查身份提供方的系统时间。',
+  'provider.badToken': '身份提供方的响应或令牌签名无效。',
+  'provider.emailMissing': '身份提供方未提供邮箱，且账号尚未关联。',
+  'provider.emailUnverified': '该邮箱尚未通过身份提供方的验证。',
+  'provider.emailForeign': '该邮箱的域名不在此身份提供方的允许范围内。',
+  'provider.personUnknown': '本组织没有使用该邮箱的账号，请联系管理员。',
+  'provider.personDisabled': '该账号没有生效的角色，请联系管理员授予。',
+  'provider.accountLinked': '该账号已关联此身份提供方的其他身份，请联系管理员。',
+  'provider.accountLocked': '失败次数过多，账号已锁定，请稍后重试。',
+  'provider.unavailable': '身份提供方 {name} 的响应异常。',
+  'provider.entraClaims': '如使用 Microsoft Entra ID，请在 ID 令牌中添加可选声明 email 和 xms_edov。',
+  'provider.verifier': '请提供与 challenge 对应的 verifier，长度为 43 至 128 个字符。',
+  'provider.challenge': '请提供 verifier 的 SHA-256，使用 base64url 编码。',
+  'provider.portAndChallenge': '回环端口和 challenge 须同时提供。',
+  'provider.notEnabled': '身份提供方 {id} 不存在或已停用。',
+  'provider.notFound': '身份提供方 {name} 不存在。',
+} satisfies Translation<typeof en>;

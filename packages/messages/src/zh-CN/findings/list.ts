@@ -1,0 +1,6 @@
+import type { list as en } from '../../en/findings/list.ts';
+import type { Translation } from '../../translate.ts';
+
+export const list = {
+  'list.labelled': '{name}：{cause}',
+} satisfies Translation<typeof en>;

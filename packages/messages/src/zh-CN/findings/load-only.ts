@@ -1,0 +1,7 @@
+import type { loadOnly as en } from '../../en/findings/load-only.ts';
+import type { Translation } from '../../translate.ts';
+
+export const loadOnly = {
+  'loadOnly.unused': '仅载入方案不执行割接，{setting} 不会生效。',
+  'loadOnly.unused.remedy': '请删除该项，或删除 loadOnly。',
+} satisfies Translation<typeof en>;

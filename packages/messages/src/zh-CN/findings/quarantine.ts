@@ -1,0 +1,15 @@
+import type { quarantine as en } from '../../en/findings/quarantine.ts';
+import type { Translation } from '../../translate.ts';
+
+export const quarantine = {
+  'quarantine.overall':
+    '演练共读取 {read} 行，隔离 {quarantined} 行（{percent} %），超过方案允许的 {max} %。',
+  'quarantine.overall.remedy':
+    '请用 `perennial migrate quarantine list` 查看原因，再用 `perennial migrate edit-plan` 修正映射或调高 quarantine.maxPercent。',
+  'quarantine.table':
+    '演练读取本表 {read} 行，隔离 {quarantined} 行（{percent} %），超过方案允许的 {max} %。',
+  'quarantine.table.remedy':
+    '请用 `perennial migrate quarantine list` 查看原因，再用 `perennial migrate edit-plan` 修正映射或在 quarantine.tables 中设置上限。',
+  'quarantine.unknownTable': '方案中没有名为“{table}”的表。',
+  'quarantine.unknownTable.remedy': '请使用该表在 `tables` 中的名称。',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,30 @@
+import type { run as en } from '../../en/rules/run.ts';
+import type { Translation } from '../../translate.ts';
+
+export const run = {
+  'run.paused': '任务已处于暂停状态。',
+  'run.notPaused': '任务没有暂停。',
+  'run.aborting': '任务正在中止；如有步骤失败，请重试。',
+  'run.rollingBack': '正在回退；如有步骤失败，请重试。',
+  'run.personRequired': '须由本人操作，请登录或使用个人 API 密钥。',
+  'run.noSuchBlocker': '任务没有此阻塞项，请查看阻塞项列表。',
+  'run.refusedBecause': '{refusal}（{detail}）',
+  'run.stepUnfinished': '步骤“{migrationStep}”未完成。',
+  'run.stepSilent': '步骤“{migrationStep}”的结果为“{verdict}”，没有详细信息。',
+  'run.aborted': '迁移已中止：{reason}',
+  'run.cancelledInTemporal': '已在 Temporal 中取消。',
+  'run.approvalLapsed': '其审批状态为“{approvalState}”。',
+  'run.cutoverCancelled': '割接已取消（{why}）。重试将重新发起审批。',
+  'run.freezeDeadline': '停写已到最长时限。',
+  'run.approvalEnded': '审批 {no} 的状态为“{approvalState}”，重试将重新发起审批。',
+  'run.approvalNotOpened': '审批 {no} 发起失败：{detail}',
+  'run.rollbackCancelled': '回退已取消（{why}），请重新发起。',
+  'run.workflowSilent': '其工作流已结束，但没有返回结果。',
+  'run.noTables': '方案中没有任何表。',
+  'run.tooManyTables': '方案有 {count} 张表，而一次迁移最多 {max} 张。',
+  'run.duplicateTable': '方案中有重复的表。',
+  'run.restored':
+    '{no} 是从备份恢复的。请核实站点的实际状态后确认：perennial {command} resume {no} --note "核实结果"',
+  'run.stepOfTable': '{table} 的{migrationStep}',
+  'run.stepName': '{migrationStep}',
+} satisfies Translation<typeof en>;

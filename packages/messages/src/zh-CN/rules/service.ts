@@ -1,0 +1,7 @@
+import type { service as en } from '../../en/rules/service.ts';
+import type { Translation } from '../../translate.ts';
+
+export const service = {
+  'service.numberConflict':
+    '该编号在数据库和 Temporal 中对应不同的记录，可能由备份恢复引起。请联系运维人员执行 `perennial reconcile`。',
+} satisfies Translation<typeof en>;
