@@ -58,9 +58,7 @@ export const failureOf = (
   const faults = all.filter(({ path, message }) => file !== undefined || path !== '' || message !== detail);
   const [first] = faults;
   const repeatsFaults =
-    first !== undefined &&
-    detail.includes(first.message.slice(0, 500)) &&
-    detail.startsWith(first.path || '/');
+    first !== undefined && (detail === first.message || detail.startsWith(first.path || '/'));
   const summary = (repeatsFaults ? title : detail) || title || detail || t('request.status', { status });
   const hint = hints.get(all[0]?.code) ?? hints.get(code) ?? hints.get(status);
   const text = [

@@ -85,7 +85,7 @@ export const heading = {
   'heading.calendars': '引用的日历',
   'heading.serviceHours': '计时时段',
   'heading.phase': '阶段',
-  'heading.updateEvery': '进展通报间隔',
+  'heading.updateEvery': '进展更新间隔',
   'heading.tiers': '客户等级',
   'heading.service': '服务',
   'heading.entitlement': '服务额度',

@@ -29,7 +29,7 @@ export const ticket = {
   'ticket.revision.releveled': '级别调整',
   'ticket.revision.reopened': '重新打开',
   'ticket.revision.breach-withdrawn': '超时撤销',
-  'ticket.revision.next-update': '下次进展通报',
+  'ticket.revision.next-update': '下次进展更新',
   'ticket.revision.next-message': '客户新留言',
   'ticket.revision.attached': '再次启动',
   'ticket.revision.contract-changed': '合同变更',
