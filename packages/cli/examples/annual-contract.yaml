@@ -25,7 +25,7 @@ matrix:
   department: { critical: P2, high: P2, normal: P3, low: P3 }
   user: { critical: P3, high: P3, normal: P3, low: P3 }
 
-# 基本时效承诺：凡未被下列阶段覆盖的模块与日期均适用。
+# 基本 SLA 指标：适用于未被下列阶段覆盖的模块与日期。
 levels:
   P1:
     clocks:
@@ -72,7 +72,7 @@ phases:
               - { at: 50%, to: [lead] }
               - { at: 100%, to: [next-manager] }
               - { at: 150%, to: [{ role: manager }] }
-          # 内部协议（OLA）：受理与分级
+          # 内部协议（OLA）：接单确认与分类定级
           - { name: acknowledge, kind: ola, target: 15m, hours: 24x7, pausesOn: [] }
           - { name: triage, kind: ola, target: 30m, hours: 24x7, pausesOn: [] }
           # 供应商协议：转交平台组（core）后两个工作日内回复，当日下班前截止
@@ -191,7 +191,7 @@ services:
     entitlement: { unit: unlimited }
     note: 季度评估报告、年度满意度调查与改进计划
 
-# 服务抵扣：违约换算为服务费抵扣，或由客户改选升级保障
+# 服务抵扣：超时折算为服务费抵扣，或由客户改选升级保障
 credits:
   clauses:
     # P1 首次响应超时：当月服务费的 1%，超时每开始一小时另加 0.25%

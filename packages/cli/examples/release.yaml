@@ -5,20 +5,20 @@
 
 product: erp
 version: 8.5.0
-kind: feature # security, feature, regulation: how long ahead customers are told
-state: released # a draft may be written again, and cannot be installed
+kind: feature # security, feature or regulation; determines the customers' notice period
+state: released # a draft can be replaced, and cannot be installed
 title: { zh: 批次效期, en: Expiry of lots }
 notes:
   zh: 库存按批次效期管理。
   en: Stock is kept by lot and expiry.
-from: ">=8.3.0 <8.5.0" # what it is installed over
+from: ">=8.3.0 <8.5.0" # the versions it can upgrade from
 
-# 以下均可省略 · All of these may be left out
+# 以下均可省略 · The rest is optional
 platforms: [{ name: postgresql, range: ">=15" }]
 interfaces: []
 dependsOn: [] # [{ product: gateway, range: ">=2.1.0" }]
 artefacts: [] # [{ name: erp-8.5.0.tar.gz, sha256: ... }]
-# What it is made of: `release add release.yaml --sbom erp.cdx.json` (CycloneDX or SPDX 2), or its hash alone:
+# Software bill of materials: `release add release.yaml --sbom erp.cdx.json` (CycloneDX or SPDX 2), or only its hash:
 # sbom: { format: cyclonedx, sha256: ... }
 migrations: [{ id: lots, title: Expiry becomes a column of its own, reversible: true }]
 knownIssues: []

@@ -13,7 +13,7 @@ test.each([leastRows, 40_000, 200_000, 2_000_000, 200_000_000])(
 );
 
 test.each([0, 5_999, 1.5, Number.NaN, 1e12])('%d rows are refused with what is allowed', (rows) => {
-  expect(() => companyOf({ rows, seed: 7 })).toThrow('rows: a whole number from 6000 to 200000000');
+  expect(() => companyOf({ rows, seed: 7 })).toThrow('rows must be a whole number from 6000 to 200000000');
 });
 
 test('a seed that is no whole number is refused', () => {

@@ -29,7 +29,7 @@ export const mostRows = 200_000_000;
 /** `rows` in all tables together, met within three in a hundred. */
 export const sizesOf = (rows: number): Sizes => {
   if (!Number.isSafeInteger(rows) || rows < leastRows || rows > mostRows)
-    throw new RangeError(`rows: a whole number from ${leastRows} to ${mostRows}, not ${rows}`);
+    throw new RangeError(`rows must be a whole number from ${leastRows} to ${mostRows}, not ${rows}`);
   const share = (part: number, least: number) => Math.max(least, Math.round((rows * part) / 1.033));
   const items = share(0.015, 80);
   const finished = Math.max(3, Math.floor(items * 0.15));

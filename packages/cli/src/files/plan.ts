@@ -8,13 +8,14 @@ import { usage } from '../failure.ts';
 import { faultLine, faultsIn } from '../http/problem.ts';
 import type { NamedFile, Reply } from '../http/send.ts';
 import { locale, named, t } from '../language.ts';
+import { requireReason } from '../options/reason.ts';
 import { joined, labelled, lines } from '../output/format.ts';
 import { decode, fileErrors, invalidFile, localFaults, readDocument } from './read.ts';
 
 type Finding = MigrationFinding | UpgradeFinding;
 
 /** `plan.yaml:12 /tables/0 error code: message: remedy` */
-export const findingLine = (name: string, finding: Finding): string =>
+const findingLine = (name: string, finding: Finding): string =>
   faultLine(name, {
     ...finding,
     message: labelled(`${named('severity', finding.level)} ${finding.code}`, adviceOf(finding)),
@@ -33,7 +34,7 @@ const wrapped = (file: NamedFile, more: object = {}): NamedFile => ({
 });
 
 /** `more` holds other fields of the request, which a YAML request passes as headers. */
-export const planUpload = (file: NamedFile, more?: object): NamedFile =>
+const planUpload = (file: NamedFile, more?: object): NamedFile =>
   file.type === 'application/json' ? wrapped(file, more) : file;
 
 type PlanKind<Check> = {
@@ -103,5 +104,24 @@ export const planFiles = <Check extends { findings: Finding[] }>(cli: Cli, kind:
     return { no: body.no, idempotencyKey };
   };
 
-  return { read, check, addValidate, runOf };
+  /** Adds a subcommand that replaces the plan of a run. */
+  const addReplace = <Run>(
+    parent: Command,
+    name: string,
+    send: (upload: { no: string; file: NamedFile; reason: string }) => Promise<Reply<Run>>,
+    render: (run: Run) => string,
+  ): void => {
+    parent
+      .command(name)
+      .argument('<no>')
+      .argument('<file>')
+      .option('--reason <text>')
+      .action(async (no, file, options) => {
+        const plan = await read(file);
+        const reason = await requireReason(cli, options.reason);
+        await cli.print(send({ no, file: planUpload(plan, { reason }), reason }), render);
+      });
+  };
+
+  return { check, addValidate, addReplace, runOf };
 };

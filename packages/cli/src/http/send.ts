@@ -27,7 +27,7 @@ export type Request = {
 export type Reply<Body> = { status: number; text: string; body: Body; cookies: string[] };
 
 /** Sends a request once and returns the response, whatever its status. */
-export const fetchOnce = (request: Request): Promise<Response> => {
+const fetchOnce = (request: Request): Promise<Response> => {
   const { method, base, path, query = {}, key, body, file, idempotencyKey, headers, signal } = request;
   const url = new URL(base.replace(/\/+$/, '') + path);
   for (const [name, value] of Object.entries(query))

@@ -5,7 +5,7 @@ import { facts, heading, type Row, table } from '../../output/table.ts';
 import { impactText, startedRunText } from '../run/render.ts';
 import { diffTable } from './diff.ts';
 
-export const titleOf = ({ title, titleZh }: Terms): string => inLanguage(title, titleZh);
+const titleOf = ({ title, titleZh }: Terms): string => inLanguage(title, titleZh);
 
 export const feeOf = ({ annualFee }: Terms): string => formatMoney(annualFee?.amount, annualFee?.currency);
 

@@ -1,9 +1,8 @@
 import { runStates } from '@perennial/domain/migration/run/rules';
 import type { AddCommands } from '../../cli.ts';
-import { planFiles, planUpload } from '../../files/plan.ts';
+import { planFiles } from '../../files/plan.ts';
 import { t } from '../../language.ts';
 import { choice, pagedCommand } from '../../options/common.ts';
-import { requireReason } from '../../options/reason.ts';
 import { labelled, lines, paragraphs } from '../../output/format.ts';
 import { addWatch } from '../../output/live.ts';
 import { heading } from '../../output/table.ts';
@@ -80,17 +79,12 @@ export const addMigrations: AddCommands = (program, cli) => {
     nextApproval(cli, 'migration', (await intake.get('/v1/migrations/{no}', { no })).body),
   );
 
-  command('edit-plan')
-    .argument('<file>')
-    .option('--reason <text>')
-    .action(async (no, name, options) => {
-      const plan = await plans.read(name);
-      const reason = await requireReason(cli, options.reason);
-      await cli.print(
-        intake.post('/v1/migrations/{no}/edit-plan', { no, file: planUpload(plan, { reason }), reason }),
-        migrationSheet,
-      );
-    });
+  plans.addReplace(
+    migrate,
+    'edit-plan',
+    (upload) => intake.post('/v1/migrations/{no}/edit-plan', upload),
+    migrationSheet,
+  );
 
   for (const add of [addMigrationSteps, addQuarantine, addLaterWrites, addProve, addMigrationReport])
     add(migrate, cli);

@@ -33,7 +33,7 @@ const changeRecord = {
 };
 
 /** Every command that a ticket accepts. A missing one is a compile error. */
-export const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tickets/{no}/${Name}`>> } = {
+const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tickets/{no}/${Name}`>> } = {
   'acknowledge': {},
   'triage': {
     'class': { flags: '--class <class>', choices: faultClasses },

@@ -1,10 +1,9 @@
 import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
 import type { AddCommands } from '../../cli.ts';
 import { printExample } from '../../files/example.ts';
-import { planFiles, planUpload } from '../../files/plan.ts';
+import { planFiles } from '../../files/plan.ts';
 import { reportSaved, saveFile } from '../../files/write.ts';
 import { choice, pagedCommand } from '../../options/common.ts';
-import { requireReason } from '../../options/reason.ts';
 import { lines, paragraphs } from '../../output/format.ts';
 import { addWatch } from '../../output/live.ts';
 import { addApprove, nextApproval } from '../approval/approve.ts';
@@ -87,17 +86,12 @@ export const addUpgrades: AddCommands = (program, cli) => {
 
   addUpgradeSteps(upgrade, cli);
 
-  command('replan')
-    .argument('<file>')
-    .option('--reason <text>')
-    .action(async (no, name, options) => {
-      const plan = await plans.read(name);
-      const reason = await requireReason(cli, options.reason);
-      await cli.print(
-        intake.post('/v1/upgrades/{no}/replan', { no, file: planUpload(plan, { reason }), reason }),
-        upgradeSheet,
-      );
-    });
+  plans.addReplace(
+    upgrade,
+    'replan',
+    (upload) => intake.post('/v1/upgrades/{no}/replan', upload),
+    upgradeSheet,
+  );
 
   command('report')
     .option('--out <file>')

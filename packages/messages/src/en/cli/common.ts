@@ -28,7 +28,7 @@ export const common = {
   'usage.required': 'required',
   'usage.choices': 'one of: {choices}',
   'usage.default': 'default: {value}',
-  'usage.details': '{description} ({details})',
+  'usage.details': '{description} [{details}]',
   'usage.title.usage': 'Usage:',
   'usage.title.arguments': 'Arguments:',
   'usage.title.options': 'Options:',

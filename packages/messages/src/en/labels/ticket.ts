@@ -13,6 +13,8 @@ export const ticket = {
   'ticketType.incident': 'Incident',
   'ticketType.request': 'Service request',
   'ticketType.question': 'Question',
+  'ticketType.change': 'Change',
+  'ticketType.alert': 'Alert',
 
   'impact.site': 'Entire site',
   'impact.module': 'Entire module',

@@ -16,6 +16,8 @@ export const ticket = {
   'ticketType.incident': '故障',
   'ticketType.request': '服务请求',
   'ticketType.question': '咨询',
+  'ticketType.change': '变更',
+  'ticketType.alert': '告警',
 
   'impact.site': '整个站点',
   'impact.module': '整个模块',
