@@ -15,7 +15,7 @@ export const shootMigration = async (browser: Browser): Promise<void> => {
   const { said, ready, stop } = await runDemo(main, 'demo-migration', '--rows', '20000');
   try {
     const [, no] = /(M-\d+) is closed/.exec(said) ?? [];
-    const [, report] = /filed: (.+\.en\.html)$/m.exec(said) ?? [];
+    const [, report] = /report for signing: (.+\.en\.html)$/m.exec(said) ?? [];
     if (!ready.people || no === undefined || report === undefined) throw new Error(said);
     const staff = await browser.newContext(desk);
     await signIn(staff, ready.console, ready.people.agent);

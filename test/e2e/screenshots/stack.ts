@@ -30,8 +30,8 @@ export const shootStack = async (browser: Browser): Promise<void> => {
   const no = await atWork(ready);
   const run = encodeURIComponent(`ticket/demo-vendor/${no}`);
   await shoot(context, [
-    { name: 'console', url: `${ready.console}/?lang=en` },
-    { name: 'ticket', url: `${ready.console}/tickets/${no}?lang=en` },
+    { name: 'console', url: `${ready.console}/?lang=en`, shows: 'Inventory' },
+    { name: 'ticket', url: `${ready.console}/tickets/${no}?lang=en`, shows: '平台组' },
     { name: 'api', url: `${ready.intake}/docs` },
     {
       name: 'temporal',

@@ -1,4 +1,7 @@
-/** `npm run screenshots [-- stack | migration | upgrade]`: the pictures of the README; all of them unless one group is named. */
+/**
+ * `npm run screenshots [-- stack | migration | upgrade]` retakes the pictures of the manual, or one group of them.
+ * Temporal UI needs a Chinese system font.
+ */
 import { openBrowser } from '../browser/launch.ts';
 import { shootMigration } from './migration.ts';
 import { shootStack } from './stack.ts';

@@ -18,7 +18,7 @@ export const quarterly = {
   'basis': 'Basis',
   'median': 'median',
   'p90': '90th percentile',
-  'noData': 'None',
+  'noData': 'No data',
   'notMeasured': 'Not measured yet',
 
   'unit': 'Unit',

@@ -1,12 +1,13 @@
 /** The list of deliveries. Failed ones can be resent. */
 
+import { labelOrId } from '@perennial/messages/labels';
 import { Badge, Group, Select, Stack, TextInput } from '@mantine/core';
 import type { Delivery, Query } from '@perennial/client/client';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
@@ -47,6 +48,8 @@ const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
 };
 
 export const Deliveries = () => {
+const locale = useLocale();
+const eventName = (event: string): string => labelOrId(locale, 'ticketEvent', event);
   const t = useT();
   const { can } = useMe();
   const search = useSearch();
@@ -117,12 +120,12 @@ export const Deliveries = () => {
         none={t('delivery.empty')}
         columns={[
           [t('common.time'), ({ createdAt }) => <Instant at={createdAt} />],
-          [t('delivery.event'), ({ ticket, event }) => `${ticket} · ${event}`],
+          [t('delivery.event'), ({ ticket, event }) => `${ticket} · ${eventName(event)}`],
           [
             t('delivery.recipient'),
             ({ recipient, address }) => (recipient === address ? address : `${recipient} · ${address}`),
           ],
-          [t('common.channel'), ({ channel }) => channel],
+          [t('common.channel'), ({ channel }) => (channel === 'email' ? t('channel.email') : channel)],
           [
             t('common.state'),
             ({ state: now, attempts }) => (

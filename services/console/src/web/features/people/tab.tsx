@@ -185,13 +185,7 @@ export const People = () => {
           [
             t('common.state'),
             ({ lockedUntil }) =>
-              lockedUntil ? (
-                <Badge size="sm" color="red" variant="light" tt="none">
-                  {t('people.locked')}
-                </Badge>
-              ) : (
-                t('common.active')
-              ),
+              (<Badge size="sm" color={lockedUntil ? 'red' : 'teal'} variant="light" tt="none" miw="max-content">{t(lockedUntil ? 'people.locked' : 'common.active')}</Badge>),
           ],
           ...(can('person.manage')
             ? [
