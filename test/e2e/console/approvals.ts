@@ -58,7 +58,7 @@ export const approvalJourneys = (its: Its): void => {
     await typeInto(page, sheet.getByRole('textbox', { name: 'Password' }), 'not the password');
     await typeInto(page, sheet.getByRole('textbox', { name: 'Code' }), await visits.nextCodeOf('lead'));
     await page.keyboard.press('Enter');
-    await sheet.getByText('the signer could not be proven; nothing was signed').waitFor();
+    await sheet.getByText('Your identity could not be verified. Nothing was signed.').waitFor();
     await sheet.getByRole('textbox', { name: 'Password' }).fill(visits.personOf('lead').password);
     await page.keyboard.press('Enter');
     await page.getByText('You have signed.').waitFor();

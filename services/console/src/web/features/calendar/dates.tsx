@@ -27,9 +27,9 @@ export const ChangedDates = ({
     <Stack gap="xs">
       {list('removed', 'orange', removed)}
       {list('added', 'gray', added)}
-      {ignored.map(({ message, zh }) => (
+      {ignored.map(({ message }) => (
         <Text key={message} size="sm">
-          {isChinese ? zh : message}
+          {message}
         </Text>
       ))}
     </Stack>

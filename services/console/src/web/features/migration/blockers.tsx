@@ -2,7 +2,6 @@
 
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { useFinding } from '../../i18n/findings.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../../parts/approval-needed.tsx';
 import { Failed } from '../../parts/state.tsx';
@@ -32,7 +31,6 @@ const Accept = ({ run, blocker: { table, finding } }: { run: MigrationDetail; bl
 const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   const t = useT();
   const give = useMigrationCommand(run.no);
-  const told = useFinding();
   const { table, finding, step, reason, waivable } = blocker;
   const retry = useMutation({
     mutationFn: (key: string) => give('retry', table === undefined ? {} : { table }, key),
@@ -40,7 +38,7 @@ const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   return (
     <Stack gap={4} align="flex-start">
       <Text size="sm">
-        <b>{[table, finding ?? step].filter(Boolean).join(' · ')}</b> {told(reason)}
+        <b>{[table, finding ?? step].filter(Boolean).join(' · ')}</b> {reason}
       </Text>
       <Group gap="xs">
         {run.next.includes('retry') ? (

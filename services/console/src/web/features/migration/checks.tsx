@@ -4,7 +4,6 @@ import { Badge, SegmentedControl, Stack, Table, Text } from '@mantine/core';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useFinding } from '../../i18n/findings.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { usePaged } from './paged.tsx';
@@ -19,7 +18,6 @@ const colors: Record<Verdict, string> = {
 
 export const Checks = ({ no }: { no: string }) => {
   const t = useT();
-  const told = useFinding();
   const [shown, setShown] = useState<'differing' | 'all'>('differing');
   const { data, error, refetch } = useQuery(reportQuery(no));
   const { tables = [], invariants = [], smoke = [] } = data?.document.report?.verification ?? {};
@@ -80,7 +78,7 @@ export const Checks = ({ no }: { no: string }) => {
                   </Table.Td>
                   <Table.Td>
                     <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
-                      {told(evidence)}
+                      {evidence}
                     </Text>
                   </Table.Td>
                 </Table.Tr>

@@ -5,7 +5,6 @@ import { phases } from '@perennial/domain/migration/plan/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
-import { useFinding } from '../../i18n/findings.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { useNumber } from '../../parts/number.ts';
@@ -60,7 +59,6 @@ export const MigrationPage = () => {
   const t = useT();
   const duration = useDuration();
   const digits = useNumber();
-  const told = useFinding();
   const { can } = useMe();
   const { data: run, error, refetch } = useQuery(runQuery(no));
   const { data: progress } = useProgress(no);
@@ -108,7 +106,7 @@ export const MigrationPage = () => {
             ) : null}
             {progress.heldUp.map(({ table, reason }) => (
               <Text key={`${table} ${reason}`} size="sm" c="orange" role="status">
-                {[t('common.stalled'), table, told(reason)].filter(Boolean).join(' · ')}
+                {[t('common.stalled'), table, reason].filter(Boolean).join(' · ')}
               </Text>
             ))}
             <Tabs

@@ -6,7 +6,6 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useFinding } from '../../i18n/findings.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
@@ -25,7 +24,6 @@ const nameOfRow = ({ table, chunk, ordinal }: QuarantinedRow) => ({ table, chunk
 
 const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
   const t = useT();
-  const told = useFinding();
   const { can } = useMe();
   const give = useMigrationCommand(no);
   const [open, setOpen] = useState<'fix' | 'waive'>();
@@ -60,7 +58,7 @@ const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
       </Group>
       {row.reasons.map(({ rule, column, message }) => (
         <Text key={`${rule} ${column}`} size="sm" c="red">
-          {[column, told(message)].filter(Boolean).join(': ')} ({rule})
+          {[column, message].filter(Boolean).join(': ')} ({rule})
         </Text>
       ))}
       {row.settled ? (
@@ -106,7 +104,7 @@ const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
             send={(body, key) => give('quarantine/fix', { row: nameOfRow(row), ...body }, key)}
             onDone={(result) =>
               'rejections' in result && result.rejections
-                ? setStill(result.rejections.map(({ message }) => told(message)).join('; '))
+                ? setStill(result.rejections.map(({ message }) => message).join('; '))
                 : close()
             }
             onBack={close}

@@ -1,7 +1,7 @@
 /** What an import changes, or would change. */
 
 import { Alert, List, Stack, Table, Text } from '@mantine/core';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { Secret } from '../../parts/secret.tsx';
 import type { ImportResult } from './queries.ts';
 
@@ -9,11 +9,8 @@ const shownChanges = 500;
 
 export const RegisterResult = ({ result }: { result: ImportResult }) => {
   const t = useT();
-  const locale = useLocale();
   const { created, updated, unchanged, changes = [], ignored = [], warnings = [], secrets } = result;
-  const notes = new Set(
-    [...ignored, ...warnings].map(({ message, zh }) => (locale === 'zh-CN' && zh) || message),
-  );
+  const notes = new Set([...ignored, ...warnings].map(({ message }) => message));
   const text = (value: unknown): string =>
     value === null
       ? t('registerImport.emptyValue')

@@ -1,7 +1,6 @@
 /** The blockers of an upgrade or a site. Some can be accepted as a risk. */
 
 import { Alert, Stack, Text } from '@mantine/core';
-import { useFinding } from '../../i18n/findings.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { reasoned } from './forms.ts';
@@ -14,7 +13,6 @@ type Props = {
 
 export const Blockers = ({ blockers, accept }: Props) => {
   const t = useT();
-  const told = useFinding();
   if (blockers.length === 0) return null;
   return (
     <Alert color="orange" title={t('run.actionRequired')} role="status">
@@ -22,7 +20,7 @@ export const Blockers = ({ blockers, accept }: Props) => {
         {blockers.map(({ step, finding, reason, waivable }) => (
           <Stack key={`${step} ${finding}`} gap={4} align="flex-start">
             <Text size="sm">
-              <b>{finding ?? step}</b> {told(reason)}
+              <b>{finding ?? step}</b> {reason}
             </Text>
             {waivable && finding !== undefined ? (
               <DialogButton

@@ -1,30 +1,26 @@
 /** The warnings from the check of an upgrade's plan. */
 
 import { Alert, List, Text } from '@mantine/core';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
 import type { UpgradeDetail } from './queries.ts';
 
 export const PlanWarnings = ({ warnings }: Pick<UpgradeDetail, 'warnings'>) => {
   const t = useT();
-  const locale = useLocale();
   const digits = useNumber();
   if (!warnings || warnings.total === 0) return null;
   const { items, total } = warnings;
   return (
     <Alert color="yellow" title={t('planWarnings.title')} role="note">
       <List size="sm" spacing={4}>
-        {items.map(({ path, code, zh, ...en }) => {
-          const { message, remedy } = locale === 'zh-CN' ? zh : en;
-          return (
-            <List.Item key={`${path} ${code} ${en.message}`}>
-              {message}
-              <Text size="sm" c="dimmed">
-                {remedy}
-              </Text>
-            </List.Item>
-          );
-        })}
+        {items.map(({ path, code, message, remedy }) => (
+          <List.Item key={`${path} ${code} ${message}`}>
+            {message}
+            <Text size="sm" c="dimmed">
+              {remedy}
+            </Text>
+          </List.Item>
+        ))}
       </List>
       {total > items.length ? (
         <Text size="sm">{t('planWarnings.more', { count: digits(total - items.length) })}</Text>

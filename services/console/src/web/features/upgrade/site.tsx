@@ -6,7 +6,6 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useFinding } from '../../i18n/findings.ts';
 import { type Translate, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { useDuration } from '../../parts/duration.ts';
@@ -41,11 +40,10 @@ const rollbackReason = ({ rollback, steps }: SiteUpgrade, t: Translate): string 
 
 const HeldUp = ({ site: { heldUp } }: { site: SiteUpgrade }) => {
   const t = useT();
-  const told = useFinding();
   if (!heldUp) return null;
   return (
     <Text size="xs" span display="block" mt={4} style={{ overflowWrap: 'anywhere' }}>
-      {t(`upgradeSite.stalledBy.${heldUp.by}`, { what: told(heldUp.what) })}
+      {t(`upgradeSite.stalledBy.${heldUp.by}`, { what: heldUp.what })}
     </Text>
   );
 };
@@ -53,14 +51,13 @@ const HeldUp = ({ site: { heldUp } }: { site: SiteUpgrade }) => {
 /** The site's blocker or next window, if it is waiting. */
 const Waiting = ({ site: { state, blockers, window } }: { site: SiteUpgrade }) => {
   const t = useT();
-  const told = useFinding();
   const [blocker] = blockers;
   const isParked = state === 'waiting' || state === 'parked';
   const opensAt = isParked && window && Date.parse(window.from) > Date.now() ? window.from : undefined;
   if (!blocker && opensAt === undefined) return null;
   return (
     <Text size="xs" span mt={4} lineClamp={3} style={{ overflowWrap: 'anywhere' }}>
-      {blocker ? told(blocker.reason) : t('upgradeSite.windowOpens')}{' '}
+      {blocker ? blocker.reason : t('upgradeSite.windowOpens')}{' '}
       {opensAt === undefined ? null : <Instant at={opensAt} />}
     </Text>
   );
@@ -68,7 +65,6 @@ const Waiting = ({ site: { state, blockers, window } }: { site: SiteUpgrade }) =
 
 const Steps = ({ site }: { site: SiteUpgrade }) => {
   const t = useT();
-  const told = useFinding();
   if (site.steps.length === 0) return <Text size="sm">{t('upgradeSite.notStarted')}</Text>;
   return (
     <Table.ScrollContainer minWidth={420} scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}>
@@ -88,7 +84,7 @@ const Steps = ({ site }: { site: SiteUpgrade }) => {
               <Table.Td>{t(`siteStage.${stage}`)}</Table.Td>
               <Table.Td translate="no">{id}</Table.Td>
               <Table.Td>{t(`verdict.${verdict}`)}</Table.Td>
-              <Table.Td style={{ overflowWrap: 'anywhere' }}>{told(evidence)}</Table.Td>
+              <Table.Td style={{ overflowWrap: 'anywhere' }}>{evidence}</Table.Td>
             </Table.Tr>
           ))}
         </Table.Tbody>

@@ -1,1 +1,0 @@
-export { storedIn as findingIn } from '@perennial/messages/stored/read';
