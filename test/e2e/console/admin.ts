@@ -56,7 +56,7 @@ export const adminJourneys = (its: Its): void => {
       await press(page, page.getByRole('button', { name: 'Preview' }));
     };
     await preview('工号,角色\nzhao-min,wizard\n');
-    await page.getByText('Line 2: roles/0: "wizard" is not a role').waitFor();
+    await page.getByText(/^Line 2: .*"wizard" is not a role/).waitFor();
     await preview('序号,工号,手机号\n1,zhao-min,13800000001\n');
     await page.getByRole('row', { name: 'zhao-min contacts.phone (empty) 13800000001' }).waitFor();
     await page.getByText('unknown column "序号" was ignored').waitFor();

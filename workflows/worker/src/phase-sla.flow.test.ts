@@ -198,7 +198,7 @@ test('the same of a migration, and the letters say which phase it is, and where 
   expect(texts).toEqual([
     {
       subject: `${no} ${record.title}`,
-      text: expect.stringMatching(/需求确认.*一半以上.*migrate watch M-/s),
+      text: expect.stringMatching(/需求确认.*50% 以上.*migrate watch M-/s),
     },
   ]);
   await commandMigration(workers.client, id, command('abort', { reason: 'seen' }), 20_000);

@@ -73,7 +73,7 @@ test('nothing before the morning; then each lead who wants it, once, and after t
   now = Date.parse('2027-01-04T09:00:00+08:00');
   expect(await turn()).toEqual(['lan@vendor.example']);
   const { text = '', html = '', subject } = sent[0] ?? {};
-  expect(subject).toBe('Service desk, 2027-01-04');
+  expect(subject).toBe('Service desk digest, 2027-01-04');
   const { short, line, signature, root } = printCheckpoint(note) ?? expect.fail('it is not printed');
   for (const body of [text, html]) {
     expect(body).toContain(`${record.no} ${record.level}`);
