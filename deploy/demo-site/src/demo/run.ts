@@ -51,7 +51,7 @@ const linesOf = ({ phase, state, waves, atWork }: Progress): string[] => [
     ),
   ...atWork.map(
     ({ site, state: of, stage, rollback }) =>
-      `    ${site}: ${of}, ${stage}${rollback === undefined ? '' : `; turned back: ${rollback}`}`,
+      `    ${site}: ${of}, ${stage}${rollback === undefined ? '' : `; rollback: ${rollback}`}`,
   ),
 ];
 
