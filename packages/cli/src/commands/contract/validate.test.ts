@@ -108,7 +108,7 @@ test('with --json a sound file is its stored form and the calendars it names', a
 test('what is no YAML is told by line as well', async () => {
   const { code, out } = await perennial('contract', 'validate', 'broken.yaml');
   expect(code).toBe(1);
-  expect(out).toContain('broken.yaml:2 /id the key id stands there twice: keep one of them\n');
+  expect(out).toContain('broken.yaml:2 /id The key id appears twice. Keep one.\n');
 });
 
 test('an empty file is no contract', async () => {
