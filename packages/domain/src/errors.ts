@@ -41,6 +41,7 @@ export const httpStatus = {
   'signature.stepUp': 403,
   'entitlement.exhausted': 409,
   'credit.illegalTransition': 409,
+  'record.illegalTransition': 409,
   /** Of a period that has not ended. */
   'report.early': 409,
   /** Whoever worked on a ticket does not review it. */

@@ -29,7 +29,6 @@ import { erasureRepository } from './erasure/repository.ts';
 import { exportLog } from './export/log.ts';
 import { holidayRepository } from './holiday/repository.ts';
 import { identityStore } from './identity/open.ts';
-import { improvementRepository } from './improvement/repository.ts';
 import { keyRepository } from './key/repository.ts';
 import { migrationRepository } from './migration/repository.ts';
 import { migrationIssueRepository } from './migration-issue/repository.ts';
@@ -40,8 +39,9 @@ import { numberGuard } from './number/guard.ts';
 import { oversightRepository } from './oversight/repository.ts';
 import type { Store, StoreOptions } from './ports.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
+import { recordRepositories } from './record/repository.ts';
 import { registerRepository } from './register/repository.ts';
-import { regulationRepository } from './regulation/repository.ts';
+import { drawForRegulation } from './regulation/draw.ts';
 import { releaseRepository } from './release/repository.ts';
 import { reportRepository } from './report/repository.ts';
 import { runRepository } from './run/repository.ts';
@@ -102,7 +102,7 @@ export const openStore = (options: StoreOptions): Store => {
   const approvals = approvalRepository(context);
   const signatures = signatureRepository(context);
   const audit = auditRepository(context);
-  const improvements = improvementRepository(context);
+  const records = recordRepositories(context, client);
   const oversight = oversightRepository(context);
   const registers = registerRepository(context, wrapping);
   return guarded<Store>({
@@ -130,7 +130,7 @@ export const openStore = (options: StoreOptions): Store => {
     quarterlyReports: guarded(
       quarterlyReportRepository(context, {
         ...{ calendars, changes, contracts, credits, entitlements },
-        ...{ registers, improvements, oversight },
+        ...{ registers, improvements: records.improvements, oversight },
       }),
     ),
     signatures: guarded(signatures),
@@ -139,9 +139,9 @@ export const openStore = (options: StoreOptions): Store => {
     changeNotices: guarded(changeNoticeRepository(context)),
     alerts: guarded(alertRepository(context)),
     drifts: guarded(driftRepository(context)),
-    improvements: guarded(improvements),
+    ...records,
     oversight: guarded(oversight),
-    regulations: guarded(regulationRepository(context, meter)),
+    drawForRegulation: drawForRegulation(context, meter),
     agents: guarded(agentRepository(context, wrapping)),
     agentTasks: guarded(agentTaskRepository(context)),
     auditGrants: guarded(auditGrantRepository(context)),

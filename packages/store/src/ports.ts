@@ -25,7 +25,6 @@ import type { ErasureRepository } from './erasure/port.ts';
 import type { ExportLog } from './export/port.ts';
 import type { HolidayRepository } from './holiday/port.ts';
 import type { IdentityStore } from './identity/port.ts';
-import type { ImprovementRepository } from './improvement/port.ts';
 import type { ApiKeyRepository } from './key/port.ts';
 import type { MigrationRepository } from './migration/port.ts';
 import type { MigrationIssueRepository } from './migration-issue/port.ts';
@@ -35,8 +34,9 @@ import type { NoticeRepository } from './notice/port.ts';
 import type { NumberGuardOptions } from './number/guard.ts';
 import type { OversightRepository } from './oversight/port.ts';
 import type { QuarterlyReportRepository } from './quarterly-report/port.ts';
+import type { RecordRepositories } from './record/repository.ts';
 import type { RegisterRepository } from './register/port.ts';
-import type { RegulationRepository } from './regulation/port.ts';
+import type { DrawForRegulation } from './regulation/draw.ts';
 import type { ReleaseRepository } from './release/port.ts';
 import type { ReportRepository } from './report/port.ts';
 import type { RunRepository } from './run/port.ts';
@@ -72,7 +72,6 @@ export type {
 export type { Export, ExportLog } from './export/port.ts';
 export type { PlanText } from './flow/port.ts';
 export type { HolidayRepository } from './holiday/port.ts';
-export type { ImprovementRepository } from './improvement/port.ts';
 export type { ApiKey, ApiKeyRepository } from './key/port.ts';
 export type {
   MigrationFlush,
@@ -136,7 +135,7 @@ export interface AuditRepository {
   verify(tenant: string, stream: string): Promise<{ events: number; brokenAt?: number; why?: string }>;
 }
 
-export interface Store {
+export interface Store extends RecordRepositories {
   tickets: TicketRepository;
   starts: StartOutbox;
   notices: NoticeRepository;
@@ -162,8 +161,7 @@ export interface Store {
   changeNotices: ChangeNoticeRepository;
   drifts: DriftRepository;
   alerts: AlertRepository;
-  regulations: RegulationRepository;
-  improvements: ImprovementRepository;
+  drawForRegulation: DrawForRegulation;
   oversight: OversightRepository;
   agents: AgentRepository;
   agentTasks: AgentTaskRepository;

@@ -112,7 +112,7 @@ const samples = (): Record<string, string> => ({
   '/v1/identity-providers/:name': 'acme-idp',
   '/v1/sessions/:id': 'some',
   '/v1/changes/:no': acme.change,
-  '/v1/improvements/:no': acme.improvement,
+  ...acme.records,
   '/v1/change-notices/:no': acme.notice,
   '/v1/agents/:id': 'acme-agent',
   '/v1/regulations/:id': 'acme-udi',

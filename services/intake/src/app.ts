@@ -31,12 +31,12 @@ import { fleetRoutes } from './features/fleet/routes.ts';
 import { siteWindowsRoute } from './features/fleet/site-windows.ts';
 import type { AuthRoutes } from './features/identity/routes/auth-routes.ts';
 import { identityRoutes, signInRoutes } from './features/identity/routes.ts';
-import { improvementRoutes } from './features/improvement/routes.ts';
 import { noticingBadKeys } from './features/key/refused-key.ts';
 import { keyRoutes } from './features/key/routes.ts';
 import { migrationRoutes } from './features/migration/routes.ts';
 import { oversightRoutes } from './features/oversight/routes.ts';
 import { accountRoutes, personRoutes } from './features/people/routes.ts';
+import { recordRoutes } from './features/record/routes.ts';
 import { registerRoutes } from './features/register/routes.ts';
 import { regulationRoutes } from './features/regulation/routes.ts';
 import { releaseRoutes } from './features/release/routes.ts';
@@ -69,7 +69,7 @@ const routes: Routes[] = [
   upgradeRoutes,
   releaseRoutes,
   reportRoutes,
-  improvementRoutes,
+  recordRoutes,
   oversightRoutes,
   changeRoutes,
   changeNoticeRoutes,

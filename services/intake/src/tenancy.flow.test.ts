@@ -1,4 +1,5 @@
 /** Every route, asked by those it does not belong to. A route that is not in the table fails the first test. */
+
 import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -6,6 +7,7 @@ import { type Acme, seedAcme } from './testing/acme.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
+import { recordTenancyRows } from './testing/record-rows.ts';
 import { aBody } from './testing/tenant.ts';
 import { upgradeRows } from './testing/upgrade-rows.ts';
 import { type Caller, openWorld, type World } from './testing/world.ts';
@@ -95,6 +97,7 @@ const table: Row[] = [
   ...approvalRows,
   ...migrationRows,
   ...fleetRows,
+  ...recordTenancyRows,
   ...upgradeRows,
   ...staffRows,
   {
@@ -123,28 +126,6 @@ const table: Row[] = [
     bohai: [403],
     // A key that names nobody signs for nothing.
     other: [403],
-  },
-  {
-    route: 'GET /v1/improvements',
-    path: () => '/v1/improvements?contract=acme-secret',
-    bohai: [200],
-    other: [200],
-  },
-  {
-    route: 'POST /v1/improvements',
-    path: () => '/v1/improvements',
-    call: {
-      body: { contract: 'acme-secret', what: 'ours', owner: 'li.wei', dueOn: '2026-12-31' },
-    },
-    bohai: [403],
-    other: [404],
-  },
-  {
-    route: 'POST /v1/improvements/:no',
-    path: ({ improvement }) => `/v1/improvements/${improvement}`,
-    call: { body: { state: 'done', reason: 'for us' } },
-    bohai: [403],
-    other: [404],
   },
   { route: 'GET /v1/approvals', path: () => '/v1/approvals', bohai: [200], other: [200] },
   {

@@ -1,7 +1,6 @@
 import { attainmentOf } from '../attainment/attainment.ts';
 import { localDate } from '../contract/local-date.ts';
 import { adjustFee } from '../fee/adjust.ts';
-import { isOverdue } from '../improvement/rules.ts';
 import { distribution } from '../metrics/distribution.ts';
 import { sample } from '../oversight/sample.ts';
 import { evidenceOf } from './evidence.ts';
@@ -12,7 +11,7 @@ import { worth } from './worth.ts';
 
 const followed = (actions: ActionFact[], today: string): QuarterlyReport['actions'] =>
   actions
-    .map((action) => ({ ...action, overdue: isOverdue(action, today) }))
+    .map((action) => ({ ...action, overdue: action.state === 'open' && action.dueOn < today }))
     .toSorted((a, b) => a.dueOn.localeCompare(b.dueOn) || a.no.localeCompare(b.no));
 
 /** Pure: the same facts are the same report. */

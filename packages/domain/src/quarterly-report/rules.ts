@@ -8,7 +8,6 @@ import type { Contract } from '../contract/rules.ts';
 import type { CreditState } from '../credit/rules.ts';
 import type { Entitlement, ServiceKey } from '../entitlement/rules.ts';
 import type { FeeAdjustment, FeeFormula } from '../fee/rules.ts';
-import type { Improvement } from '../improvement/rules.ts';
 import type { MetricId, Share, Spread, Words } from '../metrics/rules.ts';
 import type { Money } from '../money/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
@@ -88,11 +87,17 @@ export type ChangeFact = Pick<ChangeRecord, 'no' | 'state' | 'risk'> & {
 /** What ids are called, as `module/inventory`; of people none, whose names may have to be erased. */
 export type QuarterNames = { [id: string]: Words };
 
-/** An action that was open in the period, as it stood when the facts were gathered; its owner by the name that is printed. */
-export type ActionFact = Pick<
-  Improvement,
-  'no' | 'what' | 'because' | 'dueOn' | 'state' | 'outcome' | 'openedAt'
-> & { owner: { id: string; name: string } };
+/** An improvement action that was open in the period, as it was when the facts were gathered. */
+export type ActionFact = {
+  no: string;
+  what: string;
+  because?: string;
+  dueOn: string;
+  state: 'open' | 'done' | 'dropped';
+  outcome?: string;
+  openedAt: number;
+  owner: { id: string; name: string };
+};
 
 export type QuarterFacts = {
   v: 1;

@@ -1,13 +1,12 @@
-/** Changes of regulations 法规变更: what each brings about, and how far every site is before its deadline. */
+/** Regulation changes (法规变更): the work that each requires, and each site's progress towards its deadline. */
 import type { ChangeState } from '../change/rules.ts';
 import type { ReleaseRef } from '../release/rules.ts';
 import type { Person } from '../signature/rules.ts';
 
-/** A document that has to say something else. */
+/** A document that must be updated. */
 export type DocumentUpdate = {
   id: string;
   title: string;
-  /** Person who sees to it. */
   owner: string;
   done?: { at: number; by: string; note: string };
 };
@@ -17,22 +16,22 @@ export type Regulation = {
   /** `nmpa-2026-117` */
   id: string;
   title: { zh: string; en: string };
-  /** Where it stands: a number, an address. */
+  /** The official document number or URL. */
   source: string;
-  /** YYYY-MM-DD in China: from its first moment on every site has to comply. */
+  /** YYYY-MM-DD in China: every site must comply from the start of this day. */
   effectiveOn: string;
   /** The release that brings it to the sites. */
   release?: ReleaseRef;
   /** One change record for each customer concerned. */
   changes: { customer: string; no: string }[];
   documents: DocumentUpdate[];
-  /** Who has to have read it; a training record of this course says so. */
+  /** Required readers. A training record of this course confirms the reading. */
   reading: { course: string; people: string[] };
   author: Person;
   openedAt: number;
-  /** Everything was done, everywhere. */
+  /** When every site, document and reader was complete. */
   completedAt?: number;
-  /** Days before the deadline of which was warned last; 0: it has passed. */
+  /** The `warnDays` threshold of the last warning. 0: the deadline has passed. */
   warnedDays?: number;
   rev: number;
 };
@@ -50,10 +49,10 @@ export type RegulationTrace = {
   sites: SiteAdoption[];
   documents: DocumentUpdate[];
   reading: { person: string; read: boolean }[];
-  /** What is still to be done, counted. */
+  /** The number of unfinished items. */
   open: number;
   clock: { dueAt: number; remainingMs: number; state: 'running' | 'met' | 'breached' };
 };
 
-/** Days before the deadline at which those in charge hear of what is open. */
+/** Days before the deadline at which owners are warned of unfinished items. */
 export const warnDays = [90, 30, 7, 0] as const;

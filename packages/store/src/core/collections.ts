@@ -5,6 +5,7 @@ import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
 import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
 import type { Counter, Entitlement, Holding, ServiceKey } from '@perennial/domain/entitlement/rules';
+import { perRecordType, type RecordCollection } from '@perennial/domain/record/types';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { mongo } from 'mongoose';
 import type { AgentRow, AgentTaskRow } from '../agent/row.ts';
@@ -32,7 +33,6 @@ import type {
   TrainingRow,
   UsedAnswerRow,
 } from '../identity/rows.ts';
-import type { ImprovementRow } from '../improvement/row.ts';
 import type { ApiKey } from '../key/port.ts';
 import type { MigrationRow } from '../migration/row.ts';
 import type { IssueRow } from '../migration-issue/row.ts';
@@ -40,7 +40,7 @@ import type { JobRow } from '../migration-job/row.ts';
 import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
 import type { OversightRow } from '../oversight/row.ts';
 import type { QuarterlyRow } from '../quarterly-report/row.ts';
-import type { RegulationRow } from '../regulation/row.ts';
+import type { RecordRow } from '../record/row.ts';
 import type { ReleaseRow } from '../release/row.ts';
 import type { RunItemRow, RunRow } from '../run/row.ts';
 import type { SecurityEventRow } from '../security-event/row.ts';
@@ -61,7 +61,7 @@ export type Queued = {
 /** Who uploaded a file: a customer's id, or `''` for the vendor's staff. Each owner has its own file name. */
 export type AttachmentOwner = { customer: string; name?: string; createdAt: number };
 
-export type Rows = {
+export type Rows = Record<RecordCollection, RecordRow> & {
   /** One row. `keyCheck`: an empty value wrapped with the master key, to recognise that key. */
   storeInfo: { _id: 'store'; format: number; keyCheck?: string };
   counters: { _id: string; value: number };
@@ -174,8 +174,6 @@ export type Rows = {
   alerts: AlertRow;
   agents: AgentRow;
   agentTasks: AgentTaskRow;
-  regulations: RegulationRow;
-  improvements: ImprovementRow;
   oversightReviews: OversightRow;
   challenges: ChallengeRow;
   signatures: SignatureRow;
@@ -334,8 +332,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   alerts: db.collection('alerts'),
   agents: db.collection('agents'),
   agentTasks: db.collection('agentTasks'),
-  regulations: db.collection('regulations'),
-  improvements: db.collection('improvements'),
+  ...perRecordType((_, name) => db.collection<RecordRow>(name)),
   oversightReviews: db.collection('oversightReviews'),
   challenges: db.collection('challenges'),
   signatures: db.collection('signatures'),

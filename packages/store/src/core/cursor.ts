@@ -1,9 +1,8 @@
 /** Opaque paging cursors: JSON in base64url. */
-import { DomainError, invalidField } from '@perennial/domain/errors';
+import { type DomainError, invalidField } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
 
-export const encodeCursor = (at: string | number): string =>
-  Buffer.from(JSON.stringify(at)).toString('base64url');
+export const encodeCursor = (at: unknown): string => Buffer.from(JSON.stringify(at)).toString('base64url');
 
 const bad = (): DomainError => invalidField('/cursor', 'invalid', msg('request.badCursor'));
 
@@ -29,12 +28,21 @@ export const textCursor = (cursor: string | undefined): string | undefined => {
   return at;
 };
 
+/** A sort value and the `_id` that breaks its ties. */
+export const pairCursor = (cursor: string | undefined): [string | number, string] | undefined => {
+  if (cursor === undefined) return undefined;
+  const at = decode(cursor);
+  const [value, id]: unknown[] = Array.isArray(at) ? at : [];
+  if ((typeof value !== 'string' && typeof value !== 'number') || typeof id !== 'string') throw bad();
+  return [value, id];
+};
+
 /** Builds a page from `limit + 1` rows. The extra row shows that there is a next page. */
 export const pageOf = <Row, T>(
   rows: Row[],
   limit: number,
   item: (row: Row) => T,
-  mark: (row: Row) => string | number,
+  mark: (row: Row) => unknown,
 ) => {
   const shown = rows.slice(0, limit);
   const last = shown.at(-1);

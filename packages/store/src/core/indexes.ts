@@ -1,5 +1,7 @@
 /** The indexes of each collection. */
+import { perRecordType } from '@perennial/domain/record/types';
 import type { mongo } from 'mongoose';
+import { indexesOf } from '../record/row.ts';
 import type { Rows } from './collections.ts';
 
 type Index = [Record<string, 1 | -1>, { sparse?: boolean; unique?: boolean; expireAfterSeconds?: number }?];
@@ -65,8 +67,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
   ],
   agents: [[{ tenant: 1 }]],
-  regulations: [[{ tenant: 1 }], [{ isOpen: 1 }]],
-  improvements: [[{ tenant: 1, contract: 1 }], [{ isOpen: 1 }]],
+  ...perRecordType(indexesOf),
   oversightReviews: [[{ tenant: 1, report: 1 }]],
   agentTasks: [[{ tenant: 1, agent: 1, state: 1 }], [{ forgetAt: 1 }, { expireAfterSeconds: 0 }]],
   challenges: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
@@ -111,10 +112,11 @@ const nameOf = ([keys]: Index): string => Object.entries(keys).flat().join('_');
 export const collectionNames = async (db: mongo.Db): Promise<Set<string>> =>
   new Set((await db.listCollections({}, { nameOnly: true }).toArray()).map(({ name }) => name));
 
-/** Returns what `ensureCollections` would create, as `collection` or `collection.index`. */
-export const missingIndexes = async (db: mongo.Db): Promise<string[]> => {
+/** Returns what `ensureCollections` would create, as `collection` or `collection.index`. The keys of `only` select collections. */
+export const missingIndexes = async (db: mongo.Db, only?: object): Promise<string[]> => {
   const present = await collectionNames(db);
   const missing = Object.entries(indexes).map(async ([collection, wanted]) => {
+    if (only && !(collection in only)) return [];
     if (!present.has(collection)) return [collection];
     const found = new Set((await db.collection(collection).indexes()).map(({ name }) => name));
     return wanted.map(nameOf).flatMap((name) => (found.has(name) ? [] : [`${collection}.${name}`]));

@@ -3,6 +3,7 @@
 import { erasedText, type RetainedKind } from '@perennial/domain/erasure/rules';
 import { scrub } from '@perennial/domain/erasure/scrub';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
+import { perRecordType } from '@perennial/domain/record/types';
 import { registers } from '@perennial/domain/register/schema';
 import type { Rows } from '../core/collections.ts';
 import type { Work } from './work.ts';
@@ -137,8 +138,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   changeNotices: texts,
   drifts: ids,
   alerts: ids,
-  regulations: texts,
-  improvements: texts,
+  ...perRecordType(() => texts),
   oversightReviews: texts,
   agents: ids,
   agentTasks: { none: 'scripts of a plan and what they printed, gone within a day' },

@@ -1,4 +1,5 @@
 /** Gathers what a report is reckoned from, as it stood at an instant, from where it was written down first. */
+
 import { isOf } from '@perennial/domain/attainment/in-period';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
 import { headOf } from '@perennial/domain/contract/head';
@@ -26,11 +27,11 @@ import type {
   ChangeRepository,
   CreditRepository,
   EntitlementRepository,
-  ImprovementRepository,
   OversightRepository,
   RegisterRepository,
   TicketStory,
 } from '../ports.ts';
+import type { RecordRepositories } from '../record/repository.ts';
 import { storiesOf } from '../report/stories.ts';
 import { namesOf } from './names.ts';
 
@@ -40,7 +41,7 @@ export type FactDeps = {
   credits: Pick<CreditRepository, 'list'>;
   entitlements: Pick<EntitlementRepository, 'use'>;
   registers: Pick<RegisterRepository, 'list'>;
-  improvements: Pick<ImprovementRepository, 'list'>;
+  improvements: Pick<RecordRepositories['improvements'], 'list'>;
   oversight: Pick<OversightRepository, 'reviews'>;
 };
 
@@ -156,7 +157,7 @@ const actionsOf = async (
   { improvements, registers }: FactDeps,
   { scope, contract, period, until }: Of,
 ): Promise<ActionFact[]> => {
-  const found = await improvements.list(scope, { contract: contract.id });
+  const { items: found } = await improvements.list(scope, { contract: contract.id });
   const people =
     found.length === 0 ? [] : await everyItem((page) => registers.list(vendorOf(scope), 'people', page));
   return found

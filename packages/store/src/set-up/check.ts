@@ -1,7 +1,9 @@
 /** What every process checks before it works with a store. */
+import { recordTypes } from '@perennial/domain/record/types';
 import type { mongo } from 'mongoose';
 import { sealKeyBinding } from '../audit/seal-key.ts';
 import type { StoreContext } from '../core/context.ts';
+import { missingIndexes } from '../core/indexes.ts';
 import { dataKeyBinding } from '../secret/key-ring.ts';
 import type { Binding, Wrapper } from '../secret/wrap.ts';
 import { formatOf, setUp, storeFormat } from './format.ts';
@@ -69,6 +71,7 @@ export const checkSetUp = async (
       `The database "${db.databaseName}" at MONGODB_URI was never set up`,
       'run `perennial setup`, or correct the database name in MONGODB_URI',
     );
-  if (format < storeFormat) await setUp(uri, context);
+  // A new record type needs no new format: older builds ignore its collection.
+  if (format < storeFormat || (await missingIndexes(db, recordTypes)).length > 0) await setUp(uri, context);
   if (wrapper) await checkMasterKey(context, wrapper);
 };

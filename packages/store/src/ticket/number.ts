@@ -1,4 +1,5 @@
 /** Allocates the numbers of tickets and other records. Concurrent callers share one update of the counter. */
+import { standardTypes } from '@perennial/domain/record/types';
 import { batched } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
@@ -7,8 +8,16 @@ import { type Guarded, numberGuard } from '../number/guard.ts';
 /** A tenant's first number is this plus one. */
 export const firstNumber = 1_000;
 
-const stems = { ticket: 'T-', migration: 'M-', upgrade: 'U-', change: 'C-', notice: 'N-', improvement: 'A-' };
-export type NumberKind = keyof typeof stems;
+const stems: Record<NumberKind, string> = {
+  ...Object.fromEntries(standardTypes.map(([, { name, prefix }]) => [name, prefix])),
+  ticket: 'T-',
+  migration: 'M-',
+  upgrade: 'U-',
+  change: 'C-',
+  notice: 'N-',
+};
+/** A key of `stems`, or the name of a record type. */
+export type NumberKind = string;
 const withWorkflow: readonly NumberKind[] = ['ticket', 'migration', 'upgrade'];
 
 export const ticketNo = (number: number): string => `${stems.ticket}${number}`;
@@ -67,7 +76,7 @@ export const numberDrawer = (
   const nextChecks = new Map<string, { at: number; failed: boolean }>();
   /** Allocates `count` consecutive numbers and returns the first. */
   const take = async (tenant: string, count: number): Promise<number> => {
-    const series = { tenant, kind, stem: stems[kind] };
+    const series = { tenant, kind, stem: stems[kind] ?? '' };
     let first = await increment(tenant, count, numbers.floor(series));
     const check = nextChecks.get(tenant);
     if (withWorkflow.includes(kind) && (!check || check.at <= performance.now())) {

@@ -1,6 +1,5 @@
 import { askForAssessment } from './assessment.ts';
 import type { ReminderDeps } from './deps.ts';
-import { askForImprovement } from './improvement.ts';
 import { followRegulation } from './regulation.ts';
 
 const batch = 20;
@@ -15,12 +14,8 @@ export const remindOfAssessments = async (deps: ReminderDeps): Promise<void> => 
 
 /** One regulation's failure does not block the others. */
 export const remindOfRegulations = async (deps: ReminderDeps): Promise<void> => {
-  for (const regulation of await deps.store.regulations.open())
+  for (const regulation of await deps.store.regulations.allOpen())
     await followRegulation(deps, regulation).catch((err: unknown) =>
       deps.logger.warn({ err, regulation: regulation.id }, 'failed to check the regulation; will retry'),
     );
-};
-
-export const remindOfImprovements = async (deps: ReminderDeps): Promise<void> => {
-  for (const action of await deps.store.improvements.toRemind()) await askForImprovement(deps, action);
 };

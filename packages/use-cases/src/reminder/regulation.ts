@@ -26,7 +26,7 @@ const concernedBy = async (
   )),
 ];
 
-const lettersAbout = async (
+const warnings = async (
   deps: ReminderDeps,
   scope: Scope,
   { regulation, trace, days }: { regulation: Regulation; trace: RegulationTrace; days: number },
@@ -45,14 +45,19 @@ export const followRegulation = async (deps: ReminderDeps, regulation: Regulatio
   const now = deps.now();
   const { store } = deps;
   const scope: Scope = { tenant: regulation.tenant, actor: systemActor, requestId: regulation.id };
+  // A regulation that has changed meanwhile is checked again on the next run.
+  const note = (action: string, fields: Partial<Regulation>, deliveries: Delivery[] = []) =>
+    store.regulations.update(scope, regulation.id, (old) =>
+      old.rev === regulation.rev ? { record: { ...old, ...fields }, action, deliveries } : undefined,
+    );
   const trace = await regulationTrace(store, scope, regulation, now);
   if (trace.open === 0) {
-    await store.regulations.note(regulation, { completedAt: now }, []);
+    await note('completed', { completedAt: now });
     return true;
   }
   const days = warningDue(regulation, now);
   if (days === undefined) return false;
-  const letters = await lettersAbout(deps, scope, { regulation, trace, days });
-  await store.regulations.note(regulation, { warnedDays: days }, letters);
+  const deliveries = await warnings(deps, scope, { regulation, trace, days });
+  await note('warned', { warnedDays: days }, deliveries);
   return true;
 };

@@ -1,4 +1,5 @@
 /** One of everything that belongs to the customer Acme; every text of it holds `word`. */
+
 import { aChange } from '@perennial/domain/change/testing/a-change';
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { aRelease } from '@perennial/domain/release/testing/a-release';
@@ -7,6 +8,7 @@ import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { noteBreach } from './breach.ts';
 import { contractYaml, officeYaml } from './files.ts';
 import { openUpgrade } from './open-upgrade.ts';
+import { seedRecords } from './record-rows.ts';
 import { aBody, aContract } from './tenant.ts';
 import { morning, type World } from './world.ts';
 
@@ -22,7 +24,8 @@ export type Acme = {
   upgrade: string;
   change: string;
   notice: string;
-  improvement: string;
+  /** By route path. */
+  records: Record<string, string>;
 };
 
 const approval = 'M-7.cutover.1';
@@ -119,15 +122,12 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     world.scopeOf('lead'),
     aNotice({ impact: word }),
   );
-  await world.store.regulations.add(world.scopeOf('lead'), {
+  await world.store.regulations.create(world.scopeOf('lead'), {
     ...{ id: 'acme-udi', title: { zh: word, en: word }, source: word, effectiveOn: '2026-12-31' },
     changes: [{ customer: 'acme', no: 'C-1' }],
     documents: [{ id: 'manual', title: word, owner: 'li.wei' }],
     reading: { course: 'regulation-acme-udi', people: [] },
     ...{ author: change.author, openedAt: morning },
-  });
-  const improvement = await world.store.improvements.open(world.scopeOf('lead'), 'acme', {
-    ...{ contract: 'acme-secret', what: word, owner: 'li.wei', dueOn: '2026-12-31' },
   });
   const atSite = { id: 'acme-agent', site: 'acme-only', customer: 'acme' };
   await world.store.agents.register(world.scopeOf('lead'), atSite);
@@ -143,6 +143,6 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     upgrade,
     change: opened.kind === 'conflict' ? 'none' : opened.record.no,
     notice,
-    improvement: improvement.no,
+    records: await seedRecords(world, word),
   };
 };

@@ -12,11 +12,8 @@ import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
-import {
-  remindOfAssessments,
-  remindOfImprovements,
-  remindOfRegulations,
-} from '@perennial/use-cases/reminder/queue-reminders';
+import { remindOfOverdueRecords } from '@perennial/use-cases/reminder/overdue-records';
+import { remindOfAssessments, remindOfRegulations } from '@perennial/use-cases/reminder/queue-reminders';
 import { stepJobs } from '@perennial/use-cases/testing/step-jobs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sendOnce } from '../dispatch/dispatch.ts';
@@ -164,7 +161,7 @@ test('a deadline is warned of once at each threshold, and no more once everythin
     documents: [{ id: 'manual', title: 'Manual', owner: 'mia' }],
     author: { id: 'li.wei', name: 'Li Wei' },
   };
-  await store.regulations.add(scope, regulation);
+  await store.regulations.create(scope, regulation);
   const follow = async () => {
     await remindOfRegulations({ store, now: () => now, logger });
     return turn();
@@ -175,23 +172,27 @@ test('a deadline is warned of once at each threshold, and no more once everythin
   expect(await follow()).toEqual([]);
   now += 14 * day;
   expect(await follow()).toHaveLength(2);
-  await store.regulations.documentDone(
-    scope,
-    { regulation: 'udi-3', document: 'manual' },
-    { at: now, note: '7' },
-  );
+  await store.regulations.update(scope, 'udi-3', (old) => ({
+    record: { ...old, documents: [{ ...old.documents[0], done: { at: now, by: 'mia', note: '7' } }] },
+    action: 'document-done',
+  }));
   await follow();
   expect(await store.regulations.get(scope, 'udi-3')).toMatchObject({ completedAt: now });
   now += 14 * day;
   expect(await follow()).toEqual([]);
 });
 
-test('an improvement action is asked after once its day has passed, every week until it is done', async () => {
+test('an improvement action gets a reminder after its due date, every week until it is done', async () => {
   const today = localDate('Asia/Shanghai', now);
   const body = { contract: 'acme-2026', what: 'Train the warehouse', owner: 'mia', dueOn: today };
-  const { no } = await store.improvements.open(scope, 'acme', body);
+  const { no } = await store.improvements.create(scope, {
+    ...body,
+    customer: 'acme',
+    state: 'open',
+    openedAt: now,
+  });
   const ask = async () => {
-    await remindOfImprovements({ store, now: () => now, logger });
+    await remindOfOverdueRecords({ store, now: () => now, logger });
     return turn();
   };
   expect(await ask()).toEqual([]);
@@ -202,7 +203,10 @@ test('an improvement action is asked after once its day has passed, every week u
   expect(await ask()).toEqual([]);
   now += 7 * day;
   expect(await ask()).toHaveLength(1);
-  await store.improvements.change(scope, no, { state: 'done', reason: 'two days' });
+  await store.improvements.update(scope, no, (old) => ({
+    record: { ...old, state: 'done' },
+    action: 'changed',
+  }));
   now += 7 * day;
   expect(await ask()).toEqual([]);
 });

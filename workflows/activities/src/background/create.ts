@@ -8,11 +8,8 @@ import { checkDrift } from '@perennial/use-cases/fleet/check-drift';
 import { trackMigrationIssue } from '@perennial/use-cases/migration/track-issue';
 import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
 import { warnOfHolidayData } from '@perennial/use-cases/reminder/holiday-data';
-import {
-  remindOfAssessments,
-  remindOfImprovements,
-  remindOfRegulations,
-} from '@perennial/use-cases/reminder/queue-reminders';
+import { remindOfOverdueRecords } from '@perennial/use-cases/reminder/overdue-records';
+import { remindOfAssessments, remindOfRegulations } from '@perennial/use-cases/reminder/queue-reminders';
 import { recalculateSlas } from '@perennial/use-cases/sla/recalculate';
 import { Context } from '@temporalio/activity';
 import { beating } from '../migration/beating.ts';
@@ -52,7 +49,8 @@ export const backgroundActivities = (
     addShippedHolidays: activity(addShippedHolidays),
     remindOfAssessments: activity(remindOfAssessments),
     remindOfRegulations: activity(remindOfRegulations),
-    remindOfImprovements: activity(remindOfImprovements),
+    // The name is in recorded histories. It serves every record type.
+    remindOfImprovements: activity(remindOfOverdueRecords),
     warnOfHolidayData: activity(warnOfHolidayData),
   };
 };

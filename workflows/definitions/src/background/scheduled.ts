@@ -19,7 +19,7 @@ export async function reminders(): Promise<void> {
   const all = [
     run('remindOfAssessments', 'Changes that need an assessment'),
     run('remindOfRegulations', 'Regulation deadlines'),
-    run('remindOfImprovements', 'Overdue improvement actions'),
+    run('remindOfImprovements', 'Overdue records'),
     run('warnOfHolidayData', 'Calendars whose holiday data ends'),
   ];
   // A failure fails the workflow only after the others have finished.

@@ -32,6 +32,7 @@ import { problem } from './problem.ts';
 import { proof } from './proof.ts';
 import { provider } from './provider.ts';
 import { reason } from './reason.ts';
+import { record } from './record.ts';
 import { register } from './register.ts';
 import { regulation } from './regulation.ts';
 import { release } from './release.ts';
@@ -85,6 +86,7 @@ export const errors = {
   ...proof,
   ...provider,
   ...reason,
+  ...record,
   ...register,
   ...regulation,
   ...release,

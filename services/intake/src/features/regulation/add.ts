@@ -1,7 +1,8 @@
-/** One record brings about the rest: a change for each customer, a release, documents and who has to read it. */
+/** Adding a regulation change also opens a change request for each customer and drafts its release. */
 
 import type { FieldFault } from '@perennial/domain/errors';
 import type { Site } from '@perennial/domain/register/schema';
+import { regulation } from '@perennial/domain/regulation/record';
 import { type RegulationBody, regulationBody } from '@perennial/domain/regulation/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
@@ -13,16 +14,18 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '@perennial/store/ports';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
+import { toResponse } from '../../http/to-response.ts';
 import { requirePerson } from '../approval/index.ts';
 import { runEntitlements, withinContracts } from '../entitlement/index.ts';
+import { tagOf } from '../record/index.ts';
 import { addedRegulationSchema } from './responses.ts';
-import { regulationView, tag } from './view.ts';
+import { withDueAt } from './view.ts';
 
 type Concerned = Map<string, Site[]>;
 
 const unknown = (path: string, message: Message): FieldFault => ({ path, code: 'unknown', ...message });
 
-/** Sites in service by customer. @throws DomainError `request.invalid` with every name that is in no register. */
+/** Returns production sites by customer. @throws DomainError `request.invalid` with every unknown id. */
 const concernedBy = async (
   { registers }: Store,
   scope: Scope,
@@ -51,7 +54,7 @@ const concernedBy = async (
   return found;
 };
 
-/** A draft, for whoever builds the release to complete; one that is there already stays as it is. */
+/** Adds a draft for the release's builder to complete. An existing release is not changed. */
 const draftRelease = async (
   { releases }: Store,
   scope: Scope,
@@ -76,14 +79,15 @@ export const addRegulationRoute: Routes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/v1/regulations',
-    permission: 'change.write',
-    summary:
-      'Enter a change of regulations; it opens a change for each customer, drafts the release, and says who updates and reads what. Repeating it makes nothing twice',
-    tag,
+    permission: regulation.permissions.write,
+    summary: 'Add a regulation change',
+    description:
+      'Opens a change request for each customer, drafts the release, and assigns documents and reading. Repeating the request duplicates nothing.',
+    tag: tagOf(regulation),
     body: regulationBody,
     statuses: {
       201: 'The regulation, with the numbers of its changes',
-      409: 'A contract has no unit of compliance left',
+      409: 'A contract’s compliance entitlement is used up',
     },
     response: addedRegulationSchema,
     handle: async (c) => {
@@ -97,7 +101,7 @@ export const addRegulationRoute: Routes = (app, deps) => {
         deps,
         scope,
         openedAt,
-        store.regulations.draw(scope, { id, openedAt }, [...concerned.keys()]),
+        store.drawForRegulation(scope, { id, openedAt }, [...concerned.keys()]),
       );
       await draftRelease(store, scope, body);
       const changes: { customer: string; no: string }[] = [];
@@ -118,23 +122,22 @@ export const addRegulationRoute: Routes = (app, deps) => {
           },
           source: { type: 'regulation', id } as const,
         };
-        // What came of an earlier try is found by this key, whatever has changed in the registers since.
+        // The key finds the change of an earlier attempt, even if the master data has changed since.
         const request = { key: `regulation/${id}/${customer}`, bodyHash: bodyHash(id) };
         const opened = await store.changes.open(scope, { content, author, openedAt, request });
         if (opened.kind !== 'conflict') changes.push({ customer, no: opened.record.no });
       }
-      const regulation = await store.regulations.add(scope, {
-        ...{ id, title, source, effectiveOn, changes, documents, author, openedAt },
-        ...(release ? { release: { product: release.product, version: release.version } } : {}),
-        reading: { course: `regulation-${id}`.slice(0, 63), people: readers },
-      });
-      return c.json(
+      const added = await store.regulations.create(
+        scope,
         {
-          ...regulationView(regulation),
-          entitlements: await runEntitlements(store, scope, `regulation/${id}`),
+          ...{ id, title, source, effectiveOn, changes, documents, author, openedAt },
+          ...(release ? { release: { product: release.product, version: release.version } } : {}),
+          reading: { course: `regulation-${id}`.slice(0, 63), people: readers },
         },
-        201,
+        'added',
       );
+      const entitlements = await runEntitlements(store, scope, `regulation/${id}`);
+      return c.json(toResponse(addedRegulationSchema, { ...withDueAt(added), entitlements }), 201);
     },
   });
 };

@@ -1,34 +1,39 @@
 import { notFound } from '@perennial/domain/errors';
+import { regulation } from '@perennial/domain/regulation/record';
 import { documentDoneBody } from '@perennial/domain/regulation/schema';
 import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
-import { findRegulation } from './find.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { findRecord, tagOf } from '../record/index.ts';
 import { regulationSchema } from './responses.ts';
-import { regulationView, tag } from './view.ts';
+import { withDueAt } from './view.ts';
 
 export const documentDoneRoute: Routes = (app, { store }) => {
   route(app, {
     method: 'post',
     path: '/v1/regulations/:id/documents/:document/done',
-    permission: 'change.write',
-    summary: 'A document says what the regulation wants; the first answer stays as it is',
-    tag,
+    permission: regulation.permissions.write,
+    summary: 'Mark a document as updated',
+    description: 'Only the first confirmation is stored.',
+    tag: tagOf(regulation),
     body: documentDoneBody,
     response: regulationSchema,
     handle: async (c) => {
       const { scope, receivedAt: at } = c.var;
-      const { id, document: which } = c.req.param();
-      await findRegulation(store, scope, id);
+      const { id, document } = c.req.param();
+      const found = await findRecord(store.regulations, scope, id);
       const { note } = await readBody(c, documentDoneBody);
-      const done = await store.regulations.documentDone(
-        scope,
-        { regulation: id, document: which },
-        { at, note },
-      );
-      if (!done) throw notFound(msg('regulation.noDocument', { id, document: which }));
-      return c.json(regulationView(done));
+      const updated = await store.regulations.update(scope, id, (old) => {
+        const target = old.documents.find((one) => one.id === document);
+        if (!target) throw notFound(msg('regulation.documentNotFound', { id, document }));
+        if (target.done) return undefined;
+        const done = { at, by: scope.actor.id, note };
+        const documents = old.documents.map((one) => (one === target ? { ...one, done } : one));
+        return { record: { ...old, documents }, action: 'document-done', reason: note };
+      });
+      return c.json(toResponse(regulationSchema, withDueAt(updated ?? found)));
     },
   });
 };

@@ -1,3 +1,4 @@
+import { changeStates } from '@perennial/domain/change/rules';
 import { instant, model } from '@perennial/service-kit/response';
 import { z } from 'zod';
 import {
@@ -41,18 +42,7 @@ export const regulationDetailSchema = model('RegulationDetail', {
       site: z.string(),
       customer: z.string(),
       release: z.enum(['installed', 'missing']).optional(),
-      change: z.enum([
-        'open',
-        'approving',
-        'verifying',
-        'approved',
-        'rejected',
-        'rolled-back',
-        'closed',
-        'missing',
-        'executing',
-        'withdrawn',
-      ]),
+      change: z.enum([...changeStates, 'missing']),
       adopted: z.boolean(),
     }),
   ),

@@ -1,8 +1,10 @@
 /** Every route that is no GET: how it is told why, or why it need not be. A route that is missing fails a test. */
+
 import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
+import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
 import { fleetReasons } from './fleet.ts';
 import { migrationReasons } from './migrations.ts';
@@ -71,13 +73,6 @@ const aProvider = async ({ world, lead, security }: ReasonsWorld): Promise<Chang
   };
 };
 
-const anImprovement = async ({ world, lead }: ReasonsWorld): Promise<Change> => {
-  const body = { contract: 'acme-2026', what: freshName('train'), owner: 'li.wei', dueOn: '2026-12-31' };
-  const { no } = await world.store.improvements.open(lead, 'acme', body);
-  const fields = { state: 'done' };
-  return { path: `/v1/improvements/${no}`, by: 'lead', fields, stream: `improvement/${no}` };
-};
-
 /** Asked for by another than who confirms it or calls it off. */
 const anErasure = async (
   { world, lead, aMember, sessionOf }: ReasonsWorld,
@@ -123,8 +118,7 @@ export const reasonTable: Record<string, Row> = {
   'POST /v1/tickets': { none: makes },
   'POST /v1/reports/quarterly': { none: 'it freezes what is there, and changes nothing of it' },
   'POST /v1/oversight': { none: 'what was found stands in `note`' },
-  'POST /v1/improvements': { none: makes },
-  'POST /v1/improvements/:no': { change: anImprovement },
+  ...recordReasonRows(freshName),
   'POST /v1/attachments': { none: makes },
   'POST /v1/keys': { none: makes },
   'POST /v1/training': { none: makes },

@@ -1,7 +1,7 @@
 import { keptOf } from '@perennial/domain/attainment/kept';
 import { periodRange } from '@perennial/domain/attainment/period';
 import { periodOf } from '@perennial/domain/entitlement/period';
-import { timeZone } from '@perennial/domain/improvement/overdue';
+import { dueDateZone as timeZone } from '@perennial/domain/record/lifecycle';
 import { keptInput } from '../inputs.ts';
 import { procedureFor } from '../trpc.ts';
 

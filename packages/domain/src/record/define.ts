@@ -1,0 +1,140 @@
+/**
+ * The record kit. One definition gives a record type its repository, routes, CLI commands, console pages and reminders.
+ * Definitions are plain data, so that the CLI and the console load them without zod.
+ */
+import type { Locale } from '@perennial/messages/translate';
+import type { Procedure } from '../access/rules.ts';
+
+export type Field = {
+  optional?: true;
+  /** May be changed after the record is created. */
+  editable?: true;
+  /** The CLI option's name. Default: the field's name in kebab case. */
+  flag?: string;
+} & (
+  | { kind: 'text' | 'bilingual'; max: number }
+  | { kind: 'choice'; values: readonly string[] }
+  /** `person`, `customer` and `contract` must exist. The last two decide which customer may see the record. */
+  | { kind: 'date' | 'person' | 'customer' | 'contract' }
+);
+type Fields = Readonly<Record<string, Field>>;
+
+export type StoredRecord = { tenant: string; customer?: string; openedAt: number; rev: number };
+
+type Labels<Key extends string = never> = Readonly<Record<'singular' | 'plural' | Key, string>>;
+
+/** What every record type declares. This alone gives the repository, the read routes and the pages. */
+export type RecordType<R extends StoredRecord = StoredRecord> = {
+  /** Singular, in kebab case. Names the audit stream, the CLI command and the row's field. */
+  name: string;
+  /** The last segment of its API and console paths. */
+  path: string;
+  idField: 'no' | 'id';
+  /** Of its numbers, such as `A-`. Without one, the caller gives the id. */
+  prefix?: string;
+  fields: Fields;
+  /** The field that names a record in lists and mails. */
+  title: string;
+  permissions: { read: Procedure; write: Procedure };
+  /** Fields that lists can be filtered by. Each gets an index. */
+  indexes?: readonly string[];
+  /** Lists are in ascending order of this field. Default: `openedAt`. */
+  sortBy?: string;
+  /** A list without `limit` returns every record, not the first 50. Only for routes that were released that way. */
+  unpaged?: true;
+  /** Where a record that belongs to several customers names them. Default: `customer`. */
+  customerPath?: string;
+  /** Creating a record that equals an open one in these fields returns that one, which makes a retry safe. */
+  unique?: readonly string[];
+  labels: Readonly<Record<Locale, Labels & Readonly<Record<string, string>>>>;
+  isOpen(record: R): boolean;
+};
+
+export type StandardRecord<State extends string = string> = StoredRecord & {
+  /** Such as `A-1001`. */
+  no: string;
+  state: State;
+  openedBy: string;
+  /** `closedAt` and `outcome`, the reason given for closing, are removed when the record is reopened. */
+  closedAt?: number;
+  outcome?: string;
+  remindedAt?: number;
+};
+
+type Lifecycle<State extends string, Name extends string> = {
+  prefix: string;
+  /** The states that each state may change to. A new record has the first. */
+  transitions: Readonly<Record<State, readonly NoInfer<State>[]>>;
+  closedStates: readonly NoInfer<State>[];
+  /** While the record is open after its `due` date, its `owner` gets a weekly reminder. */
+  reminder?: { due: Name; owner: Name };
+};
+
+/** A numbered record with states. It also gets the routes, commands and forms that create and update it. */
+export type StandardType<R extends StandardRecord = StandardRecord> = RecordType<R> &
+  Lifecycle<string, string>;
+
+type ValueOf<F extends Field> = F extends { values: readonly (infer Value)[] }
+  ? Value
+  : F['kind'] extends 'bilingual'
+    ? { zh: string; en: string }
+    : string;
+
+type Values<F extends Fields> = {
+  [K in keyof F as F[K] extends { optional: true } ? never : K]: ValueOf<F[K]>;
+} & { [K in keyof F as F[K] extends { optional: true } ? K : never]?: ValueOf<F[K]> };
+
+export type RecordOf<Type> = Type extends { isOpen(record: infer R): boolean } ? R : never;
+
+type ChoiceLabel<F extends Fields> = {
+  [K in keyof F & string]: F[K] extends { values: readonly (infer Value extends string)[] }
+    ? `${K}.${Value}`
+    : never;
+}[keyof F & string];
+
+type Definition<
+  F extends Fields,
+  State extends string,
+  Name extends string = NoInfer<keyof F & string>,
+> = Pick<RecordType, 'name' | 'path' | 'permissions' | 'unpaged'> &
+  Lifecycle<State, Name> & {
+    fields: F;
+    title: Name;
+    indexes?: readonly Name[];
+    sortBy?: Name;
+    /** Default: all fields. */
+    unique?: readonly Name[];
+    labels: Record<Locale, Labels<NoInfer<`field.${Name}` | `state.${State}` | ChoiceLabel<F>>>>;
+  };
+
+export const defineRecord = <const F extends Fields, const State extends string>(
+  definition: Definition<F, State>,
+): StandardType<StandardRecord<State> & Values<F>> => ({
+  unique: Object.keys(definition.fields),
+  ...definition,
+  idField: 'no',
+  isOpen: ({ state }) => !definition.closedStates.includes(state),
+});
+
+export const isStandard = (type: RecordType): type is StandardType => 'transitions' in type;
+
+export const statesOf = ({ transitions }: StandardType): string[] => Object.keys(transitions);
+
+/** Reads a field by name, for code that serves every record type. */
+export const valueOf = (record: object, field: string): unknown => Reflect.get(record, field);
+
+export const idOf = ({ idField }: RecordType, record: object): string => String(valueOf(record, idField));
+
+export const labelOf = ({ labels }: RecordType, locale: Locale, key: string): string =>
+  labels[locale][key] ?? key;
+
+/** A field's value as people read it. */
+export const textOf = (type: RecordType, record: object, field: string, locale: Locale): string => {
+  const value = valueOf(record, field);
+  if (value === undefined) return '';
+  if (typeof value === 'object' && value !== null)
+    return String(valueOf(value, locale === 'en' ? 'en' : 'zh'));
+  return field === 'state' || type.fields[field]?.kind === 'choice'
+    ? labelOf(type, locale, `${field}.${value}`)
+    : String(value);
+};

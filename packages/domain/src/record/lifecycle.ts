@@ -1,0 +1,57 @@
+/** How a standard record changes, and when it is overdue. */
+import { msg } from '@perennial/messages/message';
+import type { Change, JsonValue } from '../audit/rules.ts';
+import { localDate } from '../contract/local-date.ts';
+import { DomainError } from '../errors.ts';
+import { canonicalize } from '../signature/canonicalize.ts';
+import { type StandardRecord, type StandardType, valueOf } from './define.ts';
+import type { RecordUpdate } from './schema.ts';
+
+/** A new version of a record, and its audit event. The event's action is `{type}.{action}`. */
+export type Edit<R> = { record: R; action: string; reason?: string; changes?: Change[] };
+
+/** Returns undefined if nothing would change. @throws DomainError `record.illegalTransition` */
+export const applyUpdate = <R extends StandardRecord>(
+  type: StandardType<R>,
+  old: R,
+  { reason, ...fields }: RecordUpdate,
+  now: number,
+): Edit<R> | undefined => {
+  const { state = old.state } = fields;
+  const allowed = [...(type.transitions[old.state] ?? [])];
+  if (state !== old.state && !allowed.includes(state))
+    throw new DomainError(
+      'record.illegalTransition',
+      msg('record.illegalTransition', { id: old.no, from: old.state, to: state }),
+      { allowed },
+    );
+  const changes = Object.entries(fields)
+    .map(([name, value]) => ({
+      path: `/${name}`,
+      old: (valueOf(old, name) ?? null) as JsonValue,
+      new: value as JsonValue,
+    }))
+    .filter((change) => canonicalize(change.old) !== canonicalize(change.new));
+  if (changes.length === 0) return undefined;
+  const { closedAt: _, outcome: __, remindedAt: ___, ...kept } = old;
+  const record = { ...kept, ...fields } as R;
+  return {
+    record: type.isOpen(record) ? record : { ...record, closedAt: now, outcome: reason },
+    action: 'changed',
+    reason,
+    changes,
+  };
+};
+
+/** Due dates are days in this time zone, and the whole day counts. */
+export const dueDateZone = 'Asia/Shanghai';
+
+export const isOverdue = (type: StandardType, record: StandardRecord, now: number): boolean =>
+  type.reminder !== undefined &&
+  type.isOpen(record) &&
+  String(valueOf(record, type.reminder.due) ?? '9999') < localDate(dueDateZone, now);
+
+const remindEveryMs = 7 * 86_400_000;
+
+export const needsReminder = (type: StandardType, record: StandardRecord, now: number): boolean =>
+  isOverdue(type, record, now) && (record.remindedAt ?? 0) + remindEveryMs <= now;

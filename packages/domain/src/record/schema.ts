@@ -1,0 +1,64 @@
+/** The request schemas of a record type. */
+import { z } from 'zod';
+import { dayOf } from '../calendar/dates.ts';
+import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
+import { reasonText } from '../reason/schema.ts';
+import { registerId } from '../register/id.ts';
+import { type Field, isStandard, type RecordType, type StandardType, statesOf } from './define.ts';
+
+export const text = (max: number): z.ZodString => z.string().trim().min(1).max(max);
+
+export const date = z.string().refine((value) => dayOf(value) !== undefined, rule('input.date'));
+
+const schemaOf = (field: Field): z.ZodType => {
+  switch (field.kind) {
+    case 'text':
+      return text(field.max);
+    case 'bilingual':
+      return closed({ zh: text(field.max), en: text(field.max) });
+    case 'choice':
+      return z.enum(field.values);
+    case 'date':
+      return date;
+    default:
+      return registerId;
+  }
+};
+
+export const fieldsShape = (
+  { fields }: RecordType,
+  keep: (name: string, field: Field) => unknown = () => true,
+): Record<string, z.ZodType> =>
+  Object.fromEntries(
+    Object.entries(fields)
+      .filter(([name, field]) => keep(name, field))
+      .map(([name, field]) => [name, field.optional ? schemaOf(field).optional() : schemaOf(field)]),
+  );
+
+export type RecordUpdate = { reason: string; state?: string; [field: string]: unknown };
+
+export const createBody = (type: StandardType): z.ZodType<Record<string, unknown>> =>
+  closed(fieldsShape(type));
+
+export const updateBody = (type: StandardType): z.ZodType<RecordUpdate> => {
+  const changes = z
+    .object({ ...fieldsShape(type, (_, { editable }) => editable), state: z.enum(statesOf(type)) })
+    .partial().shape;
+  return closed({ ...changes, reason: reasonText }).refine((body) => Object.keys(body).length > 1, {
+    path: ['state'],
+    ...rule('record.nothingToChange', { fields: Object.keys(changes) }),
+  });
+};
+
+export type RecordQuery = { limit?: number; cursor?: string; [filter: string]: unknown };
+
+export const listQuery = (type: RecordType) => {
+  const limit = z.coerce.number().int().min(1).max(200);
+  return (isStandard(type) ? z.strictObject : z.object)({
+    ...z.object(fieldsShape(type, (name) => type.indexes?.includes(name))).partial().shape,
+    ...(isStandard(type) && { state: z.enum(statesOf(type)).optional() }),
+    limit: type.unpaged ? limit.optional() : limit.default(50),
+    cursor: z.string().max(4_000).optional(),
+  });
+};

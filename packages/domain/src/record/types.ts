@@ -1,0 +1,24 @@
+import { improvement } from '../improvement/record.ts';
+import { regulation } from '../regulation/record.ts';
+import { isStandard, type RecordType, type StandardType } from './define.ts';
+
+/** Every record type, by the name of its collection and of its repository in the store. */
+export const recordTypes = { improvements: improvement, regulations: regulation };
+
+export type RecordTypes = typeof recordTypes;
+export type RecordCollection = keyof RecordTypes;
+
+export const allRecordTypes = Object.entries(recordTypes) as [RecordCollection, RecordType][];
+
+export const standardTypes = allRecordTypes.filter((entry): entry is [RecordCollection, StandardType] =>
+  isStandard(entry[1]),
+);
+
+/** Builds a table with one entry for each record type. */
+export const perRecordType = <T>(
+  entry: (type: RecordType, collection: RecordCollection) => T,
+): Record<RecordCollection, T> =>
+  Object.fromEntries(allRecordTypes.map(([name, type]) => [name, entry(type, name)])) as Record<
+    RecordCollection,
+    T
+  >;

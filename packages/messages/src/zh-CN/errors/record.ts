@@ -1,0 +1,11 @@
+import type { record as en } from '../../en/errors/record.ts';
+import type { Translation } from '../../translate.ts';
+
+export const record = {
+  'record.notFound': '记录 {id} 不存在。',
+  'record.nothingToChange': '请至少提供以下字段之一：{fields}。',
+  'record.illegalTransition': '{id} 的状态不能从 {from} 改为 {to}。',
+  'problem.record.illegalTransition': '记录的当前状态不允许此操作',
+  'regulation.noSites': '客户 {customer} 没有生产站点。',
+  'regulation.documentNotFound': '法规变更 {id} 中没有文档 {document}。',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,15 @@
+import type { improvement as en } from '../../en/records/improvement.ts';
+import type { Translation } from '../../translate.ts';
+
+export const improvement = {
+  'singular': '改进措施',
+  'plural': '改进措施',
+  'field.contract': '合同',
+  'field.what': '措施',
+  'field.because': '针对的问题',
+  'field.owner': '责任人',
+  'field.dueOn': '计划完成日期',
+  'state.open': '进行中',
+  'state.done': '已完成',
+  'state.dropped': '已取消',
+} satisfies Translation<typeof en>;

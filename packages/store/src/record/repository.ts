@@ -1,0 +1,164 @@
+/** The repository of a record type: tenant and customer scope, revisions, audit and paging. */
+import {
+  idOf,
+  type RecordOf,
+  type RecordType,
+  type StandardRecord,
+  type StoredRecord,
+  valueOf,
+} from '@perennial/domain/record/define';
+import type { Edit } from '@perennial/domain/record/lifecycle';
+import type { RecordQuery } from '@perennial/domain/record/schema';
+import { perRecordType, type RecordTypes } from '@perennial/domain/record/types';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Model, mongo } from 'mongoose';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import { pageOf, pairCursor } from '../core/cursor.ts';
+import { guarded } from '../core/outage.ts';
+import type { Page } from '../core/page.ts';
+import { reach } from '../core/reach.ts';
+import type { Session } from '../core/transaction.ts';
+import type { Delivery } from '../delivery/port.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { numberDrawer } from '../ticket/number.ts';
+import { modelsOn } from './model.ts';
+import { type RecordRow, sortPathOf } from './row.ts';
+
+export interface RecordRepository<R> {
+  /** Returns undefined for a record outside the scope, too. */
+  get(scope: Scope, id: string): Promise<R | undefined>;
+  /** Without `limit`, returns every match. */
+  list(scope: Scope, query?: RecordQuery): Promise<Page<R>>;
+  /** Returns the existing record if one has this id, or is open and has the same `unique` fields. */
+  create(scope: Scope, draft: Omit<R, 'tenant' | 'rev' | 'no'>, action?: string): Promise<R>;
+  /**
+   * Stores the result of `edit` with its audit event and notifications, in one transaction. `edit` may run several
+   * times, and returns undefined to change nothing. Returns undefined if the record is not found.
+   */
+  update(
+    scope: Scope,
+    id: string,
+    edit: (old: R) => (Edit<R> & { deliveries?: Delivery[] }) | undefined,
+  ): Promise<R | undefined>;
+  /** The open records of every tenant, for background jobs. */
+  allOpen(): Promise<R[]>;
+}
+
+export type RecordRepositories = {
+  [Name in keyof RecordTypes]: RecordRepository<RecordOf<RecordTypes[Name]>>;
+};
+
+export const recordRepository = <R extends StoredRecord>(
+  context: StoreContext,
+  type: RecordType<R>,
+  model: () => Promise<Model<RecordRow>>,
+): RecordRepository<R> => {
+  const { rows, transact, now } = context;
+  const { name, prefix, indexes = [], customerPath = 'customer', unique } = type;
+  const nextNumber = numberDrawer(context, name);
+  const sortPath = sortPathOf(type);
+
+  const scoped = ({ tenant, customer }: Pick<Scope, 'tenant' | 'customer'>) => ({
+    tenant,
+    ...(customer !== undefined && { [`${name}.${customerPath}`]: customer }),
+  });
+  // `$eq` keeps a value from being read as a query operator.
+  const equalTo = (fields: [string, unknown][]) =>
+    Object.fromEntries(
+      fields.map(([field, value]) => [
+        indexes.includes(field) ? field : `${name}.${field}`,
+        { $eq: value ?? null },
+      ]),
+    );
+  const recordOf = (row: RecordRow): R => row[name] as R;
+  const findOne = async (
+    scope: Scope,
+    filter: object,
+    session: Session | null = null,
+  ): Promise<R | undefined> => {
+    const row = await (await model())
+      .findOne({ ...filter, ...scoped(scope) })
+      .session(session)
+      .lean();
+    return row ? recordOf(row) : undefined;
+  };
+
+  const save = async (session: Session, scope: Scope, { record, action, ...noted }: Edit<R>): Promise<R> => {
+    const { tenant, customer, rev } = record;
+    const id = idOf(type, record);
+    const indexed = Object.fromEntries(indexes.map((field) => [field, valueOf(record, field)]));
+    const row = {
+      _id: `${tenant}/${id}`,
+      tenant,
+      customer,
+      ...indexed,
+      isOpen: type.isOpen(record),
+      [name]: record,
+    };
+    if (rev === 1) await (await model()).create([row], { session });
+    else await (await model()).replaceOne({ _id: row._id }, row, { session });
+    const event = { ...noted, type: name, id, customer, action: `${name}.${action}`, at: now(), rev, record };
+    await appendAudit(rows, session, [entryOf(scope, event)]);
+    return record;
+  };
+
+  return {
+    get: (scope, id) => findOne(scope, { _id: `${scope.tenant}/${id}` }),
+    async list(scope, { limit, cursor, ...filter } = {}) {
+      const owner = reach(scope, type.permissions.read);
+      if (!owner) return { items: [] };
+      const after = pairCursor(cursor);
+      const found = await (await model())
+        .find({
+          ...equalTo(Object.entries(filter).filter(([, value]) => value !== undefined)),
+          ...(after && {
+            $or: [{ [sortPath]: { $gt: after[0] } }, { [sortPath]: after[0], _id: { $gt: after[1] } }],
+          }),
+          ...scoped(owner),
+        })
+        .sort({ [sortPath]: 1, _id: 1 })
+        .limit(limit === undefined ? 0 : limit + 1)
+        .lean();
+      return pageOf(found, limit ?? found.length, recordOf, (row) => [
+        valueOf(recordOf(row), type.sortBy ?? 'openedAt'),
+        row._id,
+      ]);
+    },
+    async create(scope, draft, action = 'opened') {
+      const { tenant } = scope;
+      const number = prefix && { no: `${prefix}${await nextNumber(tenant)}` };
+      const record = { ...draft, ...number, tenant, rev: 1 } as unknown as R;
+      const same = unique
+        ? { isOpen: true, ...equalTo(unique.map((field) => [field, valueOf(record, field)])) }
+        : { _id: `${tenant}/${idOf(type, record)}` };
+      return transact(
+        async (session) => (await findOne(scope, same, session)) ?? save(session, scope, { record, action }),
+      );
+    },
+    update: (scope, id, edit) =>
+      transact(async (session) => {
+        const old = await findOne(scope, { _id: `${scope.tenant}/${id}` }, session);
+        const edited = old && edit(old);
+        if (!old || !edited) return old;
+        const { deliveries = [], record, ...noted } = edited;
+        await queueDeliveries(rows, session, deliveries);
+        return save(session, scope, { ...noted, record: { ...record, rev: old.rev + 1 } });
+      }),
+    allOpen: async () => (await (await model()).find({ isOpen: true }).sort({ _id: 1 }).lean()).map(recordOf),
+  };
+};
+
+export const recordRepositories = (context: StoreContext, client: mongo.MongoClient): RecordRepositories => {
+  const modelOf = modelsOn(client);
+  return perRecordType((type, collection) =>
+    guarded(recordRepository(context, type, () => modelOf(type, collection))),
+  ) as RecordRepositories;
+};
+
+/** The repository of one of `standardTypes`, for code that serves them all. */
+export const standardRepository = (
+  store: RecordRepositories,
+  collection: keyof RecordTypes,
+): RecordRepository<StandardRecord> => store[collection] as unknown as RecordRepository<StandardRecord>;

@@ -1,0 +1,20 @@
+/** How the records of the record kit are stored. */
+import type { RecordType } from '@perennial/domain/record/define';
+
+/** The record is in the field that has its type's name. Its indexed fields are repeated beside it. */
+export type RecordRow = {
+  /** `{tenant}/{id}` */
+  _id: string;
+  tenant: string;
+  customer?: string;
+  isOpen: boolean;
+  [field: string]: unknown;
+};
+
+export const sortPathOf = ({ name, sortBy = 'openedAt' }: RecordType): string => `${name}.${sortBy}`;
+
+export const indexesOf = (type: RecordType): [Record<string, 1>][] => [
+  [{ tenant: 1, [sortPathOf(type)]: 1, _id: 1 }],
+  ...(type.indexes ?? []).map((field): [Record<string, 1>] => [{ tenant: 1, [field]: 1 }]),
+  [{ isOpen: 1 }],
+];

@@ -1,0 +1,34 @@
+import { regulationWork } from '@perennial/domain/entitlement/service-of';
+import type { Regulation } from '@perennial/domain/regulation/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Meter } from '../entitlement/meter.ts';
+import { holdingsOfRun } from '../entitlement/meter.ts';
+
+/**
+ * Draws one unit of compliance per customer, once. Call it before creating the regulation: a stored one draws nothing.
+ * @throws EntitlementsRefused
+ */
+export type DrawForRegulation = (
+  scope: Scope,
+  regulation: Pick<Regulation, 'id' | 'openedAt'>,
+  customers: string[],
+) => Promise<void>;
+
+export const drawForRegulation =
+  ({ rows, transact, now }: StoreContext, meter: Meter): DrawForRegulation =>
+  (scope, { id, openedAt }, customers) =>
+    transact(async (session) => {
+      const { tenant } = scope;
+      if (await rows.regulations.findOne({ _id: `${tenant}/${id}` }, { session })) return;
+      const run = { tenant, no: `regulation/${id}`, openedAt, metered: true } as const;
+      // An earlier attempt may have drawn and then failed before the regulation was stored.
+      const drawn = await rows.holdings.distinct('customer', holdingsOfRun(run), { session });
+      const rest = customers.filter((customer) => !drawn.includes(customer));
+      if ((await meter.reserve(session, scope, run, regulationWork, rest)) === 0) return;
+      await meter.settle(session, run, regulationWork, { customers: rest, served: rest });
+      const noted = { type: 'regulation', id, action: 'regulation.counted', at: now(), record: run };
+      await appendAudit(rows, session, [entryOf(scope, noted)]);
+    });

@@ -1,0 +1,1 @@
+export { addReadRoutes, findRecord, tagOf } from './read.ts';
