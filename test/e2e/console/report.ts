@@ -36,7 +36,10 @@ export const reportJourneys = (its: Its): void => {
     await press(page, action.getByRole('button', { name: 'Add action' }));
     await action.waitFor({ state: 'detached' });
     await page.getByRole('cell', { name: what }).waitFor();
-    const open = await aside.store.improvements.list(scope, { contract: 'acme-service', state: 'open' });
+    const { items: open } = await aside.store.improvements.list(scope, {
+      contract: 'acme-service',
+      state: 'open',
+    });
     expect(open.at(-1)).toMatchObject({ what, owner: 'li-wei', dueOn: '2099-12-31' });
 
     const review = await openDialog(page, page.getByRole('button', { name: 'Review and sign: T-1006' }));

@@ -150,7 +150,7 @@ test('its customer reads names where tickets and actions have ids, also of group
   await store.registers.put(scope, 'people', [person], undefined);
   const body = { contract: key.contract, what: 'Train them', owner: 'li-wei', dueOn: '2026-01-31' };
   clock -= 1;
-  await store.improvements.open(scope, 'acme', body);
+  await store.improvements.create(scope, { ...body, customer: 'acme', state: 'open', openedAt: clock });
   clock += 1;
   const reader = { ...scope, customer: 'acme' };
   const report = (await store.quarterlyReports.read(reader, key))?.report;

@@ -1,4 +1,4 @@
-/** Notices of changes and what follows them, from the store to the mail: told, silent, escalated; changes looked at again. */
+/** Change notices and reminders, from the store to the email. */
 
 import type { Message } from '@perennial/channels/port';
 import { aChange } from '@perennial/domain/change/testing/a-change';
@@ -15,19 +15,20 @@ import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
 import { remindOfOverdueRecords } from '@perennial/use-cases/reminder/overdue-records';
 import { remindOfAssessments, remindOfRegulations } from '@perennial/use-cases/reminder/queue-reminders';
 import { stepJobs } from '@perennial/use-cases/testing/step-jobs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { sendOnce } from '../dispatch/dispatch.ts';
 
 const logger = createLogger('test', 'silent');
 const day = 86_400_000;
 const scope: Scope = { tenant: 'north', actor: systemActor, requestId: 'test' };
-let now = Date.parse('2026-01-05T09:00:00+08:00');
+let now: number;
 let store: Store;
 
 const person = (id: string, over: object = {}) =>
   personRow.parse({ id, name: id, locale: 'en', contacts: { email: `${id}@vendor.example` }, ...over });
 
-beforeAll(async () => {
+beforeEach(async () => {
+  now = Date.parse('2026-01-05T09:00:00+08:00');
   store = openStore({ uri: freshDatabase(), now: () => now });
   await store.ensureIndexes();
   const { registers } = store;
@@ -49,7 +50,7 @@ beforeAll(async () => {
   ];
   await registers.put(scope, 'sites', sites, undefined);
 });
-afterAll(() => store.close());
+afterEach(() => store.close());
 
 /** What goes out in one turn. */
 const turn = async (): Promise<Message[]> => {
