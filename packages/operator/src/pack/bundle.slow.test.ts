@@ -1,6 +1,16 @@
 /** The quick check of the package. test/e2e/package.soak.test.ts installs and runs the real tarball. */
-import { execFileSync } from 'node:child_process';
-import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
@@ -31,6 +41,26 @@ test('the bundled CLI runs outside the checkout and finds its examples', () => {
   expect(cli('register', 'example')).toBe(
     readFileSync(join(root, 'packages/cli/examples/sites.yaml'), 'utf8'),
   );
+});
+
+test("a user's program imports the API client, and the compiler checks its requests", () => {
+  const project = join(folder, 'project');
+  mkdirSync(join(project, 'node_modules'), { recursive: true });
+  symlinkSync(folder, join(project, 'node_modules/perennial'));
+  writeFileSync(join(folder, 'package.json'), readFileSync(join(root, 'package.json')));
+  const program = (field: string) => `import { createClient, type Ticket } from 'perennial/client';
+    const fetch = async (url: string) => Response.json({ title: url });
+    const api = createClient({ baseUrl: 'http://intake', fetch });
+    const ticket: Ticket = await api.get('/v1/tickets/{no}', { params: { no: 'T-1' } });
+    console.log(ticket.${field});`;
+  const run = (field: string, ...args: string[]) => {
+    writeFileSync(join(project, 'main.mts'), program(field));
+    return spawnSync(process.execPath, [...args, 'main.mts'], { cwd: project, encoding: 'utf8' }).stdout;
+  };
+  const tsc = [join(root, 'node_modules/typescript/bin/tsc'), '--noEmit', '--strict', '--module', 'nodenext'];
+  expect(run('title')).toBe('http://intake/v1/tickets/T-1\n');
+  expect(run('title', ...tsc)).toBe('');
+  expect(run('titel', ...tsc)).toContain("Property 'titel' does not exist");
 });
 
 test('its default data folder is in the current folder', () => {

@@ -1,12 +1,16 @@
 /** Bundles the CLI and every process into a folder with the checkout's layout. Node strips no types under node_modules. */
+import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { services } from '@perennial/devstack/services';
 import { build } from 'rolldown';
 import { keepLayout } from './keep-layout.ts';
 
+const client = 'packages/client/src/client.ts';
+
 const programs = [
+  client,
   'packages/cli/src/main.ts',
   'deploy/site-agent/src/main.ts',
   ...services.map(({ main }) => main),
@@ -19,6 +23,7 @@ const assetPatterns = [
   '{packages,services,workflows}/*/src/**/*.{css,csv,html,py,sh,sql,txt,yaml}',
   'deploy/devstack/src/**/*.{py,txt,yaml}',
   'packages/cli/examples/*',
+  'packages/client/src/api.d.ts',
   // Intake strips their types when it serves them.
   'services/intake/src/pages/browser/*.ts',
 ];
@@ -37,6 +42,14 @@ export const copyAssets = (
     if (!notShipped.test(path)) cpSync(join(root, path), join(out, path));
   const missing = referenced.filter((path) => !existsSync(join(out, path)));
   if (missing.length > 0) throw new Error(`the package lacks ${missing.join(', ')}; add it to assetPatterns`);
+};
+
+const writeClientTypes = (root: string, out: string): void => {
+  const options = '--ignoreConfig --declaration --emitDeclarationOnly --strict --module nodenext'.split(' ');
+  const tsc = join(root, 'node_modules/typescript/bin/tsc');
+  execFileSync(process.execPath, [tsc, ...options, '--outDir', join(out, dirname(client)), client], {
+    cwd: root,
+  });
 };
 
 export type Bundled = {
@@ -72,6 +85,7 @@ export const bundle = async (root: string, out: string): Promise<Bundled> => {
     },
   });
   copyAssets(root, out, [...referenced]);
+  writeClientTypes(root, out);
   const chunks = output.filter((file) => file.type === 'chunk');
   const own = new Set(chunks.map(({ fileName }) => fileName));
   const imports = chunks.flatMap((chunk) => [...chunk.imports, ...chunk.dynamicImports]);
