@@ -11,7 +11,8 @@ export type Field = {
   editable?: true;
   /** The CLI option's name. Default: the field's name in kebab case. */
   flag?: string;
-} & (
+} & /** `bilingual` is `{ zh, en }`. The generated forms and CLI options cannot enter one. */
+(
   | { kind: 'text' | 'bilingual'; max: number }
   | { kind: 'choice'; values: readonly string[] }
   /** `person`, `customer` and `contract` must exist. The last two decide which customer may see the record. */

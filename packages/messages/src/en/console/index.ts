@@ -4,6 +4,7 @@ import { approval } from './approval.ts';
 import { common } from './common.ts';
 import { contract } from './contract.ts';
 import { migration } from './migration.ts';
+import { record } from './record.ts';
 import { report } from './report.ts';
 import { ticket } from './ticket.ts';
 import { upgrade } from './upgrade.ts';
@@ -15,6 +16,7 @@ export const catalogue = {
   ...common,
   ...contract,
   ...migration,
+  ...record,
   ...report,
   ...ticket,
   ...upgrade,

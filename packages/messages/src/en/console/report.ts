@@ -1,8 +1,5 @@
 export const report = {
   'reportImprovement.add': 'Add action',
-  'reportImprovement.update': 'Update',
-  'reportImprovement.finding': 'Finding addressed',
-  'reportImprovement.outcome': 'Outcome, or reason for the change',
   'reportImprovement.empty':
     'No improvement actions yet. Add one for a finding, with an owner and a due date.',
 

@@ -1,3 +1,5 @@
+import { contract } from '../labels/contract.ts';
+
 export const improvement = {
   'singular': 'Improvement action',
   'plural': 'Improvement actions',
@@ -6,7 +8,7 @@ export const improvement = {
   'field.because': 'Finding',
   'field.owner': 'Owner',
   'field.dueOn': 'Due date',
-  'state.open': 'Open',
-  'state.done': 'Done',
-  'state.dropped': 'Dropped',
+  'state.open': contract['improvementState.open'],
+  'state.done': contract['improvementState.done'],
+  'state.dropped': contract['improvementState.dropped'],
 } as const;

@@ -3,9 +3,6 @@ import type { Translation } from '../../translate.ts';
 
 export const report = {
   'reportImprovement.add': '新增措施',
-  'reportImprovement.update': '更新',
-  'reportImprovement.finding': '针对的问题',
-  'reportImprovement.outcome': '说明（完成情况或变更原因）',
   'reportImprovement.empty': '暂无改进措施。可针对报告中的问题新增措施，并指定责任人和期限。',
 
   'reportEvidence.truncated': '仅显示前 {n} 条，共 {all} 条，完整数据请下载文件',

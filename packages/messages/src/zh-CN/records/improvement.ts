@@ -1,5 +1,6 @@
 import type { improvement as en } from '../../en/records/improvement.ts';
 import type { Translation } from '../../translate.ts';
+import { contract } from '../labels/contract.ts';
 
 export const improvement = {
   'singular': '改进措施',
@@ -9,7 +10,7 @@ export const improvement = {
   'field.because': '针对的问题',
   'field.owner': '责任人',
   'field.dueOn': '计划完成日期',
-  'state.open': '进行中',
-  'state.done': '已完成',
-  'state.dropped': '已取消',
+  'state.open': contract['improvementState.open'],
+  'state.done': contract['improvementState.done'],
+  'state.dropped': contract['improvementState.dropped'],
 } satisfies Translation<typeof en>;

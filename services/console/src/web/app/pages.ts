@@ -13,6 +13,7 @@ export type MenuPage = {
     | 'upgrades'
     | 'contracts'
     | 'reports'
+    | 'records'
     | 'admin';
   to: string;
   needs: Action;
@@ -29,6 +30,7 @@ const menu: readonly MenuPage[] = [
   { name: 'upgrades', to: '/upgrades', needs: 'fleet.read', key: 'u' },
   { name: 'contracts', to: '/contracts', needs: 'contract.read', key: 's' },
   { name: 'reports', to: '/reports', needs: 'report.read', key: 'q' },
+  { name: 'records', to: '/records', needs: 'report.read', key: 'r' },
   { name: 'admin', to: '/admin', needs: 'person.read', key: 'a', for: 'vendor' },
 ];
 

@@ -16,6 +16,7 @@ import { reportsSearch } from '../features/report/search.ts';
 import { boardSearch } from '../features/ticket/board/search.ts';
 import { ticketsSearch } from '../features/ticket/list/search.ts';
 import { workSearch } from '../features/work/search.ts';
+import { textIn } from '../parts/search.ts';
 import { Failed, Loading } from '../parts/state.tsx';
 import { TurnedAway } from './access-error.tsx';
 import { HomePage } from './home.tsx';
@@ -113,6 +114,19 @@ const reports = createRoute({
   component: lazyRouteComponent(() => import('../features/report/page.tsx'), 'ReportsPage'),
 });
 
+const records = createRoute({
+  getParentRoute: () => root,
+  path: '/records',
+  validateSearch: ({ type, state }: Record<string, unknown>) => textIn({ type, state }),
+  component: lazyRouteComponent(() => import('../features/record/list-page.tsx'), 'RecordsPage'),
+});
+
+const record = createRoute({
+  getParentRoute: () => root,
+  path: '/records/$type/$id',
+  component: lazyRouteComponent(() => import('../features/record/page.tsx'), 'RecordPage'),
+});
+
 const admin = createRoute({
   getParentRoute: () => root,
   path: '/admin',
@@ -135,6 +149,8 @@ export const router = createRouter({
     contracts,
     contract,
     reports,
+    records,
+    record,
     admin,
   ]),
   context: { queryClient },

@@ -4,11 +4,13 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Empty, Failed, Loading } from './state.tsx';
 
+export type Column<T> = readonly [heading: string, cell: (row: T) => ReactNode];
+
 type Props<T> = {
-  query: UseQueryResult<{ items: T[] }>;
+  query: Pick<UseQueryResult<{ items: T[] }>, 'data' | 'error' | 'refetch'>;
   keyOf: (row: T) => string;
   /** Heading and cell of each column; a heading is its key, too. */
-  columns: readonly (readonly [heading: string, cell: (row: T) => ReactNode])[];
+  columns: readonly Column<T>[];
   none: string;
   how?: string;
 };

@@ -1,92 +1,16 @@
 /** The improvement actions of a contract. */
 
-import { Badge, Group, Text } from '@mantine/core';
-import { improvementStates } from '@perennial/domain/improvement/rules';
+import { Group, Text } from '@mantine/core';
+import { improvement } from '@perennial/domain/improvement/record';
 import { useQuery } from '@tanstack/react-query';
-import { postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
-import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { given } from '../../parts/form/fields.ts';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { AddRecord, StateBadge, UpdateRecord } from '../record/index.ts';
 import { useReportT } from './format.ts';
-import { type Action, actionsQuery } from './queries.ts';
-
-const Add = ({ contract }: { contract: string }) => {
-  const t = useT();
-  const tReport = useReportT();
-  return (
-    <DialogButton
-      label={t('reportImprovement.add')}
-      form={{
-        fields: [
-          { kind: 'text', name: 'what', label: tReport('action') },
-          { kind: 'line', name: 'because', label: t('reportImprovement.finding'), optional: true },
-          { kind: 'entry', of: 'people', name: 'owner', label: tReport('owner'), half: true },
-          { kind: 'date', name: 'dueOn', label: tReport('dueOn'), half: true },
-        ],
-        bodyOf: (values) => ({ contract, ...given(values, 'what', 'because', 'owner', 'dueOn') }),
-      }}
-      send={(body, key) => postForm('/v1/improvements', { body, idempotencyKey: key })}
-      changes={actionsQuery(contract).queryKey}
-    />
-  );
-};
-
-const Change = ({ action: { no, contract, owner, dueOn, state } }: { action: Action }) => {
-  const t = useT();
-  const tReport = useReportT();
-  return (
-    <DialogButton
-      label={t('reportImprovement.update')}
-      size="compact-xs"
-      aria-label={`${t('reportImprovement.update')}: ${no}`}
-      form={{
-        fields: [
-          {
-            ...{ kind: 'choice', name: 'state', label: tReport('state'), initially: state },
-            choices: improvementStates.map((value) => ({
-              value,
-              label: tReport(`improvementState.${value}`),
-            })),
-          },
-          {
-            kind: 'entry',
-            of: 'people',
-            name: 'owner',
-            label: tReport('owner'),
-            initially: owner,
-            half: true,
-          },
-          { kind: 'date', name: 'dueOn', label: tReport('dueOn'), initially: dueOn, half: true },
-          { kind: 'text', name: 'reason', label: t('reportImprovement.outcome') },
-        ],
-        bodyOf: (values) => given(values, 'state', 'owner', 'dueOn', 'reason'),
-      }}
-      send={(body, key) => postForm('/v1/improvements/{no}', { params: { no }, body, idempotencyKey: key })}
-      changes={actionsQuery(contract).queryKey}
-    />
-  );
-};
-
-const State = ({ action: { state, overdue, outcome } }: { action: Action }) => {
-  const tReport = useReportT();
-  const color = overdue ? 'red' : state === 'done' ? 'teal' : 'gray';
-  return (
-    <>
-      <Badge variant="light" color={color} tt="none">
-        {tReport(overdue ? 'overdue' : `improvementState.${state}`)}
-      </Badge>
-      {outcome === undefined ? null : (
-        <Text size="xs" c="dimmed">
-          {outcome}
-        </Text>
-      )}
-    </>
-  );
-};
+import { actionsQuery } from './queries.ts';
 
 export const Actions = ({ contract }: { contract: string }) => {
   const t = useT();
@@ -117,14 +41,21 @@ export const Actions = ({ contract }: { contract: string }) => {
             </div>,
             nameOf('people', action.owner),
             action.dueOn,
-            <State key="state" action={action} />,
-            mayWrite ? <Change key="change" action={action} /> : null,
+            <div key="state">
+              <StateBadge type={improvement} record={action} />
+              <Text size="xs" c="dimmed">
+                {action.outcome}
+              </Text>
+            </div>,
+            mayWrite ? (
+              <UpdateRecord key="update" type={improvement} record={action} size="compact-xs" />
+            ) : null,
           ],
         }))}
       />
       {mayWrite ? (
         <Group>
-          <Add contract={contract} />
+          <AddRecord type={improvement} preset={{ contract }} label={t('reportImprovement.add')} />
         </Group>
       ) : null}
     </Section>

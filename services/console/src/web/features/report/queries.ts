@@ -20,8 +20,6 @@ export type Evidence = Answers['reports']['evidence'];
 export const evidenceQuery = (of: ReportInput & { figure: Metric['id'] }) =>
   queries.reports.evidence.queryOptions(of);
 
-export type { Improvement as Action } from '@perennial/client/client';
-
 /** The current improvement actions, which may differ from those in a sealed report. */
 export const actionsQuery = (contract: string) =>
   queryOptions({

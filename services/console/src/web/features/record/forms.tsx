@@ -1,0 +1,101 @@
+/** The buttons that add and update a standard record, with forms built from its fields. */
+import type { ButtonProps } from '@mantine/core';
+import { idOf, type StandardType, valueOf } from '@perennial/domain/record/define';
+import { useQuery } from '@tanstack/react-query';
+import { useT } from '../../i18n/hooks.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { type Field, type Form, given } from '../../parts/form/fields.ts';
+import { contractsQuery } from '../contract/index.ts';
+import { type Shown, saveRecord } from './queries.ts';
+import { useLabel } from './values.tsx';
+
+const useInputs = (type: StandardType, names: string[], record?: Shown): Field[] => {
+  const labelOf = useLabel();
+  const enabled = names.some((name) => type.fields[name]?.kind === 'contract');
+  const { data: contracts = [] } = useQuery({ ...contractsQuery, enabled });
+  return Object.entries(type.fields)
+    .filter(([name]) => names.includes(name))
+    .map(([name, field]): Field => {
+      const initially = String((record && valueOf(record, name)) ?? '');
+      const common = { name, label: labelOf(type, `field.${name}`), optional: field.optional, initially };
+      switch (field.kind) {
+        case 'person':
+        case 'customer':
+          return { ...common, kind: 'entry', of: field.kind === 'person' ? 'people' : 'customers' };
+        case 'contract':
+          return { ...common, kind: 'pick', choices: contracts.map(({ id }) => ({ value: id, label: id })) };
+        case 'choice':
+          return {
+            ...common,
+            kind: 'choice',
+            choices: field.values.map((value) => ({ value, label: labelOf(type, `${name}.${value}`) })),
+          };
+        default:
+          return { ...common, kind: field.kind === 'date' ? 'date' : 'text' };
+      }
+    });
+};
+
+const formOf = (fields: Field[], preset: object = {}): Form => ({
+  fields,
+  bodyOf: (values) => ({ ...preset, ...given(values, ...fields.map(({ name }) => name)) }),
+});
+
+/** `preset`: values that the page already knows, which the form does not ask for. */
+export const AddRecord = ({
+  type,
+  preset = {},
+  label,
+}: {
+  type: StandardType;
+  preset?: object;
+  label?: string;
+}) => {
+  const t = useT();
+  const inputs = useInputs(
+    type,
+    Object.keys(type.fields).filter((name) => !(name in preset)),
+  );
+  return (
+    <DialogButton
+      label={label ?? t('record.add')}
+      form={formOf(inputs, preset)}
+      send={(body) => saveRecord(type, body)}
+      changes={[type.path]}
+    />
+  );
+};
+
+export const UpdateRecord = ({
+  type,
+  record,
+  ...button
+}: { type: StandardType; record: Shown } & ButtonProps) => {
+  const t = useT();
+  const labelOf = useLabel();
+  const { state = '' } = record;
+  const id = idOf(type, record);
+  const choices = [state, ...(type.transitions[state] ?? [])].map((value) => ({
+    value,
+    label: labelOf(type, `state.${value}`),
+  }));
+  const fields: Field[] = [
+    { kind: 'choice', name: 'state', label: t('common.state'), initially: state, choices },
+    ...useInputs(
+      type,
+      Object.keys(type.fields).filter((name) => type.fields[name]?.editable),
+      record,
+    ),
+    { kind: 'text', name: 'reason', label: t('record.reason') },
+  ];
+  return (
+    <DialogButton
+      {...button}
+      label={t('record.update')}
+      aria-label={`${t('record.update')}: ${id}`}
+      form={formOf(fields)}
+      send={(body) => saveRecord(type, body, id)}
+      changes={[type.path]}
+    />
+  );
+};

@@ -1,0 +1,2 @@
+export { AddRecord, UpdateRecord } from './forms.tsx';
+export { StateBadge } from './values.tsx';
