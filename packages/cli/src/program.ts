@@ -15,13 +15,13 @@ import { addFreezes } from './commands/fleet/freeze.ts';
 import { addFleet } from './commands/fleet/index.ts';
 import { addLogin } from './commands/identity/login.ts';
 import { addAccess } from './commands/identity/matrix.ts';
-import { addImprovements } from './commands/improvement/index.ts';
 import { addKeys } from './commands/key/index.ts';
 import { addMigrations } from './commands/migration/index.ts';
 import { addBackup } from './commands/operate/backup.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addVendor } from './commands/operate/vendor.ts';
 import { addPeople } from './commands/people/index.ts';
+import { addRecords } from './commands/record/index.ts';
 import { addCustomers } from './commands/register/customer.ts';
 import { addRegisters } from './commands/register/index.ts';
 import { addRegulations } from './commands/regulation/index.ts';
@@ -46,7 +46,7 @@ const features: readonly AddCommands[] = [
   ...[addStack, addVendor, addBackup],
   ...[addTickets, addBoard, addAttach, addDeliveries],
   ...[addRegisters, addCustomers, addWebhooks],
-  ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addImprovements],
+  ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],
   ...[addReleases, addFreezes, addFleet, addRegulations, addAgents],
   ...[addLogin, addPeople, addAccess, addKeys, addSecrets, addSecurityEvents, addAudit],

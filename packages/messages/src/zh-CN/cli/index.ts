@@ -9,6 +9,7 @@ import { heading } from './heading.ts';
 import { identity } from './identity.ts';
 import { migration } from './migration.ts';
 import { operate } from './operate.ts';
+import { record } from './record.ts';
 import { register } from './register.ts';
 import { report } from './report.ts';
 import { ticket } from './ticket.ts';
@@ -26,6 +27,7 @@ export const cli = {
   ...identity,
   ...migration,
   ...operate,
+  ...record,
   ...register,
   ...report,
   ...ticket,

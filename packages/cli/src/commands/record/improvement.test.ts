@@ -1,5 +1,6 @@
-import { improvementBody, improvementChange } from '@perennial/domain/improvement/schema';
+import { improvement } from '@perennial/domain/improvement/record';
 import { reviewBody } from '@perennial/domain/oversight/schema';
+import { createBody, updateBody } from '@perennial/domain/record/schema';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';
@@ -16,7 +17,14 @@ afterAll(() => api.close());
 const perennial = (...argv: string[]) =>
   terminal()('--intake', api.url, '--reporting', api.url, '--key', 'pk_test', '--lang', 'en', ...argv);
 const sent = (): unknown => JSON.parse(api.seen[0]?.body ?? '');
-const action = { no: 'A-1001', what: 'Train them', owner: 'ann', dueOn: '2026-03-31', state: 'open' };
+const action = {
+  no: 'A-1001',
+  contract: 'acme-2026',
+  what: 'Train them',
+  owner: 'ann',
+  dueOn: '2026-03-31',
+  state: 'open',
+};
 
 test('an action is entered and followed with what the API takes', async () => {
   api.reply({ status: 201, body: { ...action, overdue: false } });
@@ -24,18 +32,20 @@ test('an action is entered and followed with what the API takes', async () => {
     ...['improvement', 'add', '--contract', 'acme-2026', '--what', 'Train them', '--owner', 'ann'],
     ...['--due', '2026-03-31'],
   );
-  expect(improvementBody.parse(sent())).toMatchObject({ what: 'Train them', dueOn: '2026-03-31' });
-  expect(out).toMatch(/A-1001 +2026-03-31 +open +ann +Train them/);
+  expect(createBody(improvement).parse(sent())).toMatchObject({ what: 'Train them', dueOn: '2026-03-31' });
+  expect(out).toMatch(/Number +A-1001\nState +open\n.*Action +Train them\nOwner +ann\nDue date +2026-03-31/s);
   api.seen.length = 0;
   api.reply({ body: { ...action, state: 'done', overdue: false } });
   await perennial('improvement', 'update', 'A-1001', '--state', 'done', '--reason', 'two days');
   expect(api.seen[0]?.path).toBe('/v1/improvements/A-1001');
-  expect(improvementChange.parse(sent())).toEqual({ state: 'done', reason: 'two days' });
+  expect(updateBody(improvement).parse(sent())).toEqual({ state: 'done', reason: 'two days' });
 });
 
-test('what is overdue is told as such', async () => {
+test('the list marks overdue actions', async () => {
   api.reply({ body: { items: [{ ...action, overdue: true }] } });
-  expect((await perennial('improvement', 'list', '--contract', 'acme-2026')).out).toMatch(/overdue +ann/);
+  expect((await perennial('improvement', 'list', '--contract', 'acme-2026')).out).toMatch(
+    /A-1001 +overdue +acme-2026 +ann +2026-03-31 +Train them/,
+  );
   expect(api.seen[0]?.path).toBe('/v1/improvements?contract=acme-2026');
 });
 
