@@ -11,12 +11,12 @@ export type Field = {
   editable?: true;
   /** The CLI option's name. Default: the field's name in kebab case. */
   flag?: string;
-} & /** `bilingual` is `{ zh, en }`. The generated forms and CLI options cannot enter one. */
-(
+} /** `bilingual` is `{ zh, en }`. The generated forms and CLI options cannot enter one. */ & (
   | { kind: 'text' | 'bilingual'; max: number }
   | { kind: 'choice'; values: readonly string[] }
-  /** `person`, `customer` and `contract` must exist. The last two decide which customer may see the record. */
-  | { kind: 'date' | 'person' | 'customer' | 'contract' }
+  | { kind: 'date' | 'person' }
+  /** Decides which customer may see the record. */
+  | { kind: 'customer' | 'contract'; editable?: never }
 );
 type Fields = Readonly<Record<string, Field>>;
 

@@ -19,7 +19,6 @@ import { erasure } from './erasure.ts';
 import { file } from './file.ts';
 import { freeze } from './freeze.ts';
 import { holidays } from './holidays.ts';
-import { improvement } from './improvement.ts';
 import { input } from './input.ts';
 import { key } from './key.ts';
 import { list } from './list.ts';
@@ -73,7 +72,6 @@ export const errors = {
   ...file,
   ...freeze,
   ...holidays,
-  ...improvement,
   ...input,
   ...key,
   ...list,

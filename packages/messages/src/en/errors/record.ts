@@ -3,6 +3,4 @@ export const record = {
   'record.nothingToChange': 'Give at least one of these fields: {fields}.',
   'record.illegalTransition': 'The state of {id} cannot change from {from} to {to}.',
   'problem.record.illegalTransition': 'Not allowed in the current state of the record',
-  'regulation.noSites': 'Customer {customer} has no production site.',
-  'regulation.documentNotFound': 'Regulation change {id} has no document {document}.',
 } as const;

@@ -6,6 +6,4 @@ export const record = {
   'record.nothingToChange': '请至少提供以下字段之一：{fields}。',
   'record.illegalTransition': '{id} 的状态不能从 {from} 改为 {to}。',
   'problem.record.illegalTransition': '记录的当前状态不允许此操作',
-  'regulation.noSites': '客户 {customer} 没有生产站点。',
-  'regulation.documentNotFound': '法规变更 {id} 中没有文档 {document}。',
 } satisfies Translation<typeof en>;

@@ -4,5 +4,4 @@ import type { Translation } from '../../translate.ts';
 export const regulation = {
   'regulation.noSites': '{customer} 没有在用的站点。',
   'regulation.noDocument': '法规 {id} 没有文档 {document}。',
-  'regulation.notFound': '法规 {id} 不存在。',
 } satisfies Translation<typeof en>;

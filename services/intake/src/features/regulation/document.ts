@@ -27,7 +27,7 @@ export const documentDoneRoute: Routes = (app, { store }) => {
       const { note } = await readBody(c, documentDoneBody);
       const updated = await store.regulations.update(scope, id, (old) => {
         const target = old.documents.find((one) => one.id === document);
-        if (!target) throw notFound(msg('regulation.documentNotFound', { id, document }));
+        if (!target) throw notFound(msg('regulation.noDocument', { id, document }));
         if (target.done) return undefined;
         const done = { at, by: scope.actor.id, note };
         const documents = old.documents.map((one) => (one === target ? { ...one, done } : one));

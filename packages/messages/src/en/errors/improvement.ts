@@ -1,3 +1,0 @@
-export const improvement = {
-  'improvement.notFound': 'Improvement action {no} does not exist.',
-} as const;
