@@ -91,7 +91,7 @@ test('validated, planned, started, signed', { timeout: 300_000 }, async () => {
   const file = join(root, validate.split(' ').at(-1) ?? '');
   const emergency = { ...parse(await readFile(file, 'utf8')), risk: 'emergency' };
   await writeFile(file, stringify(emergency));
-  expect(await run(validate)).toContain('this emergency waits for the end of it');
+  expect(await run(validate)).toContain('this emergency upgrade will wait until it ends');
   await writeFile(file, stringify({ ...emergency, approvals: { passFreeze: 'fleet' } }));
   expect(await run(validate)).toContain('No problems found');
   expect(await run(plan)).toMatch(

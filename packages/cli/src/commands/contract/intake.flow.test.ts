@@ -54,7 +54,7 @@ const fine = async (...argv: string[]): Promise<string> => {
 test('a contract that names a calendar nobody has applied is refused with its lines', async () => {
   const { code, err } = await perennial('contract', 'apply', 'annual-contract.yaml');
   expect(code).toBe(2);
-  expect(err).toMatch(/^annual-contract\.yaml:\d+ \S+ calendar cn-office is not known here/m);
+  expect(err).toMatch(/^annual-contract\.yaml:\d+ \S+ Calendar cn-office does not exist/m);
 });
 
 test('so are those an upgrade begins with; a fault of a list has its line', async () => {
@@ -94,7 +94,7 @@ test.each(Object.keys(registers))('the template of %s imports as printed, and as
 test('an import shows the changed fields and what it ignored; --replace resets the others', async () => {
   await writeFile(join(folder.dir, 'phone.csv'), '序号,工号,姓名,手机号\n1,li.wei,Li Wei,13800000001\n');
   expect(await fine('register', 'import', 'people', 'phone.csv', '--dry-run')).toBe(
-    'people: created 0, updated 1, unchanged 0\nChanged fields:\n  li.wei contacts.phone: (empty) -> "13800000001"\nNot imported:\n  unknown column "序号" was ignored\nDry run: nothing was saved.\n',
+    'people: created 0, updated 1, unchanged 0\nChanged fields:\n  li.wei contacts.phone: (empty) -> "13800000001"\nNot imported:\n  The unknown column "序号" was ignored.\nDry run: nothing was saved.\n',
   );
   expect(
     await fine('register', 'import', 'people', 'phone.csv', '--dry-run', '--replace', '--lang', 'zh-CN'),
