@@ -54,10 +54,10 @@ test('users behind a trusted proxy in front of the console have a rate limit eac
 });
 
 test.each([
-['text/event-stream', 'zh-CN '],
-['application/pdf', 'de ?lang=zh-CN'],
+  ['text/event-stream', 'zh-CN '],
+  ['application/pdf', 'de ?lang=zh-CN'],
 ])('with Accept: %s, the service gets the language and query "%s"', async (accept, expected) => {
-const { console } = await start();
-const headers = { 'Accept': accept, 'Accept-Language': 'de' };
-expect(await (await fetch(`${console}/stream?lang=zh-CN`, { headers })).text()).toBe(expected);
+  const { console } = await start();
+  const headers = { 'Accept': accept, 'Accept-Language': 'de' };
+  expect(await (await fetch(`${console}/stream?lang=zh-CN`, { headers })).text()).toBe(expected);
 });

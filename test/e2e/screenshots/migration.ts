@@ -20,8 +20,8 @@ export const shootMigration = async (browser: Browser): Promise<void> => {
     const staff = await browser.newContext(desk);
     await signIn(staff, ready.console, ready.people.agent);
     await shoot(staff, [
-      { name: 'migration', url: await detailsPage(ready, `migration/demo-vendor/${no}`) },
-      { name: 'console-migration', url: `${ready.console}/migrations/${no}?lang=en` },
+      { name: 'migration', url: await detailsPage(ready, `migration/demo-vendor/${no}`), frames: 3 },
+      { name: 'console-migration', url: `${ready.console}/migrations/${no}?lang=en`, shows: '医疗器械' },
     ]);
     await shoot(await browser.newContext(paper), [
       { name: 'migration-report', url: pathToFileURL(report).href },

@@ -24,11 +24,8 @@ export const shoot = async (context: BrowserContext, pictures: readonly Picture[
       // Temporal UI polls and the live board streams, so their network is never idle.
       if (!(e instanceof Error && e.name === 'TimeoutError')) throw e;
     });
-    if (frames > 0)
-      await page
-        .locator('iframe')
-        .nth(frames - 1)
-        .waitFor({ timeout: 60_000 });
+    for (let i = 0; i < frames; i += 1)
+      await page.locator('iframe').nth(i).contentFrame().getByText(/\S/).first().waitFor({ timeout: 60_000 });
     if (shows !== undefined) await page.getByText(shows).first().waitFor({ timeout: 60_000 });
     await page.screenshot({ path: join(images, `${name}.png`) });
     process.stdout.write(`${join('docs', 'images', `${name}.png`)}\n`);

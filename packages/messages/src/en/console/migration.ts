@@ -68,7 +68,7 @@ export const migration = {
 
   'migrationTable.copied': 'Progress',
   'migrationTable.rate': 'Rows/s',
-  'migrationTable.timeLeft': 'Time left',
+  'migrationTable.timeLeft': 'Left',
   'migrationTable.quarantined': 'Quarantined',
   'migrationTable.filter': 'Filter by table name',
   'migrationTable.empty': 'No tables yet',

@@ -25,7 +25,7 @@ export const metric = {
     'Elapsed time from opening to resolution, less time waiting for the customer, for tickets resolved in the period',
   'resolution-time.formula': 'Resolved − opened − waiting for the customer; mean, median, 90th percentile',
   'handling-efficiency.name': 'Ticket handling efficiency',
-  'handling-efficiency.definition': 'Share of the period’s workload that was resolved',
+  'handling-efficiency.definition': "Share of the period's workload that was resolved",
   'handling-efficiency.formula': 'Resolved ÷ (resolved + backlog at the end)',
   'first-contact-resolution.name': 'First-contact resolution',
   'first-contact-resolution.definition':
@@ -33,7 +33,7 @@ export const metric = {
   'first-contact-resolution.formula':
     'Resolved tickets with no earlier customer message and no "reopened" ÷ resolved',
   'reopen-rate.name': 'Reopen rate',
-  'reopen-rate.definition': 'Share of the period’s resolutions that were reopened',
+  'reopen-rate.definition': "Share of the period's resolutions that were reopened",
   'reopen-rate.formula':
     'Resolutions in the period that were reopened within it ÷ all resolutions in the period',
   'faults-by-class.name': 'Incidents by category',
@@ -48,7 +48,7 @@ export const metric = {
   'change-success-rate.formula': 'Closed ÷ (closed + rolled back)',
   'rollback-success-rate.name': 'Rollback success rate',
   'rollback-success-rate.definition':
-    'Share of the period’s rollbacks that were verified to restore the previous state; an unverified one counts as a failure',
+    "Share of the period's rollbacks that were verified to restore the previous state; an unverified one counts as a failure",
   'rollback-success-rate.formula': 'Verified rollbacks ÷ attempted rollbacks',
   'change-lead-time.name': 'Change lead time',
   'change-lead-time.definition':
@@ -69,7 +69,7 @@ export const metric = {
   'services-used.name': 'Services used at list price',
   'services-used.definition':
     'Services used by tickets opened in the period, at contract rates, excluding services without a rate',
-  'services-used.formula': 'Sum of each ticket’s usage × its rate',
+  'services-used.formula': "Sum of each ticket's usage × its rate",
 
   'source.events': 'Ticket events',
   'source.clocks': 'SLA clocks of tickets',

@@ -27,7 +27,7 @@ export const migration = {
 
   'mapping': 'Mapping',
   'mappingLead':
-    'An approval applies to the plan’s hash. Editing the plan creates a new version and voids earlier signatures.',
+    "An approval applies to the plan's hash. Editing the plan creates a new version and voids earlier signatures.",
   'version': 'Version',
   'hash': 'Hash (SHA-256)',
   'since': 'Effective from',

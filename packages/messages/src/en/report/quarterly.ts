@@ -71,7 +71,7 @@ export const quarterly = {
   'total': 'Total',
 
   'use': 'Service usage',
-  'useLead': 'Usage is shown for each service’s own entitlement period.',
+  'useLead': "Usage is shown for each service's own entitlement period.",
   'noUse': 'The contract has no entitlements.',
   'service': 'Service',
   'used': 'Used',
@@ -82,7 +82,7 @@ export const quarterly = {
 
   'worth': 'Value of services against the annual fee',
   'worthLead':
-    'Services used by the period’s tickets, at contract rates. Services without a rate, such as the service desk, are not included.',
+    "Services used by the period's tickets, at contract rates. Services without a rate, such as the service desk, are not included.",
   'noWorth': 'No service with a rate was used in the period.',
   'unitPrice': 'Rate',
   'worthTotal': 'Total at list price',
@@ -92,9 +92,9 @@ export const quarterly = {
 
   'feeAdjustment': 'Fee adjustment',
   'feeLead':
-    'Estimated from the contract’s formula and this period’s metrics. Next year’s fee is determined by the annual report.',
+    "Estimated from the contract's formula and this period's metrics. Next year's fee is determined by the annual report.",
   'feeLeadYear':
-    'Calculated from the contract’s formula and the full year’s metrics. It determines next year’s fee.',
+    "Calculated from the contract's formula and the full year's metrics. It determines next year's fee.",
   'noFormula': 'The contract has no fee adjustment formula. The metrics above can be used in negotiation.',
   'feeFormula': 'Formula',
   'feeTerm': 'Term',

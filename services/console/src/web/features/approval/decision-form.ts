@@ -1,6 +1,6 @@
 /** The first step of signing: capacity, decision, reason and authentication method. */
 
-import { type Translate } from '../../i18n/hooks.ts';
+import type { Translate } from '../../i18n/hooks.ts';
 import { type Choice, type Form, given, type Values } from '../../parts/form/fields.ts';
 import type { Way } from './capacities.ts';
 import type { Asked, Passkey } from './queries.ts';

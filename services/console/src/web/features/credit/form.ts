@@ -1,5 +1,5 @@
 import type { CreditCommandName } from '@perennial/domain/credit/rules';
-import { type Translate } from '../../i18n/hooks.ts';
+import type { Translate } from '../../i18n/hooks.ts';
 import { type Form, given } from '../../parts/form/fields.ts';
 
 /** Every command needs a reason. Those that settle money also take an invoice number. */

@@ -1,8 +1,8 @@
 /** The list of deliveries. Failed ones can be resent. */
 
-import { labelOrId } from '@perennial/messages/labels';
 import { Badge, Group, Select, Stack, TextInput } from '@mantine/core';
 import type { Delivery, Query } from '@perennial/client/client';
+import { labelOrId } from '@perennial/messages/labels';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
@@ -48,8 +48,8 @@ const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
 };
 
 export const Deliveries = () => {
-const locale = useLocale();
-const eventName = (event: string): string => labelOrId(locale, 'ticketEvent', event);
+  const locale = useLocale();
+  const eventName = (event: string): string => labelOrId(locale, 'ticketEvent', event);
   const t = useT();
   const { can } = useMe();
   const search = useSearch();

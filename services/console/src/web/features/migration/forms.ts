@@ -1,7 +1,7 @@
 /** The forms of commands on a whole migration. */
 
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
-import { type Translate } from '../../i18n/hooks.ts';
+import type { Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
 import { type Form, given } from '../../parts/form/fields.ts';
 

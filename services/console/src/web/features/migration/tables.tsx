@@ -67,8 +67,8 @@ export const Tables = ({ progress }: { progress: MigrationProgress }) => {
       <Table verticalSpacing={6} fz="sm">
         <Table.Thead>
           <Table.Tr>
-            <Table.Th>{t('common.table')}</Table.Th>
-            <Table.Th w="26%">{t('migrationTable.copied')}</Table.Th>
+            <Table.Th miw={130}>{t('common.table')}</Table.Th>
+            <Table.Th w="20%">{t('migrationTable.copied')}</Table.Th>
             {[t('migrationTable.rate'), t('migrationTable.timeLeft'), t('migrationTable.quarantined')].map(
               (name) => (
                 <Table.Th key={name} ta="end">

@@ -184,8 +184,17 @@ export const People = () => {
           [t('people.roles'), (account) => <RoleBadges account={account} />],
           [
             t('common.state'),
-            ({ lockedUntil }) =>
-              (<Badge size="sm" color={lockedUntil ? 'red' : 'teal'} variant="light" tt="none" miw="max-content">{t(lockedUntil ? 'people.locked' : 'common.active')}</Badge>),
+            ({ lockedUntil }) => (
+              <Badge
+                size="sm"
+                color={lockedUntil ? 'red' : 'teal'}
+                variant="light"
+                tt="none"
+                miw="max-content"
+              >
+                {t(lockedUntil ? 'people.locked' : 'common.active')}
+              </Badge>
+            ),
           ],
           ...(can('person.manage')
             ? [

@@ -1,5 +1,5 @@
 /** The forms of commands on an upgrade and its sites. */
-import { type Translate } from '../../i18n/hooks.ts';
+import type { Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
 import { type Form, given, instantOf } from '../../parts/form/fields.ts';
 import type { RunCommand, SiteAction } from './offered.ts';

@@ -1,5 +1,5 @@
 /** The field of a rollback form that decides whether the run draws on the contract. */
-import { type Translate } from '../../i18n/hooks.ts';
+import type { Translate } from '../../i18n/hooks.ts';
 import type { Field, Values } from './fields.ts';
 
 export const causedByField = (t: Translate): Field => ({

@@ -110,7 +110,11 @@ export const FieldInput = ({ field, required, value, fault, onChange }: Props) =
           data={[...field.choices]}
           value={value}
           onChange={onChange}
-          styles={{ root: { flexWrap: 'wrap' }, control: { flex: '1 1 auto' }, label: { whiteSpace: 'normal' } }}
+          styles={{
+            root: { flexWrap: 'wrap' },
+            control: { flex: '1 1 auto' },
+            label: { whiteSpace: 'normal' },
+          }}
         />
         {fault === undefined ? null : (
           <Text size="xs" c="red" role="alert">

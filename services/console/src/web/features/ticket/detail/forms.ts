@@ -9,7 +9,7 @@ import {
   type PostedCommand,
   requestKinds,
 } from '@perennial/domain/ticket/rules';
-import { type Translate } from '../../../i18n/hooks.ts';
+import type { Translate } from '../../../i18n/hooks.ts';
 import {
   type Choice,
   type Field,

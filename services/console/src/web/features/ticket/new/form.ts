@@ -1,7 +1,7 @@
 /** The form of a new ticket. The contract derives its level from impact and urgency. */
 
 import { requestKinds } from '@perennial/domain/ticket/rules';
-import { type Translate } from '../../../i18n/hooks.ts';
+import type { Translate } from '../../../i18n/hooks.ts';
 import { type Choice, type Form, given } from '../../../parts/form/fields.ts';
 
 type Reporter = { name: string; isCustomer: boolean };
