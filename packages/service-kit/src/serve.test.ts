@@ -59,5 +59,5 @@ test('a port that is taken ends the process with 1 and a line that names it', as
   const { port } = await begin({});
   const second = startScript(service, { PORT: `${port}`, DRAIN: '200' });
   expect(await second.ended).toBe(1);
-  expect(second.said.out).toContain(`cannot listen on 127.0.0.1:${port}`);
+  expect(second.said.out).toContain(`failed to listen on 127.0.0.1:${port}`);
 });

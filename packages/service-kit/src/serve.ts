@@ -33,7 +33,7 @@ export const serve = ({
     logger.info({ host, port: at.port }, 'listening'),
   );
   server.once('error', (err) => {
-    logger.fatal({ err }, `cannot listen on ${host}:${port}`);
+    logger.fatal({ err }, `failed to listen on ${host}:${port}`);
     process.exit(1);
   });
   let stopping = false;
@@ -51,7 +51,7 @@ export const serve = ({
         .then(
           () => process.exit(0),
           (err: unknown) => {
-            logger.error({ err }, 'did not end cleanly');
+            logger.error({ err }, 'failed to shut down cleanly');
             process.exit(1);
           },
         );

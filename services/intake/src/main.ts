@@ -47,7 +47,7 @@ const database = openAuthDatabase(env.MONGODB_URI);
 const warnOfKey = (key: string): void =>
   logger.error(
     { key },
-    'the key of a payload is missing; what it holds cannot be read until the key is back',
+    'failed to decrypt a payload: its key is missing; restore the key',
   );
 const displayOf = vendorDisplays(store);
 // Lazy: tickets are taken while Temporal is down.
@@ -127,8 +127,8 @@ const deps: IntakeOptions = {
 const app = createIntake(deps);
 // Rows of an earlier release; what fails is tried again at the next start, and such rows are read meanwhile.
 store.webhooks.sealClear().then(
-  (sealed) => sealed > 0 && logger.info({ sealed }, 'secrets of webhooks are sealed that stood in the clear'),
-  (err: unknown) => logger.warn({ err }, 'secrets of webhooks that stand in the clear could not be sealed'),
+  (sealed) => sealed > 0 && logger.info({ sealed }, 'encrypted the plain-text secrets of webhooks'),
+  (err: unknown) => logger.warn({ err }, 'failed to encrypt the plain-text secrets of webhooks'),
 );
 serve({
   fetch: app.fetch,

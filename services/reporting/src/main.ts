@@ -32,8 +32,8 @@ const reporting = createReporting({
   print: printer.print,
   now: Date.now,
   stopping: stopping.signal,
-  onOutage: (err) => logger.warn({ err }, 'live changes are interrupted'),
-  onError: (err, requestId) => logger.error({ err, requestId }, 'unexpected error'),
+  onOutage: (err) => logger.warn({ err }, 'the change stream failed; live updates are interrupted'),
+  onError: (err, requestId) => logger.error({ err, requestId }, 'request failed with an unexpected error'),
   admit: admitAuditors({ grants: store.auditGrants, now: Date.now }),
   auth: authenticate({
     findKey: store.keys.find,

@@ -35,7 +35,7 @@ export const loadKeys = (
   pauseMs = 500,
 ): Promise<void> =>
   untilBack(preload(), preload, pauseMs, (err) =>
-    logger.warn({ err }, 'the keys of the payloads are not at hand yet: the store does not answer'),
+    logger.warn({ err }, 'failed to load the payload keys: the store is unavailable; will retry'),
   );
 
 /** Keys at hand are answered at once, as before. */

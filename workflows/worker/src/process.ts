@@ -53,7 +53,7 @@ export const runProcess = async (
     patientRing(store.dataKeys),
     (key) => {
       missingKeys += 1;
-      logger.error({ key }, 'the key of a payload is missing; its task waits until the key is back');
+      logger.error({ key }, 'failed to decrypt a payload: its key is missing; the task waits until the key is restored');
     },
     env.PAYLOAD_ENCRYPTION === 'on',
   );
@@ -78,7 +78,7 @@ export const runProcess = async (
   });
   const running = Promise.all(workers.map((worker) => worker.run()));
   running.catch((err: unknown) => {
-    logger.fatal({ err }, 'the worker cannot go on');
+    logger.fatal({ err }, 'the worker failed and is stopping');
     process.exit(1);
   });
 

@@ -40,7 +40,7 @@ export const relayOnce = async (
         const park = !isTransient(e) && row.attempts + 1 >= maxAttempts;
         logger[park ? 'error' : 'warn'](
           { workflowId: row.workflowId, error, park },
-          'workflow not started yet',
+          'failed to start the workflow',
         );
         if (!isTransient(e))
           await starts.failed(row.id, error, now() + Math.min(60_000, 500 * 2 ** row.attempts), park);

@@ -52,7 +52,7 @@ export const tellingFlow = (key: string, shown: HeldUp | undefined) => {
       told = next;
     } catch (error) {
       // The work itself matters more, and its next attempt tells it again.
-      log.warn('the workflow was not told what holds up its step', { error });
+      log.warn('failed to signal the workflow that its step is stalled', { error });
     }
   };
   return {
