@@ -159,7 +159,7 @@ test('a row that somebody changed in the target is neither proven nor cut over',
   expect(await run.disproofs()).toEqual([]);
   await fresh.run("UPDATE item SET name = 'planted' WHERE id = 2");
   expect(await run.disproofs()).toContainEqual(
-    expect.stringMatching(/^deep: .*\nitem 2: name is "planted", expected "b"/),
+    expect.stringMatching(/^deep: .*\nIn the row 2 of item, name is "planted" but should be "b"/),
   );
   await expect(run.cutOver()).rejects.toThrow(/checksums of item differ/);
 });

@@ -30,7 +30,7 @@ test("a stored secret is the one of the site's tenant", async () => {
   const resolve = secretsFrom(store.secrets, [{ tenant: 'north', name: 'ERP' }]);
   expect(await resolve('secret:ERP', 'north')).toBe('postgres://north');
   expect(await resolve('secret:ERP', 'south')).toBe('postgres://south');
-  await expect(resolve('secret:ONLY_SOUTH', 'north')).rejects.toThrow('there is no secret ONLY_SOUTH');
+  await expect(resolve('secret:ONLY_SOUTH', 'north')).rejects.toThrow('The secret ONLY_SOUTH does not exist');
 });
 
 test('a new value is used at once, a deleted one no more', async () => {
@@ -45,7 +45,7 @@ test('a new value is used at once, a deleted one no more', async () => {
 
 test('env:NAME is a setting of the process, whatever is stored under that name, for the tenants it is open to', async () => {
   const resolve = secretsFrom(store.secrets, [{ tenant: 'north', name: 'ERP' }]);
-  await expect(resolve('env:ERP', 'north')).rejects.toThrow('the worker has no setting ERP');
+  await expect(resolve('env:ERP', 'north')).rejects.toThrow('The worker has no setting ERP');
   vi.stubEnv('ERP', 'postgres://own');
   expect(await resolve('env:ERP', 'north')).toBe('postgres://own');
   expect(await resolve('secret:ERP', 'north')).toBe('postgres://north');

@@ -103,7 +103,7 @@ test('a command that cannot be taken is refused at once, with its rule', async (
   const site = await world.openSite(aPlan({ soakMs: day }));
   await waitFor('the site to soak', () => site.record()?.stage === 'soak');
   await expect(site.say('skip', { reason: 'x' })).rejects.toMatchObject({
-    cause: { type: 'upgrade.refused', message: expect.stringContaining('roll it back') },
+    cause: { type: 'upgrade.refused', message: expect.stringContaining('Roll the site back') },
   });
   expect(await site.say('rollback', { reason: 'prices are wrong' })).toMatchObject({
     seq: expect.any(Number),

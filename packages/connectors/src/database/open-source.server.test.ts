@@ -94,7 +94,7 @@ test('a server that does not answer, or refuses, is named as the plan names it',
   const refused = await failure(openTarget(target, as(postgres.url.replace('site-password', written))));
   expect(refused).toContain('password authentication failed');
   expect(refused).not.toContain(written);
-  expect(await failure(openTarget(target, as('/srv/legacy')))).toContain('no postgres:// address');
+  expect(await failure(openTarget(target, as('/srv/legacy')))).toContain('not a postgres:// URL');
 });
 
 describe.skipIf(mariadbMissing)(mariadbTitle('MariaDB by name'), () => {

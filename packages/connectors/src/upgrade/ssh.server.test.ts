@@ -71,7 +71,7 @@ describe.skipIf(sshdMissing)(sshdTitle('who is let in, and who is believed'), ()
     const other = `${kind} ${key.replace(/.{4}$/, (end) => [...end].reverse().join(''))}`;
     const refused = ask({ hostKey: other });
     await expect(refused).rejects.toThrow(SiteUnavailable);
-    await expect(refused).rejects.toThrow(/another ssh-ed25519 key than the one that is pinned/);
+    await expect(refused).rejects.toThrow(/The ssh-ed25519 key of the host differs from the pinned key\./);
   });
 
   test('a wrong key, or what is none, is told plainly and is not repeated', async () => {

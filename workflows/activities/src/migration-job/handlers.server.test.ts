@@ -1,4 +1,5 @@
 import { setupFault } from '@perennial/connectors/database/source-error';
+import { msg } from '@perennial/messages/message';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { aPlan } from '@perennial/domain/migration/testing/a-migration';
@@ -13,7 +14,7 @@ const handlers = jobHandlers({
   reports: { note: noStore, measured: noStore, sources: noStore, seal: noStore },
   resolveSecret: async (name) => {
     const value = secrets.get(name);
-    if (value === undefined) throw setupFault(`there is no secret ${name}`);
+    if (value === undefined) throw setupFault(msg('source.noSecret', { key: name }));
     return value;
   },
 });
@@ -36,7 +37,7 @@ test('a schema is described', async () => {
 });
 
 test.each([
-  ['secret:AWAY', 'cannot be reached', 'database.unavailable'],
+  ['secret:AWAY', "The database is unreachable.", 'database.unavailable'],
   ['secret:WRONG', 'refuses the credentials', 'request.invalid'],
   ['secret:NONE', 'no database of that name', 'request.invalid'],
 ] as const)('%s: the database %s, and no word of where it is', async (connection, why, code) => {
@@ -50,7 +51,7 @@ test('a schema, a secret or a folder that is not there is the asker’s to corre
   await expect(introspect('secret:GOOD', 'nope')).rejects.toMatchObject({
     code: 'request.invalid',
     details: {
-      errors: [{ path: '/connection', message: expect.stringContaining('there is no schema "nope"') }],
+      errors: [{ path: '/connection', message: expect.stringContaining("The schema \"nope\" does not exist.") }],
     },
   });
   await expect(introspect('secret:MISSING')).rejects.toMatchObject({ code: 'request.invalid' });
@@ -59,11 +60,11 @@ test('a schema, a secret or a folder that is not there is the asker’s to corre
   const files = { database: { kind: 'files', connection: 'secret:FILES' } } as const;
   await expect(handlers.introspect(files, of)).rejects.toMatchObject({
     code: 'request.invalid',
-    message: expect.stringContaining('the folder cannot be read (ENOENT)'),
+    message: expect.stringContaining("The folder cannot be read (ENOENT)."),
   });
   await expect(introspect('secret:MARIADB')).rejects.toMatchObject({
     code: 'request.invalid',
-    message: expect.stringContaining('say which: kind: mysql'),
+    message: expect.stringContaining('kind: mysql'),
   });
 });
 

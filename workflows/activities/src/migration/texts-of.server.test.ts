@@ -83,11 +83,11 @@ approvals: { load: change, goNoGo: change }
   );
   return checkPlan(read.plan, source, target, facts, read.lineOf)
     .filter(({ code }) => code === 'encoding')
-    .map(({ level, line, message, remedy }) => `${level} ${line} ${message}: ${remedy}`);
+    .map(({ level, line, message, remedy }) => `${level} ${line} ${message} ${remedy}`);
 };
 
 const misread = (unread: number, wrong: string, right: string): string =>
-  `error 7 ${unread} of 60 texts looked at in "t_item"."name" cannot be read as ${wrong}: say encoding: ${right}, which reads them`;
+  `error 7 ${unread} of 60 sampled values of "t_item"."name" cannot be read as ${wrong}. Set \`encoding: ${right}\`, which reads them correctly.`;
 
 test('a SQL_ASCII database that is written in another encoding than the plan says is told at its line', async () => {
   await legacyDatabase('old-gbk', names.map(written.gb18030));

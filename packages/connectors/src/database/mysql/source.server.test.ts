@@ -254,11 +254,11 @@ describe.skipIf(mariadbMissing)(mariadbTitle('MariaDB as a source'), () => {
 
   test('an unknown database is named together with those there are; an unknown table and column are named', async () => {
     await expect((await world.connect({ schema: 'nope' })).introspect()).rejects.toThrow(
-      'there is no database "nope"; there are: legacy',
+      'The database "nope" does not exist. Available: legacy',
     );
     await expect(source.count({ table: 'nope', columns: [], key: [] })).rejects.toThrow('nope');
     await expect(readAll(source, { table: 'nope', columns: ['a'], key: [] }, {})).rejects.toThrow(
-      'there is no table "nope"',
+      'The table "nope" does not exist',
     );
     await expect(readAll(source, { table: 'parent', columns: ['c'], key: [] }, {})).rejects.toThrow(
       'parent has no column "c"',

@@ -45,16 +45,16 @@ const inService = async (table: string) => {
   };
   return { run, note, verify };
 };
-const accounts = ['accounts', 'passed', 'read 300 = written 300 + held back 0 + merged 0'];
+const accounts = ['accounts', 'passed', "Read 300 = written 300 + quarantined 0 + merged 0."];
 const users = (rows: number) => [
   'since',
   'passed',
-  `${rows} rows differ by what users have written since the cut-over; no other row does`,
+  `${rows} rows differ because of post-cutover writes. All other rows are equal.`,
 ];
 const strange = (what: string) => [
   'since',
   'failed',
-  `rows differ that no user is known to have written: ${what}`,
+  `Rows differ that no user is known to have written: ${what}`,
 ];
 
 test('what users wrote is known; a row that changed and was never noted is named', async () => {

@@ -33,7 +33,7 @@ const prepared = async (table: string) => {
 test('a load that has not ended is inconclusive, and so is one that never began', async () => {
   const { verify } = await prepared('early');
   expect(await verify()).toEqual([
-    { level: 'L0', id: 'counts', verdict: 'inconclusive', evidence: '0 of 3 chunks are loaded' },
+    { level: 'L0', id: 'counts', verdict: 'inconclusive', evidence: '0 of 3 chunks are loaded.' },
   ]);
   expect(verdictOf(await verify({ run: 'M-none' }))).toBe('inconclusive');
 });
@@ -43,7 +43,7 @@ test('a right copy passes all levels, with its accounts', async () => {
   await world.lane(run, copy);
   const results = await verify();
   expect(verdictOf(results)).toBe('passed');
-  expect(results[0]?.evidence).toBe('read 1201 = written 1200 + held back 1 + merged 0; the target has 1200');
+  expect(results[0]?.evidence).toBe("Read 1201 = written 1200 + quarantined 1 + merged 0. The target has 1200 rows.");
 });
 
 test('a row of the source that was never read is seen by its count', async () => {
@@ -56,7 +56,7 @@ test('a row of the source that was never read is seen by its count', async () =>
   );
   expect(await verifyCount(of)).toMatchObject({
     verdict: 'failed',
-    evidence: 'the source has 1201 rows, 1200 were read',
+    evidence: "The source has 1201 rows, and 1200 were read.",
   });
   expect(await verifyCount({ ...of, run: 'M-none' })).toMatchObject({ verdict: 'inconclusive' });
 });
@@ -71,18 +71,18 @@ test('a lost row fails the counts, a changed value the checksum; both are named,
     ['L1', 'failed'],
     ['L2', 'failed'],
   ]);
-  expect(changed[2]?.evidence).toBe('hurt 10: name is "n1O", expected "n10"');
+  expect(changed[2]?.evidence).toBe('In the row 10 of hurt, name is "n1O" but should be "n10".');
   expect(changed[2]?.summary).toBe('1 changed in hurt.name');
   await world.legacy.query(`UPDATE hurt SET name = 'n1O' WHERE id = 10`);
   expect((await verify())[2]).toMatchObject({
     verdict: 'failed',
-    evidence: expect.stringContaining('as the source has it now'),
+    evidence: expect.stringContaining('matches the current source'),
   });
   await world.legacy.query(`UPDATE hurt SET name = 'n10' WHERE id = 10`);
   await world.target.query('DELETE FROM hurt WHERE id = 10');
   const lost = await verify();
   expect(lost.map((r) => r.verdict)).toEqual(['failed', 'failed', 'failed']);
-  expect(lost[2]?.evidence).toBe('hurt 10 is missing in the target');
+  expect(lost[2]?.evidence).toBe('The row 10 of hurt is missing in the target.');
 });
 
 test('an invariant: no row passes, a row fails with its values, a broken query is inconclusive', async () => {
@@ -96,7 +96,7 @@ test('an invariant: no row passes, a row fails with its values, a broken query i
   await world.target.query(`INSERT INTO stock VALUES ('L1', -3)`);
   expect(await verifyInvariant(negative, ask, askSource)).toMatchObject({
     verdict: 'failed',
-    evidence: 'broken by:\nL1, -3',
+    evidence: 'These rows violate the invariant:\nL1, -3',
   });
   const wrong = { ...negative, target: 'SELECT nothing' };
   expect(await verifyInvariant(wrong, ask, askSource)).toMatchObject({ verdict: 'inconclusive' });
@@ -107,7 +107,7 @@ test('an invariant: no row passes, a row fails with its values, a broken query i
   };
   expect(await verifyInvariant(both, ask, askSource)).toMatchObject({
     verdict: 'failed',
-    evidence: '1 rows before, 1 after\nbefore only: NULL\nafter only: -3',
+    evidence: 'The query returns 1 rows in the source and 1 in the target.\nOnly in the source: NULL\nOnly in the target: -3',
   });
   await world.legacy.query(`INSERT INTO stock VALUES ('L1', -3)`);
   expect(await verifyInvariant(both, ask, askSource)).toMatchObject({ verdict: 'passed' });

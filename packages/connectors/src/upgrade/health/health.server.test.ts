@@ -140,9 +140,9 @@ describe('Prometheus', () => {
 
 test('a command prints its measurement; one that fails, or cannot be asked, has none', async () => {
   expect(await look({ kind: 'command', run: '42' })).toMatchObject({ value: '42' });
-  expect(await look({ kind: 'command', run: 'fails' })).toEqual({ evidence: 'command exited with 3\nno' });
+  expect(await look({ kind: 'command', run: 'fails' })).toEqual({ evidence: "The command exited with code 3.\nno" });
   expect(await look({ kind: 'command', run: 'away' })).toEqual({
-    evidence: 'not measured: no route to host',
+    evidence: "The measurement failed: no route to host",
   });
 });
 

@@ -323,7 +323,7 @@ test('alerts of an unknown site are mailed to the vendor, once a day', async () 
     expect((await send([labelled('lost', { site: 'mars', instance: 'db-9' })])).status).toBe(422);
   const { items } = await world.store.deliveries.list(world.scopeOf('lead'), { ticket: 'mars', limit: 10 });
   expect(items.filter(({ recipient }) => recipient === 'ops').map(({ payload }) => payload.text)).toEqual([
-    expect.stringMatching(/instance=db-9.*no site mars/s),
+    expect.stringMatching(/instance=db-9.*Site mars does not exist/s),
   ]);
 });
 

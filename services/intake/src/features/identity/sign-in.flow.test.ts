@@ -125,8 +125,8 @@ test('an unknown address is answered like a wrong password', async () => {
 test('a code is taken once', async () => {
   const { email, secret } = await enrolled();
   await world.signIn(email, secret);
-  await expect(world.signIn(email, secret)).rejects.toThrow('was used before');
-  await expect(world.signIn(email, secret, -1)).rejects.toThrow('was used before');
+  await expect(world.signIn(email, secret)).rejects.toThrow('was already used');
+  await expect(world.signIn(email, secret, -1)).rejects.toThrow('was already used');
   expect(await world.signIn(email, secret, 1)).toEqual(expect.any(String));
 });
 

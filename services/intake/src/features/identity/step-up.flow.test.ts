@@ -57,7 +57,7 @@ test('a code that was used to sign does not sign in, nor the other way round', a
   const { person, secret, proof } = await aSigner();
   const email = `${person}@vendor.example`;
   await verify(person, proof());
-  await expect(world.signIn(email, secret)).rejects.toThrow('was used before');
+  await expect(world.signIn(email, secret)).rejects.toThrow('was already used');
   await world.signIn(email, secret, 1);
   expect(await verify(person, proof({ totp: codeFor(secret, world.clock.now, 1) }))).toMatchObject({
     reason: 'replayed-totp',

@@ -200,9 +200,9 @@ describe('clocks as of an instant', () => {
 
   test.each([
     ['clocks', '2026-02-14T16:29:59', 'beforeOpening', /opened at 2026-02-14T16:30:00/],
-    ['explain', '2026-02-14T16:29:59', 'beforeOpening', /ask from then on/],
-    ['clocks', '2026-02-24T11:00:01', 'future', /ask up to now/],
-    ['explain', '2027-02-24T11:00:01', 'future', /ask up to now/],
+    ['explain', '2026-02-14T16:29:59', 'beforeOpening', /Choose a later time/],
+    ['clocks', '2026-02-24T11:00:01', 'future', /not be later than now/],
+    ['explain', '2027-02-24T11:00:01', 'future', /not be later than now/],
   ])('%s of %s is refused as %s with a remedy', async (route, instant, code, remedy) => {
     const { status, json } = await ask(`${route}?${asOf(instant)}`);
     expect(status).toBe(422);

@@ -203,7 +203,7 @@ const suite = (engine: string, start: () => Promise<Legacy>): void => {
       ['100', '200', null],
     ]);
     expect(await held(parent)).toMatchObject([
-      { name: parent, key: ['2'], reasons: [{ message: `${parent}: rows of ${child} refer to it` }] },
+      { name: parent, key: ['2'], reasons: [{ message: `${parent}: Rows of ${child} reference this row.` }] },
     ]);
     await world.target.query(`DELETE FROM ${child} WHERE id = 2`);
     await way.carry();
@@ -231,10 +231,10 @@ const suite = (engine: string, start: () => Promise<Legacy>): void => {
     expect(await way.faults()).toEqual([]);
     await legacy.run(`UPDATE ${table} SET qty = 8 WHERE id IN (2, 20)`);
     await legacy.run(`DELETE FROM ${table} WHERE id = 21`);
-    const touched = `${table}: 1 of 3 rows written since the flip are not the same on both sides: ["2"]`;
+    const touched = `${table}: 1 of 3 rows written since the cutover differ between the two systems: ["2"]`;
     expect(await way.faults('L1')).toEqual([
       touched,
-      `${table}: 2 rows that nobody has written since the flip are not the same on both sides: ["20"], ["21"]`,
+      `${table}: 2 rows not written since the cutover differ between the two systems: ["20"], ["21"]`,
     ]);
     expect(await way.faults('L0')).toEqual([
       touched,
