@@ -33,7 +33,11 @@ const textIn = (locale: Locale, owner: Fields, field: string, message: string, p
   // Earlier releases stored an upgrade's warnings in both languages.
   const stored = isFields(zh) ? zh[field] : undefined;
   if (typeof stored === 'string') return stored;
-  return field === 'evidence' ||
+  // A person types the reason of a site's rollback only if the cause is `person`.
+  const isAutomatic =
+    parent === 'rollback' && field === 'reason' && 'cause' in owner && owner.cause !== 'person';
+  return isAutomatic ||
+    field === 'evidence' ||
     (Object.hasOwn(storedFields, parent) && storedFields[parent]?.includes(field))
     ? storedIn(locale, message)
     : message;

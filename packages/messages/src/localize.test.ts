@@ -29,10 +29,16 @@ test.each([
 
 test('translates the findings of a response, and nothing that a user typed', () => {
   const typed = 'the load has not ended';
-  const untouched = { abort: { reason: typed }, plan: { findings: [{ message: typed }] }, title: typed };
+  const untouched = {
+    rollback: { cause: 'person', reason: typed },
+    abort: { reason: typed },
+    plan: { findings: [{ message: typed }] },
+    title: typed,
+  };
   const response = {
     ...untouched,
     blockers: [{ reason: typed }],
+    site: { rollback: { cause: 'gate', reason: typed } },
     findings: [{ ...msg('gates.noRollback'), remedy: 'Correct the name.', remedyCode: 'remedy.name' }],
     warnings: { items: [{ message: 'old', zh: { message: '旧的警告' } }] },
   };
@@ -40,6 +46,7 @@ test('translates the findings of a response, and nothing that a user typed', () 
   expect(localizeFindings(response, 'zh-CN')).toMatchObject({
     ...untouched,
     blockers: [{ reason: '载入尚未结束' }],
+    site: { rollback: { reason: '载入尚未结束' } },
     findings: [{ message: '方案没有回退计划。', remedy: '请更正名称。' }],
     warnings: { items: [{ message: '旧的警告' }] },
   });

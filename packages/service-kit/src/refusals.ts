@@ -46,7 +46,10 @@ export const refusalNotes = ({ record, now, logger, most = 10_000 }: RefusalDeps
     const key = JSON.stringify([scope.tenant, scope.actor.id, kind, procedure, about]);
     const tally = seen.get(key) ?? { happened: 0, written: 0 };
     if (!seen.has(key) && seen.size >= most) {
-      logger.warn({ kind, procedure, tenant: scope.tenant }, 'failed to record a security event: too many distinct refusals this hour');
+      logger.warn(
+        { kind, procedure, tenant: scope.tenant },
+        'failed to record a security event: too many distinct refusals this hour',
+      );
       return;
     }
     seen.set(key, tally);
@@ -60,7 +63,10 @@ export const refusalNotes = ({ record, now, logger, most = 10_000 }: RefusalDeps
     } catch (err) {
       // These are included in the next write.
       tally.written -= occurrences;
-      logger.error({ err, kind, procedure, requestId: scope.requestId }, 'failed to record a security event; will retry with the next one');
+      logger.error(
+        { err, kind, procedure, requestId: scope.requestId },
+        'failed to record a security event; will retry with the next one',
+      );
     }
   };
 };

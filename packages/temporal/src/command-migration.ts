@@ -1,4 +1,4 @@
-import { DomainError, refusedBy } from '@perennial/domain/errors';
+import { type DomainError, refusedBy } from '@perennial/domain/errors';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import { refusals } from '@perennial/domain/migration/run/refusals/rules';
 import type { RunState } from '@perennial/domain/migration/run/rules';

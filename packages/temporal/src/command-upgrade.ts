@@ -1,4 +1,4 @@
-import { DomainError, refusedBy } from '@perennial/domain/errors';
+import { type DomainError, refusedBy } from '@perennial/domain/errors';
 import { type Display, describedAs, waveName } from '@perennial/domain/flow/display/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';

@@ -45,10 +45,7 @@ const store = openStore({
 });
 const database = openAuthDatabase(env.MONGODB_URI);
 const warnOfKey = (key: string): void =>
-  logger.error(
-    { key },
-    'failed to decrypt a payload: its key is missing; restore the key',
-  );
+  logger.error({ key }, 'failed to decrypt a payload: its key is missing; restore the key');
 const displayOf = vendorDisplays(store);
 // Lazy: tickets are taken while Temporal is down.
 const { client, connection, namespace } = await connectTemporal({

@@ -145,7 +145,7 @@ test('all lanes together keep to the rate that is set by hand, until it is lifte
   const before = (await chunksOf(run, 'done')).length;
   await waitFor('another chunk', async () => (await chunksOf(run, 'done')).length > before + 1);
   expect((await handle.describe()).status.name).toBe('RUNNING');
-  const reason = "Throttled manually to 100 rows per second.";
+  const reason = 'Throttled manually to 100 rows per second.';
   await waitFor('its lanes to say so', async () => (await heldUp())[0]?.reason === reason);
   for (const [read] of await chunksOf(run, 'done')) expect(Number(read)).toBeLessThanOrEqual(100);
   await setPace(target, run, { rowsPerSecond: 10_000_000 });

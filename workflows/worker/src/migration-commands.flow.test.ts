@@ -259,7 +259,7 @@ test.concurrent('the freeze ends while a step hangs: the source is back by itsel
   expect(m.record()).toMatchObject({
     phase: 'go-no-go',
     blockers: [{ step: 'cut-over' }],
-    cutover: { undo: [], done: [], backOut: { reason: "The freeze has reached its deadline." } },
+    cutover: { undo: [], done: [], backOut: { reason: 'The freeze has reached its deadline.' } },
   });
   expect(m.asked()).toContain('unfreeze');
   held.open();

@@ -53,7 +53,10 @@ export const runProcess = async (
     patientRing(store.dataKeys),
     (key) => {
       missingKeys += 1;
-      logger.error({ key }, 'failed to decrypt a payload: its key is missing; the task waits until the key is restored');
+      logger.error(
+        { key },
+        'failed to decrypt a payload: its key is missing; the task waits until the key is restored',
+      );
     },
     env.PAYLOAD_ENCRYPTION === 'on',
   );

@@ -1,5 +1,5 @@
-import { mayReach, type Reach } from './address.ts';
 import { english } from '@perennial/messages/message';
+import { mayReach, type Reach } from './address.ts';
 
 export type Found = { address: string; family: number };
 

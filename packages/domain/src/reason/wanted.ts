@@ -1,7 +1,7 @@
 /** Refuses a change without a reason. Decided where the change is made: only there it is known that it is one. */
 
 import { type Message, msg } from '@perennial/messages/message';
-import { DomainError, invalidField } from '../errors.ts';
+import { type DomainError, invalidField } from '../errors.ts';
 
 export const sayWhy = msg('reason.how');
 

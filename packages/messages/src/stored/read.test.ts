@@ -21,7 +21,7 @@ test.each([
   ['broken by 2 rows', '2 行违反'],
   ['7 rows are the same on both sides', '两侧 7 行相同'],
   ['every row that was held back is settled', '隔离的行均已处理'],
-  ['1 changed in hurt.name, 2 missing in hurt', 'hurt.name 有 1 处不同, hurt 缺少 2 行'],
+  ['1 changed in hurt.name, 2 missing in hurt', 'hurt.name 有 1 处不同，hurt 缺少 2 行'],
   [
     'erp@10.0.0.7:22: the host shows another ssh-ed25519 key than the one that is pinned',
     'erp@10.0.0.7:22：主机出示的 ssh-ed25519 公钥与登记的公钥不同',
@@ -93,11 +93,26 @@ test('translates each line, nested findings and sequences of sentences', () => {
   ]);
 });
 
+test('a value does not swallow a next sentence that begins with a number', () => {
+  const counts = { before: 1, after: 2 };
+  const text = `${english('verify.rowCounts', counts)} ${english('verify.unmatchedRows', counts)}`;
+  expect(storedIn('zh-CN', text)).toBe(
+    '查询在源库返回 1 行，在目标库返回 2 行。1 行仅源库有，2 行仅目标库有。',
+  );
+});
+
 test('every finding of the catalogue is recognised from its English text', () => {
   const build = msg as (code: string, params: Record<string, string>) => Message;
   const missed = Object.entries<string>(findings).flatMap(([code, text]) => {
-    if (text.includes(', plural,') || !/[a-z]{2}/.test(text.replaceAll(/\{.*\}/g, '')) && text.startsWith('{')) return [];
-    const names = [...text.matchAll(/\{(\w+)\}/g)].map(([, name = ''], i) => [name, name === 'hint' ? '' : `x${i}`]);
+    if (
+      text.includes(', plural,') ||
+      (!/[a-z]{2}/.test(text.replaceAll(/\{.*\}/g, '')) && text.startsWith('{'))
+    )
+      return [];
+    const names = [...text.matchAll(/\{(\w+)\}/g)].map(([, name = ''], i) => [
+      name,
+      name === 'hint' ? '' : `x${i}`,
+    ]);
     const message = build(code, Object.fromEntries(names));
     const read = storedIn('zh-CN', message.message);
     return read === localize(message, 'zh-CN') ? [] : [`${code}: ${read}`];

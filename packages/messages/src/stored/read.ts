@@ -32,6 +32,9 @@ const template = (
 const freeText =
   /^(why|detail|cause|evidence|reason|remedy|hint|alternative|allowed|steps|guard|limit|first|row)$/;
 
+/** A template that begins with a name must not take the start of another sentence for it. */
+const notProse = '(?![A-Z][a-z]+ [a-z]+ |there )';
+
 const ofCatalogue = ([messageCode, text]: [string, string]): Template[] => {
   const split = text.replace(' {hint}', '{hint}').split(/\{(\w+)\}/);
   const parts = split
@@ -41,11 +44,11 @@ const ofCatalogue = ([messageCode, text]: [string, string]): Template[] => {
   if (/, (plural|select),/.test(text) || !/[a-z]{2}/.test(parts.join(''))) return [];
   // A phrase such as "{rows} rows of {table}" would match too much if its values could hold spaces.
   const isSentence = /[.?:]/.test(parts.join(''));
-  const name = isSentence ? '((?:(?![.?] [A-Z]).)*?)' : '([^\\s,]+)';
+  const name = isSentence ? '((?:(?![.?] ).)*?)' : '([^\\s,]+)';
   return [
     template(
       parts,
-      (i) => (freeText.test(names[i] ?? '') ? '(.*?)' : name),
+      (i) => (freeText.test(names[i] ?? '') ? '(.*?)' : (parts[i] === '' ? notProse : '') + name),
       (values) => {
         const messageParams = Object.fromEntries(names.map((name, i) => [name, values[i] ?? '']));
         return localize({ message: text, messageCode, messageParams }, 'zh-CN');
@@ -58,7 +61,8 @@ const ofLegacy = ([english, chinese]: readonly [string, string]): Template => {
   const parts = english.split('{}');
   const valuePattern = (i: number): string => {
     if (parts[i]?.endsWith('"')) return '([^"]*)';
-    return parts[i] === '' || parts[i + 1] === '' ? '((?:(?!: |; |\\.$).)+?)' : '(.+?)';
+    if (parts[i] === '') return `${notProse}((?:(?!: |; ).)+?)`;
+    return parts[i + 1] === '' ? '((?:(?!: |; |\\.$).)+?)' : '(.+?)';
   };
   return template(parts, valuePattern, (values) => {
     let next = 0;

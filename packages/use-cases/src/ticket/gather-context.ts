@@ -1,5 +1,5 @@
 /** Collects a new ticket's context: what the registers know about its site and module now. */
-import { DomainError, invalidField } from '@perennial/domain/errors';
+import { type DomainError, invalidField } from '@perennial/domain/errors';
 import type { Module, Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { GroupRef, TicketContext } from '@perennial/domain/ticket/record/rules';

@@ -3,7 +3,7 @@ import { refusalOf as siteRefusalOf } from '@perennial/definitions/site-upgrade/
 import { apply as applySite, begin as beginSite } from '@perennial/definitions/site-upgrade/apply';
 import { refusalOf } from '@perennial/definitions/upgrade/allow';
 import { apply, begin } from '@perennial/definitions/upgrade/apply';
-import { DomainError, refusedBy } from '@perennial/domain/errors';
+import { type DomainError, refusedBy } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';

@@ -33,7 +33,10 @@ export const expandOnce = async (deps: DispatchDeps): Promise<number> => {
       await store.notices.expand(row.id, await expandNotice(deps, row));
     } catch (e) {
       const park = row.attempts + 1 >= noticeTries;
-      logger[park ? 'error' : 'warn']({ notice: row.id, error: reasonOf(e), park }, 'failed to expand the event into deliveries');
+      logger[park ? 'error' : 'warn'](
+        { notice: row.id, error: reasonOf(e), park },
+        'failed to expand the event into deliveries',
+      );
       await store.notices.failed(row.id, reasonOf(e), now() + backOffMs(row.attempts), park);
     }
   }

@@ -1,8 +1,8 @@
 import { setupFault } from '@perennial/connectors/database/source-error';
-import { msg } from '@perennial/messages/message';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { aPlan } from '@perennial/domain/migration/testing/a-migration';
+import { msg } from '@perennial/messages/message';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jobHandlers } from './handlers.ts';
 
@@ -37,9 +37,9 @@ test('a schema is described', async () => {
 });
 
 test.each([
-  ['secret:AWAY', "The database is unreachable.", 'database.unavailable'],
-  ['secret:WRONG', 'refuses the credentials', 'request.invalid'],
-  ['secret:NONE', 'no database of that name', 'request.invalid'],
+  ['secret:AWAY', 'The database is unreachable.', 'database.unavailable'],
+  ['secret:WRONG', '/connection: secret:WRONG: The database rejected the credentials.', 'request.invalid'],
+  ['secret:NONE', '/connection: secret:NONE: The database does not exist.', 'request.invalid'],
 ] as const)('%s: the database %s, and no word of where it is', async (connection, why, code) => {
   const error = await introspect(connection).catch((e: unknown) => e);
   expect(error).toMatchObject({ code, message: expect.stringContaining(why) });
@@ -51,7 +51,9 @@ test('a schema, a secret or a folder that is not there is the asker’s to corre
   await expect(introspect('secret:GOOD', 'nope')).rejects.toMatchObject({
     code: 'request.invalid',
     details: {
-      errors: [{ path: '/connection', message: expect.stringContaining("The schema \"nope\" does not exist.") }],
+      errors: [
+        { path: '/connection', message: expect.stringContaining('The schema "nope" does not exist.') },
+      ],
     },
   });
   await expect(introspect('secret:MISSING')).rejects.toMatchObject({ code: 'request.invalid' });
@@ -60,7 +62,7 @@ test('a schema, a secret or a folder that is not there is the asker’s to corre
   const files = { database: { kind: 'files', connection: 'secret:FILES' } } as const;
   await expect(handlers.introspect(files, of)).rejects.toMatchObject({
     code: 'request.invalid',
-    message: expect.stringContaining("The folder cannot be read (ENOENT)."),
+    message: expect.stringContaining('The folder cannot be read (ENOENT).'),
   });
   await expect(introspect('secret:MARIADB')).rejects.toMatchObject({
     code: 'request.invalid',

@@ -68,7 +68,7 @@ test('equal rows all arrive, and one of them that differs by a NULL alone is nam
   expect(await textRows(fresh, logs)).toEqual(await textRows(old, logs));
   await fresh.query(`UPDATE log SET said = '' WHERE ${oneRow}`);
   expect(await prove()).toEqual([
-    "1 of 1 checksums of log differ.",
+    '1 of 1 checksums of log differ.',
     'log 1, , 0 is in the target only',
     'log 1, \\N, 0 is missing in the target',
   ]);

@@ -91,6 +91,6 @@ test('mended and remarked values stand in the report, and one that is counted ot
   await world.legacy.query('ALTER TABLE item DROP name');
   await expect(asActivity(() => copying.planTable({ ...of, attempt: 2 }))).rejects.toMatchObject({
     ...{ nonRetryable: true, type: 'migration.schemaChanged' },
-    message: "The plan no longer matches the databases. The table item has no column name.",
+    message: 'The plan no longer matches the databases. The table item has no column name.',
   });
 });

@@ -83,7 +83,7 @@ test('while more sessions are at work on the source than the plan allows no chun
   await holder.query('SELECT pg_advisory_unlock(1)');
   await Promise.all(waiting);
   expect(await next).toMatch(/^after 2, 2, (2, )*[01]$/);
-  expect([told[0], told.at(-1)]).toEqual(["The source has more than 1 active sessions.", undefined]);
+  expect([told[0], told.at(-1)]).toEqual(['The source has more than 1 active sessions.', undefined]);
   await source.close();
   await Promise.all([target, holder, ...users].map((one) => one.end()));
 });
@@ -110,6 +110,6 @@ test('whoever profiles the source keeps to the plan, too: small chunks, and a re
   await pace?.next();
   expect(performance.now() - began).toBeGreaterThan(490);
   expect(aside).toBeGreaterThan(0);
-  expect(new Set(told)).toEqual(new Set(["The plan allows 400 rows per second."]));
+  expect(new Set(told)).toEqual(new Set(['The plan allows 400 rows per second.']));
   await Promise.all([target.end(), source.close()]);
 });

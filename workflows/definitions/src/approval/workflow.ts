@@ -4,7 +4,7 @@ import { isClosed, mayNotExecute, refusalOfSignature } from '@perennial/domain/a
 import { type ApprovalRecord, type Refusal, refusals } from '@perennial/domain/approval/rules';
 import { isForAnotherRecord, type Targeted } from '@perennial/domain/flow/identity/rules';
 import {
-  ApplicationFailure,
+  type ApplicationFailure,
   allHandlersFinished,
   condition,
   continueAsNew,

@@ -95,7 +95,9 @@ test('behind the freeze only what was written since the whole verification is re
     },
   };
   const touched = () => verifyTouched(gate);
-  expect((await touched()).at(-1)?.evidence).toMatch(/^3 rows were written after the full verification and were read again\./);
+  expect((await touched()).at(-1)?.evidence).toMatch(
+    /^3 rows were written after the full verification and were read again\./,
+  );
   expect(most).toBe(3);
   // Each of these alone: in a row that the changes have touched, in one that nobody has, one lost, one lost for another.
   for (const [hurt, found, mend] of [

@@ -40,7 +40,10 @@ test.each(['copy', 'upsert'] as const)(
     expect(await world.differences(run, copyOf(table, mode))).toEqual({ [table]: [] });
     const [first] = await world.quarantine(run);
     expect(JSON.parse(first?.reasons ?? '')).toMatchObject([
-      { rule: 'target.23503', message: expect.stringContaining("Foreign key violation: parent = 10 does not exist in") },
+      {
+        rule: 'target.23503',
+        message: expect.stringContaining('Foreign key violation: parent = 10 does not exist in'),
+      },
     ]);
   },
 );

@@ -55,10 +55,10 @@ describe('a file', () => {
   test('is loaded but for its faulty records, which are held back with their bytes', async () => {
     const held = await world.quarantine(run);
     expect(held.map(({ reasons }) => JSON.parse(reasons))).toEqual([
-      [{ rule: 'file.fields', message: "The record has 3 fields, but 2 were expected." }],
+      [{ rule: 'file.fields', message: 'The record has 3 fields, but 2 were expected.' }],
       // Its quote is closed by the first one of the next line, which therefore is held back, too.
-      [{ rule: 'file.quotes', message: "The record has unpaired quotes." }],
-      [{ rule: 'file.quotes', message: "The record has unpaired quotes." }],
+      [{ rule: 'file.quotes', message: 'The record has unpaired quotes.' }],
+      [{ rule: 'file.quotes', message: 'The record has unpaired quotes.' }],
     ]);
     const { rows } = await world.target.query(
       'SELECT raw FROM perennial.quarantine WHERE run = $1 ORDER BY chunk, ordinal',

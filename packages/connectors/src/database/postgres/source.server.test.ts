@@ -283,7 +283,7 @@ test('a partitioned table is one table with the rows of all its partitions', asy
 
 test('an unknown schema is named together with those there are', async () => {
   const source = await connect({ schema: 'nope' });
-  await expect(source.introspect()).rejects.toThrow("The schema \"nope\" does not exist. Available: public");
+  await expect(source.introspect()).rejects.toThrow('The schema "nope" does not exist. Available: public');
   await admin.query('CREATE SCHEMA bare');
   expect(await (await connect({ schema: 'bare' })).introspect()).toMatchObject({ elsewhere: ['public'] });
   await admin.query('DROP SCHEMA bare');

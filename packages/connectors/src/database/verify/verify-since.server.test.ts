@@ -45,7 +45,7 @@ const inService = async (table: string) => {
   };
   return { run, note, verify };
 };
-const accounts = ['accounts', 'passed', "Read 300 = written 300 + quarantined 0 + merged 0."];
+const accounts = ['accounts', 'passed', 'Read 300 = written 300 + quarantined 0 + merged 0.'];
 const users = (rows: number) => [
   'since',
   'passed',

@@ -79,7 +79,7 @@ test('a row changed, added or lost at the source since then is seen, and written
   await world.legacy.query(`INSERT INTO moved VALUES (901, 'new')`);
   expect(await verify()).toMatchObject({
     verdict: 'failed',
-    evidence: expect.stringContaining("The source now has 903 rows, and 902 were read."),
+    evidence: expect.stringContaining('The source now has 903 rows, and 902 were read.'),
   });
   // One of them is refused now, another no longer.
   await world.legacy.query(`UPDATE moved SET name = 'far too long' WHERE id = 8`);

@@ -43,7 +43,9 @@ test('a right copy passes all levels, with its accounts', async () => {
   await world.lane(run, copy);
   const results = await verify();
   expect(verdictOf(results)).toBe('passed');
-  expect(results[0]?.evidence).toBe("Read 1201 = written 1200 + quarantined 1 + merged 0. The target has 1200 rows.");
+  expect(results[0]?.evidence).toBe(
+    'Read 1201 = written 1200 + quarantined 1 + merged 0. The target has 1200 rows.',
+  );
 });
 
 test('a row of the source that was never read is seen by its count', async () => {
@@ -56,7 +58,7 @@ test('a row of the source that was never read is seen by its count', async () =>
   );
   expect(await verifyCount(of)).toMatchObject({
     verdict: 'failed',
-    evidence: "The source has 1201 rows, and 1200 were read.",
+    evidence: 'The source has 1201 rows, and 1200 were read.',
   });
   expect(await verifyCount({ ...of, run: 'M-none' })).toMatchObject({ verdict: 'inconclusive' });
 });
@@ -107,7 +109,8 @@ test('an invariant: no row passes, a row fails with its values, a broken query i
   };
   expect(await verifyInvariant(both, ask, askSource)).toMatchObject({
     verdict: 'failed',
-    evidence: 'The query returns 1 rows in the source and 1 in the target.\nOnly in the source: NULL\nOnly in the target: -3',
+    evidence:
+      'The query returns 1 rows in the source and 1 in the target.\nOnly in the source: NULL\nOnly in the target: -3',
   });
   await world.legacy.query(`INSERT INTO stock VALUES ('L1', -3)`);
   expect(await verifyInvariant(both, ask, askSource)).toMatchObject({ verdict: 'passed' });

@@ -80,7 +80,9 @@ describe('a page', () => {
     site = { ...site, url: `http://127.0.0.1:${await freePort()}` };
     expect(await look({ kind: 'http', path: '/' })).toMatchObject({ pass: false });
     site = { ...site, url: 'http://10.0.0.1' };
-    expect(await look({ kind: 'http', path: '/' })).toEqual({ evidence: expect.stringContaining('no TLS') });
+    expect(await look({ kind: 'http', path: '/' })).toEqual({
+      evidence: expect.stringContaining('No response from GET http://10.0.0.1/: 10.0.0.1 does not use TLS.'),
+    });
     site = { ...site, url: 'https://absent.invalid' };
     expect(await look({ kind: 'http', path: '/' })).not.toHaveProperty('pass');
   });
@@ -140,9 +142,11 @@ describe('Prometheus', () => {
 
 test('a command prints its measurement; one that fails, or cannot be asked, has none', async () => {
   expect(await look({ kind: 'command', run: '42' })).toMatchObject({ value: '42' });
-  expect(await look({ kind: 'command', run: 'fails' })).toEqual({ evidence: "The command exited with code 3.\nno" });
+  expect(await look({ kind: 'command', run: 'fails' })).toEqual({
+    evidence: 'The command exited with code 3.\nno',
+  });
   expect(await look({ kind: 'command', run: 'away' })).toEqual({
-    evidence: "The measurement failed: no route to host",
+    evidence: 'The measurement failed: no route to host',
   });
 });
 
@@ -151,7 +155,7 @@ test('a webhook judges, or gives a figure', async () => {
   answers = [{ body: '{"pass":false,"value":3}' }, { body: '{"value":"ok"}' }, { body: '{"ok":true}' }];
   expect(await look({ kind: 'webhook', url })).toMatchObject({ pass: false, value: '3' });
   expect(await look({ kind: 'webhook', url })).toMatchObject({ value: 'ok' });
-  expect(await look({ kind: 'webhook', url })).toEqual({ evidence: expect.stringContaining('neither') });
+  expect(await look({ kind: 'webhook', url })).toEqual({ evidence: expect.stringContaining('returned {}') });
   expect(asked[0]).toBe('/judge?site=acme%201');
 });
 

@@ -1,5 +1,5 @@
 import type { challengeBody } from '@perennial/domain/approval/schema';
-import { DomainError, invalidField } from '@perennial/domain/errors';
+import { type DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { Passkey } from '@perennial/store/identity/port';

@@ -2,7 +2,7 @@
 
 import { type AuditGrant, grantFaults, isInForce } from '@perennial/domain/access/auditor';
 import { auditGrantBody } from '@perennial/domain/access/schema';
-import { DomainError, notFound } from '@perennial/domain/errors';
+import { type DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';

@@ -1,5 +1,5 @@
 import type { ChangeRecord } from '@perennial/domain/change/rules';
-import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
+import { type DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';

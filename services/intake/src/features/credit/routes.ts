@@ -1,5 +1,5 @@
 import { type CreditCommandName, creditCommands, creditStates } from '@perennial/domain/credit/rules';
-import { DomainError, notFound } from '@perennial/domain/errors';
+import { type DomainError, notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import { msg } from '@perennial/messages/message';

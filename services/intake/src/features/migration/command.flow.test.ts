@@ -225,7 +225,9 @@ test('where the plan says so the old system is stopped within a window of its si
   const call = () => post('ann', no, 'cutover', { checklist: [] });
   const early = await call();
   expect(early).toMatchObject(refusal('window.closed'));
-  expect(early.json.detail).toContain('call the cut-over at 2026-01-05T09:50:00.000+08:00');
+  expect(early.json.detail).toContain(
+    'Start the cutover at 2026-01-05T09:50:00.000+08:00 or later, for the window that opens at 2026-01-05T10:00:00.000+08:00.',
+  );
   clock.now += 50 * 60_000;
   // Now the run itself has its say.
   expect(await call()).toMatchObject(refusal('state.ready'));

@@ -153,7 +153,7 @@ test('a role that needs the course is refused without it, and ends with it', asy
   // Whoever has no role is told so; whoever has one that may not do it, something else.
   expect((await asked()).detail).toContain('person.read');
   world.clock.now += 10 * dayMs;
-  expect((await asked()).detail).toContain('no role is in force');
+  expect((await asked()).detail).toContain('You have no active role.');
 });
 
 test('a role that ran out is gone from an open session, and so is a revoked one', async () => {

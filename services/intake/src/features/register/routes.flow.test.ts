@@ -67,7 +67,7 @@ describe('webhooks', () => {
     expect(refused.json.errors).toMatchObject([{ path: '/rows/0/url', code: 'scheme' }]);
     const file = await importCsv('webhooks', `id,url\r\n${row.id},${row.url}\r\n`);
     expect(file.status).toBe(422);
-    expect(file.text).toContain("Use https");
+    expect(file.text).toContain('Use https');
     expect(await world.store.registers.get(world.scopeOf('lead'), 'webhooks', row.id)).toBeUndefined();
   });
   test('a rotation shows another secret once, and the one before signs beside it for as long as was said', async () => {

@@ -1,4 +1,4 @@
-import { DomainError, notFound } from '@perennial/domain/errors';
+import { type DomainError, notFound } from '@perennial/domain/errors';
 import type { Release, ReleaseRef } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';

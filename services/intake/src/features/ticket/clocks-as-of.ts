@@ -2,7 +2,7 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import { isoIn } from '@perennial/domain/calendar/iso';
-import { DomainError, invalidField } from '@perennial/domain/errors';
+import { type DomainError, invalidField } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { clocksAsOf } from '@perennial/domain/sla/as-of';

@@ -34,7 +34,7 @@ test('a fix is approved by a person: a key that acts for nobody tells the workfl
   const body = { verdict: 'approve', reason: 'looks right' };
   const { status, json } = await command('approve', body, undefined, 'lead');
   expect([status, json.code]).toEqual([403, 'auth.forbidden']);
-  expect(json.detail).toContain("Only a person can approve or sign.");
+  expect(json.detail).toContain('Only a person can approve or sign.');
   expect(world.given).toEqual([]);
   const scope = world.scopeOf('lead');
   const grant = { role: 'lead', person: 'li.wei', name: 'k', expiresAt: morning + 60_000 } as const;
@@ -194,10 +194,25 @@ describe('Idempotency-Key of a command that was not carried out', () => {
 
 describe('whom a ticket is given to', () => {
   test.each<[string, object, string[], RegExp]>([
-    ['assign', { assignee: 'nobody' }, ['/assignee'], /Choose one from GET \/v1\/registers\/people, or add it first\./],
-    ['assign', { group: 'nobody' }, ['/group'], /Choose one from GET \/v1\/registers\/groups, or add it first\./],
+    [
+      'assign',
+      { assignee: 'nobody' },
+      ['/assignee'],
+      /Choose one from GET \/v1\/registers\/people, or add it first\./,
+    ],
+    [
+      'assign',
+      { group: 'nobody' },
+      ['/group'],
+      /Choose one from GET \/v1\/registers\/groups, or add it first\./,
+    ],
     ['assign', { assignee: 'li.wei', group: 'nobody' }, ['/group'], /The group nobody does not exist\./],
-    ['assign', { assignee: 'wms', group: 'li.wei' }, ['/assignee', '/group'], /The person wms does not exist\./],
+    [
+      'assign',
+      { assignee: 'wms', group: 'li.wei' },
+      ['/assignee', '/group'],
+      /The person wms does not exist\./,
+    ],
     ['triage', { class: 'data', group: 'nobody' }, ['/group'], /The group nobody does not exist\./],
   ])('%s %j names %j', async (name, body, paths, message) => {
     const { status, json } = await command(name, body, 'k-9');

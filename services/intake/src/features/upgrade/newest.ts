@@ -1,5 +1,5 @@
 /** What was installed over a version stands on it: it has to go first. */
-import { DomainError, refusedBy } from '@perennial/domain/errors';
+import { type DomainError, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';

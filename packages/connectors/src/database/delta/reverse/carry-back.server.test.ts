@@ -238,7 +238,7 @@ const suite = (engine: string, start: () => Promise<Legacy>): void => {
     ]);
     expect(await way.faults('L0')).toEqual([
       touched,
-      `${table}: of rows nobody has written since, the old system has 26, the new one 27`,
+      `${table}: Of the rows not written since the cutover, the old system has 26 and the new one 27.`,
     ]);
   });
 

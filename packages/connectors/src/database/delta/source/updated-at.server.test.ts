@@ -124,7 +124,7 @@ test('an instant goes back by any span and keeps its zone', () => {
     { seed: 7 },
   );
   expect(earlier('2026-03-29', 1)).toBe('2026-03-28 23:59:59.999');
-  expect(() => earlier('soon', 1)).toThrow("The column must be a timestamp.");
+  expect(() => earlier('soon', 1)).toThrow('The column must be a timestamp.');
 });
 
 test('rows that vanish are not seen by it, and the comparison of counts finds them', async () => {

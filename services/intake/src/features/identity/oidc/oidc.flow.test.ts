@@ -379,7 +379,7 @@ test('a program that waits hears of a refusal as well', async () => {
   const { to } = await byLoopback('vendor', aVerifier().challenge);
   expect(Object.fromEntries(to.searchParams)).toEqual({
     error: 'auth.invalid',
-    error_description: "The identity provider has not verified the email address.",
+    error_description: 'The identity provider has not verified the email address.',
   });
 });
 

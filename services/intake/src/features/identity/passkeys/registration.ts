@@ -1,5 +1,5 @@
 /** A new passkey, as the browser made it. */
-import { DomainError, invalidField } from '@perennial/domain/errors';
+import { type DomainError, invalidField } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { msg } from '@perennial/messages/message';
 import type { Passkey } from '@perennial/store/identity/port';

@@ -1,6 +1,6 @@
 /** The own passkeys: which there are, what they are called, and their end. */
 
-import { DomainError, notFound } from '@perennial/domain/errors';
+import { type DomainError, notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
