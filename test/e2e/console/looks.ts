@@ -6,7 +6,7 @@ import { sized } from '@perennial/testkit/env';
 import type { Page } from 'playwright-core';
 import { expect, test, vi } from 'vitest';
 import { barriersOn, clippedOn, overflowOf, untranslatedOn } from '../browser/look-over.ts';
-import { createApproval, createMigration, createUpgrade, postAsEngineer } from './records.ts';
+import { createApproval, createMigration, createUpgrade, postAs } from './records.ts';
 import { nameOf, type Records, type Screen, screensOf, settle } from './screens.ts';
 import { eventually, type Its, type World } from './world.ts';
 
@@ -71,13 +71,19 @@ const createRecords = async (world: World): Promise<Records> => {
   const migration = await createMigration(world, 'lot', 1);
   const { no: upgrade } = await createUpgrade(world, 'scales');
   for (const run of [`migrations/${migration}`, `upgrades/${upgrade}`])
-    await postAsEngineer(world, `/v1/${run}/start`, {});
+    await postAs(world, 'engineer', `/v1/${run}/start`, {});
   const approval = await createApproval(world, 'print', 'fix');
+  const { no: improvement } = await postAs(world, 'project-manager', '/v1/improvements', {
+    contract: 'bohai-service',
+    what: 'Replay a day of orders first',
+    owner: 'li-wei',
+    dueOn: '2099-12-31',
+  });
   await eventually(async () => {
     expect((await store.migrations.get(scope, migration))?.approvals).toHaveLength(1);
     expect((await store.upgrades.get(scope, upgrade))?.approvals).toHaveLength(1);
   });
-  return { migration, upgrade, approval };
+  return { migration, upgrade, approval, improvement };
 };
 
 const lookOver = async (its: Its): Promise<Faults> => {

@@ -1,4 +1,5 @@
 /** Creates the records that a test needs, so that no test relies on another having run. */
+import type { Role } from '@perennial/domain/scope/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
 import { expect } from 'vitest';
 import { addSites, type ScriptedSite } from './site.ts';
@@ -64,13 +65,14 @@ export const createApproval = async (
   return no;
 };
 
-/** Leaves the browser signed in as the engineer. */
-export const postAsEngineer = async (
+/** Leaves the browser signed in with that role. */
+export const postAs = async (
   { visits, stack, desk }: World,
+  role: Role,
   path: string,
   data: object,
 ): Promise<{ no: string }> => {
-  await visits.become('engineer');
+  await visits.become(role);
   const { console: origin } = stack.ready;
   const response = await desk.page.request.post(`${origin}${path}`, { headers: { Origin: origin }, data });
   if (!response.ok()) throw new Error(`${path}: ${await response.text()}`);
@@ -103,7 +105,7 @@ export const createMigration = async (
       smoke: [{ id: 'rows', role: 'site', sql: `SELECT id FROM ${table} LIMIT 1` }],
     },
   };
-  return (await postAsEngineer(world, '/v1/migrations', { plan: JSON.stringify(plan) })).no;
+  return (await postAs(world, 'engineer', '/v1/migrations', { plan: JSON.stringify(plan) })).no;
 };
 
 /** Registers a site and its staging copy for `product`, and creates an upgrade of them. */
@@ -112,6 +114,6 @@ export const createUpgrade = async (
   product: string,
 ): Promise<{ no: string; site: ScriptedSite }> => {
   const site = await addSites(world, product);
-  const { no } = await postAsEngineer(world, '/v1/upgrades', { plan: site.plan });
+  const { no } = await postAs(world, 'engineer', '/v1/upgrades', { plan: site.plan });
   return { no, site };
 };

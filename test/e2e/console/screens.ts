@@ -12,13 +12,14 @@ const pages = (...paths: string[]): Screen[] => paths.map((at) => ({ at }));
 /** A button of any language: by the command it stands for. */
 const above = (at: string, selector: string): Screen => ({ at, open: { button: selector } });
 
-export type Records = { migration: string; upgrade: string; approval: string };
+export type Records = { migration: string; upgrade: string; approval: string; improvement: string };
 
 /** The tickets and the contract are the demo's, and no test changes them. */
 export const screensOf = ({
   migration,
   upgrade,
   approval,
+  improvement,
 }: Records): (readonly [Role, readonly Screen[]])[] => [
   [
     'lead',
@@ -36,6 +37,7 @@ export const screensOf = ({
       above('/admin?tab=calendars', '#content td button:last-of-type'),
       { at: '/tickets', open: { keys: '?' } },
       { at: '/tickets', open: { keys: 'Control+k' } },
+      ...pages('/records', `/records/improvements/${improvement}`),
     ],
   ],
   [
