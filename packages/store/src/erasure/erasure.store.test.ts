@@ -259,12 +259,16 @@ test('who asked, who confirmed and what was erased stand in the trail, by ids', 
 });
 
 test.each([
-  ['the same person', scopeOf('adm'), /second person/],
-  ['the person it is about', scopeOf(person), /oneself/],
+  [
+    'the same person',
+    scopeOf('adm'),
+    /Someone other than the requester must confirm, regardless of the account used\./,
+  ],
+  ['the person it is about', scopeOf(person), /Ask another administrator\./],
   [
     'a key in somebody’s name',
     { ...adm, actor: { id: 'sec', kind: 'person', role: 'administrator' } } as const,
-    /sign in/,
+    /Sign in/,
   ],
 ])('%s does not confirm', async (_, by, why) => {
   await store.erasures.ask(adm, person, 'asked by letter');
@@ -275,7 +279,9 @@ test.each([
 
 test('called off it waits for nobody, and may be asked for anew', async () => {
   await store.erasures.ask(adm, person, 'asked by letter');
-  await expect(store.erasures.ask(sec, person, 'again')).rejects.toThrow(/asked already/);
+  await expect(store.erasures.ask(sec, person, 'again')).rejects.toThrow(
+    /The erasure of p-7 is already asked\./,
+  );
   await store.erasures.cancel(sec, person, 'a mistake');
   await expect(store.erasures.confirm(sec, person)).rejects.toThrow(/is cancelled/);
   await store.erasures.ask(sec, person, 'after all');

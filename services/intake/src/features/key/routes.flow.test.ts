@@ -35,7 +35,9 @@ test.each(['administrator', 'security-administrator', 'auditor'])(
     const { status, json } = await make('administrator', { role });
     expect(status).toBe(403);
     expect(json.code).toBe('auth.forbidden');
-    expect(json.detail).toContain('only a security-administrator');
+    expect(json.detail).toContain(
+      'Only a security administrator can create keys with the role administrator.',
+    );
     expect(await count()).toBe(before);
   },
 );

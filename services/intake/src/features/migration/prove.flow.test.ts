@@ -91,7 +91,7 @@ test('a sealed report that was changed in the store is neither its hash nor its 
 });
 
 test.each([
-  ['aborted', /load taken back.*--verify FILE/],
+  ['aborted', /load was undone.*--verify FILE/],
   ['rolled-back', /old system is in service again.*--verify FILE/],
 ] as const)(
   'of a run that was %s nothing can be measured: that proves nothing, and says what to do',

@@ -166,7 +166,7 @@ describe('explain', () => {
   test('names the clocks there are when asked for another', async () => {
     const { status, json } = await ask('explain?clock=nothing');
     expect(status).toBe(422);
-    expect(json.errors).toEqual([
+    expect(json.errors).toMatchObject([
       { path: '/clock', code: 'unknown', message: expect.stringMatching(/workaround, triage, authority/) },
     ]);
     const before = await ask(`explain?clock=authority&${asOf('2026-02-24T11:00:00')}`);
@@ -213,6 +213,11 @@ describe('clocks as of an instant', () => {
   test.each(['yesterday', '2026-02-24', '2026-02-24T10:00:00'])('%s is no instant', async (text) => {
     const { status, json } = await ask(`clocks?asOf=${text}`);
     expect(status).toBe(422);
-    expect(json.errors).toMatchObject([{ path: '/asOf', message: expect.stringMatching(/ISO-8601/) }]);
+    expect(json.errors).toMatchObject([
+      {
+        path: '/asOf',
+        message: expect.stringMatching(/Use ISO 8601 with an offset, such as 2026-02-24T10:00:00%2B08:00\./),
+      },
+    ]);
   });
 });

@@ -49,7 +49,7 @@ test('a key that names nobody proposes nothing', async () => {
   const { status, json } = await say('propose-fix', { summary: 'view restored' });
   world.secrets.agent = named;
   expect([status, json.code]).toEqual([403, 'auth.forbidden']);
-  expect(json.detail).toContain('use a key that names its person');
+  expect(json.detail).toContain('A fix that needs signatures must be proposed and verified by a person.');
 });
 
 test('a proposed fix waits for signatures, and the ticket says whose, from the first moment on', async () => {

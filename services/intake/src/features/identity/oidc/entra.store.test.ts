@@ -71,6 +71,6 @@ test('xms_edov does not overrule email_verified', async () => {
 
 test("a verified address outside the provider's domains links nothing", async () => {
   expect(await signIn({ sub: 'guest', email: 'guest@partner.example', edov: true })).toMatch(
-    /does not speak for/,
+    /The domain of the email address is not configured for this identity provider\./,
   );
 });

@@ -88,10 +88,14 @@ test.each([
   [{ clientSecret: 'only-the-provider-knows' }, '/clientSecret', /secret:OIDC_NAME/],
   [{ clientSecret: 'secret:OIDC_NOT_THERE' }, '/clientSecret', /POST \/v1\/secrets/],
   [{ clientSecret: 'secret:ACME_ERP' }, '/clientSecret', /secret:OIDC_NAME/],
-  [{ customer: 'nobody' }, '/customer', /no customer nobody/],
+  [{ customer: 'nobody' }, '/customer', /Customer nobody does not exist\./],
   [{ emailDomains: [] }, '/emailDomains', /at least one/],
   [{ emailDomains: ['@acme.example'] }, '/emailDomains/0', /example\.com/],
-  [{ reason: ' ' }, '/reason', /why/],
+  [
+    { reason: ' ' },
+    '/reason',
+    /Give a reason: `reason` in a JSON body, or else the X-Reason header \(percent-encoded UTF-8\) or \?reason=\./,
+  ],
   [{ tenant: 'south' }, '/tenant', /./],
 ])('%j is refused at its field, and nothing is stored', async (over, path, message) => {
   const { status, json } = await ask('north', 'PUT', '/refused', { ...body, ...over });
