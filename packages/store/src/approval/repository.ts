@@ -35,7 +35,7 @@ export const approvalRepository = (store: StoreContext): ApprovalRepository => (
       sort: { position: 1, _id: 1 },
       limit,
       item: (row) => row.record,
-      mark: (row) => row.position,
+      cursorKey: (row) => row.position,
     });
   },
 });

@@ -72,7 +72,7 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         sort: { number: -1, _id: -1 },
         limit,
         item: ({ notice }) => notice,
-        mark: ({ number }) => number,
+        cursorKey: ({ number }) => number,
       });
     },
     acknowledge: (scope, no, { at, note }) =>

@@ -111,7 +111,7 @@ export const changeRepository = (store: StoreContext): ChangeRepository => {
         sort: { position: -1, _id: -1 },
         limit,
         item: (row) => row.record,
-        mark: (row) => row.position,
+        cursorKey: (row) => row.position,
       });
     },
   };

@@ -42,12 +42,12 @@ export const pageOf = <Row, T>(
   rows: Row[],
   limit: number,
   item: (row: Row) => T,
-  mark: (row: Row) => unknown,
+  cursorKey: (row: Row) => unknown,
 ) => {
   const shown = rows.slice(0, limit);
   const last = shown.at(-1);
   return {
     items: shown.map(item),
-    ...(rows.length > limit && last !== undefined ? { nextCursor: encodeCursor(mark(last)) } : {}),
+    ...(rows.length > limit && last !== undefined ? { nextCursor: encodeCursor(cursorKey(last)) } : {}),
   };
 };

@@ -1,20 +1,20 @@
 import type { mongo } from 'mongoose';
 import { pageOf } from './cursor.ts';
 
-type Wish<Row, T> = {
+type PageQuery<Row, T> = {
   filter: mongo.Filter<Row>;
   /** Ends in `_id`, so that the order is stable. */
   sort: Record<string, 1 | -1>;
   limit: number;
   item: (row: mongo.WithId<Row>) => T;
   /** The cursor key of a row. */
-  mark: (row: mongo.WithId<Row>) => string | number;
+  cursorKey: (row: mongo.WithId<Row>) => string | number;
 };
 
 /** Reads one page of a collection, with the cursor of the next. */
 export const readPage = async <Row extends mongo.Document, T>(
   rows: mongo.Collection<Row>,
-  { filter, sort, limit, item, mark }: Wish<Row, T>,
+  { filter, sort, limit, item, cursorKey }: PageQuery<Row, T>,
 ) =>
   pageOf(
     await rows
@@ -24,5 +24,5 @@ export const readPage = async <Row extends mongo.Document, T>(
       .toArray(),
     limit,
     item,
-    mark,
+    cursorKey,
   );

@@ -41,7 +41,7 @@ export const creditRepository = (store: StoreContext, contractOf: KnownContracts
       sort: { position: -1, _id: -1 },
       limit,
       item: recordOf,
-      mark: (row) => row.position,
+      cursorKey: (row) => row.position,
     });
   },
   async get(scope, id) {

@@ -68,7 +68,7 @@ export const migrationRepository = (store: StoreContext, meter: Meter): Migratio
         sort: { position: -1, _id: -1 },
         limit,
         item: (row) => row.record,
-        mark: (row) => row.position,
+        cursorKey: (row) => row.position,
       });
     },
     async dropOpen(tenant) {

@@ -28,7 +28,7 @@ export const securityEventRepository = (context: StoreContext): SecurityEventRep
         sort: { _id: -1 },
         limit,
         item: (r) => r.event,
-        mark: (r) => r._id,
+        cursorKey: (r) => r._id,
       });
     },
     review: (scope, id, note) => reviewSecurityEvent(context, scope, id, note),

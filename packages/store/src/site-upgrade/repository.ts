@@ -70,7 +70,7 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
         sort: { position: 1, _id: 1 },
         limit,
         item: (row) => row.record,
-        mark: (row) => row.position,
+        cursorKey: (row) => row.position,
       });
     },
     noteEvidence: noteEvidence(store),

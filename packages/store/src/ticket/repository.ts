@@ -63,7 +63,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
         sort: { seq: 1, _id: 1 },
         limit,
         item: (r) => r.event,
-        mark: (r) => r.seq,
+        cursorKey: (r) => r.seq,
       });
     },
     async findByFingerprint(scope, fingerprint) {

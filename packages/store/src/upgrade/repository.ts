@@ -82,7 +82,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
         sort: { position: -1, _id: -1 },
         limit,
         item: (row) => row.record,
-        mark: (row) => row.position,
+        cursorKey: (row) => row.position,
       });
     },
     async dropOpen(tenant) {

@@ -3,7 +3,7 @@ import { verifySignature } from '@perennial/activities/approval/verify-signature
 import { isApplied, refusalOfCommand } from '@perennial/definitions/approval/allow';
 import { apply, begin } from '@perennial/definitions/approval/apply';
 import type { ApprovalCommand, SignatureGiven } from '@perennial/definitions/approval/contract';
-import type { Carried, Happening } from '@perennial/definitions/approval/state';
+import type { ReducerEvent, WorkflowState } from '@perennial/definitions/approval/state';
 import { refusalOfSignature } from '@perennial/domain/approval/quorum/rules';
 import { type Refusal, refusals } from '@perennial/domain/approval/rules';
 import { refusedBy } from '@perennial/domain/errors';
@@ -17,9 +17,13 @@ const purposes = { 'sign': 'approve', 'break-glass': 'break-glass', 'review': 'r
 const isSigning = (name: string): name is keyof typeof purposes => name in purposes;
 
 export const approvalFlow = (store: Store, now: () => number) => {
-  const states = new Map<string, Carried>();
+  const states = new Map<string, WorkflowState>();
   const verify = verifySignature(store);
-  const feed = async (workflowId: string, before: Carried, what: Happening): Promise<Carried> => {
+  const feed = async (
+    workflowId: string,
+    before: WorkflowState,
+    what: ReducerEvent,
+  ): Promise<WorkflowState> => {
     let state = apply(apply(before, what, now()), { type: 'flushing' }, now());
     const { record, events } = state;
     await store.approvals.flush({ workflowId, runId: 'run', record, events, deliveries: [] });
@@ -28,7 +32,7 @@ export const approvalFlow = (store: Store, now: () => number) => {
     return state;
   };
   /** As the first task of the workflow would. */
-  const start = async (workflowId: string): Promise<Carried> => {
+  const start = async (workflowId: string): Promise<WorkflowState> => {
     const known = states.get(workflowId);
     if (known) return known;
     const { tenant = '', no = '' } = parseWorkflowId(workflowId) ?? {};
@@ -37,10 +41,10 @@ export const approvalFlow = (store: Store, now: () => number) => {
     return feed(workflowId, begin({ record }, { id: workflowId, runId: 'run' }), { type: 'reflush' });
   };
   const judge = async (
-    state: Carried,
+    state: WorkflowState,
     name: keyof typeof purposes,
     { signature, requestId }: SignatureGiven,
-  ): Promise<{ what: Happening; refusal?: Refusal }> => {
+  ): Promise<{ what: ReducerEvent; refusal?: Refusal }> => {
     const { record } = state;
     const verdict = await verify({ record, signature, purpose: purposes[name], now: now() });
     if ('refused' in verdict)

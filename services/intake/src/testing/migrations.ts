@@ -2,7 +2,7 @@
 import { isApplied } from '@perennial/definitions/flow/command-ids';
 import { refusalOf } from '@perennial/definitions/migration/allow';
 import { apply, begin } from '@perennial/definitions/migration/apply';
-import type { Carried } from '@perennial/definitions/migration/state';
+import type { WorkflowState } from '@perennial/definitions/migration/state';
 import { DomainError, refusedBy } from '@perennial/domain/errors';
 import type { JobAnswer } from '@perennial/domain/migration/job/answer';
 import type { JobKind, JobQuestion } from '@perennial/domain/migration/job/rules';
@@ -32,7 +32,7 @@ export const wellAnswers: { [K in JobKind]: JobAnswer<K> } = {
 };
 
 export const migrationDouble = (store: Store, now: () => number) => {
-  const states = new Map<string, Carried>();
+  const states = new Map<string, WorkflowState>();
   /** Every command that was applied and every question that was answered. */
   const applied: MigrationCommand[] = [];
   const asked: { question: JobQuestion; by: string }[] = [];

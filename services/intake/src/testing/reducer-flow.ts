@@ -3,7 +3,7 @@
 import { applied, refusal } from '@perennial/definitions/ticket/allow';
 import { apply, begin } from '@perennial/definitions/ticket/apply';
 import type { TicketInput } from '@perennial/definitions/ticket/contract';
-import type { Happening, TicketState } from '@perennial/definitions/ticket/state';
+import type { ReducerEvent, TicketState } from '@perennial/definitions/ticket/state';
 import { DomainError } from '@perennial/domain/errors';
 import { planRequestOf } from '@perennial/domain/sla/clock/rules';
 import { planClock } from '@perennial/domain/sla/plan';
@@ -37,7 +37,7 @@ export const reducerFlow = (store: Store, now: () => number) => {
     const plans = requests.map((request) => planClock(request, calendars));
     return apply(state, { type: 'planned', requests, plans }, now());
   };
-  const feed = async (workflowId: string, before: TicketState, what: Happening): Promise<TicketState> => {
+  const feed = async (workflowId: string, before: TicketState, what: ReducerEvent): Promise<TicketState> => {
     let state = apply(before, what, now());
     while (state.toPlan.length > 0) state = await planned(state);
     state = apply(state, { type: 'flushing' }, now());

@@ -3,7 +3,7 @@ import { isClosed, mayNotExecute, personsOf } from '@perennial/domain/approval/q
 import type { ApprovalRecord, Refusal } from '@perennial/domain/approval/rules';
 import { rolesOf } from '@perennial/domain/scope/rules';
 import type { ApprovalCommand, BeginExecution, Delegate, Edited, Revoke } from './contract.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 type By = Pick<ApprovalCommand, 'actor' | 'receivedAt'>;
 
@@ -56,10 +56,13 @@ const ofExecution = (
   return window && (receivedAt < window.from || receivedAt >= window.to) ? 'window.outside' : undefined;
 };
 
-export const isApplied = (state: Carried, command: ApprovalCommand): boolean =>
+export const isApplied = (state: WorkflowState, command: ApprovalCommand): boolean =>
   state.commandIds.includes(command.id);
 
-export const refusalOfCommand = ({ record }: Carried, command: ApprovalCommand): Refusal | undefined => {
+export const refusalOfCommand = (
+  { record }: WorkflowState,
+  command: ApprovalCommand,
+): Refusal | undefined => {
   if (record.state === 'executing') return 'state.executing';
   if (isClosed(record) || record.state === 'rejected' || record.state === 'expired') return 'state.closed';
   switch (command.name) {

@@ -10,10 +10,10 @@ import { takeCommand } from './commands.ts';
 import { fireDeadlines } from './deadlines.ts';
 import { type Draft, draftOf } from './draft.ts';
 import type { ApprovalInput } from './state.ts';
-import { type Carried, type Happening, type RefusedSignature, remembered } from './state.ts';
+import { type ReducerEvent, type RefusedSignature, remembered, type WorkflowState } from './state.ts';
 
 /** A record that nobody has stored yet begins with its own request. */
-export const begin = ({ record }: ApprovalInput, workflow: { id: string; runId: string }): Carried => {
+export const begin = ({ record }: ApprovalInput, workflow: { id: string; runId: string }): WorkflowState => {
   const draft = draftOf(
     {
       record: { ...record, workflow, missing: missingOf(record) },
@@ -93,7 +93,7 @@ const refuse = (
 
 const happen = (
   draft: Draft,
-  what: Exclude<Happening, { type: 'flushing' | 'flushed' | 'reflush' | 'told' }>,
+  what: Exclude<ReducerEvent, { type: 'flushing' | 'flushed' | 'reflush' | 'told' }>,
 ): void => {
   const { state } = draft;
   switch (what.type) {
@@ -121,7 +121,7 @@ const happen = (
   }
 };
 
-export const apply = (before: Carried, what: Happening, now: number): Carried => {
+export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
   switch (what.type) {
     case 'flushing':
       return before.events.length === 0

@@ -1,15 +1,15 @@
 /** A state being changed; `apply` made it as a copy. */
 import type { ApprovalEvent } from '@perennial/domain/approval/rules';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 export type Draft = {
-  state: Carried;
+  state: WorkflowState;
   now: number;
   emit: (event: Omit<ApprovalEvent, 'seq' | 'data'> & Partial<Pick<ApprovalEvent, 'data'>>) => void;
 };
 
-export const draftOf = (before: Carried, now: number): Draft => {
-  const state: Carried = JSON.parse(JSON.stringify(before));
+export const draftOf = (before: WorkflowState, now: number): Draft => {
+  const state: WorkflowState = JSON.parse(JSON.stringify(before));
   return {
     state,
     now,

@@ -3,7 +3,7 @@ import type { ApprovalEvent, ApprovalRecord, Refusal, Signed } from '@perennial/
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { ApprovalCommand } from './contract.ts';
 
-export type Carried = {
+export type WorkflowState = {
   record: ApprovalRecord;
   /** Events the store has not confirmed yet, ascending by seq. */
   events: ApprovalEvent[];
@@ -26,7 +26,7 @@ export type RefusedSignature = {
   requestId: string;
 };
 
-export type Happening =
+export type ReducerEvent =
   | { type: 'signed'; signed: Signed; requestId: string }
   | ({ type: 'refused' } & RefusedSignature)
   | { type: 'command'; command: ApprovalCommand }
@@ -43,4 +43,8 @@ export const remembered = 256;
  * `record` is as intake stored it, or with seq 0 as a flow made it that opens the approval as its child. `parent` is
  * told of every outcome by the signal `approval-outcome`; the last one is the workflow's result, too.
  */
-export type ApprovalInput = { record: ApprovalRecord; parent?: { workflowId: string }; carried?: Carried };
+export type ApprovalInput = {
+  record: ApprovalRecord;
+  parent?: { workflowId: string };
+  carried?: WorkflowState;
+};

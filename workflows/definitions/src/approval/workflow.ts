@@ -40,7 +40,7 @@ import {
 } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
 import { detailsOf } from './details.ts';
-import type { ApprovalInput, Happening } from './state.ts';
+import type { ApprovalInput, ReducerEvent } from './state.ts';
 
 const historyLimit = 1_500;
 
@@ -61,7 +61,7 @@ export async function approval(input: ApprovalInput): Promise<Outcome> {
     priority: { priorityKey: 2, fairnessKey: tenant.slice(0, 64) },
   });
 
-  const feed = (what: Happening): void => {
+  const feed = (what: ReducerEvent): void => {
     state = apply(state, what, Date.now());
     dirty = true;
   };

@@ -6,10 +6,10 @@ import { summaryLine } from '@perennial/domain/text/rules';
 import { getExternalWorkflowHandle, startChild, workflowInfo } from '@temporalio/workflow';
 import { commandSignal } from '../approval/contract.ts';
 import { workflowDisplay } from './describe.ts';
-import type { Telling } from './gates.ts';
+import type { OutgoingSignal } from './gates.ts';
 import { reasonOf } from './reason.ts';
 
-export const isThere = (e: unknown): boolean =>
+export const isAlreadyStarted = (e: unknown): boolean =>
   e instanceof Error && e.name === 'WorkflowExecutionAlreadyStartedError';
 
 /** The child outlives this run and signals every outcome to it. Starting it again changes nothing. */
@@ -29,19 +29,19 @@ export const startApproval = async (record: ApprovalRecord, display = workflowDi
       priority: { priorityKey: 3, fairnessKey: tenant.slice(0, 64) },
     });
   } catch (e) {
-    if (!isThere(e)) throw e;
+    if (!isAlreadyStarted(e)) throw e;
   }
 };
 
-export type Asked = { type: 'asked'; no: string; failed?: string };
-export type Told = { type: 'told'; id: string; no: string; gone: boolean };
+export type ApprovalOpened = { type: 'asked'; no: string; failed?: string };
+export type SignalSent = { type: 'told'; id: string; no: string; gone: boolean };
 
 /** `draft` is the activity that builds the approval's record. */
 export const openApproval = async (
   no: string,
   draft: () => Promise<ApprovalRecord>,
   display = workflowDisplay(),
-): Promise<Asked> => {
+): Promise<ApprovalOpened> => {
   try {
     await startApproval(await draft(), display);
     return { type: 'asked', no };
@@ -50,7 +50,10 @@ export const openApproval = async (
   }
 };
 
-export const tellApproval = async (tenant: string, { no, command }: Telling): Promise<Told> => {
+export const signalApproval = async (
+  tenant: string,
+  { no, command }: OutgoingSignal,
+): Promise<SignalSent> => {
   const gone = await getExternalWorkflowHandle(`approval/${tenant}/${no}`)
     .signal(commandSignal, command)
     .then(

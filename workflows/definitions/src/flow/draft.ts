@@ -31,7 +31,7 @@ export const draftOf = <C extends FlowState<K>, K extends string>(before: C, now
 };
 
 /** Reasons are stored in the record, so they are truncated. The log has the full text. */
-export const mostReason = 300;
+export const maxReasonLength = 300;
 
 /** Adds a blocker unless it exists. Returns whether it was added. */
 export const addBlocker = <B extends Blocker>(
@@ -40,6 +40,6 @@ export const addBlocker = <B extends Blocker>(
   same: (b: B) => boolean = () => true,
 ): boolean => {
   if (blockers.some((b) => b.step === blocker.step && b.finding === blocker.finding && same(b))) return false;
-  blockers.push({ ...blocker, reason: blocker.reason.slice(0, mostReason) });
+  blockers.push({ ...blocker, reason: blocker.reason.slice(0, maxReasonLength) });
   return true;
 };

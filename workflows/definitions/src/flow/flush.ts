@@ -1,7 +1,7 @@
 /** Tracks which of a state's events are in the store. */
 import type { FlowState } from './draft.ts';
 
-export type FlushHappening = { type: 'flushing' } | { type: 'flushed'; seq: number } | { type: 'reflush' };
+export type FlushEvent = { type: 'flushing' } | { type: 'flushed'; seq: number } | { type: 'reflush' };
 
 export type Flushed<K extends string> = FlowState<K> & {
   record: { rev: number; nextDeadline?: number };
@@ -10,13 +10,13 @@ export type Flushed<K extends string> = FlowState<K> & {
   reflush: boolean;
 };
 
-export const isFlush = (what: { type: string }): what is FlushHappening =>
+export const isFlush = (what: { type: string }): what is FlushEvent =>
   what.type === 'flushing' || what.type === 'flushed' || what.type === 'reflush';
 
 /** `deadline`: the record's next deadline. */
-export const takeFlush = <C extends Flushed<K>, K extends string>(
+export const handleFlush = <C extends Flushed<K>, K extends string>(
   before: C,
-  what: FlushHappening,
+  what: FlushEvent,
   deadline: number | undefined,
 ): C => {
   if (what.type === 'reflush') return { ...before, reflush: true };

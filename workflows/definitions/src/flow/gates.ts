@@ -3,14 +3,14 @@ import type { GateApproval } from '@perennial/domain/flow/rules';
 import { type Actor, systemActor } from '@perennial/domain/scope/rules';
 import type { ApprovalCommand, Outcome } from '../approval/contract.ts';
 
-export type Telling = { no: string; command: ApprovalCommand };
+export type OutgoingSignal = { no: string; command: ApprovalCommand };
 
 export type Gated<G extends string> = {
   record: { no: string; planHash: string; planVersion: number; approvals: GateApproval<G>[] };
   /** Approvals to be opened. */
   asking: string[];
   /** Signals to send to approvals. */
-  tell: Telling[];
+  tell: OutgoingSignal[];
 };
 
 type GateEvent = {
@@ -29,7 +29,7 @@ export const gateOf = <G extends string>(
 ): GateApproval<G> | undefined => approvals.filter((a) => a.gate === gate).at(-1);
 
 /** Requests a new approval for the current plan, and returns its number. Each attempt is a separate approval. */
-export const askFor = <G extends string>(draft: GateDraft<G>, gate: G, policy: string): string => {
+export const requestApproval = <G extends string>(draft: GateDraft<G>, gate: G, policy: string): string => {
   const { state, now, emit } = draft;
   const { record } = state;
   const attempt = record.approvals.filter((a) => a.gate === gate).length + 1;
@@ -97,7 +97,7 @@ export const voidAll = <G extends string>(draft: GateDraft<G>, planType: string,
 };
 
 /** Returns the approval if it could not be opened. It must then be requested again. */
-export const takeAsked = <G extends string>(
+export const handleApprovalOpened = <G extends string>(
   { state }: Pick<GateDraft<G>, 'state'>,
   { no, failed }: { no: string; failed?: string },
 ): GateApproval<G> | undefined => {
@@ -112,7 +112,7 @@ export const takeAsked = <G extends string>(
  * Handles an approval's report of its state. Returns the approval if its state has changed. Reports that the run does
  * not wait for are ignored.
  */
-export const takeOutcome = <G extends string>(
+export const handleOutcome = <G extends string>(
   { state: { record }, now, emit }: GateDraft<G>,
   { no, state, mayNotExecute }: Outcome,
 ): GateApproval<G> | undefined => {
@@ -129,7 +129,7 @@ export const takeOutcome = <G extends string>(
 };
 
 /** Under a policy without an execution step, an approval closes once it is approved and takes no more signals. */
-export const takeTold = <G extends string>(
+export const handleSignalSent = <G extends string>(
   { state }: Pick<GateDraft<G>, 'state'>,
   { id, no, gone }: { id: string; no: string; gone: boolean },
 ): void => {

@@ -43,7 +43,7 @@ export const planPhase = ({
   }));
 };
 
-export const takePhasePlan = (
+export const handlePhasePlan = (
   phases: Phase[],
   { index, pauses, due, plannedMs }: PhasePlanned,
   emit: (event: { kind: 'phase-planned'; data: { [key: string]: JsonValue } }) => void,

@@ -6,7 +6,7 @@ import { gateOf } from '../flow/gates.ts';
 import { catchUpAgain, isChecked } from './checks.ts';
 import { beginFreeze, endBackOut } from './cutover.ts';
 import type { Draft } from './draft.ts';
-import { askFor } from './gates.ts';
+import { requestApproval } from './gates.ts';
 import { nextRollbackStep } from './hypercare.ts';
 import { isDone } from './keys.ts';
 import { dispatch, resetTables } from './tables.ts';
@@ -26,7 +26,7 @@ const beginRehearsal = (draft: Draft): void => {
 const onEntry: Partial<Record<Phase, (draft: Draft) => void>> = {
   'rehearsal': beginRehearsal,
   'approval': (draft) => {
-    askFor(draft, 'load');
+    requestApproval(draft, 'load');
   },
   // Named before `startDelta` is called: whether that took effect or not, an abort stops it.
   'load': (draft) => {
@@ -38,7 +38,7 @@ const onEntry: Partial<Record<Phase, (draft: Draft) => void>> = {
   'delta': ({ state: { record } }) => catchUpAgain(record),
   'go-no-go': (draft) => {
     const { blockers } = draft.state.record;
-    if (blockers.every((b) => b.step !== 'cut-over')) askFor(draft, 'go-no-go');
+    if (blockers.every((b) => b.step !== 'cut-over')) requestApproval(draft, 'go-no-go');
   },
 };
 

@@ -7,34 +7,40 @@ import { type Message, msg } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { keepsRows } from './keeps-rows.ts';
 import { retriedBy } from './retried.ts';
-import type { Carried as Whole } from './state.ts';
+import type { WorkflowState as Whole } from './state.ts';
 import { isPastCopying } from './throttle.ts';
 import { isCopying } from './work.ts';
 
 /** All that is judged by. */
-type Carried = Pick<Whole, 'record' | 'risks'>;
+type WorkflowState = Pick<Whole, 'record' | 'risks'>;
 
 type Of<N extends MigrationCommand['name']> = Extract<MigrationCommand, { name: N }>;
 
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
 /** The source stands still, or will in a moment. */
-const isCuttingOver = ({ record: { phase } }: Carried): boolean => phase === 'cut-over' || phase === 'smoke';
+const isCuttingOver = ({ record: { phase } }: WorkflowState): boolean =>
+  phase === 'cut-over' || phase === 'smoke';
 
-const ofPause = (state: Carried): MigrationRefusal | undefined => {
+const ofPause = (state: WorkflowState): MigrationRefusal | undefined => {
   if (state.record.pausedAt !== undefined) return 'state.paused';
   return isCuttingOver(state) ? 'state.cuttingOver' : undefined;
 };
 
-const ofThrottle = ({ record }: Carried, { body }: Of<'throttle'>): MigrationRefusal | undefined => {
+const ofThrottle = ({ record }: WorkflowState, { body }: Of<'throttle'>): MigrationRefusal | undefined => {
   if (isPastCopying(record)) return 'phase.copied';
   return body.off === true && !isLimited(record.throttle ?? {}) ? 'throttle.none' : undefined;
 };
 
-const ofRetry = ({ record }: Carried, { body: { table } }: Of<'retry'>): MigrationRefusal | undefined =>
-  retriedBy(record, table).length > 0 ? undefined : 'blocker.none';
+const ofRetry = (
+  { record }: WorkflowState,
+  { body: { table } }: Of<'retry'>,
+): MigrationRefusal | undefined => (retriedBy(record, table).length > 0 ? undefined : 'blocker.none');
 
-const ofRisk = ({ record, risks }: Carried, { body }: Of<'accept-risk'>): MigrationRefusal | undefined => {
+const ofRisk = (
+  { record, risks }: WorkflowState,
+  { body }: Of<'accept-risk'>,
+): MigrationRefusal | undefined => {
   const { table, finding } = body;
   const asked = risks.some((r) => r.body.finding === finding && r.body.table === table);
   return !asked && record.blockers.some((b) => b.waivable && b.finding === finding && b.table === table)
@@ -44,16 +50,16 @@ const ofRisk = ({ record, risks }: Carried, { body }: Of<'accept-risk'>): Migrat
 
 const editable = ['requirements', 'profile', 'rehearsal', 'approval'];
 
-const ofEdit = ({ record }: Carried, { body }: Of<'edit-plan'>): MigrationRefusal | undefined => {
+const ofEdit = ({ record }: WorkflowState, { body }: Of<'edit-plan'>): MigrationRefusal | undefined => {
   if (!editable.includes(record.phase) && !keepsRows(record, body)) return 'phase.loaded';
   if (body.planHash === record.planHash) return 'plan.same';
   return isCopying(record) ? 'tables.copying' : undefined;
 };
 
-const unconfirmed = ({ record }: Carried, { body }: Of<'cutover'>): string[] =>
+const unconfirmed = ({ record }: WorkflowState, { body }: Of<'cutover'>): string[] =>
   record.terms.checklist.filter((id) => !body.checklist.includes(id));
 
-const ofCutover = (state: Carried, command: Of<'cutover'>): MigrationRefusal | undefined => {
+const ofCutover = (state: WorkflowState, command: Of<'cutover'>): MigrationRefusal | undefined => {
   const { record } = state;
   const { actor } = command;
   if (record.phase !== 'go-no-go') return 'phase.notGoNoGo';
@@ -66,14 +72,14 @@ const ofCutover = (state: Carried, command: Of<'cutover'>): MigrationRefusal | u
   return unconfirmed(state, command).length > 0 ? 'checklist.incomplete' : undefined;
 };
 
-const afterFlip = (state: Carried): MigrationRefusal | undefined =>
+const afterFlip = (state: WorkflowState): MigrationRefusal | undefined =>
   state.record.phase === 'hypercare'
     ? undefined
     : isCuttingOver(state)
       ? 'state.cuttingOver'
       : 'phase.notFlipped';
 
-const ofRollback = (state: Carried, { actor }: Of<'rollback'>): MigrationRefusal | undefined => {
+const ofRollback = (state: WorkflowState, { actor }: Of<'rollback'>): MigrationRefusal | undefined => {
   const { finish, reverse, terms } = state.record;
   const early = afterFlip(state);
   if (early) return early;
@@ -84,12 +90,12 @@ const ofRollback = (state: Carried, { actor }: Of<'rollback'>): MigrationRefusal
     : undefined;
 };
 
-const ofFinish = (state: Carried): MigrationRefusal | undefined => {
+const ofFinish = (state: WorkflowState): MigrationRefusal | undefined => {
   if (state.record.finish) return 'state.finishing';
   return afterFlip(state) ?? (state.record.blockers.length > 0 ? 'blocker.open' : undefined);
 };
 
-const ofCommand = (state: Carried, command: MigrationCommand): MigrationRefusal | undefined => {
+const ofCommand = (state: WorkflowState, command: MigrationCommand): MigrationRefusal | undefined => {
   const { record } = state;
   switch (command.name) {
     case 'start':
@@ -123,7 +129,7 @@ const ofCommand = (state: Carried, command: MigrationCommand): MigrationRefusal 
 const always: readonly MigrationCommand['name'][] = ['retry', 'add-issue'];
 const beforeStart: readonly MigrationCommand['name'][] = ['start', 'abort', 'edit-plan', 'add-issue'];
 
-export const refusalOf = (state: Carried, command: MigrationCommand): MigrationRefusal | undefined => {
+export const refusalOf = (state: WorkflowState, command: MigrationCommand): MigrationRefusal | undefined => {
   const { record } = state;
   if (record.outcome !== undefined) return 'state.over';
   if (record.phases.length === 0 && !beforeStart.includes(command.name)) return 'state.ready';
@@ -134,7 +140,7 @@ export const refusalOf = (state: Carried, command: MigrationCommand): MigrationR
 
 /** Names what a refusal is about: the items left out, or the steps that stand still. */
 export const whatOf = (
-  state: Carried,
+  state: WorkflowState,
   command: MigrationCommand,
   refusal: MigrationRefusal,
 ): string[] | Message[] | undefined => {

@@ -1,20 +1,23 @@
 /** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
 import { draftOf } from '../flow/draft.ts';
-import { type FlushHappening, isFlush, takeFlush } from '../flow/flush.ts';
-import { takeTold } from '../flow/gates.ts';
-import { takePhasePlan } from '../flow/plan-phase.ts';
+import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
+import { handleSignalSent } from '../flow/gates.ts';
+import { handlePhasePlan } from '../flow/plan-phase.ts';
 import { advance } from './advance.ts';
 import { takeAnswer, takeFailure } from './answers.ts';
 import { takeCancellation, takeCommand, takeRisk } from './commands.ts';
 import type { MigrationInput } from './contract.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import type { Draft } from './draft.ts';
-import { takeAsked, takeOutcome } from './gates.ts';
+import { handleApprovalOpened, handleOutcome } from './gates.ts';
 import { takeSlot } from './slot.ts';
-import type { Carried, Happening } from './state.ts';
+import type { ReducerEvent, WorkflowState } from './state.ts';
 import { park, takeProgress } from './tables.ts';
 
-export const begin = ({ record }: MigrationInput, workflow: { id: string; runId: string }): Carried => ({
+export const begin = (
+  { record }: MigrationInput,
+  workflow: { id: string; runId: string },
+): WorkflowState => ({
   record: { ...record, workflow },
   events: [],
   flushedSeq: record.seq,
@@ -31,7 +34,7 @@ export const begin = ({ record }: MigrationInput, workflow: { id: string; runId:
   refusedRisks: [],
 });
 
-const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void => {
+const happen = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): void => {
   switch (what.type) {
     case 'command':
       takeCommand(draft, what.command);
@@ -49,13 +52,13 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
       park(draft, what, what.reason);
       return;
     case 'approval':
-      takeOutcome(draft, what.outcome);
+      handleOutcome(draft, what.outcome);
       return;
     case 'asked':
-      takeAsked(draft, what);
+      handleApprovalOpened(draft, what);
       return;
     case 'told':
-      takeTold(draft, what);
+      handleSignalSent(draft, what);
       return;
     case 'risk':
       takeRisk(draft, what.id, what.verdict);
@@ -67,7 +70,7 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
       takeCancellation(draft);
       return;
     case 'phase-planned':
-      takePhasePlan(draft.state.record.phases, what, draft.emit);
+      handlePhasePlan(draft.state.record.phases, what, draft.emit);
       return;
     case 'deadline':
       fireDeadlines(draft);
@@ -75,9 +78,9 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
   }
 };
 
-export const apply = (before: Carried, what: Happening, now: number): Carried => {
+export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
   if (isFlush(what)) {
-    const next = takeFlush(before, what, nextDeadline(before, now)?.at);
+    const next = handleFlush(before, what, nextDeadline(before, now)?.at);
     return what.type === 'flushing' ? { ...next, unshown: false, shownAt: now } : next;
   }
   const draft: Draft = draftOf(before, now);

@@ -6,7 +6,7 @@ import { isLimited, type MigrationRecord, type TableRun } from '@perennial/domai
 import type { Answer } from './activities.ts';
 import type { Draft } from './draft.ts';
 import { keyOf, type Work } from './keys.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const maxTables = 100;
 const maxRows = 100_000;
@@ -45,7 +45,7 @@ export const inBatches = (tables: readonly TableRun[]): [TableRun, ...TableRun[]
 };
 
 export const batchWork = (
-  state: Carried,
+  state: WorkflowState,
   step: 'copyTables' | 'verifyTables',
   tables: readonly [TableRun, ...TableRun[]],
 ): Work => ({
@@ -54,7 +54,7 @@ export const batchWork = (
   tables: [...tables].sort((a, b) => a.wave - b.wave).map(({ name }) => name),
 });
 
-export const copyingBatches = (state: Carried): Work[] =>
+export const copyingBatches = (state: WorkflowState): Work[] =>
   inBatches(state.record.tables.filter((t) => t.state === 'copying' && t.batch !== undefined)).map((tables) =>
     batchWork(state, 'copyTables', tables),
   );

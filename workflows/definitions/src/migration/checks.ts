@@ -2,7 +2,7 @@
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { keyOf, type StepName, type Work, workFor } from './keys.ts';
 import { roundsDue } from './rounds.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const stepsOf = ({ phase, terms }: MigrationRecord): StepName[] => {
   if (phase === 'delta') return terms.fullChecks ? ['compareAll', 'checkLoad'] : [];
@@ -11,18 +11,18 @@ const stepsOf = ({ phase, terms }: MigrationRecord): StepName[] => {
 };
 
 /** A corrected plan has other smoke checks and thresholds, so an earlier result does not count for it. */
-const checksOf = (state: Carried): Work[] =>
+const checksOf = (state: WorkflowState): Work[] =>
   stepsOf(state.record).map((step) =>
     step === 'checkLoad'
       ? { key: `${keyOf(state, step)}/${state.record.planVersion}`, step }
       : workFor(state, step),
   );
 
-export const isChecked = (state: Carried): boolean =>
+export const isChecked = (state: WorkflowState): boolean =>
   checksOf(state).every(({ key }) => state.done.includes(key));
 
 /** One at a time. A check that has failed does not hold up the next, so that all failures are known at once. */
-export const nextCheck = (state: Carried): Work[] =>
+export const nextCheck = (state: WorkflowState): Work[] =>
   checksOf(state)
     .filter(
       ({ key, step }) => !state.done.includes(key) && state.record.blockers.every((b) => b.step !== step),
@@ -30,7 +30,7 @@ export const nextCheck = (state: Carried): Work[] =>
     .slice(0, 1);
 
 /** After a table is copied again. */
-export const forgetChecks = (state: Carried): void => {
+export const forgetChecks = (state: WorkflowState): void => {
   if (!state.record.terms.fullChecks) return;
   const keys = checksOf(state).map(({ key }) => key);
   state.done = state.done.filter((key) => !keys.includes(key));
@@ -40,7 +40,7 @@ export const forgetChecks = (state: Carried): void => {
  * The comparison applies changes itself, so no round runs beside it. While the checks are blocked the rounds go on:
  * otherwise the source would have to keep its change log until somebody retries.
  */
-export const catchingUp = (state: Carried, now: number): Work[] => {
+export const catchingUp = (state: WorkflowState, now: number): Work[] => {
   const check = state.record.delta?.caughtUp ? nextCheck(state) : [];
   return check.length > 0 ? check : roundsDue(state, now);
 };
@@ -53,7 +53,7 @@ export const catchUpAgain = ({ delta }: MigrationRecord): void => {
 };
 
 /** Call it before the blockers of checks are cleared. */
-export const finishRound = (state: Carried): void => {
+export const finishRound = (state: WorkflowState): void => {
   const { record } = state;
   if (record.phase === 'delta' && record.terms.fullChecks && nextCheck(state).length === 0)
     catchUpAgain(record);

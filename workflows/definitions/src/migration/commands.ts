@@ -11,7 +11,7 @@ import { finishRound, forgetChecks } from './checks.ts';
 import { backOut } from './cutover.ts';
 import type { About, Draft } from './draft.ts';
 import { editPlan } from './edit-plan.ts';
-import { askFor } from './gates.ts';
+import { requestApproval } from './gates.ts';
 import { retriedBy } from './retried.ts';
 import { beginRollback } from './rollback.ts';
 import type { RiskAsked } from './state.ts';
@@ -53,10 +53,10 @@ const retry = (draft: Draft, about: About, { body: { table, note } }: Of<'retry'
   }
   const asksAgain = gone.some((b) => b.step === 'approval' || b.step === 'cut-over');
   if (!asksAgain || record.abort) return;
-  if (record.phase === 'approval') askFor(draft, 'load');
+  if (record.phase === 'approval') requestApproval(draft, 'load');
   if (record.phase !== 'go-no-go') return;
   if (record.terms.fullChecks && gone.some((b) => b.step === 'cut-over')) enter(draft, 'delta');
-  else askFor(draft, 'go-no-go');
+  else requestApproval(draft, 'go-no-go');
 };
 
 const cutover = (draft: Draft, about: About, { actor }: Of<'cutover'>): void => {

@@ -1,7 +1,7 @@
 /** What the outside may say to a migration's workflow, and when. */
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { MigrationRecord, Outcome, RunState } from '@perennial/domain/migration/run/rules';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 export { nextCommands } from './next.ts';
 
@@ -16,7 +16,7 @@ export type MigrationInput = {
   record: MigrationRecord;
   /** How long a step or a lane may say nothing, in ms, before another worker gets it. Default 45,000; at least 5,000. */
   heartbeatMs?: number;
-  carried?: Carried;
+  carried?: WorkflowState;
 };
 export const usualHeartbeatMs = 45_000;
 

@@ -14,7 +14,7 @@ import type { Draft } from './draft.ts';
 import { callOff, mayCallOff } from './rollback.ts';
 import { nextRoundAt } from './rounds.ts';
 import { nextSlotCheckAt } from './slot.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 type Kind = PhaseDeadline['kind'] | 'freeze-deadline' | 'silence' | 'countdown' | 'wake' | 'show';
 export type Deadline = { at: number; kind: Kind; label: string };
@@ -79,7 +79,10 @@ const slotChecks = (record: MigrationRecord, now: number): Deadline[] => {
 };
 
 /** At one instant an SLA comes before what follows from it. */
-export const nextDeadline = ({ record, unshown, shownAt }: Carried, now: number): Deadline | undefined =>
+export const nextDeadline = (
+  { record, unshown, shownAt }: WorkflowState,
+  now: number,
+): Deadline | undefined =>
   earliest<Deadline>([
     ...slaOf(record),
     ...ofCutover(record, now),

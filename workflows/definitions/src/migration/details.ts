@@ -5,7 +5,7 @@ import { rowCountsText } from '../copy-table/details.ts';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import { nextDeadline } from './deadlines.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 type Text = (w: DetailsWriter, record: MigrationRecord) => string | undefined;
 
@@ -97,7 +97,11 @@ const rollback: Text = ({ t, labelled }, { rollback: called, outcome }) => {
   return labelled(outcome ? ended : t('进行中', 'in progress'), called.reason);
 };
 
-export const detailsOf = (state: Carried, now: number, display: Display = workflowDisplay()): string => {
+export const detailsOf = (
+  state: WorkflowState,
+  now: number,
+  display: Display = workflowDisplay(),
+): string => {
   const w = detailsWriter(display);
   const { t } = w;
   const { record } = state;

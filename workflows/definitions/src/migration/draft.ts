@@ -1,9 +1,9 @@
 /** A run being changed, and what stands in its way. */
 import type { Blocker, MigrationEvent, MigrationEventKind } from '@perennial/domain/migration/run/rules';
-import { addBlocker, type Draft as FlowDraft, mostReason } from '../flow/draft.ts';
-import type { Carried } from './state.ts';
+import { addBlocker, type Draft as FlowDraft, maxReasonLength } from '../flow/draft.ts';
+import type { WorkflowState } from './state.ts';
 
-export type Draft = FlowDraft<Carried, MigrationEventKind>;
+export type Draft = FlowDraft<WorkflowState, MigrationEventKind>;
 
 /** Of a command, as its event has it. */
 export type About = Required<Pick<MigrationEvent, 'at' | 'actor'>> & Pick<MigrationEvent, 'requestId'>;
@@ -13,7 +13,7 @@ export const block = ({ state: { record }, now, emit }: Draft, blocker: Omit<Blo
   if (!addBlocker(record.blockers, { ...blocker, since: now }, (b) => b.table === table)) return;
   emit({
     kind: table !== undefined && step === 'copy' ? 'table-parked' : 'blocked',
-    reason: blocker.reason.slice(0, mostReason),
+    reason: blocker.reason.slice(0, maxReasonLength),
     data: {
       step,
       phase: record.phase,

@@ -5,7 +5,7 @@ import { voidAll } from '../flow/gates.ts';
 import { enter } from './advance.ts';
 import { finishRound } from './checks.ts';
 import type { About, Draft } from './draft.ts';
-import { askFor } from './gates.ts';
+import { requestApproval } from './gates.ts';
 import { keepsRows } from './keeps-rows.ts';
 
 /** What a correction makes obsolete: whatever is still wrong is found again. Findings about a table's rows stay. */
@@ -28,6 +28,6 @@ export const editPlan = (draft: Draft, about: About, edit: MigrationCommandBodie
   draft.emit({ ...about, kind: 'plan-edited', reason, data: keeps ? { ...data, keepsRows: true } : data });
   voidAll(draft, 'migration-plan', reason);
   if (!keeps && record.phases.length > 0) enter(draft, 'requirements');
-  else if (record.phase === 'approval') askFor(draft, 'load');
+  else if (record.phase === 'approval') requestApproval(draft, 'load');
   else if (record.phase === 'go-no-go') enter(draft, 'delta');
 };

@@ -6,9 +6,9 @@ import type { Outcome } from '../approval/contract.ts';
 import * as gates from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
 
-export const askFor = (draft: Draft, gate: Gate): string | undefined => {
+export const requestApproval = (draft: Draft, gate: Gate): string | undefined => {
   const policy = draft.state.record.terms.policies[gate];
-  return policy === undefined ? undefined : gates.askFor(draft, gate, policy);
+  return policy === undefined ? undefined : gates.requestApproval(draft, gate, policy);
 };
 
 const refuse = (draft: Draft, { gate, no, state }: GateApproval): void => {
@@ -25,17 +25,17 @@ const refuse = (draft: Draft, { gate, no, state }: GateApproval): void => {
   });
 };
 
-export const takeAsked = (draft: Draft, asked: { no: string; failed?: string }): void => {
+export const handleApprovalOpened = (draft: Draft, asked: { no: string; failed?: string }): void => {
   const { record } = draft.state;
-  const approval = gates.takeAsked(draft, asked);
+  const approval = gates.handleApprovalOpened(draft, asked);
   if (!approval || record.abort) return;
   if (approval.gate === 'rollback-late') delete record.rollback;
   const reason = english('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' });
   block(draft, { step: 'approval', reason, waivable: false });
 };
 
-export const takeOutcome = (draft: Draft, outcome: Outcome): void => {
-  const approval = gates.takeOutcome(draft, outcome);
+export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
+  const approval = gates.handleOutcome(draft, outcome);
   if (!approval) return;
   if (approval.state === 'rejected' || approval.state === 'expired') refuse(draft, approval);
   // A cut-over is begun by a person.

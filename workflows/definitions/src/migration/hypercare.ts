@@ -6,7 +6,7 @@ import {
 } from '@perennial/domain/migration/run/rules';
 import { keyOf, type StepName, type Work, workFor } from './keys.ts';
 import { roundsDue } from './rounds.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const ofRollback: Record<RollbackStep, StepName> = {
   'carry-back': 'applyReverse',
@@ -31,7 +31,7 @@ const mayBegin = ({ rollback, approvals }: MigrationRecord): boolean =>
 export const rollbackStepNow = (record: MigrationRecord): RollbackStep | undefined =>
   mayBegin(record) && record.rollback?.off === undefined ? nextRollbackStep(record) : undefined;
 
-export const inHypercare = (state: Carried, now: number): Work[] => {
+export const inHypercare = (state: WorkflowState, now: number): Work[] => {
   const { record } = state;
   const { rollback, reverse, finish, delta } = record;
   // Its own keys, so that a round of before the rollback is not taken for its work.

@@ -1,18 +1,19 @@
 /** How a piece of work is named: the same as long as it is the same, so that an answer that comes late is passed over. */
 import { loadOf } from '@perennial/domain/migration/run/load/rules';
 import type { MigrationStepActivities } from './activities.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 export type StepName = keyof MigrationStepActivities;
 /** `tables`: of a batch. */
 export type Work = { key: string; step: StepName; table?: string; tables?: string[] };
 
-export const keyOf = ({ epoch, record }: Carried, step: string, table?: string): string =>
+export const keyOf = ({ epoch, record }: WorkflowState, step: string, table?: string): string =>
   [epoch, loadOf(record), step, ...(table === undefined ? [] : [table])].join('/');
 
-export const isDone = (state: Carried, step: string): boolean => state.done.includes(keyOf(state, step));
+export const isDone = (state: WorkflowState, step: string): boolean =>
+  state.done.includes(keyOf(state, step));
 
-export const workFor = (state: Carried, step: StepName, table?: string): Work => ({
+export const workFor = (state: WorkflowState, step: StepName, table?: string): Work => ({
   key: keyOf(state, step, table),
   step,
   ...(table === undefined ? {} : { table }),

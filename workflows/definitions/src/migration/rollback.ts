@@ -2,7 +2,7 @@
 import type { MigrationRecord, Rollback } from '@perennial/domain/migration/run/rules';
 import { english } from '@perennial/messages/plain';
 import { block, type Draft } from './draft.ts';
-import { askFor } from './gates.ts';
+import { requestApproval } from './gates.ts';
 import { nextRollbackStep } from './hypercare.ts';
 import { addReverse } from './rounds.ts';
 
@@ -13,7 +13,7 @@ export const beginRollback = (
   const { record } = draft.state;
   // What stood in the way of staying does not stand in the way of going.
   record.blockers = [];
-  const approval = about.late ? askFor(draft, 'rollback-late') : undefined;
+  const approval = about.late ? requestApproval(draft, 'rollback-late') : undefined;
   record.rollback = { ...about, done: [], ...(approval === undefined ? {} : { approval }) };
 };
 

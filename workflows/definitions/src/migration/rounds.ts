@@ -2,7 +2,7 @@
 import type { Delta, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Draft } from './draft.ts';
 import { keyOf, type StepName, type Work } from './keys.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const firstRestMs = 1_000;
 /** The longest rest while changes come, and while none do. */
@@ -27,7 +27,7 @@ export const nextRoundAt = (record: MigrationRecord): number | undefined => {
 };
 
 /** A round is another piece of work each time: its key names the one before. */
-export const roundsDue = (state: Carried, now: number): Work[] => {
+export const roundsDue = (state: WorkflowState, now: number): Work[] => {
   const at = nextRoundAt(state.record);
   const [step, delta] = followed(state.record) ?? [];
   return at === undefined || at > now || step === undefined

@@ -5,7 +5,7 @@ import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/
 import { summaryLine } from '@perennial/domain/text/rules';
 import { type ChildWorkflowHandle, startChild, type Workflow, workflowInfo } from '@temporalio/workflow';
 import { type CopyTableInput, copyTableWorkflow } from '../copy-table/contract.ts';
-import { isThere } from '../flow/approvals.ts';
+import { isAlreadyStarted } from '../flow/approvals.ts';
 import { describedChild } from '../flow/describe.ts';
 
 /**
@@ -47,7 +47,7 @@ export const startCopy = async (
       priority: { priorityKey: 4, fairnessKey: tenant.slice(0, 64) },
     });
   } catch (e) {
-    if (!isThere(e)) throw e;
+    if (!isAlreadyStarted(e)) throw e;
     return undefined;
   }
 };

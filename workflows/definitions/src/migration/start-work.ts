@@ -5,21 +5,21 @@ import type { MigrationRecord, TableRun } from '@perennial/domain/migration/run/
 import { english } from '@perennial/messages/plain';
 import { getExternalWorkflowHandle } from '@temporalio/workflow';
 import { pauseSignal, resumeSignal } from '../copy-table/contract.ts';
-import { type Asked, openApproval, tellApproval } from '../flow/approvals.ts';
-import { asides } from '../flow/asides.ts';
+import { type ApprovalOpened, openApproval, signalApproval } from '../flow/approvals.ts';
+import { backgroundTasks } from '../flow/background-tasks.ts';
 import { reasonOf } from '../flow/reason.ts';
-import { works } from '../flow/works.ts';
+import { workTracker } from '../flow/work-tracker.ts';
 import type { MigrationRecordActivities } from './activities.ts';
 import type { Work } from './keys.ts';
 import { runStep } from './run-step.ts';
 import { nextSlotCheckAt } from './slot.ts';
 import { startCopy } from './start-copy.ts';
-import type { Carried, Happening, RiskAsked } from './state.ts';
+import type { ReducerEvent, RiskAsked, WorkflowState } from './state.ts';
 import { workOf } from './work.ts';
 
 type Deps = {
-  state: () => Carried;
-  feed: (what: Happening) => void;
+  state: () => WorkflowState;
+  feed: (what: ReducerEvent) => void;
   taskQueue: string;
   heartbeatMs: number;
   records: MigrationRecordActivities;
@@ -29,8 +29,8 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
   // `perennial-flow` goes with `perennial-io` and `perennial-copy`: a test's own queues stay by themselves.
   const io = taskQueue.replace(/-flow$/, '-io');
   const copy = taskQueue.replace(/-flow$/, '-copy');
-  const steps = works((work: Work) => runStep(state().record, work, { io, copy, heartbeatMs }), feed);
-  const aside = asides(feed);
+  const steps = workTracker((work: Work) => runStep(state().record, work, { io, copy, heartbeatMs }), feed);
+  const aside = backgroundTasks(feed);
   let toldPaused = state().record.pausedAt !== undefined;
 
   const tellCopy = async (record: MigrationRecord, table: string, signal: string): Promise<undefined> => {
@@ -55,7 +55,7 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
   const stopCopy = async (
     record: MigrationRecord,
     { name, attempt }: TableRun,
-  ): Promise<Happening | undefined> => {
+  ): Promise<ReducerEvent | undefined> => {
     const load = loadOf(record);
     try {
       await getExternalWorkflowHandle(copyTableId(record, load, name)).cancel();
@@ -65,7 +65,7 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
     }
   };
 
-  const ask = async (record: MigrationRecord, no: string): Promise<Asked> => {
+  const ask = async (record: MigrationRecord, no: string): Promise<ApprovalOpened> => {
     const approval = record.approvals.find((a) => a.no === no);
     if (!approval) return { type: 'asked', no };
     const { tenant, planHash, planVersion, customer, title, author } = record;
@@ -92,7 +92,7 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
     );
   };
 
-  const check = async (record: MigrationRecord, { id, body }: RiskAsked): Promise<Happening> => {
+  const check = async (record: MigrationRecord, { id, body }: RiskAsked): Promise<ReducerEvent> => {
     const { tenant, no, planHash, blockers } = record;
     const { table, finding, approval } = body;
     const evidence = blockers.find((b) => b.finding === finding && b.table === table)?.reason ?? '';
@@ -109,7 +109,7 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
     return { type: 'risk', id, verdict };
   };
 
-  const watchSlot = (record: MigrationRecord): Promise<Happening> =>
+  const watchSlot = (record: MigrationRecord): Promise<ReducerEvent> =>
     runStep(record, { key: 'slot', step: 'watchSlot' }, { io, copy, heartbeatMs }).then(
       ({ counts = {} }) => ({ type: 'slot', counts }),
       // The history has the reason, and a source that stays away blocks the next round.
@@ -132,7 +132,7 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
       aside.once(`${signal}/${record.seq}/${name}`, () => tellCopy(record, name, signal));
   };
 
-  const turn = (leaving: boolean): void => {
+  const startDue = (leaving: boolean): void => {
     const { record, asking, tell: telling, risks } = state();
     const mayBegin = !leaving && record.pausedAt === undefined;
     steps.keep(workOf(state(), Date.now()), mayBegin);
@@ -143,9 +143,9 @@ export const startWork = ({ state, feed, taskQueue, heartbeatMs, records }: Deps
     // An approval that is being opened hears nothing yet.
     for (const one of telling)
       if (!asking.includes(one.no))
-        aside.once(`tell/${one.command.id}`, () => tellApproval(record.tenant, one));
+        aside.once(`tell/${one.command.id}`, () => signalApproval(record.tenant, one));
     for (const risk of risks) aside.once(`risk/${risk.id}`, () => check(record, risk));
   };
 
-  return { turn, idle: (): boolean => steps.idle() && aside.idle() };
+  return { startDue, idle: (): boolean => steps.idle() && aside.idle() };
 };

@@ -2,8 +2,8 @@
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Outcome } from '../approval/contract.ts';
-import type { FlushHappening } from '../flow/flush.ts';
-import type { Telling } from '../flow/gates.ts';
+import type { FlushEvent } from '../flow/flush.ts';
+import type { OutgoingSignal } from '../flow/gates.ts';
 import type { PhasePlanned } from '../flow/plan-phase.ts';
 import type { Answer } from './activities.ts';
 import type { TableProgress } from './table-progress.ts';
@@ -11,7 +11,7 @@ import type { TableProgress } from './table-progress.ts';
 /** A risk somebody wants to accept; the signature is looked at outside. */
 export type RiskAsked = Extract<MigrationCommand, { name: 'accept-risk' }>;
 
-export type Carried = {
+export type WorkflowState = {
   record: MigrationRecord;
   /** Events the store has not confirmed yet, ascending by seq. */
   events: MigrationEvent[];
@@ -30,13 +30,13 @@ export type Carried = {
   shownAt: number;
   /** Approvals to be opened. */
   asking: string[];
-  tell: Telling[];
+  tell: OutgoingSignal[];
   risks: RiskAsked[];
   /** Commands whose signature was refused, with the reason. */
   refusedRisks: { id: string; reason: string }[];
 };
 
-export type Happening =
+export type ReducerEvent =
   | { type: 'command'; command: MigrationCommand }
   | { type: 'answered'; key: string; answer: Answer }
   | { type: 'failed'; key: string; reason: string }
@@ -53,4 +53,4 @@ export type Happening =
   | { type: 'cancelled' }
   | { type: 'deadline' }
   | PhasePlanned
-  | FlushHappening;
+  | FlushEvent;

@@ -7,7 +7,7 @@ import type { Answer } from './activities.ts';
 import { inBatches, isBatched, nextBatch } from './batches.ts';
 import { block, type Draft } from './draft.ts';
 import { isDone, type StepName } from './keys.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 import type { TableProgress } from './table-progress.ts';
 
 /** Tables copied side by side; each has its lanes. */
@@ -61,7 +61,7 @@ export const resetTables = ({ state: { record } }: Draft): void => {
 /** What precedes the first row of the load. For a load-only plan `startDelta` only suspends the target's triggers. */
 export const loadSteps: readonly StepName[] = ['startDelta'];
 
-const copies = (state: Carried): boolean => {
+const copies = (state: WorkflowState): boolean => {
   const { record } = state;
   if (record.phase === 'load') return loadSteps.every((step) => isDone(state, step));
   if (record.phase === 'rehearsal') return isDone(state, 'prepareRehearsal');

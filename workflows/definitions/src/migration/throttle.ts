@@ -3,7 +3,7 @@ import { type Phase, phases } from '@perennial/domain/migration/plan/rules';
 import type { Limits, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { About, Draft } from './draft.ts';
 import { keyOf, type Work } from './keys.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 /** Where rows can be copied again; later the tables are as they are. */
 export const reloads: readonly Phase[] = ['rehearsal', 'load', 'verify'];
@@ -24,7 +24,7 @@ export const throttle = (
   record.throttle = { ...limits, seq: record.seq, at: about.at, by: about.actor };
 };
 
-export const tellingPace = (state: Carried): Work[] => {
+export const tellingPace = (state: WorkflowState): Work[] => {
   const { throttle: set, phase } = state.record;
   if (set === undefined || !reloads.includes(phase)) return [];
   const key = `${keyOf(state, 'setPace')}/${set.seq}`;

@@ -11,7 +11,7 @@ import { catchingUp, isChecked, nextCheck } from './checks.ts';
 import { inHypercare } from './hypercare.ts';
 import { isDone, keyOf, type StepName, type Work, workFor } from './keys.ts';
 import { followsFirst, roundsDue } from './rounds.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 import { loadSteps } from './tables.ts';
 import { tellingPace } from './throttle.ts';
 
@@ -19,7 +19,7 @@ import { tellingPace } from './throttle.ts';
 const verifiedAtOnce = 2;
 
 /** The first that is not done; nothing while all are. */
-const first = (state: Carried, steps: readonly StepName[]): Work[] =>
+const first = (state: WorkflowState, steps: readonly StepName[]): Work[] =>
   steps
     .filter((step) => !isDone(state, step))
     .slice(0, 1)
@@ -36,7 +36,7 @@ export const allSealed = ({ tables }: Tables): boolean => hasAll(tables, 'sealed
 /** Verification waits at so many blockers: all of them travel in the workflow's payloads. */
 const maxBlockers = 400;
 
-const verifying = (state: Carried): Work[] => {
+const verifying = (state: WorkflowState): Work[] => {
   const { record } = state;
   if (!allCopied(record)) return [];
   const blocked = new Set(record.blockers.map((b) => b.table));
@@ -57,7 +57,7 @@ const verifying = (state: Carried): Work[] => {
     );
 };
 
-const rehearsing = (state: Carried): Work[] => {
+const rehearsing = (state: WorkflowState): Work[] => {
   const prepared = first(state, ['prepareRehearsal']);
   if (prepared.length > 0) return prepared;
   const left = verifying(state);
@@ -88,7 +88,7 @@ const undoing: Record<Compensation, StepName> = {
   'stop-reverse': 'stopReverse',
 };
 
-const cuttingOver = (state: Carried): Work[] => {
+const cuttingOver = (state: WorkflowState): Work[] => {
   const { cutover } = state.record;
   if (!cutover) return [];
   if (cutover.backOut) {
@@ -104,7 +104,7 @@ const cuttingOver = (state: Carried): Work[] => {
 export const isCopying = ({ tables }: MigrationRecord): boolean => tables.some((t) => t.state === 'copying');
 
 /** Undone in this order, once a cut-over that was under way is backed out and every table stands still. */
-export const aborting = (state: Carried): Work[] => {
+export const aborting = (state: WorkflowState): Work[] => {
   const { record } = state;
   if (record.cutover && !record.cutover.backOut?.endedAt && record.cutover.frozenAt !== undefined)
     return cuttingOver(state);
@@ -118,7 +118,7 @@ export const aborting = (state: Carried): Work[] => {
   ]);
 };
 
-const wanted = (state: Carried, now: number): Work[] => {
+const wanted = (state: WorkflowState, now: number): Work[] => {
   const { record } = state;
   if (record.state === 'ready' || record.outcome !== undefined) return [];
   if (record.abort) return aborting(state);
@@ -150,7 +150,7 @@ const wanted = (state: Carried, now: number): Work[] => {
 };
 
 /** Without what waits for a person. */
-export const workOf = (state: Carried, now: number): Work[] => {
+export const workOf = (state: WorkflowState, now: number): Work[] => {
   const { blockers } = state.record;
   return wanted(state, now).filter(
     (w) => !blockers.some((b) => b.step === w.step && (b.table === w.table || w.table === undefined)),

@@ -14,9 +14,9 @@ import {
   workflowInfo,
 } from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../approval/contract.ts';
-import { living } from '../flow/live.ts';
+import { eventLoop } from '../flow/event-loop.ts';
+import { handleCommands } from '../flow/handle-commands.ts';
 import { planPhase } from '../flow/plan-phase.ts';
-import { takeCommands } from '../flow/take-commands.ts';
 import { refusalOf, whatOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
 import { attributesOf } from './attributes.ts';
@@ -34,7 +34,7 @@ import { projecting } from './project.ts';
 import { recordsOf } from './records.ts';
 import { sealReport } from './seal-report.ts';
 import { startWork } from './start-work.ts';
-import type { Carried, Happening } from './state.ts';
+import type { ReducerEvent, WorkflowState } from './state.ts';
 import type { TableProgress } from './table-progress.ts';
 import { upgraded } from './upgrade.ts';
 
@@ -49,7 +49,7 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
   const begun = input.carried ?? begin(input, { id: workflowId, runId: firstExecutionRunId });
   const { no } = begun.record;
   const { heartbeatMs = usualHeartbeatMs } = input;
-  const { state, feed, live } = living<Carried, Happening>(begun, {
+  const { state, feed, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
     apply: (before, what, now) => apply(upgraded(before), what, now),
     nextDeadline,
     details: detailsOf,
@@ -59,7 +59,7 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
   });
   outside.cancelRequested.catch(() => feed({ type: 'cancelled' }));
 
-  takeCommands<Carried, MigrationCommand, keyof typeof refusals>({
+  handleCommands<WorkflowState, MigrationCommand, keyof typeof refusals>({
     names: migrationCommands,
     code: 'migration.refused',
     refusals,
@@ -86,9 +86,9 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
   setHandler(defineQuery<MigrationRecord>(recordQuery), () => state().record);
 
   const records = recordsOf(begun.record);
-  const { turn, idle } = startWork({ state, feed, taskQueue, heartbeatMs, records });
-  const end = await live({
-    turn,
+  const { startDue, idle } = startWork({ state, feed, taskQueue, heartbeatMs, records });
+  const end = await runLoop({
+    startDue,
     idle,
     isEnded: ({ record, tell, asking }) =>
       record.outcome !== undefined && tell.length === 0 && asking.length === 0,

@@ -1,6 +1,6 @@
 import { summaryLine } from '@perennial/domain/text/rules';
 import { proxyActivities, startChild } from '@temporalio/workflow';
-import { isThere } from '../flow/approvals.ts';
+import { isAlreadyStarted } from '../flow/approvals.ts';
 import { type DueReport, type QuarterlyReportActivities, quarterlyReportWorkflow } from './contract.ts';
 
 const { dueReports } = proxyActivities<QuarterlyReportActivities>({
@@ -22,7 +22,7 @@ const begin = async (of: DueReport): Promise<boolean> => {
     return true;
   } catch (e) {
     // It is under way, and has not got as far as to say so in the store.
-    if (isThere(e)) return false;
+    if (isAlreadyStarted(e)) return false;
     throw e;
   }
 };

@@ -10,7 +10,7 @@ import { leaveOut } from '../flow/phase-clock.ts';
 import { type Deed, isDown, nextDeed } from './deeds.ts';
 import { block, type Draft } from './draft.ts';
 import { callRollback, endRollback, startOver } from './rollback.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 import { askForWindow, asksAgain, limitOf, needOf } from './time.ts';
 
 /** Times a site is taken off and back again because its window was too short; then somebody has to look. */
@@ -154,12 +154,12 @@ const step = (draft: Draft): boolean => {
 };
 
 /** After one look of the soak: when the next one is. Undefined once it is over. */
-export const nextLook = ({ terms: { soakMs }, watch }: Carried, now: number): number | undefined =>
+export const nextLook = ({ terms: { soakMs }, watch }: WorkflowState, now: number): number | undefined =>
   watch === undefined || now >= watch.until
     ? undefined
     : Math.min(watch.until, now + Math.ceil(soakMs / looks));
 
-const stateOf = (state: Carried): SiteState => {
+const stateOf = (state: WorkflowState): SiteState => {
   const { record, current, pausedAt, done, called } = state;
   if (record.outcome !== undefined) return record.outcome;
   if (!called) return 'planned';

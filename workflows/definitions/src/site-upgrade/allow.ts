@@ -3,7 +3,7 @@ import type { Actor } from '@perennial/domain/scope/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteRefusal } from '@perennial/domain/upgrade/site/refusals/rules';
 import { isGoingBack, type SiteOutcome } from '@perennial/domain/upgrade/site/rules';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
@@ -15,7 +15,7 @@ const ends: Record<SiteOutcome, SiteRefusal> = {
   'failed': 'site.over',
 };
 
-const ofSkip = ({ record, done }: Carried): SiteRefusal | undefined => {
+const ofSkip = ({ record, done }: WorkflowState): SiteRefusal | undefined => {
   if (record.outcome !== undefined) return ends[record.outcome];
   if (record.blockers.length > 0) return undefined;
   if (isGoingBack(record)) return 'site.rollingBack';
@@ -24,13 +24,13 @@ const ofSkip = ({ record, done }: Carried): SiteRefusal | undefined => {
 };
 
 /** One that has ended begins anew, which takes the signatures for the plan as it is now. */
-const ofRetry = ({ record, renewal }: Carried): SiteRefusal | undefined => {
+const ofRetry = ({ record, renewal }: WorkflowState): SiteRefusal | undefined => {
   if (record.outcome === 'done') return 'site.done';
   if (record.outcome === undefined) return record.blockers.length > 0 ? undefined : 'blocker.none';
   return renewal && 'refusal' in renewal ? renewal.refusal : undefined;
 };
 
-const ofRollback = ({ record }: Carried, actor: Actor): SiteRefusal | undefined => {
+const ofRollback = ({ record }: WorkflowState, actor: Actor): SiteRefusal | undefined => {
   if (record.outcome === 'rolled-back') return 'site.rolledBack';
   if (isGoingBack(record)) return 'site.rollingBack';
   if (record.begun.length === 0) return 'site.untouched';
@@ -39,7 +39,7 @@ const ofRollback = ({ record }: Carried, actor: Actor): SiteRefusal | undefined 
 
 const day = 86_400_000;
 
-export const refusalOf = (state: Carried, command: SiteCommand): SiteRefusal | undefined => {
+export const refusalOf = (state: WorkflowState, command: SiteCommand): SiteRefusal | undefined => {
   const { record } = state;
   const { actor, receivedAt } = command;
   switch (command.name) {

@@ -2,16 +2,16 @@
 
 import { english } from '@perennial/messages/plain';
 import { draftOf } from '../flow/draft.ts';
-import { type FlushHappening, isFlush, takeFlush } from '../flow/flush.ts';
+import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import { advance } from './advance.ts';
 import { takeAnswer, takeFailure, takeWindow } from './answers.ts';
 import { takeCommand, takeOrder } from './commands.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import { block, type Draft } from './draft.ts';
 import { takeHeldUp, withoutHeldUp } from './held-up.ts';
-import type { Carried, Happening } from './state.ts';
+import type { ReducerEvent, WorkflowState } from './state.ts';
 
-export type Beginning = Pick<Carried, 'record' | 'terms' | 'renewal'> & { isFree: boolean };
+export type Beginning = Pick<WorkflowState, 'record' | 'terms' | 'renewal'> & { isFree: boolean };
 
 /**
  * One that is planned or has ended is left as it is until an order or a command takes it up. One that was under way has
@@ -21,7 +21,7 @@ export const begin = (
   { record, terms, renewal, isFree }: Beginning,
   workflow: { id: string; runId: string },
   now: number,
-): Carried => {
+): WorkflowState => {
   const called = record.state !== 'planned';
   const draft: Draft = draftOf(
     {
@@ -53,7 +53,7 @@ export const begin = (
   return draft.state;
 };
 
-const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void => {
+const happen = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): void => {
   switch (what.type) {
     case 'command':
       takeCommand(draft, what.command);
@@ -79,14 +79,14 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
   }
 };
 
-const written = (before: Carried, what: FlushHappening): Carried => {
-  const next = takeFlush(before, what, nextDeadline(before)?.at);
+const written = (before: WorkflowState, what: FlushEvent): WorkflowState => {
+  const next = handleFlush(before, what, nextDeadline(before)?.at);
   if (what.type === 'reflush') return next;
   // What is asked for while a write is under way does not stand in it.
   return { ...next, reflush: what.type === 'flushed' && before.reflush };
 };
 
-export const apply = (before: Carried, what: Happening, now: number): Carried => {
+export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
   if (isFlush(what)) return written(before, what);
   const draft: Draft = draftOf(before, now);
   happen(draft, what);

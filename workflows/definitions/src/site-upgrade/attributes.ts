@@ -1,9 +1,9 @@
 /** The site's upgrade as Temporal UI can be searched for it. */
 import type { SearchAttributes } from '@temporalio/workflow';
 import { slaAttributes } from '../flow/attributes.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
-export const attributesOf = ({ record, idleSince }: Carried): SearchAttributes => {
+export const attributesOf = ({ record, idleSince }: WorkflowState): SearchAttributes => {
   const { outcome, stages, state, stage, nextDeadline } = record;
   return {
     Phase: [state === 'running' ? stage : state],

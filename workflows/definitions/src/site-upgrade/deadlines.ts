@@ -11,7 +11,7 @@ import {
 import { nextDeed } from './deeds.ts';
 import type { Draft } from './draft.ts';
 import { callRollback } from './rollback.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 import { askForWindow, backMs, needOf } from './time.ts';
 
 type Kind = PhaseDeadline['kind'] | 'window-opens' | 'ask-again' | 'window-missed' | 'last-moment' | 'look';
@@ -20,14 +20,14 @@ export type Deadline = { at: number; kind: Kind; label: string };
 /** A freeze may be taken away, or a window added, while a site waits for the next one. */
 const askAgainMs = 6 * 60 * 60_000;
 
-const slaOf = ({ record, idleSince }: Carried): Deadline[] => {
+const slaOf = ({ record, idleSince }: WorkflowState): Deadline[] => {
   const run = record.stages.at(-1);
   return run && run.endedAt === undefined && record.outcome === undefined && idleSince === undefined
     ? phaseDeadlines(run, run.stage)
     : [];
 };
 
-const ofWindow = (state: Carried): Deadline[] => {
+const ofWindow = (state: WorkflowState): Deadline[] => {
   const { record, current, pausedAt, ahead, askedAt, asks, turn } = state;
   const { window, blockers, outcome, downSince } = record;
   const deed = nextDeed(state);
@@ -50,7 +50,7 @@ const ofWindow = (state: Carried): Deadline[] => {
 };
 
 /** At one instant an SLA comes before what follows from it. */
-export const nextDeadline = (state: Carried): Deadline | undefined =>
+export const nextDeadline = (state: WorkflowState): Deadline | undefined =>
   earliest<Deadline>([
     ...slaOf(state),
     ...ofWindow(state),

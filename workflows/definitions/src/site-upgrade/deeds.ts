@@ -1,7 +1,7 @@
 /** The way to a release and the way back, as lists of what is done; the first that is not done yet comes next. */
 import { isGoingBack, type SiteRollback, type StageRun } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms, StepTerms } from '@perennial/domain/upgrade/site/terms/rules';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 export type Deed = {
   /** `run install`, `undo install`, or the name of a check. */
@@ -70,9 +70,9 @@ export const wayBack = (
   ];
 };
 
-export const wayOf = ({ record, terms }: Carried): Deed[] =>
+export const wayOf = ({ record, terms }: WorkflowState): Deed[] =>
   record.rollback && isGoingBack(record) ? wayBack(terms, record.rollback) : wayThere(terms);
 
 /** Undefined at the end of the way. */
-export const nextDeed = (state: Carried): Deed | undefined =>
+export const nextDeed = (state: WorkflowState): Deed | undefined =>
   wayOf(state).find(({ name }) => !state.done.includes(name));

@@ -4,7 +4,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import { nextDeadline } from './deadlines.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const steps = ({ name, list }: DetailsWriter, { steps: all }: SiteUpgrade): string =>
   list(
@@ -24,7 +24,11 @@ const rollback = ({ t, labelled }: DetailsWriter, record: SiteUpgrade): string |
   return labelled(isRunning ? t('进行中', 'in progress') : result, reason);
 };
 
-export const detailsOf = (state: Carried, _now?: number, display: Display = workflowDisplay()): string => {
+export const detailsOf = (
+  state: WorkflowState,
+  _now?: number,
+  display: Display = workflowDisplay(),
+): string => {
   const w = detailsWriter(display);
   const { t, time } = w;
   const { record } = state;

@@ -1,17 +1,17 @@
 /** A site being upgraded, and what stands in its way. */
 import type { Blocker } from '@perennial/domain/flow/rules';
 import type { SiteEventKind } from '@perennial/domain/upgrade/site/rules';
-import { addBlocker, type Draft as FlowDraft, mostReason } from '../flow/draft.ts';
-import type { Carried } from './state.ts';
+import { addBlocker, type Draft as FlowDraft, maxReasonLength } from '../flow/draft.ts';
+import type { WorkflowState } from './state.ts';
 
-export type Draft = FlowDraft<Carried, SiteEventKind>;
+export type Draft = FlowDraft<WorkflowState, SiteEventKind>;
 
 export const block = ({ state: { record }, now, emit }: Draft, blocker: Omit<Blocker, 'since'>): void => {
   if (!addBlocker(record.blockers, { ...blocker, since: now })) return;
   const { step, finding, reason } = blocker;
   emit({
     kind: 'blocked',
-    reason: reason.slice(0, mostReason),
+    reason: reason.slice(0, maxReasonLength),
     data: { step, stage: record.stage, ...(finding === undefined ? {} : { finding }) },
   });
 };

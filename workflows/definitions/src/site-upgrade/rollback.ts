@@ -1,9 +1,9 @@
 /** Turning back: by a gate that did not pass, by a person, or because the window holds no more. */
 import type { SiteRollback } from '@perennial/domain/upgrade/site/rules';
-import { mostReason } from '../flow/draft.ts';
+import { maxReasonLength } from '../flow/draft.ts';
 import { type Deed, isDown, needsSnapshot, wayThere } from './deeds.ts';
 import type { Draft } from './draft.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 export type Calling = Pick<SiteRollback, 'cause' | 'causedBy' | 'reason' | 'by'> & {
   now?: boolean;
@@ -37,7 +37,7 @@ export const callRollback = (
   record.rollback = {
     cause,
     ...(causedBy && { causedBy }),
-    reason: reason.slice(0, mostReason),
+    reason: reason.slice(0, maxReasonLength),
     calledAt: now,
     ...(by ? { by } : {}),
     begun: record.begun,
@@ -69,7 +69,7 @@ export const callRollback = (
  * Users have been off since the snapshot was made, so that nothing of theirs is lost by it. A rehearsal has to show what the
  * steps do by themselves.
  */
-export const mayRestore = ({ record, terms }: Carried, { does }: Deed): boolean => {
+export const mayRestore = ({ record, terms }: WorkflowState, { does }: Deed): boolean => {
   const { rollback, wave } = record;
   const { snapshot } = terms;
   if (!rollback || rollback.endedAt !== undefined || does !== 'verify') return false;

@@ -4,7 +4,7 @@ import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules'
 import type { Renewal } from '@perennial/domain/upgrade/site/renewal/rules';
 import type { SiteEvent, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
-import type { FlushHappening } from '../flow/flush.ts';
+import type { FlushEvent } from '../flow/flush.ts';
 import type { Measurement, SiteAnswer, WindowAnswer } from './activities.ts';
 import type { SiteHeldUp, SiteOrder } from './contract.ts';
 
@@ -20,7 +20,7 @@ export type Current = {
   bound: 'step' | 'window';
 };
 
-export type Carried = {
+export type WorkflowState = {
   record: SiteUpgrade;
   terms: SiteTerms;
   /** Events the store has not confirmed yet, ascending by seq. */
@@ -63,7 +63,7 @@ export type Carried = {
   overran: number;
 };
 
-export type Happening =
+export type ReducerEvent =
   | { type: 'command'; command: SiteCommand }
   | { type: 'order'; order: SiteOrder }
   | { type: 'answered'; key: string; answer: SiteAnswer & Partial<Measurement> }
@@ -71,7 +71,7 @@ export type Happening =
   | { type: 'window'; key: string; answer: WindowAnswer }
   | { type: 'failed'; key: string; reason: string }
   | { type: 'deadline' }
-  | FlushHappening;
+  | FlushEvent;
 
 /**
  * It reads the site's record itself. One that has ended stays as it is unless an order or a command says else: whoever
@@ -90,5 +90,5 @@ export type SiteUpgradeInput = {
   isFree: boolean;
   order?: SiteOrder;
   /** Set by continue-as-new only. */
-  carried?: Carried;
+  carried?: WorkflowState;
 };

@@ -2,11 +2,11 @@
 import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
 import type { SiteStatus, SiteTold } from './contract.ts';
 import { nextDeed } from './deeds.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 import { asksAgain, needOf } from './time.ts';
 
 /** Its window is open, and nothing but its turn is missing. */
-const isAsking = (state: Carried): boolean => {
+const isAsking = (state: WorkflowState): boolean => {
   const { record, ahead, asks, turn, pausedAt } = state;
   const { window, blockers } = record;
   const deed = nextDeed(state);
@@ -14,7 +14,7 @@ const isAsking = (state: Carried): boolean => {
   return needOf(state, deed) > 0 && !ahead;
 };
 
-const statusOf = (state: Carried): SiteStatus => {
+const statusOf = (state: WorkflowState): SiteStatus => {
   const { record, current } = state;
   if (record.outcome !== undefined) return record.outcome;
   if (isGoingBack(record) && record.rollback?.cause !== 'window') return 'troubled';
@@ -24,7 +24,7 @@ const statusOf = (state: Carried): SiteStatus => {
   return isAsking(state) ? 'asking' : 'waiting';
 };
 
-export const toldOf = (state: Carried): SiteTold => {
+export const toldOf = (state: WorkflowState): SiteTold => {
   const { site, attempt, rollback, blockers } = state.record;
   const reason = rollback?.reason ?? blockers[0]?.reason;
   return { site, attempt, status: statusOf(state), ...(reason === undefined ? {} : { reason }) };

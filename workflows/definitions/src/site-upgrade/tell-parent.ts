@@ -2,7 +2,7 @@
 import { getExternalWorkflowHandle } from '@temporalio/workflow';
 import { type SiteTold, siteSignal } from './contract.ts';
 
-type Telling = {
+type OutgoingSignal = {
   parent: string;
   what: () => SiteTold;
   /** Whether it may begin without asking: then the parent takes it for working from the start. */
@@ -10,7 +10,7 @@ type Telling = {
   wake: () => void;
 };
 
-export const tellParent = ({ parent, what, isFree, wake }: Telling) => {
+export const tellParent = ({ parent, what, isFree, wake }: OutgoingSignal) => {
   let told = isFree ? 'working' : 'waiting';
   let isTelling = false;
   const tell = async (): Promise<void> => {
@@ -26,7 +26,7 @@ export const tellParent = ({ parent, what, isFree, wake }: Telling) => {
   };
   const isDone = (): boolean => !isTelling && what().status === told;
   return {
-    turn: (): void => {
+    startDue: (): void => {
       if (!isTelling && !isDone()) void tell();
     },
     isDone,

@@ -2,9 +2,9 @@
 import { isGoingBack } from '@perennial/domain/upgrade/site/rules';
 import { checkTimeoutMs, type SiteTerms } from '@perennial/domain/upgrade/site/terms/rules';
 import { type Deed, isDown, needsSnapshot, wayBack, wayThere } from './deeds.ts';
-import type { Carried, Current } from './state.ts';
+import type { Current, WorkflowState } from './state.ts';
 
-type Timed = Pick<Carried, 'record' | 'terms' | 'done' | 'partly' | 'resumes'>;
+type Timed = Pick<WorkflowState, 'record' | 'terms' | 'done' | 'partly' | 'resumes'>;
 
 const allowedMs = (deed: Deed): number => ('step' in deed ? deed.step.timeoutMs : checkTimeoutMs);
 
@@ -59,13 +59,13 @@ export const needOf = (site: Timed, deed: Deed): number => {
 };
 
 /** Asks for the next window that holds what is to be done. */
-export const askForWindow = (state: Carried, deed: Deed): void => {
+export const askForWindow = (state: WorkflowState, deed: Deed): void => {
   state.epoch += 1;
   state.asking = { key: `${state.epoch} window`, needMs: needOf(state, deed) };
 };
 
 /** Whether its window holds still is being asked, and it is about to go on. */
-export const asksAgain = ({ asking, record: { window }, ahead, asks, turn }: Carried): boolean =>
+export const asksAgain = ({ asking, record: { window }, ahead, asks, turn }: WorkflowState): boolean =>
   asking !== undefined && window !== undefined && !ahead && (turn || !asks);
 
 /** When it has to have ended: a step is given up rather than run beyond its window. */

@@ -5,9 +5,9 @@ import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { continueAsNew, defineQuery, defineSignal, setHandler, workflowInfo } from '@temporalio/workflow';
-import { living } from '../flow/live.ts';
-import { takeCommands } from '../flow/take-commands.ts';
-import { works } from '../flow/works.ts';
+import { eventLoop } from '../flow/event-loop.ts';
+import { handleCommands } from '../flow/handle-commands.ts';
+import { workTracker } from '../flow/work-tracker.ts';
 import { refusalOf } from './allow.ts';
 import { apply, begin } from './apply.ts';
 import { attributesOf } from './attributes.ts';
@@ -25,25 +25,25 @@ import { type Deed, nextDeed } from './deeds.ts';
 import { detailsOf } from './details.ts';
 import { recordsOf } from './records.ts';
 import { runDeed } from './run-deed.ts';
-import type { Carried, Current, Happening, SiteUpgradeInput } from './state.ts';
+import type { Current, ReducerEvent, SiteUpgradeInput, WorkflowState } from './state.ts';
 import { toldOf } from './status.ts';
 import { tellParent } from './tell-parent.ts';
 
-type Life = ReturnType<typeof living<Carried, Happening>>;
+type Loop = ReturnType<typeof eventLoop<WorkflowState, ReducerEvent>>;
 
 export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Promise<SiteUpgradeResult> => {
   const input = joined(given, parts);
   const { tenant, upgrade, site, parent, isFree, order } = input;
   const { workflowId, firstExecutionRunId, taskQueue } = workflowInfo();
   const records = recordsOf(input);
-  let life: Life | undefined;
+  let loop: Loop | undefined;
   // A command may come with the start, before the site's record was read.
-  takeCommands<Carried, SiteCommand, keyof typeof siteRefusals>({
+  handleCommands<WorkflowState, SiteCommand, keyof typeof siteRefusals>({
     names: siteCommands,
     code: 'upgrade.refused',
     refusals: siteRefusals,
-    state: () => life?.state(),
-    take: (command) => life?.feed({ type: 'command', command }),
+    state: () => loop?.state(),
+    take: (command) => loop?.feed({ type: 'command', command }),
     refusalOf,
   });
 
@@ -54,7 +54,7 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
       { id: workflowId, runId: firstExecutionRunId },
       Date.now(),
     );
-  const { state, feed, wake, live } = living<Carried, Happening>(begun, {
+  const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
     apply,
     nextDeadline,
     details: detailsOf,
@@ -64,7 +64,7 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
     keepsTimer: true,
     attributesEveryMs: 30_000,
   });
-  life = { state, feed, wake, live };
+  loop = { state, feed, wake, runLoop };
   if (order && !input.carried) feed({ type: 'order', order });
   setHandler(defineSignal<[SiteOrder]>(orderSignal), (one) => feed({ type: 'order', order: one }));
   setHandler(defineSignal<[SiteHeldUp]>(heldUpSignal), (told) => feed({ type: 'held-up', ...told }));
@@ -72,12 +72,12 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
   setHandler(defineQuery<SiteUpgrade>(recordQuery), () => state().record);
 
   const io = taskQueue.replace(/-flow$/, '-io');
-  const deeds = works(
+  const deeds = workTracker(
     (work: { key: string; deed: Deed; current: Current }) =>
       runDeed(state().record, work.deed, work.current, io),
     feed,
   );
-  const windows = works(
+  const windows = workTracker(
     ({ needMs }: { key: string; needMs: number }) => {
       const { record, extra, terms } = state();
       const of = { tenant, upgrade, site, at: Date.now(), needMs, extra, passFreeze: terms.passFreeze };
@@ -91,13 +91,13 @@ export const siteUpgrade = async (given: SiteUpgradeInput, ...parts: Part[]): Pr
     isFree,
     wake,
   });
-  const end = await live({
-    turn: (leaving) => {
+  const end = await runLoop({
+    startDue: (leaving) => {
       const { current, asking } = state();
       const deed = nextDeed(state());
       deeds.keep(current && deed ? [{ key: current.key, deed, current }] : [], !leaving);
       windows.keep(asking ? [asking] : [], !leaving);
-      told.turn();
+      told.startDue();
     },
     idle: () => deeds.idle() && windows.idle() && told.isDone(),
     isEnded: ({ record, called }) => record.outcome !== undefined || !called,

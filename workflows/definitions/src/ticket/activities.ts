@@ -1,4 +1,4 @@
-/** What a ticket's workflow asks of the outside; implemented in `workflows/activities`. */
+/** The activities of the ticket workflow, implemented in `workflows/activities`. */
 
 import type { ApprovalRecord, PolicyId } from '@perennial/domain/approval/rules';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
@@ -18,7 +18,7 @@ export type StepRequest = {
   level: Level;
   assignee?: string;
   group?: string;
-  /** Who was called last: the next manager is this person's. */
+  /** The person escalated to last. The next step goes to their manager. */
   lastCalled?: string;
 };
 
@@ -31,15 +31,15 @@ export type FixToApprove = {
 
 export type TicketActivities = {
   planClocks(tenant: string, requests: PlanRequest[]): Promise<PlanResult[]>;
-  /** Finds who takes an escalation step now: on call, awake, and not yet called for this clock. */
+  /** Finds the recipient of an escalation step: on call, outside quiet hours, and not yet notified for this clock. */
   callStep(call: StepRequest): Promise<Pick<CallOutcome, 'called' | 'passedOver'>>;
-  /** Record and events into the store, in one transaction; repeating it changes nothing. */
+  /** Writes the record and its events to the store in one transaction. Idempotent. */
   projectTicket(projection: Projection): Promise<void>;
-  /** The approval of a proposed fix as its workflow begins it: what is signed, by whom, under which policy. */
+  /** Builds the initial record of a fix's approval: what is signed, by whom, and under which policy. */
   draftApproval(fix: FixToApprove): Promise<ApprovalRecord>;
   /** Runs the module's automated checks; one that cannot be run is `inconclusive`. */
   runChecks(ticket: ModuleAt & { workflowId: string; attempt: number }): Promise<AutomatedResult[]>;
-  /** Carries out one automated rollback step; `failed` where it was tried in vain. */
+  /** Runs one automated rollback step, and returns `failed` if it did not succeed. */
   runRollback(
     ticket: ModuleAt & { workflowId: string; attempt: number; step: string },
   ): Promise<{ done: string } | { failed: string }>;

@@ -1,4 +1,7 @@
-/** Whether a command is legal now, and if not, what the caller can do about it. Sync, so that validators can reject. */
+/**
+ * Decides whether a command is allowed now, and gives the remedy if not. Synchronous, so that update validators can
+ * reject.
+ */
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
 import type { Actor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
@@ -28,13 +31,13 @@ const missing = ({ record }: TicketState, what: string[], message: Message): Ref
   details: { missing: what, allowed: nextCommands(record) },
 });
 
-/** Entries of work a ticket carries along. */
+/** The maximum number of work log entries in a ticket's state. */
 const maxWorkEntries = 200;
 
 const attachable = ({ terms, record }: TicketState): string[] =>
   terms.levels[record.level].clocks.filter((p) => p.startsOn === 'attached').map((p) => p.name);
 
-/** Closing a ticket ends no period of an authority: whoever made the report says so first. */
+/** Closing a ticket does not stop a regulatory clock. It must be stopped explicitly, once the report is filed. */
 const overDuties = (state: TicketState): Refusal | undefined => {
   const duties = openDuties(state);
   return duties.length === 0
@@ -46,7 +49,7 @@ const overDuties = (state: TicketState): Refusal | undefined => {
       );
 };
 
-/** Four eyes are of persons: a key that acts for nobody has none. */
+/** The four-eyes rule needs people, so a key without a person does not count. */
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
 const personRequired: Refusal = {
@@ -55,7 +58,7 @@ const personRequired: Refusal = {
   details: {},
 };
 
-/** What the single commands ask beyond the state. */
+/** Preconditions of individual commands, besides the ticket's state. */
 const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
   const { record } = state;
   switch (command.name) {
@@ -190,6 +193,6 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
   return ofCommand(state, command);
 };
 
-/** A command that was applied already is answered again, never applied again. */
+/** A repeated command gets a response, but is not applied again. */
 export const applied = (state: TicketState, command: AnyEnvelope): boolean =>
   state.commandIds.includes(command.id);

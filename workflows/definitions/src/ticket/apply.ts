@@ -1,9 +1,9 @@
-/** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
+/** The ticket's reducer: (state, event, now) -> next state. It does not modify the old state. */
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
-import { takeOpened, takeOutcome, takeTold } from './approval.ts';
-import { takeCall } from './calls.ts';
+import { handleOpened, handleOutcome, handleSignalSent } from './approval.ts';
+import { handleCall } from './calls.ts';
 import { changesBetween } from './changes.ts';
 import { endClocks, syncClocks } from './clocks.ts';
 import { awaitReply } from './commands/messages.ts';
@@ -11,10 +11,10 @@ import { handle } from './commands/registry.ts';
 import type { TicketInput } from './contract.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import { type Draft, draftOf } from './draft.ts';
-import { takePlans } from './judge.ts';
-import { type Happening, rememberedCommands, type TicketState } from './state.ts';
-import { takeChecks, takeRollback } from './verification.ts';
-import { keepWaiting } from './waiting.ts';
+import { trackPauses } from './pauses.ts';
+import { handlePlans } from './settle-clocks.ts';
+import { type ReducerEvent, rememberedCommands, type TicketState } from './state.ts';
+import { handleChecks, handleRollback } from './verification.ts';
 
 /** The state a ticket starts from; `record` is what intake stored. */
 export const begin = ({ record, terms }: TicketInput): TicketState => ({
@@ -30,18 +30,18 @@ export const begin = ({ record, terms }: TicketInput): TicketState => ({
   lastCommandAt: record.openedAt,
 });
 
-/** A state is JSON through and through: continue-as-new depends on it. */
+/** The state must be plain JSON, because continue-as-new serialises it. */
 const copy = ({ terms, ...state }: TicketState): TicketState => ({
   ...JSON.parse(JSON.stringify(state)),
-  // Replaced as a whole, never changed, and larger than everything else.
+  // Not copied: it is large, and only ever replaced as a whole.
   terms,
 });
 
-/** What the store has to be told, and was: the ticket itself stays as it is. */
-type Bookkeeping = Extract<Happening, { type: 'flushing' | 'flushed' | 'reflush' }>;
-type Change = Exclude<Happening, Bookkeeping>;
+/** Events that track writes to the store and leave the ticket unchanged. */
+type Bookkeeping = Extract<ReducerEvent, { type: 'flushing' | 'flushed' | 'reflush' }>;
+type Change = Exclude<ReducerEvent, Bookkeeping>;
 
-const keepBooks = (state: TicketState, what: Bookkeeping): TicketState => {
+const applyBookkeeping = (state: TicketState, what: Bookkeeping): TicketState => {
   switch (what.type) {
     case 'flushing':
       // Numbers the version before it is written, so that a repeated write is the same version.
@@ -60,12 +60,12 @@ const keepBooks = (state: TicketState, what: Bookkeeping): TicketState => {
   }
 };
 
-const isBookkeeping = (what: Happening): what is Bookkeeping =>
+const isBookkeeping = (what: ReducerEvent): what is Bookkeeping =>
   what.type === 'flushing' || what.type === 'flushed' || what.type === 'reflush';
 
 const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void => {
   const { state, now } = draft;
-  // Intake's receipt decides, but nobody acts in the future or before what was already done.
+  // The time at which intake received the command, clamped between the previous command and now.
   const at = Math.min(Math.max(envelope.receivedAt, state.lastCommandAt), now);
   state.lastCommandAt = at;
   state.commandIds = [...state.commandIds, envelope.id].slice(-rememberedCommands);
@@ -74,7 +74,7 @@ const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void
   syncClocks(state);
 };
 
-const happen = (draft: Draft, what: Change): void => {
+const applyChange = (draft: Draft, what: Change): void => {
   switch (what.type) {
     case 'command':
       command(draft, what.envelope, what.beforePatch);
@@ -83,43 +83,43 @@ const happen = (draft: Draft, what: Change): void => {
       fireDeadlines(draft);
       return;
     case 'planned':
-      takePlans(draft, what.requests, what.plans);
+      handlePlans(draft, what.requests, what.plans);
       return;
     case 'checked':
-      takeChecks(draft, what.attempt, what.results);
+      handleChecks(draft, what.attempt, what.results);
       return;
     case 'rolledBack':
-      takeRollback(draft, what.attempt, what.outcome);
+      handleRollback(draft, what.attempt, what.outcome);
       return;
     case 'called':
-      takeCall(draft, what.outcome);
+      handleCall(draft, what.outcome);
       return;
     case 'approvalOpened':
-      takeOpened(draft, what.no);
+      handleOpened(draft, what.no);
       return;
     case 'approvalOutcome':
-      takeOutcome(draft, what.outcome);
+      handleOutcome(draft, what.outcome);
       return;
     case 'approvalTold':
-      takeTold(draft, what.id);
+      handleSignalSent(draft, what.id);
       return;
   }
 };
 
-/** Writes what changed beside the event that changed it: the first of this happening, or the last before it. */
+/** Attaches the changed fields to the first event of this step, or to the last earlier event if there is none. */
 const noteChanges = (before: TicketState, after: TicketState): void => {
   const event = after.events.find((e) => e.seq > before.record.seq) ?? after.events.at(-1);
   const changes = changesBetween(before.record, after.record);
   if (event && changes.length > 0) event.changes = [...event.changes, ...changes];
 };
 
-export const apply = (before: TicketState, what: Happening, now: number): TicketState => {
-  if (isBookkeeping(what)) return keepBooks(before, what);
+export const apply = (before: TicketState, what: ReducerEvent, now: number): TicketState => {
+  if (isBookkeeping(what)) return applyBookkeeping(before, what);
   const state = copy(before);
   const by = what.type === 'command' ? what.envelope : undefined;
   const draft = draftOf(state, now, by?.actor ?? systemActor, by?.requestId);
-  happen(draft, what);
-  keepWaiting(draft, before.record.state, by ? state.lastCommandAt : now);
+  applyChange(draft, what);
+  trackPauses(draft, before.record.state, by ? state.lastCommandAt : now);
   endClocks(state, before.record.state);
   const { record } = state;
   if (record.state !== 'resolved') {

@@ -7,6 +7,6 @@ export const approvalDue = ({ record, terms }: Pick<TicketState, 'record' | 'ter
   return types.includes(record.type) || (record.class !== undefined && classes.includes(record.class));
 };
 
-/** The policy of the signatures; undefined where none are due, or the lead's command is enough. */
+/** The approval policy, or undefined if no signatures are needed or a lead's command is enough. */
 export const signedUnder = (state: Pick<TicketState, 'record' | 'terms'>): PolicyId | undefined =>
   approvalDue(state) ? state.terms.approval.policy : undefined;

@@ -1,12 +1,12 @@
-/** A fix that is approved by signatures: what the ticket asks of the approval, and what comes of its outcome. */
+/** Requests signed approval of a fix, and handles the outcome. */
 import type { PolicyId } from '@perennial/domain/approval/rules';
 import type { Outcome } from '../approval/contract.ts';
 import type { Draft } from './draft.ts';
-import { withdraw } from './tell-approval.ts';
+import { withdraw } from './signal-approval.ts';
 import { backToWork, beginRollback, beginVerifying } from './verification.ts';
 
-/** Each attempt of the fix is a record of its own, and so is its approval. */
-export const askForSignatures = (draft: Draft, policy: PolicyId, at: number): void => {
+/** Each attempt at a fix has its own approval. */
+export const requestSignatures = (draft: Draft, policy: PolicyId, at: number): void => {
   const { record, wanted } = draft.state;
   const { fix } = record;
   if (!fix) return;
@@ -19,25 +19,25 @@ export const askForSignatures = (draft: Draft, policy: PolicyId, at: number): vo
   draft.emit({ kind: 'approval-requested', at, data: { approval: no, policy, attempt } });
 };
 
-/** The ticket needs no approval any more, neither one that waits nor one that was given and not made use of. */
+/** Withdraws a pending approval, or a granted one that was not used. */
 export const withdrawApproval = (draft: Draft, reason: string, at: number): void => {
   const { pendingApproval, fix } = draft.state.record;
   const { approval } = draft.state.wanted;
   const given = fix?.approval && !fix.approval.begun ? fix.approval.no : undefined;
   const no = pendingApproval?.no ?? given;
-  // One that is being opened is withdrawn when it is there.
+  // An approval that is still being opened is withdrawn once it exists.
   if (no !== undefined && approval?.no !== no) withdraw(draft, no, reason, at);
 };
 
-/** Its workflow runs. Meanwhile it may have been decided already, or the ticket cancelled. */
-export const takeOpened = (draft: Draft, no: string): void => {
+/** The approval's workflow has started. Meanwhile it may have been decided, or the ticket cancelled. */
+export const handleOpened = (draft: Draft, no: string): void => {
   const { record, wanted } = draft.state;
   if (wanted.approval?.no === no) delete wanted.approval;
   if (record.pendingApproval?.no === no || record.fix?.approval?.no === no) return;
   withdraw(draft, no, `ticket ${record.no} is ${record.state}`, draft.now);
 };
 
-export const takeTold = ({ state: { wanted } }: Draft, id: string): void => {
+export const handleSignalSent = ({ state: { wanted } }: Draft, id: string): void => {
   const left = (wanted.tell ?? []).filter(({ command }) => command.id !== id);
   if (left.length > 0) wanted.tell = left;
   else delete wanted.tell;
@@ -60,7 +60,7 @@ const decided = (draft: Draft, { no, state, breakGlass, mayNotExecute }: Outcome
   backToWork(draft);
 };
 
-/** Signatures were taken back, or ran out, before anybody made use of them: the fix is undone, and proposed anew. */
+/** The signatures were revoked or expired before they were used. The fix is rolled back and must be proposed again. */
 const takenBack = (draft: Draft, { no, state }: Outcome): void => {
   const { fix } = draft.state.record;
   if (!fix || state === 'approved' || state === 'executing') return;
@@ -71,8 +71,8 @@ const takenBack = (draft: Draft, { no, state }: Outcome): void => {
   beginRollback(draft, fix, at);
 };
 
-/** The approval tells every change of its state; what the ticket no longer waits for is passed over. */
-export const takeOutcome = (draft: Draft, outcome: Outcome): void => {
+/** The approval signals every state change. Those that the ticket no longer waits for are ignored. */
+export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
   const { state, pendingApproval, fix } = draft.state.record;
   const { no } = outcome;
   if (state === 'approving' && pendingApproval?.no === no) decided(draft, outcome);

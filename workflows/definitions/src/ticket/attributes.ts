@@ -1,4 +1,4 @@
-/** The ticket as Temporal UI can be searched for it. Names as `packages/temporal` registers them. */
+/** The ticket's search attributes, with the names that `packages/temporal` registers. */
 
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type SearchAttributes, upsertSearchAttributes } from '@temporalio/workflow';
@@ -22,10 +22,10 @@ export const attributesOf = (record: TicketRecord): SearchAttributes => {
   };
 };
 
-/** Writing attributes costs the server as much as a whole step of a ticket: steps that follow closely share one write. */
-const restMs = 30_000;
+/** An attribute update costs the server as much as a whole ticket step, so steps in quick succession share one. */
+const minIntervalMs = 30_000;
 
-/** Keeps what the server shows in step with the record: at once after a rest, otherwise when the rest is over. */
+/** Updates the search attributes at once, or at the end of the minimum interval if they were updated recently. */
 export const shownAttributes = (first: TicketRecord, startedAt: number) => {
   let text = JSON.stringify(attributesOf(first));
   let sla = slaState(first);
@@ -41,14 +41,14 @@ export const shownAttributes = (first: TicketRecord, startedAt: number) => {
   };
   return {
     write,
-    turn: (record: TicketRecord, now: number): void => {
-      // Whoever looks for broken promises finds one at once.
+    writeIfDue: (record: TicketRecord, now: number): void => {
+      // A breach must be searchable at once.
       const isNewlyBroken = sla !== 'breached' && slaState(record) === 'breached';
-      if (now >= writtenAt + restMs || isNewlyBroken) write(record, now);
+      if (now >= writtenAt + minIntervalMs || isNewlyBroken) write(record, now);
     },
     nextTurn: (record: TicketRecord): Deadline | undefined =>
       JSON.stringify(attributesOf(record)) === text
         ? undefined
-        : { at: writtenAt + restMs, label: 'show in lists' },
+        : { at: writtenAt + minIntervalMs, label: 'show in lists' },
   };
 };

@@ -1,4 +1,4 @@
-/** Escalation steps: whom the outside found, and what happens where nobody could be found. */
+/** Applies the result of looking up an escalation step's recipient. */
 import { fire } from '@perennial/domain/sla/clock/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import type { StepRequest } from './activities.ts';
@@ -11,7 +11,7 @@ export const queueCall = ({ wanted }: TicketState, call: StepCall): void => {
   wanted.calls = [...(wanted.calls ?? []), call];
 };
 
-/** The step after a vain one is taken at once: a broken chain must not cost time. */
+/** If a step reaches nobody, the next one runs at once, so that a gap in the chain costs no time. */
 const moveOn = (draft: Draft, clock: Clock, index: number): void => {
   const next = clock.steps.findIndex((step, i) => i > index && !step.fired);
   const step = clock.steps[next];
@@ -26,8 +26,8 @@ const moveOn = (draft: Draft, clock: Clock, index: number): void => {
 const isSame = (a: StepCall, b: StepCall): boolean =>
   a.clock === b.clock && a.index === b.index && a.at === b.at;
 
-/** Somebody was looked up; meanwhile the ticket may have been cancelled, or the promise kept: then nobody is called. */
-export const takeCall = (draft: Draft, outcome: CallOutcome): void => {
+/** Nobody is notified if the ticket was cancelled or the target was met during the lookup. */
+export const handleCall = (draft: Draft, outcome: CallOutcome): void => {
   const { clock: name, index, at, called, passedOver } = outcome;
   const { state } = draft;
   const wanted = state.wanted.calls ?? [];
@@ -48,7 +48,7 @@ export const takeCall = (draft: Draft, outcome: CallOutcome): void => {
   draft.emit({ kind: 'escalated', at, data: { ...data, step, to } });
 };
 
-/** What the outside has to know to find somebody; undefined where the step is gone. */
+/** The input of the lookup, or undefined if the step no longer exists. */
 export const stepRequestOf = (
   state: TicketState,
   { clock: name, index, at }: StepCall,

@@ -1,8 +1,8 @@
-/** What differs between two records, as the audit trail states it. */
+/** The differences between two records, in the audit trail's format. */
 import type { Change, JsonValue } from '@perennial/domain/audit/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 
-/** Fields that follow from others, or that only count writes. */
+/** Derived fields and write counters, which are not audited. */
 const derived: ReadonlySet<string> = new Set<keyof TicketRecord>([
   'seq',
   'rev',
@@ -24,7 +24,7 @@ const fields = (prefix: string, before: object, after: object, skip: ReadonlySet
     .map((key) => ({ path: `${prefix}/${key}`, old: json(old.get(key)), new: json(now.get(key)) }));
 };
 
-/** What a clock counts at the moment of writing is no change of the clock. */
+/** These fields change with time alone, so they are not audited. */
 const counted: ReadonlySet<string> = new Set([
   'elapsedMs',
   'asOf',

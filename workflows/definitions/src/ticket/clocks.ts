@@ -1,4 +1,4 @@
-/** Keeps a ticket's clocks in step with its facts: what stops them, what pauses them. */
+/** Stops and pauses a ticket's clocks according to its record. */
 import type { Cause } from '@perennial/domain/sla/clock/rules';
 import type { Clock, ClockRevisionReason, Pause } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -11,7 +11,7 @@ const earliest = (...instants: (number | undefined)[]): number | undefined => {
   return known.length === 0 ? undefined : Math.min(...known);
 };
 
-/** When the promise of a clock was kept, by the facts of the record; undefined while it is not. */
+/** The time at which a clock's goal was reached, or undefined if it has not been. */
 const stopOf = (clock: Clock, { milestones: m }: TicketRecord): number | undefined => {
   switch (clock.goal) {
     case 'acknowledge':
@@ -23,13 +23,13 @@ const stopOf = (clock: Clock, { milestones: m }: TicketRecord): number | undefin
     case 'workaround':
       return earliest(m.workaroundAt, m.resolvedAt);
     case 'resolution':
-      // P3 promises a solution with its change record: both have to be there.
+      // P3 needs both the solution and its change record.
       if (clock.level !== 'P3') return m.resolvedAt;
       return m.resolvedAt === undefined || m.recordedAt === undefined
         ? undefined
         : Math.max(m.resolvedAt, m.recordedAt);
     case 'next-response': {
-      // The first public word after the message counts; a later one does not move it.
+      // The first public reply after the message stops the clock. Later ones do not move it.
       if (clock.stoppedAt !== undefined) return clock.stoppedAt;
       return earliest(
         ...[m.lastPublicUpdateAt, m.resolvedAt].filter((at) => at !== undefined && at >= clock.startedAt),
@@ -70,7 +70,7 @@ export const clockNamed = ({ record }: TicketState, name: string): Clock | undef
 export const isLive = (clock: Clock): boolean =>
   clock.stoppedAt === undefined && clock.state !== 'cancelled' && clock.state !== 'met';
 
-/** Carries stops and pauses over to the clocks; those that differ want a new plan. */
+/** Applies stops and pauses to the clocks, and marks the changed ones for replanning. */
 export const syncClocks = (state: TicketState, cause?: Cause): void => {
   for (const clock of state.record.clocks) {
     if (clock.state === 'cancelled') continue;
@@ -89,11 +89,11 @@ export const causeOf = (draft: Draft, reason: ClockRevisionReason, at: number): 
   at,
 });
 
-/** Periods of an authority that nobody has ended: a ticket does not close over them. */
+/** Regulatory clocks that are still running. They prevent the ticket from closing. */
 export const openDuties = ({ record }: TicketState): string[] =>
   record.clocks.filter((c) => c.kind === 'regulatory' && isLive(c)).map((c) => c.name);
 
-/** A ticket that has ended is no longer promised anything; what was missed by then stays missed. */
+/** Ends the clocks of a ticket that has ended. Earlier breaches remain. */
 export const endClocks = (state: TicketState, before: TicketStateName): void => {
   const { state: now } = state.record;
   if (now !== before && isEnded(now)) cancelClocks(state, isLive);

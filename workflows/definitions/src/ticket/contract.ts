@@ -1,4 +1,4 @@
-/** What the outside may say to a ticket's workflow. Imported by services for its types and names only. */
+/** The input, updates, signals and query of the ticket workflow. Services import only these types and names. */
 
 import type { ContractTerms } from '@perennial/domain/contract/rules';
 import type { Display } from '@perennial/domain/flow/display/rules';
@@ -10,8 +10,8 @@ import type { TicketState } from './state.ts';
 export const ticketWorkflow = 'ticket';
 
 /**
- * Argument of the workflow. `record` is what intake stored in the ticket's opening transaction, so that both sides start
- * from the same due instants; `carried` is set by continue-as-new only.
+ * The workflow's argument. `record` is what intake stored when it opened the ticket, so that both start from the same
+ * deadlines. Only continue-as-new sets `carried`.
  */
 export type TicketInput = {
   /** The vendor's language and time zone, for Temporal UI. */
@@ -23,8 +23,8 @@ export type TicketInput = {
 };
 
 /**
- * Every command is one update; the update's name is the command's, its id the caller's Idempotency-Key. It is answered
- * once the read model holds what it did, at this version or a later one.
+ * Each command is an update with the command's name, and the caller's Idempotency-Key as its id. It returns once the
+ * read model has this version or a later one.
  */
 export type CommandResult = { seq: number; rev: number };
 export type TicketCommand = AnyEnvelope;

@@ -1,11 +1,11 @@
-/** What a ticket waits for by the clock, and what happens when it comes. */
+/** A ticket's deadlines, and what happens when one is reached. */
 import { fire, nextInstant, stepsDue, warningsDue } from '@perennial/domain/sla/clock/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { queueCall } from './calls.ts';
 import { openDuties } from './clocks.ts';
 import type { Draft } from './draft.ts';
-import { clockDue } from './judge.ts';
+import { clockDue } from './settle-clocks.ts';
 import type { TicketState } from './state.ts';
 
 export type Deadline = { at: number; label: string };
@@ -39,7 +39,7 @@ const labelOf = (clock: Clock, at: number): string =>
       ? 'warning'
       : 'escalation';
 
-/** Nobody is called for a ticket that has ended. */
+/** A ticket that has ended does not escalate. */
 const ofClocks = (state: TicketState): Deadline[] =>
   isEnded(state.record.state)
     ? []
@@ -59,7 +59,7 @@ const isDue = (clock: Clock, now: number): boolean =>
   clock.stoppedAt === undefined &&
   (clock.state === 'running' || clock.state === 'paused');
 
-/** Whom a step calls is looked up outside: on-call lists and quiet hours change by the hour. */
+/** An activity finds the recipient, because on-call rotas and quiet hours change over time. */
 const callSteps = ({ state, now }: Draft, clock: Clock): void => {
   for (const { index, at } of stepsDue(clock, now)) {
     const step = clock.steps[index];
@@ -84,7 +84,7 @@ const fireClocks = (draft: Draft): void => {
   for (const clock of draft.state.record.clocks) callSteps(draft, clock);
 };
 
-const closeBySilence = (draft: Draft, at: number): void => {
+const autoClose = (draft: Draft, at: number): void => {
   const { state } = draft;
   const { record } = state;
   if (record.changeRecord === undefined) {
@@ -108,9 +108,9 @@ const archive = (draft: Draft, at: number): void => {
   draft.emit({ kind: 'archived', at });
 };
 
-/** Fires everything due at `now`, once, each stamped with its own instant. */
+/** Fires everything that is due at `now` once, each stamped with its own due time. */
 export const fireDeadlines = (draft: Draft): void => {
   if (!isEnded(draft.state.record.state)) fireClocks(draft);
-  for (const { at } of closing(draft.state)) if (at <= draft.now) closeBySilence(draft, at);
+  for (const { at } of closing(draft.state)) if (at <= draft.now) autoClose(draft, at);
   for (const { at } of archiving(draft.state)) if (at <= draft.now) archive(draft, at);
 };

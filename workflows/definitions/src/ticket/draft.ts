@@ -1,4 +1,4 @@
-/** A state being changed: handlers write to it and emit events; `apply` made it as a copy. */
+/** A mutable copy of the state, made by `apply`. Handlers change it and emit events. */
 import type { JsonValue, TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
@@ -6,11 +6,11 @@ import type { TicketState } from './state.ts';
 
 export type Emission = {
   kind: EventKind;
-  /** The instant that decides; epoch ms. */
+  /** The effective time, in epoch milliseconds. */
   at: number;
   data?: { [key: string]: JsonValue | undefined };
   reason?: string;
-  /** Default: what `visibilityOf` says of the kind. */
+  /** Default: `visibilityOf(kind)`. */
   visibility?: 'public' | 'internal';
 };
 

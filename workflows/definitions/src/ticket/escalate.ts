@@ -13,7 +13,7 @@ export const escalate = (draft: Draft, clock: Clock, at: number): void => {
   const group = groupOf(draft);
   const owners = [group?.lead, group?.manager].filter((id) => id !== undefined);
   const step = (record.escalation?.step ?? 0) + 1;
-  // Past the last owner the last one hears again: a breach never passes in silence.
+  // After the last owner, that owner is notified again, so that no breach goes unreported.
   const to = owners[Math.min(step, owners.length) - 1];
   record.escalation = { step, ...(to === undefined ? {} : { to }) };
   draft.emit({ kind: 'escalated', at, data: { step, to, clock: clock.name, level: clock.level } });

@@ -1,20 +1,20 @@
-/** Plays a ticket through the reducer alone, at instants that have passed: what its workflow would have done, without a server. */
+/** Runs a ticket through the reducer at past times, without a server, to get what its workflow would have done. */
 import type { Actor } from '@perennial/domain/scope/rules';
 import { planRequestOf } from '@perennial/domain/sla/clock/rules';
 import type { PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import { apply, begin } from './apply.ts';
 import type { TicketInput } from './contract.ts';
 import { nextDeadline } from './deadlines.ts';
-import type { Happening, TicketState } from './state.ts';
+import type { ReducerEvent, TicketState } from './state.ts';
 
 export type Past = {
   state: () => TicketState;
-  /** The latest instant anything happened at. */
+  /** The time of the latest event. */
   latest: () => number;
-  feed: (what: Happening, now: number) => void;
-  /** Lets time pass: every deadline fires when it comes, one that was passed already at once. */
+  feed: (what: ReducerEvent, now: number) => void;
+  /** Advances time. Each deadline fires when it is reached, and overdue ones fire at once. */
   until: (now: number) => void;
-  /** Somebody was found for every step whose turn has come, or nobody. */
+  /** Resolves every due escalation step to the given people, or to nobody. */
   answerCalls: (
     now: number,
     called: Actor['id'][],
@@ -22,7 +22,7 @@ export type Past = {
   ) => void;
 };
 
-/** `planClocks` answers as the activity does: in the order of the requests. */
+/** `planClocks` returns plans in the order of the requests, as the activity does. */
 export const pastOf = (input: TicketInput, planClocks: (requests: PlanRequest[]) => PlanResult[]): Past => {
   let state = begin(input);
   let latest = input.record.openedAt;

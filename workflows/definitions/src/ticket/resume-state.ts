@@ -9,7 +9,10 @@ import type { TicketState } from './state.ts';
 const isPausing = (on: unknown): on is Pause['on'] =>
   ['customer', 'vendor', 'window', 'approving', 'verifying'].some((one) => one === on);
 
-/** A clock has only the pauses that stop it; one that begins later, as after a change of priority, may need the others. */
+/**
+ * A clock stores only the pauses that apply to it. One that starts later, as after a priority change, may need the
+ * others.
+ */
 const pausesInTimeline = (events: readonly TicketEvent[]): Pause[] => {
   const pauses: Pause[] = [];
   for (const { kind, at, data, reason = '', actor, changes } of events) {
@@ -35,7 +38,7 @@ const pausesOf = ({ clocks }: TicketRecord, events: readonly TicketEvent[]): Pau
   return pauses.sort((a, b) => a.from - b.from);
 };
 
-/** Automated work that was under way and whose outcome the record does not have. */
+/** Automated work that was running and whose outcome is not in the record. */
 const wantedOf = ({ state, fix, pendingRollback, context }: TicketRecord): TicketState['wanted'] => {
   if (state !== 'verifying' || !fix || pendingRollback) return {};
   const { attempt, checks, rollback } = fix;

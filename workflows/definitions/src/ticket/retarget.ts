@@ -1,19 +1,19 @@
-/** Other promises for the same ticket: another level, other terms, another group. */
+/** Changes a ticket's SLA targets after a change of level, contract terms or group. */
 import { beginClock, type Cause, restartClock, retargetClock } from '@perennial/domain/sla/clock/rules';
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { policyRefOf, startsWith } from '@perennial/domain/sla/policy/start/rules';
 import { cancelClocks, causeOf, clockNamed, markClock, putClock, syncClocks } from './clocks.ts';
 import type { Draft } from './draft.ts';
-import { keepRhythm } from './rhythm.ts';
+import { syncUpdateClock } from './recurring-clocks.ts';
 import type { TicketState } from './state.ts';
 
 const policiesOf = ({ terms, record }: TicketState): ClockPolicy[] => terms.levels[record.level].clocks;
 
-/** What the customer was promised counts from the opening; what others agreed to, from when it was attached. */
+/** SLA clocks count from the opening. Other clocks count from when they were attached. */
 const startOf = (policy: ClockPolicy, { record }: TicketState, at: number): number =>
   policy.kind === 'sla' ? record.openedAt : at;
 
-/** A clock that ran before goes on with its history: what it once promised stays on record. */
+/** A clock that ran before keeps its history, including its earlier deadlines. */
 const begin = (draft: Draft, policy: ClockPolicy, startedAt: number, at: number): void => {
   const { state } = draft;
   const old = clockNamed(state, policy.name);
@@ -22,11 +22,11 @@ const begin = (draft: Draft, policy: ClockPolicy, startedAt: number, at: number)
   markClock(state, policy.name, old ? causeOf(draft, 'attached', at) : undefined);
 };
 
-/** What one group has agreed to holds while the ticket is with it. */
+/** A group's OLA applies only while the ticket is assigned to that group. */
 const holdsFor = ({ startsOn }: ClockPolicy, group: string | undefined): boolean =>
   typeof startsOn !== 'object' || startsOn.group === group;
 
-/** Same names keep their start and pauses, names that are gone are cancelled, new ones begin. */
+/** Clocks that remain keep their start and pauses. Removed ones are cancelled, and new ones start. */
 export const retargetClocks = (draft: Draft, cause: Cause): void => {
   const { state } = draft;
   const { level, group } = state.record;
@@ -34,18 +34,18 @@ export const retargetClocks = (draft: Draft, cause: Cause): void => {
   cancelClocks(state, (c) => c.goal !== 'update' && !policies.some((p) => p.name === c.name));
   for (const policy of policies) {
     const old = clockNamed(state, policy.name);
-    // A promise kept or missed before the contract changed was kept or missed under the terms it had.
+    // A target that was met or breached before the contract changed keeps its result.
     if (old?.stoppedAt !== undefined && cause.reason !== 'releveled') continue;
     if (old) {
       putClock(state, retargetClock(old, policy, level, policyRefOf(state.terms)));
       markClock(state, policy.name, cause);
     } else if (startsWith(policy, group)) begin(draft, policy, startOf(policy, state, cause.at), cause.at);
   }
-  keepRhythm(draft, state.record.milestones.lastPublicUpdateAt, cause);
+  syncUpdateClock(draft, state.record.milestones.lastPublicUpdateAt, cause);
   syncClocks(state, cause);
 };
 
-/** What had stopped before the contract changed, and goes on again, goes on under the terms of now. */
+/** A clock that stopped before the contract changed, and now resumes, continues under the current terms. */
 export const catchUp = (draft: Draft, cause: Cause): void => {
   const { state } = draft;
   const { level, group } = state.record;
@@ -65,7 +65,7 @@ export const catchUp = (draft: Draft, cause: Cause): void => {
   }
 };
 
-/** The agreements of a group run while the ticket is with it. */
+/** Starts and ends group OLAs after a reassignment. */
 export const regroupClocks = (draft: Draft, at: number): void => {
   const { state } = draft;
   const { group } = state.record;
@@ -77,7 +77,7 @@ export const regroupClocks = (draft: Draft, at: number): void => {
   }
 };
 
-/** Begins a clock that waits to be attached; false where the level has none of that name. */
+/** Starts an attachable clock. Returns false if the level has none of that name. */
 export const attachClock = (draft: Draft, name: string, since: number, at: number): boolean => {
   const policy = policiesOf(draft.state).find((p) => p.name === name && p.startsOn === 'attached');
   if (policy) begin(draft, policy, since, at);

@@ -1,7 +1,6 @@
 /**
- * What a ticket's workflow carries, and how one thing that happened changes it. Pure: no SDK, no calendar, no clock of
- * its own. Whatever has to be done outside (plan clocks, run checks, write the read model) can be read off the
- * state, so it survives continue-as-new and a crash at any point.
+ * The state of a ticket's workflow and the events that change it. Pure: no SDK, calendar or clock. All pending work
+ * (planning clocks, running checks, writing the read model) is derived from the state, so it survives continue-as-new.
  */
 import type { PolicyId } from '@perennial/domain/approval/rules';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
@@ -15,9 +14,9 @@ import type { ApprovalCommand, Outcome } from '../approval/contract.ts';
 export type TicketState = {
   record: TicketRecord;
   terms: ContractTerms;
-  /** Every hold there was, and the time between resolve and reopen. */
+  /** Every hold, and the time between resolve and reopen. */
   pauses: Pause[];
-  /** Clocks whose plan is out of date, and what made it so. */
+  /** Clocks whose plan is out of date, each with the cause. */
   toPlan: { name: string; cause?: Cause }[];
   /** Events the store has not confirmed yet, ascending by seq. */
   events: TicketEvent[];
@@ -30,31 +29,33 @@ export type TicketState = {
     checks?: { attempt: number };
     /** An automated rollback step to run for this attempt of the fix. */
     rollback?: { attempt: number; step: string };
-    /** Escalation steps of clocks whose turn has come. */
+    /** Escalation steps that are due. */
     calls?: StepCall[];
-    /** A signed approval to open. `name` of the author: as the command had it, the register may know better. */
+    /**
+     * A signed approval to open. The author's `name` comes from the command; the master data's name takes precedence.
+     */
     approval?: { no: string; policy: PolicyId; author: { id: string; name?: string } };
-    /** What approvals have to be told. */
+    /** Signals to send to approvals. */
     tell?: { no: string; command: ApprovalCommand }[];
   };
-  /** The last commands applied, oldest first: a repeated one is answered, not applied again. */
+  /** The last commands applied, oldest first, so that a repeat is not applied again. */
   commandIds: string[];
-  /** Instant of the last command; the next one cannot lie before it. */
+  /** The time of the last command. The next one cannot be earlier. */
   lastCommandAt: number;
-  /** The resolve for which the missing change record was already asked for. */
+  /** The resolution for which the missing change record was already requested. */
   recordAskedFor?: number;
 };
 
-/** One escalation step: `index` is its place in the clock, `at` the instant it fell due. */
+/** One escalation step: `index` is its position in the clock's steps, and `at` its due time. */
 export type StepCall = { clock: string; index: number; at: number };
 
-/** Whom it reached (person ids, the first takes it), and who was passed over and why. */
+/** The ids of the people reached (the first is responsible), and who was skipped and why. */
 export type CallOutcome = StepCall & { called: string[]; passedOver: string[] };
 
 export type AutomatedResult = Pick<CheckResult, 'kind' | 'result' | 'check' | 'evidence'>;
 
 /** Everything that can happen to a ticket. */
-export type Happening =
+export type ReducerEvent =
   /** `beforePatch`: replays a message on a resolved ticket from when it still started the reply clock. */
   | { type: 'command'; envelope: AnyEnvelope; beforePatch?: boolean }
   | { type: 'deadline' }
@@ -70,5 +71,5 @@ export type Happening =
   | { type: 'flushed'; seq: number }
   | { type: 'reflush' };
 
-/** How many command ids travel along; older repeats are caught by the state machine alone. */
+/** How many command ids are kept. Older repeats are caught only by the state machine. */
 export const rememberedCommands = 256;

@@ -1,14 +1,14 @@
-/** Step 5 of a ticket: checks of all three kinds, and the way back when one fails. */
+/** Step 5 of a ticket: checks of all three kinds, and the rollback if one fails. */
 
 import type { Fix } from '@perennial/domain/ticket/record/rules';
 import type { CheckKind } from '@perennial/domain/ticket/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
 import { syncClocks } from './clocks.ts';
 import type { Draft } from './draft.ts';
+import { beginExecution } from './signal-approval.ts';
 import type { AutomatedResult } from './state.ts';
-import { beginExecution } from './tell-approval.ts';
 
-/** The fix is applied: checks begin, the automated ones by themselves. */
+/** The fix is applied, so verification begins. Automated checks start by themselves. */
 export const beginVerifying = (draft: Draft, at: number): void => {
   const { record, wanted } = draft.state;
   if (!record.fix) return;
@@ -17,7 +17,7 @@ export const beginVerifying = (draft: Draft, at: number): void => {
   if (record.context.automatedChecks.length > 0) wanted.checks = { attempt: record.fix.attempt };
 };
 
-/** Passed, and no automated check of the kind is left without an answer that nobody gave by hand. */
+/** The kind has passed, and each of its automated checks has a result or was confirmed manually. */
 const passed = (fix: Fix, kind: CheckKind): boolean => {
   const results = fix.checks.filter((c) => c.kind === kind);
   const byHand = results.some((c) => !c.automated && c.result === 'pass');
@@ -66,15 +66,15 @@ export const beginRollback = (draft: Draft, fix: Fix, at: number): void => {
     wanted.rollback = { attempt: fix.attempt, step: fix.rollback.step };
     return;
   }
-  askForRollback(draft, fix.rollback.instructions, at);
+  requestRollback(draft, fix.rollback.instructions, at);
 };
 
-const askForRollback = (draft: Draft, instructions: string, at: number): void => {
+const requestRollback = (draft: Draft, instructions: string, at: number): void => {
   draft.state.record.pendingRollback = { instructions, since: at };
   draft.emit({ kind: 'rollback-requested', at, data: { instructions } });
 };
 
-/** A record told of a fix that is no longer there. */
+/** The change record described a fix that was rolled back. */
 export const forgetRecord = ({ state }: Draft): void => {
   delete state.record.changeRecord;
   delete state.record.milestones.recordedAt;
@@ -87,8 +87,8 @@ export const backToWork = (draft: Draft): void => {
   record.state = 'in-progress';
 };
 
-/** The automated checks of one attempt are through. */
-export const takeChecks = (draft: Draft, attempt: number, results: AutomatedResult[]): void => {
+/** Handles the results of one attempt's automated checks. */
+export const handleChecks = (draft: Draft, attempt: number, results: AutomatedResult[]): void => {
   const { record, wanted } = draft.state;
   const { fix } = record;
   if (wanted.checks?.attempt !== attempt || record.state !== 'verifying' || !fix) return;
@@ -112,8 +112,8 @@ export const takeChecks = (draft: Draft, attempt: number, results: AutomatedResu
   concludeChecks(draft, at);
 };
 
-/** The automated rollback is through; where it failed, a person takes over. */
-export const takeRollback = (
+/** Handles the result of the automated rollback. If it failed, a person takes over. */
+export const handleRollback = (
   draft: Draft,
   attempt: number,
   outcome: { done: string } | { failed: string },
@@ -132,5 +132,5 @@ export const takeRollback = (
     return;
   }
   draft.emit({ kind: 'rollback-failed', at: draft.now, data: { attempt, step, error: outcome.failed } });
-  askForRollback(draft, `Automated step ${step} failed; roll back by hand: ${outcome.failed}`, draft.now);
+  requestRollback(draft, `Automated step ${step} failed; roll back by hand: ${outcome.failed}`, draft.now);
 };

@@ -46,7 +46,7 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
     if (due && due.at <= Date.now()) machine.dispatch({ type: 'deadline' });
     tasks.start();
     const { state } = machine;
-    attributes.turn(state.record, Date.now());
+    attributes.writeIfDue(state.record, Date.now());
     const shouldContinueAsNew = isHistoryLong() && tasks.isIdle();
 
     if (state.toPlan.length > 0) await planClocks(machine, activities);

@@ -8,9 +8,9 @@ import {
 } from '@perennial/domain/upgrade/run/phases/rules';
 import { isSigned, type UpgradeOutcome, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { english } from '@perennial/messages/plain';
-import { askFor, gateOf } from '../flow/gates.ts';
+import { gateOf, requestApproval } from '../flow/gates.ts';
 import { block, type Draft, hasBegun, sendAll } from './draft.ts';
-import type { Carried, StepName } from './state.ts';
+import type { StepName, WorkflowState } from './state.ts';
 import { beginWave, blockerOf, rollBackNext } from './waves.ts';
 
 /** What each phase does by itself, in this order. */
@@ -23,7 +23,7 @@ const stepsOf: Record<UpgradePhase, StepName[]> = {
   review: ['reviewUpgrade'],
 };
 
-export const nextStep = ({ record, done, rehearsal }: Carried): StepName | undefined => {
+export const nextStep = ({ record, done, rehearsal }: WorkflowState): StepName | undefined => {
   const { phase, phases, outcome, abort, rollback, blockers } = record;
   if (phases.length === 0 || outcome !== undefined || abort || rollback || blockers.length > 0)
     return undefined;
@@ -38,7 +38,7 @@ export const askAll = (draft: Draft): void => {
     const last = gateOf<UpgradeGate>(draft.state.record, gate);
     const isVoid = last && (last.replaced || ['rejected', 'expired', 'withdrawn'].includes(last.state));
     const stands = last?.planHash === draft.state.record.planHash && !isVoid;
-    if (policy !== undefined && !stands) askFor<UpgradeGate>(draft, gate, policy);
+    if (policy !== undefined && !stands) requestApproval<UpgradeGate>(draft, gate, policy);
   }
 };
 
@@ -109,7 +109,7 @@ const turnBack = (draft: Draft): boolean => {
   return true;
 };
 
-const isStill = ({ record, rehearsal }: Carried): boolean =>
+const isStill = ({ record, rehearsal }: WorkflowState): boolean =>
   rehearsal !== 'running' && record.waves.filter(hasBegun).every(({ sites }) => sites.open === 0);
 
 /** Answers whether something has changed that lets the next thing follow. */

@@ -4,11 +4,11 @@ import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rule
 import type { UpgradeRefusal } from '@perennial/domain/upgrade/run/refusals/rules';
 import { type Message, msg } from '@perennial/messages/plain';
 import { hasBegun } from './draft.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const isPerson = ({ kind }: Actor): boolean => kind === 'person' || kind === 'customer';
 
-const ofCommand = ({ record }: Carried, command: UpgradeCommand): UpgradeRefusal | undefined => {
+const ofCommand = ({ record }: WorkflowState, command: UpgradeCommand): UpgradeRefusal | undefined => {
   const begun = record.waves.filter(hasBegun);
   switch (command.name) {
     case 'start':
@@ -41,7 +41,7 @@ const ofCommand = ({ record }: Carried, command: UpgradeCommand): UpgradeRefusal
 
 const beforeStart: readonly UpgradeCommand['name'][] = ['start', 'abort', 'replan'];
 
-export const refusalOf = (state: Carried, command: UpgradeCommand): UpgradeRefusal | undefined => {
+export const refusalOf = (state: WorkflowState, command: UpgradeCommand): UpgradeRefusal | undefined => {
   const { record } = state;
   if (record.outcome !== undefined) return 'state.over';
   if (record.phases.length === 0 && !beforeStart.includes(command.name)) return 'state.ready';
@@ -52,7 +52,7 @@ export const refusalOf = (state: Carried, command: UpgradeCommand): UpgradeRefus
 
 /** The first instant at which it could begin. */
 export const whatOf = (
-  { record: { noticeUntil } }: Carried,
+  { record: { noticeUntil } }: WorkflowState,
   _: UpgradeCommand,
   refusal: UpgradeRefusal,
 ): Message | undefined =>

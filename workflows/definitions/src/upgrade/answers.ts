@@ -10,11 +10,11 @@ import { leaveOut } from '../flow/phase-clock.ts';
 import type { SiteTold } from '../site-upgrade/contract.ts';
 import { nextStep } from './advance.ts';
 import { block, type Draft, hasBegun } from './draft.ts';
-import type { Carried, StepAnswer, StepName } from './state.ts';
+import type { StepAnswer, StepName, WorkflowState } from './state.ts';
 
-export const keyOf = ({ epoch }: Carried, step: StepName): string => `${epoch} ${step}`;
+export const keyOf = ({ epoch }: WorkflowState, step: StepName): string => `${epoch} ${step}`;
 
-const current = (state: Carried, key: string): StepName | undefined => {
+const current = (state: WorkflowState, key: string): StepName | undefined => {
   const step = nextStep(state);
   return step !== undefined && keyOf(state, step) === key ? step : undefined;
 };
@@ -98,13 +98,13 @@ const refuse = (draft: Draft, reason: string): void => {
     });
 };
 
-export const takeAsked = (draft: Draft, asked: { no: string; failed?: string }): void => {
-  if (gates.takeAsked<UpgradeGate>(draft, asked))
+export const handleApprovalOpened = (draft: Draft, asked: { no: string; failed?: string }): void => {
+  if (gates.handleApprovalOpened<UpgradeGate>(draft, asked))
     refuse(draft, english('run.approvalNotOpened', { no: asked.no, detail: asked.failed ?? '' }));
 };
 
-export const takeOutcome = (draft: Draft, outcome: Outcome): void => {
-  const approval = gates.takeOutcome<UpgradeGate>(draft, outcome);
+export const handleOutcome = (draft: Draft, outcome: Outcome): void => {
+  const approval = gates.handleOutcome<UpgradeGate>(draft, outcome);
   if (!approval) return;
   const { no, state } = approval;
   if (state === 'rejected' || state === 'expired')

@@ -1,19 +1,26 @@
 /** The reducer: (state, what happened, now) -> the next state. The old state is left as it was. */
 import { draftOf } from '../flow/draft.ts';
-import { type FlushHappening, isFlush, takeFlush } from '../flow/flush.ts';
-import { takeTold } from '../flow/gates.ts';
-import { takePhasePlan } from '../flow/plan-phase.ts';
+import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
+import { handleSignalSent } from '../flow/gates.ts';
+import { handlePhasePlan } from '../flow/plan-phase.ts';
 import { advance } from './advance.ts';
-import { takeAnswer, takeAsked, takeFailure, takeLost, takeOutcome, takeSite } from './answers.ts';
+import {
+  handleApprovalOpened,
+  handleOutcome,
+  takeAnswer,
+  takeFailure,
+  takeLost,
+  takeSite,
+} from './answers.ts';
 import { takeCancellation, takeCommand } from './commands.ts';
 import type { UpgradeInput } from './contract.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import type { Draft } from './draft.ts';
-import type { Carried, Happening } from './state.ts';
+import type { ReducerEvent, WorkflowState } from './state.ts';
 import { timeWave } from './wave-clock.ts';
 import { takeWave } from './waves.ts';
 
-export const begin = ({ record }: UpgradeInput, workflow: { id: string; runId: string }): Carried => ({
+export const begin = ({ record }: UpgradeInput, workflow: { id: string; runId: string }): WorkflowState => ({
   record: { ...record, workflow },
   events: [],
   flushedSeq: record.seq,
@@ -30,7 +37,7 @@ export const begin = ({ record }: UpgradeInput, workflow: { id: string; runId: s
   count: 0,
 });
 
-const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void => {
+const happen = (draft: Draft, what: Exclude<ReducerEvent, FlushEvent>): void => {
   switch (what.type) {
     case 'command':
       takeCommand(draft, what.command);
@@ -57,19 +64,19 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
       draft.state.sending = draft.state.sending.filter(({ id }) => id !== what.id);
       return;
     case 'approval':
-      takeOutcome(draft, what.outcome);
+      handleOutcome(draft, what.outcome);
       return;
     case 'asked':
-      takeAsked(draft, what);
+      handleApprovalOpened(draft, what);
       return;
     case 'told':
-      takeTold(draft, what);
+      handleSignalSent(draft, what);
       return;
     case 'cancelled':
       takeCancellation(draft);
       return;
     case 'phase-planned':
-      takePhasePlan(draft.state.record.phases, what, draft.emit);
+      handlePhasePlan(draft.state.record.phases, what, draft.emit);
       return;
     case 'deadline':
       fireDeadlines(draft);
@@ -77,8 +84,8 @@ const happen = (draft: Draft, what: Exclude<Happening, FlushHappening>): void =>
   }
 };
 
-export const apply = (before: Carried, what: Happening, now: number): Carried => {
-  if (isFlush(what)) return takeFlush(before, what, nextDeadline(before)?.at);
+export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
+  if (isFlush(what)) return handleFlush(before, what, nextDeadline(before)?.at);
   const draft: Draft = draftOf(before, now);
   happen(draft, what);
   advance(draft);

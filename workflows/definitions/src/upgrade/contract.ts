@@ -1,7 +1,7 @@
 /** What the outside may say to an upgrade's workflow. Imported by services for its types and names only. */
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { UpgradeOutcome, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 /** The workflow type. Its id is `upgrade/{tenant}/{no}`. */
 export const upgradeWorkflow = 'upgrade';
@@ -10,7 +10,7 @@ export const upgradeWorkflow = 'upgrade';
  * `record` is what intake stored when the upgrade was opened, `ready` and with its `opened` event; it waits for the update
  * `start`. `carried` is set by continue-as-new only.
  */
-export type UpgradeInput = { record: UpgradeRecord; carried?: Carried };
+export type UpgradeInput = { record: UpgradeRecord; carried?: WorkflowState };
 
 /** Every command is an update named as it, its id the caller's Idempotency-Key; answered once the store holds it. */
 export type { UpgradeCommand };

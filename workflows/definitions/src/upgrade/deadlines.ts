@@ -10,7 +10,7 @@ import {
   phaseDeadlines,
 } from '../flow/phase-clock.ts';
 import { type Draft, hasBegun } from './draft.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 import { fireWave, type WaveDeadline, waveDeadlines } from './wave-clock.ts';
 
 const beforeNotice: readonly UpgradePhase[] = ['impact', 'rehearsal', 'approval'];
@@ -28,7 +28,7 @@ const ofStart = (record: UpgradeRecord): Deadline[] => {
     : [{ at: terms.startAt, kind: 'start-missed', label: 'planned start' }];
 };
 
-export const nextDeadline = ({ record }: Carried): Deadline | undefined => {
+export const nextDeadline = ({ record }: WorkflowState): Deadline | undefined => {
   const { phases, phase, outcome, pausedAt, noticeUntil, waves, blockers } = record;
   const run = phases.at(-1);
   if (outcome !== undefined || pausedAt !== undefined) return undefined;

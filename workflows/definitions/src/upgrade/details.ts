@@ -6,7 +6,7 @@ import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
 import { siteCountsText } from '../wave/details.ts';
 import { nextDeadline } from './deadlines.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
 const waves = (
   { t, time, name: nameOf, list, labelled, sentences }: DetailsWriter,
@@ -46,7 +46,11 @@ const rollback = ({ t, labelled, sentences }: DetailsWriter, record: UpgradeReco
   ]);
 };
 
-export const detailsOf = (state: Carried, _now: number, display: Display = workflowDisplay()): string => {
+export const detailsOf = (
+  state: WorkflowState,
+  _now: number,
+  display: Display = workflowDisplay(),
+): string => {
   const w = detailsWriter(display);
   const { t } = w;
   const { record } = state;

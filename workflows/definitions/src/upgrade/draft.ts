@@ -1,18 +1,18 @@
 /** An upgrade being changed, what stands in its way, and what its waves are told. */
 import type { Blocker } from '@perennial/domain/flow/rules';
 import type { UpgradeEventKind, WaveRun } from '@perennial/domain/upgrade/run/rules';
-import { addBlocker, type Draft as FlowDraft, mostReason } from '../flow/draft.ts';
+import { addBlocker, type Draft as FlowDraft, maxReasonLength } from '../flow/draft.ts';
 import type { WaveOrder } from '../wave/contract.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 
-export type Draft = FlowDraft<Carried, UpgradeEventKind>;
+export type Draft = FlowDraft<WorkflowState, UpgradeEventKind>;
 
 export const block = ({ state: { record }, now, emit }: Draft, blocker: Omit<Blocker, 'since'>): void => {
   if (!addBlocker(record.blockers, { ...blocker, since: now })) return;
   const { step, finding, reason } = blocker;
   emit({
     kind: 'blocked',
-    reason: reason.slice(0, mostReason),
+    reason: reason.slice(0, maxReasonLength),
     data: { step, phase: record.phase, ...(finding === undefined ? {} : { finding }) },
   });
 };

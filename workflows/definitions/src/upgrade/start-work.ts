@@ -11,11 +11,11 @@ import {
   startChild,
   workflowInfo,
 } from '@temporalio/workflow';
-import { isThere, openApproval, tellApproval } from '../flow/approvals.ts';
-import { asides } from '../flow/asides.ts';
+import { isAlreadyStarted, openApproval, signalApproval } from '../flow/approvals.ts';
+import { backgroundTasks } from '../flow/background-tasks.ts';
 import { describedChild, workflowDisplay } from '../flow/describe.ts';
 import { reasonOf } from '../flow/reason.ts';
-import { works } from '../flow/works.ts';
+import { workTracker } from '../flow/work-tracker.ts';
 import { orderSignal, siteUpgradeWorkflow } from '../site-upgrade/contract.ts';
 import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
 import { waveOrderSignal, waveWorkflow } from '../wave/contract.ts';
@@ -24,11 +24,11 @@ import type { UpgradeRecordActivities, UpgradeStepActivities } from './activitie
 import { nextStep } from './advance.ts';
 import { keyOf } from './answers.ts';
 import { hasBegun } from './draft.ts';
-import type { Carried, Happening, Sending, StepAnswer, StepName } from './state.ts';
+import type { ReducerEvent, Sending, StepAnswer, StepName, WorkflowState } from './state.ts';
 
 type Deps = {
-  state: () => Carried;
-  feed: (what: Happening) => void;
+  state: () => WorkflowState;
+  feed: (what: ReducerEvent) => void;
   wake: () => void;
   records: UpgradeRecordActivities;
 };
@@ -50,7 +50,7 @@ export const recordsOf = ({ no, tenant }: UpgradeRecord): UpgradeRecordActivitie
 export const startWork = ({ state, feed, wake, records }: Deps) => {
   const { workflowId, taskQueue } = workflowInfo();
   const { tenant, no } = state().record;
-  const aside = asides(feed);
+  const aside = backgroundTasks(feed);
   /** Being started: they hear nothing yet. 0 is the rehearsal. */
   const opening = new Set<number>();
   const open = async (wave: number, start: () => Promise<void>): Promise<undefined> => {
@@ -79,7 +79,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       ? steps.planSites({ ...of, after: Math.max(0, ...waves.filter(hasBegun).map((w) => w.number)) })
       : steps[step](of);
   };
-  const steps = works(runStep, feed);
+  const steps = workTracker(runStep, feed);
 
   /** Lives until it has been there and back, whatever run of the chain hears of it. */
   const rehearse = async (): Promise<void> => {
@@ -105,7 +105,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
         (e: unknown) => feed({ type: 'lost', wave: 0, reason: reasonOf(e) }),
       );
     } catch (e) {
-      if (!isThere(e)) throw e;
+      if (!isAlreadyStarted(e)) throw e;
     }
   };
 
@@ -143,11 +143,11 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
       });
       void handle.result().catch((e: unknown) => feed({ type: 'lost', wave: number, reason: reasonOf(e) }));
     } catch (e) {
-      if (!isThere(e)) throw e;
+      if (!isAlreadyStarted(e)) throw e;
     }
   };
 
-  const send = async ({ id, wave, order }: Sending): Promise<Happening> => {
+  const send = async ({ id, wave, order }: Sending): Promise<ReducerEvent> => {
     const [target, signal] =
       wave === 0 ? [siteId(state().record.terms.rehearsal), orderSignal] : [waveId(wave), waveOrderSignal];
     await getExternalWorkflowHandle(target)
@@ -169,7 +169,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
     );
   };
 
-  const turn = (leaving: boolean): void => {
+  const startDue = (leaving: boolean): void => {
     const now = state();
     const { record, asking, tell, sending, rehearsal, epoch } = now;
     const step = nextStep(now);
@@ -182,7 +182,7 @@ export const startWork = ({ state, feed, wake, records }: Deps) => {
     for (const one of sending) if (!opening.has(one.wave)) aside.once(`send/${one.id}`, () => send(one));
     for (const no_ of asking) aside.once(`ask/${no_}`, () => ask(no_));
     for (const one of tell)
-      if (!asking.includes(one.no)) aside.once(`tell/${one.command.id}`, () => tellApproval(tenant, one));
+      if (!asking.includes(one.no)) aside.once(`tell/${one.command.id}`, () => signalApproval(tenant, one));
   };
-  return { turn, idle: (): boolean => steps.idle() && aside.idle() };
+  return { startDue, idle: (): boolean => steps.idle() && aside.idle() };
 };

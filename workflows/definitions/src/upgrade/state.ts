@@ -3,11 +3,11 @@ import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rule
 import type { UpgradeEvent, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import type { WaveTerms } from '@perennial/domain/upgrade/run/terms/rules';
 import type { Outcome } from '../approval/contract.ts';
-import type { Asked, Told } from '../flow/approvals.ts';
-import type { FlushHappening } from '../flow/flush.ts';
-import type { Telling } from '../flow/gates.ts';
+import type { ApprovalOpened, SignalSent } from '../flow/approvals.ts';
+import type { FlushEvent } from '../flow/flush.ts';
+import type { OutgoingSignal } from '../flow/gates.ts';
 import type { PhasePlanned } from '../flow/plan-phase.ts';
-import type { Answered } from '../flow/works.ts';
+import type { Answered } from '../flow/work-tracker.ts';
 import type { SiteTold } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveTold } from '../wave/contract.ts';
 import type { UpgradeAnswer, UpgradeStepActivities } from './activities.ts';
@@ -24,7 +24,7 @@ export type StepAnswer = UpgradeAnswer & {
 /** On its way to a wave, or to the site of the rehearsal (wave 0). */
 export type Sending = { id: number; wave: number; order: WaveOrder };
 
-export type Carried = {
+export type WorkflowState = {
   record: UpgradeRecord;
   /** Events the store has not confirmed yet, ascending by seq. */
   events: UpgradeEvent[];
@@ -41,13 +41,13 @@ export type Carried = {
   /** Number of the wave that is being rolled back. */
   turning?: number;
   asking: string[];
-  tell: Telling[];
+  tell: OutgoingSignal[];
   sending: Sending[];
   /** Counts orders. */
   count: number;
 };
 
-export type Happening =
+export type ReducerEvent =
   | { type: 'command'; command: UpgradeCommand }
   | Answered<StepAnswer>
   | { type: 'wave'; told: WaveTold }
@@ -58,9 +58,9 @@ export type Happening =
   | { type: 'lost'; wave: number; reason: string }
   | { type: 'sent'; id: number }
   | { type: 'approval'; outcome: Outcome }
-  | Asked
-  | Told
+  | ApprovalOpened
+  | SignalSent
   | { type: 'cancelled' }
   | { type: 'deadline' }
   | PhasePlanned
-  | FlushHappening;
+  | FlushEvent;

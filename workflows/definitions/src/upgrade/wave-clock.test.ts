@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { minute } from '../site-upgrade/testing/play.ts';
 import { apply } from './apply.ts';
 import { nextDeadline } from './deadlines.ts';
-import type { Carried } from './state.ts';
+import type { WorkflowState } from './state.ts';
 import { playFleet } from './testing/fleet.ts';
 
 const hour = 60 * minute;
@@ -20,7 +20,7 @@ const waves = [
 ] as const;
 
 /** Time passes, and nothing happens at any site. Answers what was said, and when. */
-const wait = (state: Carried, until: number): [Carried, [UpgradeEventKind, number][]] => {
+const wait = (state: WorkflowState, until: number): [WorkflowState, [UpgradeEventKind, number][]] => {
   let now = state;
   for (let next = nextDeadline(now); next && next.at <= until; next = nextDeadline(now))
     now = apply(now, { type: 'deadline' }, next.at);

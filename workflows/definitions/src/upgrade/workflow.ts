@@ -15,9 +15,9 @@ import {
 } from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../approval/contract.ts';
 import { slaAttributes } from '../flow/attributes.ts';
-import { living } from '../flow/live.ts';
+import { eventLoop } from '../flow/event-loop.ts';
+import { handleCommands } from '../flow/handle-commands.ts';
 import { planPhase } from '../flow/plan-phase.ts';
-import { takeCommands } from '../flow/take-commands.ts';
 import { type SiteTold, siteSignal } from '../site-upgrade/contract.ts';
 import { type WaveTold, waveSignal } from '../wave/contract.ts';
 import { refusalOf, whatOf } from './allow.ts';
@@ -26,7 +26,7 @@ import { recordQuery, reflushSignal, type UpgradeInput, type UpgradeResult } fro
 import { nextDeadline } from './deadlines.ts';
 import { detailsOf } from './details.ts';
 import { recordsOf, startWork } from './start-work.ts';
-import type { Carried, Happening } from './state.ts';
+import type { ReducerEvent, WorkflowState } from './state.ts';
 
 export const upgrade = (input: UpgradeInput, ...parts: Part[]): Promise<UpgradeResult> => {
   const outside = CancellationScope.current();
@@ -38,7 +38,7 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
   const { workflowId, firstExecutionRunId } = workflowInfo();
   const begun = input.carried ?? begin(input, { id: workflowId, runId: firstExecutionRunId });
   const { no } = begun.record;
-  const { state, feed, wake, live } = living<Carried, Happening>(begun, {
+  const { state, feed, wake, runLoop } = eventLoop<WorkflowState, ReducerEvent>(begun, {
     apply,
     nextDeadline,
     details: detailsOf,
@@ -55,7 +55,7 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
     historyLimit: 400,
   });
   outside.cancelRequested.catch(() => feed({ type: 'cancelled' }));
-  takeCommands<Carried, UpgradeCommand, keyof typeof upgradeRefusals>({
+  handleCommands<WorkflowState, UpgradeCommand, keyof typeof upgradeRefusals>({
     names: upgradeCommands,
     code: 'upgrade.refused',
     refusals: upgradeRefusals,
@@ -74,9 +74,9 @@ const run = async (input: UpgradeInput, outside: CancellationScope): Promise<Upg
   setHandler(defineQuery<UpgradeRecord>(recordQuery), () => state().record);
 
   const records = recordsOf(begun.record);
-  const { turn, idle } = startWork({ state, feed, wake, records });
-  const end = await live({
-    turn,
+  const { startDue, idle } = startWork({ state, feed, wake, records });
+  const end = await runLoop({
+    startDue,
     idle,
     isEnded: ({ record, tell, asking, sending }) =>
       record.outcome !== undefined && tell.length + asking.length + sending.length === 0,

@@ -1,10 +1,10 @@
 /** The reducer of a wave: who may be worked on now, when it stops, and when it is done. The old state is left as it was. */
 import { noSites, type SiteCounts } from '@perennial/domain/upgrade/run/rules';
 import type { SiteOutcome } from '@perennial/domain/upgrade/site/rules';
-import { type FlushHappening, isFlush, takeFlush } from '../flow/flush.ts';
+import { type FlushEvent, handleFlush, isFlush } from '../flow/flush.ts';
 import type { SiteOrder } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveTold } from './contract.ts';
-import type { Carried, Happening, Member, WaveInput } from './state.ts';
+import type { Member, ReducerEvent, WaveInput, WorkflowState } from './state.ts';
 
 /** How old the figures of the upgrade may be. */
 const showMs = 10_000;
@@ -17,7 +17,7 @@ const hasFailed = ({ status }: Member): boolean =>
   status === 'troubled' || status === 'rolled-back' || status === 'failed';
 
 /** What has failed so far is known to whoever lets it go on. */
-const allowFailed = (state: Carried): void => {
+const allowFailed = (state: WorkflowState): void => {
   state.allowed = Math.max(state.allowed, state.members.filter(hasFailed).length);
 };
 
@@ -33,7 +33,7 @@ const countsOf = (members: readonly Member[]): SiteCounts => {
   };
 };
 
-export const begin = ({ wave, sites }: WaveInput, now: number): Carried => ({
+export const begin = ({ wave, sites }: WaveInput, now: number): WorkflowState => ({
   record: {
     seq: 0,
     rev: 0,
@@ -55,12 +55,12 @@ export const begin = ({ wave, sites }: WaveInput, now: number): Carried => ({
   shownAt: 0,
 });
 
-const send = (state: Carried, { site }: Member, order: SiteOrder): void => {
+const send = (state: WorkflowState, { site }: Member, order: SiteOrder): void => {
   state.count += 1;
   state.sending.push({ id: state.count, site, order });
 };
 
-const takeOrder = (state: Carried, order: WaveOrder): void => {
+const takeOrder = (state: WorkflowState, order: WaveOrder): void => {
   const open = state.members.filter(isOpen);
   switch (order.name) {
     case 'pause':
@@ -84,7 +84,7 @@ const takeOrder = (state: Carried, order: WaveOrder): void => {
   }
 };
 
-const happen = (state: Carried, what: Exclude<Happening, FlushHappening>, now: number): void => {
+const happen = (state: WorkflowState, what: Exclude<ReducerEvent, FlushEvent>, now: number): void => {
   const memberOf = (site: string): Member | undefined => state.members.find((m) => m.site === site);
   switch (what.type) {
     case 'site': {
@@ -123,7 +123,7 @@ const happen = (state: Carried, what: Exclude<Happening, FlushHappening>, now: n
 };
 
 /** The next ones in the order they asked, as long as not too many are worked on. */
-const dispatch = (state: Carried): void => {
+const dispatch = (state: WorkflowState): void => {
   const { members, terms, rollback } = state;
   const isStopped = stateOf(state) === 'stopped';
   let busy = members.filter((m) => m.status === 'working' || m.status === 'troubled').length;
@@ -141,7 +141,7 @@ const dispatch = (state: Carried): void => {
   }
 };
 
-const stateOf = ({ members, allowed, rollback, isBack }: Carried): WaveTold['state'] => {
+const stateOf = ({ members, allowed, rollback, isBack }: WorkflowState): WaveTold['state'] => {
   const isStill = !members.some(isOpen);
   if ((rollback || isBack) && isStill && members.every((m) => m.status !== 'done')) return 'rolled-back';
   if (rollback) return 'running';
@@ -149,7 +149,7 @@ const stateOf = ({ members, allowed, rollback, isBack }: Carried): WaveTold['sta
   return isStill ? 'done' : 'running';
 };
 
-const toldOf = (state: Carried): WaveTold => {
+const toldOf = (state: WorkflowState): WaveTold => {
   const now = stateOf(state);
   const failed = state.members.filter(hasFailed);
   const why = failed.map(({ site, reason = 'failed' }) => `${site}: ${reason}`).join('; ');
@@ -165,15 +165,15 @@ export const nextDeadline = ({
   unshown,
   shownAt,
   reflush,
-}: Carried): { at: number; label: string } | undefined =>
+}: WorkflowState): { at: number; label: string } | undefined =>
   unshown && !reflush ? { at: shownAt + showMs, label: 'show progress' } : undefined;
 
-export const apply = (before: Carried, what: Happening, now: number): Carried => {
+export const apply = (before: WorkflowState, what: ReducerEvent, now: number): WorkflowState => {
   if (isFlush(what)) {
-    const next = takeFlush(before, what, undefined);
+    const next = handleFlush(before, what, undefined);
     return what.type === 'flushing' ? { ...next, unshown: false, shownAt: now } : next;
   }
-  const state: Carried = JSON.parse(JSON.stringify(before));
+  const state: WorkflowState = JSON.parse(JSON.stringify(before));
   happen(state, what, now);
   if (state.rollback || !(state.paused || state.calledOff)) dispatch(state);
   const told = toldOf(state);

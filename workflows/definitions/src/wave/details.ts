@@ -3,7 +3,7 @@ import { type Display, waveName } from '@perennial/domain/flow/display/rules';
 import type { SiteCounts } from '@perennial/domain/upgrade/run/rules';
 import { workflowDisplay } from '../flow/describe.ts';
 import { type DetailsWriter, detailsWriter } from '../flow/details.ts';
-import type { Carried, Member } from './state.ts';
+import type { Member, WorkflowState } from './state.ts';
 
 export const siteCountsText = ({ t, list }: DetailsWriter, sites: SiteCounts, isOver: boolean): string => {
   const { total, done, open, skipped, failed, 'rolled-back': rolledBack } = sites;
@@ -18,7 +18,7 @@ export const siteCountsText = ({ t, list }: DetailsWriter, sites: SiteCounts, is
 
 export const detailsOf = (
   upgrade: string,
-  { terms, members, record, allowed, paused, calledOff, closed, shownAt }: Carried,
+  { terms, members, record, allowed, paused, calledOff, closed, shownAt }: WorkflowState,
   display: Display = workflowDisplay(),
 ): string => {
   const w = detailsWriter(display);

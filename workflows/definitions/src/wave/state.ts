@@ -1,7 +1,7 @@
 /** What a wave carries, and everything that can happen to it. JSON through and through. */
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import type { WaveTerms } from '@perennial/domain/upgrade/run/terms/rules';
-import type { FlushHappening } from '../flow/flush.ts';
+import type { FlushEvent } from '../flow/flush.ts';
 import type { SiteOrder, SiteStatus, SiteTold } from '../site-upgrade/contract.ts';
 import type { WaveOrder, WaveTold } from './contract.ts';
 
@@ -19,7 +19,7 @@ export type Member = {
 /** An order on its way to a site, whose workflow is started for it where none runs. */
 export type Sending = { id: number; site: string; order: SiteOrder };
 
-export type Carried = {
+export type WorkflowState = {
   /** What the upgrade is told stands for a read model. */
   record: { seq: number; rev: number; updatedAt: number; nextDeadline?: number; told: WaveTold };
   events: FlowEvent<never>[];
@@ -44,7 +44,7 @@ export type Carried = {
   shownAt: number;
 };
 
-export type Happening =
+export type ReducerEvent =
   | { type: 'site'; told: SiteTold }
   | { type: 'started'; site: string; status: SiteStatus }
   /** Its workflow has ended; `outcome` as it said at the end. */
@@ -52,7 +52,7 @@ export type Happening =
   | { type: 'sent'; id: number }
   | { type: 'order'; order: WaveOrder }
   | { type: 'deadline' }
-  | FlushHappening;
+  | FlushEvent;
 
 export type WaveInput = {
   tenant: string;
@@ -62,5 +62,5 @@ export type WaveInput = {
   /** Told by the signal `wave` how it stands. */
   parent: { workflowId: string };
   /** Set by continue-as-new only. */
-  carried?: Carried;
+  carried?: WorkflowState;
 };

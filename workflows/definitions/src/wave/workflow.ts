@@ -11,10 +11,10 @@ import {
   startChild,
   workflowInfo,
 } from '@temporalio/workflow';
-import { isThere } from '../flow/approvals.ts';
-import { asides } from '../flow/asides.ts';
+import { isAlreadyStarted } from '../flow/approvals.ts';
+import { backgroundTasks } from '../flow/background-tasks.ts';
 import { describedChild, workflowDisplay } from '../flow/describe.ts';
-import { living } from '../flow/live.ts';
+import { eventLoop } from '../flow/event-loop.ts';
 import { reasonOf } from '../flow/reason.ts';
 import {
   orderSignal,
@@ -28,7 +28,7 @@ import type { SiteUpgradeInput } from '../site-upgrade/state.ts';
 import { apply, begin, isOpen, nextDeadline } from './apply.ts';
 import { type WaveOrder, waveOrderSignal, waveSignal } from './contract.ts';
 import { detailsOf } from './details.ts';
-import type { Carried, Happening, WaveInput } from './state.ts';
+import type { ReducerEvent, WaveInput, WorkflowState } from './state.ts';
 
 /** A run takes about 15 events a site; the next one goes on with those that are open. */
 const historyLimit = 600;
@@ -38,17 +38,20 @@ export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> =>
   const { tenant, upgrade, wave: terms, sites, parent } = input;
   const { workflowId } = workflowInfo();
   const waveLabel = waveName(terms.number, workflowDisplay());
-  const { state, feed, live } = living<Carried, Happening>(input.carried ?? begin(input, Date.now()), {
-    apply,
-    nextDeadline,
-    details: (carried) => detailsOf(upgrade, carried),
-    attributes: ({ record }) => ({ Phase: [record.told.state] }),
-    name: `${upgrade} ${waveLabel}`,
-    historyLimit,
-  });
+  const { state, feed, runLoop } = eventLoop<WorkflowState, ReducerEvent>(
+    input.carried ?? begin(input, Date.now()),
+    {
+      apply,
+      nextDeadline,
+      details: (carried) => detailsOf(upgrade, carried),
+      attributes: ({ record }) => ({ Phase: [record.told.state] }),
+      name: `${upgrade} ${waveLabel}`,
+      historyLimit,
+    },
+  );
   setHandler(defineSignal<[SiteTold]>(siteSignal), (told) => feed({ type: 'site', told }));
   setHandler(defineSignal<[WaveOrder]>(waveOrderSignal), (order) => feed({ type: 'order', order }));
-  const aside = asides(feed);
+  const aside = backgroundTasks(feed);
   const idOf = (site: string): string => `site-upgrade/${tenant}/${upgrade}/${site}`;
 
   /** As many as may be worked on at a time need not ask, if their window is open. */
@@ -75,7 +78,7 @@ export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> =>
       );
       return true;
     } catch (e) {
-      if (!isThere(e)) throw e;
+      if (!isAlreadyStarted(e)) throw e;
       return false;
     }
   };
@@ -88,8 +91,8 @@ export const wave = async (given: WaveInput, ...parts: Part[]): Promise<void> =>
     else await tell().catch(() => undefined);
   };
 
-  const end = await live({
-    turn: (leaving) => {
+  const end = await runLoop({
+    startDue: (leaving) => {
       const { members, sending, paused, calledOff, closed, record } = state();
       for (const { id, site, order } of sending)
         aside.once(`${id}`, async () => {

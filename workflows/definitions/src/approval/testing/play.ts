@@ -5,7 +5,7 @@ import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { refusalOfCommand } from '../allow.ts';
 import { apply, begin } from '../apply.ts';
 import type { ApprovalCommand } from '../contract.ts';
-import type { Carried, Happening } from '../state.ts';
+import type { ReducerEvent, WorkflowState } from '../state.ts';
 
 export const start = Date.parse('2026-03-02T09:00:00+08:00');
 export const hour = 3_600_000;
@@ -45,10 +45,13 @@ export const aSignature = (by: Name, over: Partial<Signed> = {}): Signed => ({
 type CommandBody = { [N in ApprovalCommand['name']]: Extract<ApprovalCommand, { name: N }>['body'] };
 
 export const play = (over: Partial<ApprovalRecord> = {}) => {
-  let state: Carried = begin({ record: anApproval({ openedAt: start, ...over }) }, { id: 'w', runId: 'r' });
+  let state: WorkflowState = begin(
+    { record: anApproval({ openedAt: start, ...over }) },
+    { id: 'w', runId: 'r' },
+  );
   let now = start;
   let count = 0;
-  const feed = (what: Happening): void => {
+  const feed = (what: ReducerEvent): void => {
     state = apply(state, what, now);
   };
   const last = (): Refusal | undefined => {

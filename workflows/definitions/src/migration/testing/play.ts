@@ -22,7 +22,7 @@ import { refusalOf } from '../allow.ts';
 import { apply, begin } from '../apply.ts';
 import { nextDeadline } from '../deadlines.ts';
 import type { StepName, Work } from '../keys.ts';
-import type { Carried, Happening } from '../state.ts';
+import type { ReducerEvent, WorkflowState } from '../state.ts';
 import { workOf } from '../work.ts';
 
 export const opening = Date.UTC(2026, 10, 2, 1);
@@ -79,13 +79,13 @@ export type Script = (work: Work, record: MigrationRecord) => Answer | Error | u
 /** `hours`: of phases that wait for people; `plan` of the game answers for the SLA engine then. */
 export const play = (plan: Plan = aPlan(), hours?: KnownHours) => {
   let now = opening;
-  let state: Carried = begin(
+  let state: WorkflowState = begin(
     { record: anOpening(plan, hours ? { hours } : {}) },
     { id: 'migration/north/M-1', runId: 'r1' },
   );
   let ids = 0;
   const asked: string[] = [];
-  const feed = (what: Happening): void => {
+  const feed = (what: ReducerEvent): void => {
     const before = JSON.stringify(state);
     const next = apply(state, what, now);
     if (JSON.stringify(state) !== before) throw new Error('the reducer changed the old state');

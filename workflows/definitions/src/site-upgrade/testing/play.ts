@@ -21,7 +21,7 @@ import { apply, begin } from '../apply.ts';
 import type { SiteOrder } from '../contract.ts';
 import { nextDeadline } from '../deadlines.ts';
 import { type Deed, nextDeed } from '../deeds.ts';
-import type { Carried, Happening } from '../state.ts';
+import type { ReducerEvent, WorkflowState } from '../state.ts';
 import { toldOf } from '../status.ts';
 
 export const lead: Actor = { id: 'lei', kind: 'person', role: 'lead', name: 'Lei' };
@@ -64,7 +64,7 @@ export const play = (options: Options = {}) => {
   const terms = { ...siteTermsOf(plan), ...options.terms };
   let now = at;
   let ids = 0;
-  let state: Carried = begin(
+  let state: WorkflowState = begin(
     {
       ...{ record: aSite(site), terms, isFree: !asks },
       ...(options.renewal ? { renewal: options.renewal } : {}),
@@ -73,7 +73,7 @@ export const play = (options: Options = {}) => {
     now,
   );
   const did: Played[] = [];
-  const feed = (what: Happening): void => {
+  const feed = (what: ReducerEvent): void => {
     const before = options.quick ? '' : JSON.stringify(state);
     const next = apply(state, what, now);
     if (!options.quick && JSON.stringify(state) !== before)

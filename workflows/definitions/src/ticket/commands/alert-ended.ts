@@ -1,6 +1,6 @@
 import type { Handler } from './handler.ts';
 
-/** The alert is over; whether its cause is gone is for a person to say. */
+/** The alert has ended. A person decides whether its cause is fixed. */
 export const alertEnded: Handler<'alert-ended'> = ({ state, emit }, { endedAt }, at) => {
   state.record.alertEndedAt = endedAt;
   emit({ kind: 'alert-ended', at, data: { endedAt } });

@@ -11,7 +11,7 @@ export const cancel: Handler<'cancel'> = (draft, { reason }, at) => {
   withdrawApproval(draft, `ticket ${record.no} was cancelled: ${reason}`, at);
   delete record.pendingApproval;
   delete record.pendingRollback;
-  // What was to be told to an approval has to be told still.
+  // Pending signals to approvals must still be sent.
   state.wanted = wanted.tell ? { tell: wanted.tell } : {};
   state.toPlan = [];
   cancelClocks(state);

@@ -1,6 +1,6 @@
 import type { Handler } from './handler.ts';
 
-/** Hours spent, as they are drawn from the contract when the ticket closes. */
+/** Logged hours are drawn from the contract when the ticket closes. */
 export const logWork: Handler<'log-work'> = ({ state, actor, emit }, { from, to, note }, at) => {
   const { record } = state;
   const entry = { from, to, by: actor.id, ...(note === undefined ? {} : { note }) };

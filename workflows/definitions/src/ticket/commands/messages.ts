@@ -1,12 +1,12 @@
 import type { Draft, Emission } from '../draft.ts';
-import { messageCame } from '../rhythm.ts';
+import { handleMessage } from '../recurring-clocks.ts';
 import type { Handler } from './handler.ts';
 import { endHold } from './resume.ts';
 
 /** Starts the reply clock and ends a hold on the customer. */
 export const awaitReply = (draft: Draft, data: Emission['data'], at: number): void => {
   draft.emit({ kind: 'message-received', at, data });
-  messageCame(draft, at);
+  handleMessage(draft, at);
   if (draft.state.record.hold?.on === 'customer') endHold(draft, at);
 };
 

@@ -1,4 +1,4 @@
-import { askForSignatures } from '../approval.ts';
+import { requestSignatures } from '../approval.ts';
 import { approvalDue, signedUnder } from '../approval-due.ts';
 import { beginVerifying } from '../verification.ts';
 import type { Handler } from './handler.ts';
@@ -20,7 +20,7 @@ export const proposeFix: Handler<'propose-fix'> = (draft, { summary, changeRecor
   draft.emit({ kind: 'fix-proposed', at, data: { attempt: record.fix.attempt, summary } });
   if (!approvalDue(draft.state)) return beginVerifying(draft, at);
   const policy = signedUnder(draft.state);
-  if (policy !== undefined) return askForSignatures(draft, policy, at);
+  if (policy !== undefined) return requestSignatures(draft, policy, at);
   record.state = 'approving';
   record.pendingApproval = { role: 'lead', attempt: record.fix.attempt, since: at };
   draft.emit({

@@ -2,7 +2,7 @@ import { causeOf, syncClocks } from '../clocks.ts';
 import { catchUp } from '../retarget.ts';
 import type { Handler } from './handler.ts';
 
-/** The solution did not hold: what resolving had stopped goes on, the time in between counts as pause. */
+/** Resumes the clocks that resolving had stopped. The time in between counts as a pause. */
 export const reopen: Handler<'reopen'> = (draft, { reason }, at) => {
   const { record, pauses } = draft.state;
   const { milestones } = record;

@@ -1,7 +1,7 @@
-import { updatedPublicly } from '../rhythm.ts';
+import { updatedPublicly } from '../recurring-clocks.ts';
 import type { Handler } from './handler.ts';
 
-/** The first response: it says a person has taken it on, and how it will be solved. */
+/** The first response confirms that a person has taken the ticket, and gives the plan. */
 export const respond: Handler<'respond'> = (draft, plan, at) => {
   const { record } = draft.state;
   record.milestones.acknowledgedAt ??= at;

@@ -2,11 +2,11 @@ import { causeOf } from '../clocks.ts';
 import { retargetClocks } from '../retarget.ts';
 import type { Handler } from './handler.ts';
 
-/** A contract was amended, or a calendar it counts by: the clocks go on under the new terms. */
+/** The contract or one of its calendars has changed. The clocks continue under the new terms. */
 export const retarget: Handler<'retarget'> = (draft, { terms, reason, source }, at) => {
   const { state } = draft;
   const { contract: id, version } = terms;
-  // A change that was overtaken by a later one has nothing left to say.
+  // A newer version has already been applied.
   if (id === state.terms.contract && version < state.terms.version) return;
   state.terms = terms;
   state.record.contract = { id, version };

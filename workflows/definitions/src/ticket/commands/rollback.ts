@@ -1,7 +1,7 @@
 import { backToWork } from '../verification.ts';
 import type { Handler } from './handler.ts';
 
-/** A rollback carried out by hand is confirmed. */
+/** Confirms a manual rollback. */
 export const rollback: Handler<'rollback'> = (draft, { note }, at) => {
   draft.emit({
     kind: 'rolled-back',

@@ -1,13 +1,13 @@
 import { clockNamed, markClock, putClock } from '../clocks.ts';
 import type { Handler } from './handler.ts';
 
-/** What a clock of goal `manual` waits for has happened. */
+/** Stops a clock whose goal is `manual`. */
 export const stopClock: Handler<'stop-clock'> = (draft, { clock: name, note }, at) => {
   const clock = clockNamed(draft.state, name);
   if (!clock) return;
   putClock(draft.state, { ...clock, stoppedAt: Math.max(at, clock.startedAt) });
   markClock(draft.state, name);
-  // What kept the ticket from closing may be gone.
+  // This clock may have been what prevented the ticket from closing.
   delete draft.state.recordAskedFor;
   draft.emit({ kind: 'clock-stopped', at, data: { clock: name, note } });
 };

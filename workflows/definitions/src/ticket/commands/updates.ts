@@ -1,4 +1,4 @@
-import { updatedPublicly } from '../rhythm.ts';
+import { updatedPublicly } from '../recurring-clocks.ts';
 import type { Handler } from './handler.ts';
 import { markRead } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import { beginExecution } from '../tell-approval.ts';
+import { beginExecution } from '../signal-approval.ts';
 import { concludeChecks } from '../verification.ts';
 import type { Handler } from './handler.ts';
 

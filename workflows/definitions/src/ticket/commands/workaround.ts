@@ -1,7 +1,7 @@
-import { updatedPublicly } from '../rhythm.ts';
+import { updatedPublicly } from '../recurring-clocks.ts';
 import type { Handler } from './handler.ts';
 
-/** Applied and confirmed: only then does P2's clock stop. */
+/** P2's clock stops only when the workaround is applied and confirmed. */
 export const workaround: Handler<'workaround'> = (draft, { what, confirmedBy }, at) => {
   const { record } = draft.state;
   record.workaround = { what, confirmedBy, at };

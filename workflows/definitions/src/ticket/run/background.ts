@@ -6,7 +6,7 @@ import { type ApprovalCommand, commandSignal } from '../../approval/contract.ts'
 import { startApproval } from '../../flow/approvals.ts';
 import type { FixToApprove } from '../activities.ts';
 import { stepRequestOf } from '../calls.ts';
-import type { Happening } from '../state.ts';
+import type { ReducerEvent } from '../state.ts';
 import type { Machine } from './machine.ts';
 import type { Activities } from './proxies.ts';
 
@@ -31,7 +31,7 @@ export const backgroundTasks = (machine: Machine, activities: Activities, displa
   let running = 0;
   let openingApprovals = 0;
 
-  const startOnce = (key: string, task: () => Promise<Happening>): void => {
+  const startOnce = (key: string, task: () => Promise<ReducerEvent>): void => {
     if (started.has(key)) return;
     started.add(key);
     running += 1;
@@ -44,22 +44,22 @@ export const backgroundTasks = (machine: Machine, activities: Activities, displa
     );
   };
 
-  const openApproval = async (fix: FixToApprove): Promise<Happening> => {
+  const openApproval = async (fix: FixToApprove): Promise<ReducerEvent> => {
     openingApprovals += 1;
     await startApproval(await activities.draftApproval(fix), display);
     openingApprovals -= 1;
     return { type: 'approvalOpened', no: fix.no };
   };
 
-  const signalApproval = async (no: string, command: ApprovalCommand): Promise<Happening> => {
+  const signalApproval = async (no: string, command: ApprovalCommand): Promise<ReducerEvent> => {
     await getExternalWorkflowHandle(`approval/${tenant}/${no}`)
       .signal(commandSignal, command)
-      // An approval whose workflow has closed is decided for good.
+      // An approval whose workflow has closed is final.
       .catch(() => undefined);
     return { type: 'approvalTold', id: command.id };
   };
 
-  const runChecks = async (attempt: number): Promise<Happening> => ({
+  const runChecks = async (attempt: number): Promise<ReducerEvent> => ({
     type: 'checked',
     attempt,
     results: await activities
@@ -67,7 +67,7 @@ export const backgroundTasks = (machine: Machine, activities: Activities, displa
       .catch((e: unknown) => inconclusive(machine.state.record, e)),
   });
 
-  const runRollback = async (attempt: number, step: string): Promise<Happening> => ({
+  const runRollback = async (attempt: number, step: string): Promise<ReducerEvent> => ({
     type: 'rolledBack',
     attempt,
     outcome: await activities

@@ -1,6 +1,6 @@
 /** Holds a ticket's state inside its workflow, and wakes the main loop when something changes. */
 import { apply } from '../apply.ts';
-import type { Happening, TicketState } from '../state.ts';
+import type { ReducerEvent, TicketState } from '../state.ts';
 
 /**
  * Uses plain promises in place of `condition()` and `Trigger`: the SDK re-evaluates every condition after each event, and
@@ -29,7 +29,7 @@ export class Machine {
     this.wake();
   }
 
-  dispatch(event: Happening): void {
+  dispatch(event: ReducerEvent): void {
     this.state = apply(this.state, event, Date.now());
     this.wake();
     if (event.type !== 'flushed') return;

@@ -36,18 +36,18 @@ import { apply as applySite, begin as beginSite } from '../../site-upgrade/apply
 import type { SiteOrder } from '../../site-upgrade/contract.ts';
 import { nextDeadline as siteDeadline } from '../../site-upgrade/deadlines.ts';
 import { nextDeed } from '../../site-upgrade/deeds.ts';
-import type { Carried as Site, Happening as SiteHappening } from '../../site-upgrade/state.ts';
+import type { WorkflowState as Site, ReducerEvent as SiteHappening } from '../../site-upgrade/state.ts';
 import { toldOf } from '../../site-upgrade/status.ts';
 import { always, lead, minute, type Script } from '../../site-upgrade/testing/play.ts';
 import { apply as applyWave, begin as beginWave, nextDeadline as waveDeadline } from '../../wave/apply.ts';
-import type { Carried as Wave, Happening as WaveHappening } from '../../wave/state.ts';
+import type { WorkflowState as Wave, ReducerEvent as WaveHappening } from '../../wave/state.ts';
 import { nextStep } from '../advance.ts';
 import { refusalOf } from '../allow.ts';
 import { keyOf } from '../answers.ts';
 import { apply, begin } from '../apply.ts';
 import { nextDeadline } from '../deadlines.ts';
 import { hasBegun } from '../draft.ts';
-import type { Carried, Happening, StepAnswer, StepName } from '../state.ts';
+import type { ReducerEvent, StepAnswer, StepName, WorkflowState } from '../state.ts';
 
 export type FleetSite = RingedSite & { schedule?: SiteSchedule };
 export type Did = { site: string; name: string; from: number; to: number; back: boolean };
@@ -88,14 +88,14 @@ export const playFleet = ({
     { ...opening, author, workflowId: 'u', requestId: 'test', ...(hours ? { hours } : {}) },
     now,
   );
-  let run: Carried = begin({ record }, { id: 'u', runId: 'r' });
+  let run: WorkflowState = begin({ record }, { id: 'u', runId: 'r' });
   const waves = new Map<number, Wave>();
   const members = new Map<string, { state: Site; wave: number; told: string }>();
   const did: Did[] = [];
   let planned: PlannedWave[] = [];
   let rehearsed = 0;
 
-  const feed = (what: Happening): void => {
+  const feed = (what: ReducerEvent): void => {
     run = apply(run, what, now);
   };
   const feedWave = (number: number, what: WaveHappening): void => {

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { begin } from '@perennial/definitions/migration/apply';
 import { type MigrationInput, migrationWorkflow } from '@perennial/definitions/migration/contract';
-import type { Carried } from '@perennial/definitions/migration/state';
+import type { WorkflowState } from '@perennial/definitions/migration/state';
 import { inParts } from '@perennial/domain/flow/parts/rules';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type {
@@ -38,7 +38,11 @@ export const startMigrationWorld = async (server: Server) => {
   const { client, taskQueue } = workers;
 
   /** `carried`: what an earlier run of the chain hands over. */
-  const open = async (plan: Plan = aPlan(), by: Client = client, carried?: (begun: Carried) => Carried) => {
+  const open = async (
+    plan: Plan = aPlan(),
+    by: Client = client,
+    carried?: (begun: WorkflowState) => WorkflowState,
+  ) => {
     const tenant = freshName('north');
     const no = freshName('M');
     const workflowId = migrationWorkflowId(tenant, no);

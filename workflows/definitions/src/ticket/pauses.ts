@@ -1,16 +1,16 @@
-/** States in which a clock may rest: their time is kept as pauses, and each clock's promise says whether it counts. */
+/** Records the time in certain states as pauses. Each clock's policy says whether they count. */
 import type { TicketStateName } from '@perennial/domain/ticket/rules';
 import { causeOf, syncClocks } from './clocks.ts';
 import type { Draft } from './draft.ts';
 
-const resting = ['approving', 'verifying'] as const satisfies TicketStateName[];
+const pausingStates = ['approving', 'verifying'] as const satisfies TicketStateName[];
 
 /** The ticket went from one state to another at `at`. */
-export const keepWaiting = (draft: Draft, from: TicketStateName, at: number): void => {
+export const trackPauses = (draft: Draft, from: TicketStateName, at: number): void => {
   const { state } = draft;
   const to = state.record.state;
   if (from === to) return;
-  for (const on of resting) {
+  for (const on of pausingStates) {
     if (from === on) {
       const open = state.pauses.find((p) => p.on === on && p.to === undefined);
       if (open) open.to = at;

@@ -1,4 +1,4 @@
-/** Clocks that come round again: the next public update, the answer to the next message. */
+/** Recurring clocks: the next public update, and the reply to the next customer message. */
 import { beginClock, type Cause, restartClock } from '@perennial/domain/sla/clock/rules';
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { policyRefOf } from '@perennial/domain/sla/policy/start/rules';
@@ -25,8 +25,8 @@ const restart = (draft: Draft, policy: ClockPolicy, since: number, cause: Cause)
   markClock(state, policy.name, old ? cause : undefined);
 };
 
-/** (Re)starts the clock that reminds of the next public update, or drops it where the level has none. */
-export const keepRhythm = (draft: Draft, since: number | undefined, cause: Cause): void => {
+/** Starts or restarts the clock for the next public update, or removes it if the level has none. */
+export const syncUpdateClock = (draft: Draft, since: number | undefined, cause: Cause): void => {
   const { state } = draft;
   const everyMs = state.terms.levels[state.record.level].updateEveryMs;
   const old = clockNamed(state, 'update');
@@ -37,18 +37,18 @@ export const keepRhythm = (draft: Draft, since: number | undefined, cause: Cause
   restart(draft, reminder(everyMs), since, cause);
 };
 
-/** A public word to the customer at `at`: the next one is due a rhythm later. */
+/** A public update at `at` makes the next one due one interval later. */
 export const updatedPublicly = (draft: Draft, at: number): void => {
   draft.state.record.milestones.lastPublicUpdateAt = at;
-  keepRhythm(draft, at, causeOf(draft, 'next-update', at));
+  syncUpdateClock(draft, at, causeOf(draft, 'next-update', at));
 };
 
-const promise = ({ state }: Draft): ClockPolicy | undefined =>
+const updatePolicy = ({ state }: Draft): ClockPolicy | undefined =>
   state.terms.levels[state.record.level].clocks.find((p) => p.goal === 'next-response');
 
-/** Several messages are one clock, from the first that nobody has answered. */
-export const messageCame = (draft: Draft, at: number): void => {
-  const policy = promise(draft);
+/** Several messages share one clock, which starts at the first unanswered one. */
+export const handleMessage = (draft: Draft, at: number): void => {
+  const policy = updatePolicy(draft);
   if (!policy) return;
   const old = clockNamed(draft.state, policy.name);
   if (old && isLive(old)) return;

@@ -34,7 +34,7 @@ export type Commands<S, C, R extends string> = {
   judged?: { has: (command: C) => boolean; refused: (command: C) => { refusal: R; why: string } | undefined };
 };
 
-export const takeCommands = <S extends Written, C extends Targeted & { id: string }, R extends string>({
+export const handleCommands = <S extends Written, C extends Targeted & { id: string }, R extends string>({
   names,
   code,
   refusals,

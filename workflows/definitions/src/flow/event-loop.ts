@@ -15,12 +15,12 @@ import {
   workflowInfo,
 } from '@temporalio/workflow';
 import { timerOptions } from './deadline-name.ts';
-import type { Flushed, FlushHappening } from './flush.ts';
+import type { FlushEvent, Flushed } from './flush.ts';
 
 type Deadline = { at: number; label: string };
 
-export type Life<S, H> = {
-  apply: (state: S, what: H | FlushHappening | { type: 'deadline' }, now: number) => S;
+export type LoopOptions<S, H> = {
+  apply: (state: S, what: H | FlushEvent | { type: 'deadline' }, now: number) => S;
   nextDeadline: (state: S, now: number) => Deadline | undefined;
   details: (state: S, now: number) => string;
   attributes: (state: S) => SearchAttributes;
@@ -45,7 +45,7 @@ export type Life<S, H> = {
 
 export type Work<S, H> = {
   /** Starts the work that is due. `leaving`: the run is about to continue as new, so nothing more may start. */
-  turn: (leaving: boolean) => void;
+  startDue: (leaving: boolean) => void;
   idle: () => boolean;
   isEnded: (state: S) => boolean;
   /** Computes what must be known before the next write. Returns undefined if nothing is needed. */
@@ -54,7 +54,7 @@ export type Work<S, H> = {
   project: (state: S) => Promise<unknown>;
 };
 
-export const living = <S extends Flushed<string>, H>(
+export const eventLoop = <S extends Flushed<string>, H>(
   begun: S,
   {
     apply,
@@ -65,17 +65,17 @@ export const living = <S extends Flushed<string>, H>(
     historyLimit,
     keepsTimer = false,
     attributesEveryMs = 0,
-  }: Life<S, H>,
+  }: LoopOptions<S, H>,
 ) => {
   let state = begun;
   let dirty = true;
-  const feed = (what: H | FlushHappening | { type: 'deadline' }): void => {
+  const feed = (what: H | FlushEvent | { type: 'deadline' }): void => {
     state = apply(state, what, Date.now());
     dirty = true;
   };
 
   let timer: { at: number; scope: CancellationScope } | undefined;
-  const ringAt = ({ at, label }: Deadline): void => {
+  const setTimer = ({ at, label }: Deadline): void => {
     if (timer && timer.at <= at) return;
     timer?.scope.cancel();
     const own = { at, scope: new CancellationScope() };
@@ -115,12 +115,18 @@ export const living = <S extends Flushed<string>, H>(
   };
 
   /** Returns `ended`, or `full` if the run must continue as new. */
-  const live = async ({ turn, idle, isEnded, plan, project }: Work<S, H>): Promise<'ended' | 'full'> => {
+  const runLoop = async ({
+    startDue,
+    idle,
+    isEnded,
+    plan,
+    project,
+  }: Work<S, H>): Promise<'ended' | 'full'> => {
     const isFull = (): boolean => {
       const { historyLength, continueAsNewSuggested } = workflowInfo();
       return continueAsNewSuggested || historyLength >= historyLimit;
     };
-    const mayHandOver = (): boolean => isFull() && idle() && allHandlersFinished();
+    const mayContinueAsNew = (): boolean => isFull() && idle() && allHandlersFinished();
     const mayEnd = (): boolean => isEnded(state) && idle() && allHandlersFinished();
     const nextDue = (): Deadline | undefined => {
       const due = nextDeadline(state, Date.now());
@@ -132,20 +138,20 @@ export const living = <S extends Flushed<string>, H>(
       dirty = false;
       const due = nextDeadline(state, Date.now());
       if (due && due.at <= Date.now()) feed({ type: 'deadline' });
-      turn(isFull());
+      startDue(isFull());
       if (Date.now() >= mayShowAt()) show();
       const planning = plan?.(state);
       if (planning) feed(await planning);
       else if (state.events.length > 0 || state.reflush) await flush(project);
-      else if (mayEnd() || mayHandOver()) {
+      else if (mayEnd() || mayContinueAsNew()) {
         show();
         // The state may have changed since the last flush, and a closed run shows these details for good.
         setCurrentDetails(details(state, Date.now()));
         return mayEnd() ? 'ended' : 'full';
       } else {
-        const woken = (): boolean => dirty || mayHandOver() || mayEnd();
+        const woken = (): boolean => dirty || mayContinueAsNew() || mayEnd();
         const next = nextDue();
-        if (next && keepsTimer) ringAt(next);
+        if (next && keepsTimer) setTimer(next);
         if (next && !keepsTimer)
           await condition(woken, Math.max(1, next.at - Date.now()), timerOptions(name, next.label));
         else await condition(woken);
@@ -159,6 +165,6 @@ export const living = <S extends Flushed<string>, H>(
     wake: (): void => {
       dirty = true;
     },
-    live,
+    runLoop,
   };
 };

@@ -1,14 +1,14 @@
-/** What a ticket tells its approval; the workflow sends it, and a repeated one is passed over there. */
+/** Queues signals to a ticket's approval. The workflow sends them, and the approval ignores repeats. */
 import { type Actor, systemActor } from '@perennial/domain/scope/rules';
 import type { ApprovalCommand } from '../approval/contract.ts';
 import type { Draft } from './draft.ts';
 
-type Told = Extract<ApprovalCommand, { name: 'begin-execution' | 'withdraw' }>;
+type Signal = Extract<ApprovalCommand, { name: 'begin-execution' | 'withdraw' }>;
 
 const tell = (
   draft: Draft,
   no: string,
-  what: Pick<Told, 'name' | 'body'> & { by: Actor; at: number },
+  what: Pick<Signal, 'name' | 'body'> & { by: Actor; at: number },
 ): void => {
   const { wanted, record } = draft.state;
   const { name, body, by: actor, at } = what;
@@ -19,14 +19,14 @@ const tell = (
     requestId: draft.requestId ?? record.no,
     name,
     body,
-  } as Told;
+  } as Signal;
   wanted.tell = [...(wanted.tell ?? []), { no, command }];
 };
 
 export const withdraw = (draft: Draft, no: string, reason: string, at: number): void =>
   tell(draft, no, { name: 'withdraw', body: { reason }, by: draft.actor, at });
 
-/** The first check of an approved fix carries it out: from now on no signature can be taken back. */
+/** The first check of an approved fix begins its execution. After that, no signature can be revoked. */
 export const beginExecution = (draft: Draft, by: Actor, at: number): void => {
   const approval = draft.state.record.fix?.approval;
   if (!approval || approval.begun) return;

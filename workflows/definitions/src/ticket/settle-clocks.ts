@@ -1,4 +1,4 @@
-/** Takes plans in and says what they bring to light: breaches, breaches withdrawn, updates that are due. */
+/** Applies clock plans and emits what follows from them: breaches, withdrawn breaches and due updates. */
 import { type Cause, planned, planRequestOf, settleClock } from '@perennial/domain/sla/clock/rules';
 import type { Clock, PlanRequest, PlanResult } from '@perennial/domain/sla/rules';
 import { clockNamed, putClock } from './clocks.ts';
@@ -36,16 +36,16 @@ const breach = (draft: Draft, clock: Clock, dueAt: number): void => {
       dueAt,
       targetMs: clock.targetMs,
       revision: clock.revision,
-      // Counted when noticed: a worker that was down finds more than 0.
+      // Measured when the breach is detected, so it is above 0 after a worker outage.
       overrunMs: clock.overrunMs ?? 0,
       stoppedAt: clock.stoppedAt,
     },
   });
-  // A contract that names its own steps says itself who is called.
+  // A contract with its own escalation steps decides who is notified.
   if (clock.stoppedAt === undefined && clock.steps.length === 0) escalate(draft, clock, dueAt);
 };
 
-/** Of a clock that begins anew with every message the longest wait is kept; each wait is counted when it has ended. */
+/** For a clock that restarts with each message, counts each finished wait and keeps the longest. */
 const exchanged = (before: Clock, clock: Clock): Clock => {
   const { stoppedAt, exchanges = { count: 0, worstMs: 0 } } = clock;
   if (clock.goal !== 'next-response' || stoppedAt === undefined || before.asOf === stoppedAt) return clock;
@@ -70,10 +70,10 @@ const answers = (request: PlanRequest | undefined, clock: Clock): boolean =>
   request !== undefined && JSON.stringify(planRequestOf(clock, request.now)) === JSON.stringify(request);
 
 /**
- * Takes plans in and judges the clocks by them. Planning takes its time: what a command has changed meanwhile is not
- * answered by the plan, and stays to be planned.
+ * Applies plans and evaluates the clocks. If a command changed a clock while it was being planned, the plan is
+ * discarded and the clock is planned again.
  */
-export const takePlans = (draft: Draft, requests: PlanRequest[], plans: PlanResult[]): void => {
+export const handlePlans = (draft: Draft, requests: PlanRequest[], plans: PlanResult[]): void => {
   const { state, now } = draft;
   for (const [i, plan] of plans.entries()) {
     const clock = clockNamed(state, plan.key);
@@ -84,10 +84,10 @@ export const takePlans = (draft: Draft, requests: PlanRequest[], plans: PlanResu
   }
 };
 
-/** A clock's due instant has come. */
+/** Handles a clock that has reached its deadline. */
 export const clockDue = (draft: Draft, clock: Clock): void => {
   const overdue = clock.dueAt === null ? 0 : draft.now - clock.dueAt;
-  // Around the clock the overrun is the time since; in business hours the next plan says it.
+  // For a 24x7 clock the overrun is the time since the deadline. For business hours the next plan computes it.
   const overrunMs = clock.hours.kind === '24x7' ? overdue : 0;
   report(draft, overrunMs > 0 ? { ...clock, overrunMs } : clock, draft.now);
 };

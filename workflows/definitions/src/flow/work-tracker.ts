@@ -7,7 +7,7 @@ export type Answered<A> =
   | { type: 'answered'; key: string; answer: A }
   | { type: 'failed'; key: string; reason: string };
 
-export const works = <W extends { key: string }, A>(
+export const workTracker = <W extends { key: string }, A>(
   run: (work: W) => Promise<A>,
   feed: (what: Answered<A>) => void,
 ) => {

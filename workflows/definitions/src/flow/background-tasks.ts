@@ -1,5 +1,5 @@
 /** Runs short tasks beside the main loop, and feeds their results back as events. */
-export const asides = <H>(feed: (what: H) => void) => {
+export const backgroundTasks = <H>(feed: (what: H) => void) => {
   const begun = new Set<string>();
   let open = 0;
   return {
