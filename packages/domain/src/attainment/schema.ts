@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
 import { isPeriod } from './period.ts';
 
@@ -6,7 +7,7 @@ import { isPeriod } from './period.ts';
 export const periodName = z
   .string()
   .transform((name) => name.replace(/^(\d{4})Q/, '$1-Q'))
-  .refine(isPeriod, 'use a year, a quarter or a month: 2026, 2026-Q1 or 2026-03');
+  .refine(isPeriod, rule('input.period'));
 
 /** Which contract, and which period of it. */
 export const reportInput = z.strictObject({ contract: registerId, period: periodName });

@@ -30,14 +30,14 @@ test.each([
   [z.string().min(2), 'x', '', 'too_small', 'Use at least 2 characters.'],
   [z.iso.date(), '2026-02-30', '', 'invalid_format', 'Use a valid date in the format YYYY-MM-DD.'],
   [z.email(), 'nobody', '', 'invalid_format', 'Enter a valid email address.'],
+  [z.string().regex(/^a$/, 'write an a'), 'b', '', 'invalid_format', 'The value is not valid: write an a'],
   [
-    z.string().regex(/^a$/, 'The value is not valid: write an a'),
-    'b',
-    '',
+    z.record(z.string().regex(/^a$/, 'write an a'), z.int()),
+    { b: 1 },
+    '/b',
     'invalid_format',
     'The value is not valid: write an a',
   ],
-  [z.record(z.string().regex(/^a$/, 'write an a'), z.int()), { b: 1 }, '/b', 'invalid_format', 'write an a'],
 ])('case %#: the fault has its place, code and remedy', (schema, value, path, code, message) => {
   expect(faults(schema, value)).toMatchObject([{ path, code, message }]);
 });

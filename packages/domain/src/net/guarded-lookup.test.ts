@@ -113,7 +113,7 @@ test('what was judged is what is dialled: the second answer of a name is judged 
   const { resolve, asked } = answering(['127.0.0.1'], ['127.0.0.2'], ['127.0.0.1']);
   await dial(['127.0.0.1/32'], resolve);
   expect(asked()).toBe(1);
-  await expect(dial(['127.0.0.1/32'], resolve)).rejects.toThrow(/leads to 127\.0\.0\.2/);
+  await expect(dial(['127.0.0.1/32'], resolve)).rejects.toThrow(/leads to the address 127\.0\.0\.2/);
   expect(asked()).toBe(2);
   await dial(['127.0.0.1/32'], resolve);
   expect(reached).toBe(2);
@@ -122,7 +122,7 @@ test('what was judged is what is dialled: the second answer of a name is judged 
 test('one bad address among good ones is enough, and so is none', async () => {
   reached = 0;
   await expect(dial([], answering(['8.8.8.8', '127.0.0.1']).resolve)).rejects.toThrow(/127\.0\.0\.1/);
-  await expect(dial([], answering([]).resolve)).rejects.toThrow(/nowhere/);
+  await expect(dial([], answering([]).resolve)).rejects.toThrow(/does not resolve/);
   expect(reached).toBe(0);
 });
 

@@ -19,11 +19,8 @@ export const guardedLookup =
       if (error) return done(error, '', 0);
       const closed = addresses.find(({ address }) => !mayReach(address, reach));
       const [first] = addresses;
-      if (closed || !first)
-        return done(
-          new Error(english('url.forbiddenHost', { host, address: closed?.address ?? '-' })),
-          '',
-          0,
-        );
+      if (closed)
+        return done(new Error(english('url.forbiddenHost', { host, address: closed.address })), '', 0);
+      if (!first) return done(new Error(english('url.noAddress', { host })), '', 0);
       return options.all ? done(null, addresses) : done(null, first.address, first.family);
     });

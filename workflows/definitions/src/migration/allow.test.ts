@@ -157,7 +157,7 @@ test('what was not confirmed, and what stands in the way, is named', () => {
   const noRights = play().through('hypercare', ({ step }) =>
     step === 'stopDelta' ? new Error('no rights') : undefined,
   );
-  expect(what(noRights, 'finish-hypercare', {})).toBe(noRights.record().blockers[0]?.step);
+  expect(what(noRights, 'finish-hypercare', {})).toMatchObject([{ message: 'stopDelta' }]);
   expect(what(atGo(), 'start', {})).toBeUndefined();
 });
 

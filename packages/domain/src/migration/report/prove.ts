@@ -7,27 +7,34 @@ import type { Measured, MigrationReport } from './rules.ts';
 const isSame = (a: Measured, b: Measured): boolean =>
   a.load === b.load && a.part === b.part && a.table === b.table;
 
-/** What was measured anew, each beside the check the report tells of: what that one did not look at is not compared. */
+type Check = Measured['checks'][number];
+
+/** The verdict, numbers and quoted values of a check, without its wording, which differs between releases. */
+const substanceOf = ({ verdict, evidence }: Check): string =>
+  JSON.stringify([verdict, evidence.match(/\d+|"[^"]*"/g)?.toSorted()]);
+
+/** Puts fresh measurements in place of the stored ones. Checks that the report does not have are not compared. */
 const inPlaceOf = (known: readonly Measured[], fresh: readonly Measured[]): Measured[] =>
   known.map((one) => {
     const now = fresh.find((other) => isSame(one, other));
     if (!now) return one;
-    const checks = one.checks.map(
-      (check) => now.checks.find(({ level, id }) => level === check.level && id === check.id) ?? check,
-    );
+    const checks = one.checks.map((check) => {
+      const again = now.checks.find(({ level, id }) => level === check.level && id === check.id);
+      return again && substanceOf(again) !== substanceOf(check) ? again : check;
+    });
     const { rules: _, ...rest } = now;
     return { ...(one.rules ? now : rest), at: one.at, checks };
   });
 
-/** Words about people can be erased from the trail, and the report keeps them: no number depends on them. */
+/** Erasure can remove text from the audit trail that the report still has. No figure depends on it. */
 const isErased = ({ path, recomputed }: ReportDifference): boolean =>
   /\/(reason|why|evidence)$/.test(path) && (recomputed === null || recomputed === '');
 
 const jsonOf = (report: MigrationReport): JsonValue => JSON.parse(reportText(report));
 
 /**
- * Makes the report again from where its numbers come from, with what the databases say now, and names each place that
- * differs. Tickets go on after a run has ended: they stay as reported.
+ * Recomputes the report from its sources and fresh measurements, and returns each difference. Tickets can change after
+ * a run has ended, so they are taken as reported.
  */
 export const proveReport = (
   reported: MigrationReport,

@@ -167,6 +167,17 @@ test('nothing differs from itself, also when measured later', () => {
   expect(proveReport(aReport(), someSources(), later)).toEqual([]);
 });
 
+test('a report that an earlier release worded differently is proven by its numbers', () => {
+  const saying = (evidence) =>
+    someMeasured().map((one) => ({ ...one, checks: one.checks.map((check) => ({ ...check, evidence })) }));
+  const measured = saying('64 checksums over 98 rows of items agree');
+  const prove = (evidence) => proveReport(aReport({ measured }), someSources({ measured }), saying(evidence));
+  expect(prove('All 64 checksums match (98 rows of items).')).toEqual([]);
+  expect(prove('All 64 checksums match (97 rows of items).').map(({ path }) => path)).toContain(
+    '/verification/tables/items/checks/checksum/evidence',
+  );
+});
+
 test('a number that was changed anywhere is named by its place, with both values', () => {
   const report = aReport();
   const [items] = report.ledger.tables;
