@@ -34,7 +34,6 @@ export const changeBody = closed({
   path: ['repeatable'],
   ...rule('change.emergencyModel'),
 });
-export type ChangeBody = z.output<typeof changeBody>;
 
 /** A standard change; the rest is as its model has it. */
 export const repeatBody = closed({ reason: reasonText, sites: sites.optional(), evidence, source });

@@ -1,14 +1,10 @@
 import { TextDecoder } from 'node:util';
-import { msg } from '@perennial/messages/message';
 
 /** What Notepad calls "Unicode" begins with a mark. */
 const marks = [
   { bytes: [0xff, 0xfe], encoding: 'utf-16le' },
   { bytes: [0xfe, 0xff], encoding: 'utf-16be' },
 ] as const;
-
-/** What to do about a file whose bytes are in a country's own encoding: which one can only be guessed. */
-export const saveAsUtf8 = msg('file.notUtf8');
 
 /** The text of a file that somebody has saved, without its byte order mark; undefined where it is neither UTF-8 nor marked. */
 export const fileText = (bytes: Uint8Array): string | undefined => {

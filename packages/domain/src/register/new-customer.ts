@@ -13,4 +13,3 @@ export const newCustomer = z.object({
   locale: customerRow.shape.locale,
   reason: reasonText,
 });
-export type NewCustomer = z.output<typeof newCustomer>;

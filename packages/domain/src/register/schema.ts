@@ -199,7 +199,6 @@ export type Customer = RegisterRow<'customers'>;
 export type Site = RegisterRow<'sites'>;
 export type Module = RegisterRow<'modules'>;
 export type Interface = RegisterRow<'interfaces'>;
-export type ChangeEntry = RegisterRow<'changes'>;
 export type Group = RegisterRow<'groups'>;
 export type Person = RegisterRow<'people'>;
 export type Rota = RegisterRow<'rotas'>;

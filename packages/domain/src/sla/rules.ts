@@ -23,7 +23,6 @@ export const clockNames = [
   'update',
   'triage',
 ] as const;
-export type WellKnownClock = (typeof clockNames)[number];
 
 export const clockStates = ['running', 'paused', 'met', 'breached', 'cancelled'] as const;
 export type ClockState = (typeof clockStates)[number];

@@ -3,7 +3,6 @@ import type { ConnectionName as SecretName } from '../../migration/plan/rules.ts
 import type { Step } from '../plan/rules.ts';
 
 export const targetKinds = ['script', 'agent', 'compose'] as const;
-export type TargetKind = (typeof targetKinds)[number];
 
 export type SshLogin = {
   host: string;

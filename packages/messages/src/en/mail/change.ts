@@ -22,9 +22,4 @@ export const change = {
   'regulation.document': '- {title} ({owner}): document needs updating',
   'regulation.reader': '- {person}: not yet read',
   'regulation.footer': 'Details: perennial regulation trace {id}',
-
-  'improvement.subject': '[{no}] Overdue since {dueOn}: {what}',
-  'improvement.due': 'This improvement action, owned by {owner}, was due on {dueOn}:',
-  'improvement.footer':
-    'Every report on {contract} lists it as overdue until it is completed, dropped or rescheduled. Update it in the console, or with: {command}',
 } as const;

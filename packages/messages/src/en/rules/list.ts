@@ -1,4 +1,3 @@
 export const list = {
   'list.none': 'none',
-  'list.items': '{items}',
 } as const;

@@ -24,9 +24,4 @@ export const change = {
   'regulation.document': '- {title}（{owner}）：文件待更新',
   'regulation.reader': '- {person}：待阅读',
   'regulation.footer': '详情：perennial regulation trace {id}',
-
-  'improvement.subject': '[{no}] 已逾期（期限 {dueOn}）：{what}',
-  'improvement.due': '以下改进措施应于 {dueOn} 前完成，责任人 {owner}：',
-  'improvement.footer':
-    '在完成、取消或改期之前，合同 {contract} 的每份报告都会将其列为逾期。请在控制台更新，或执行：{command}',
 } satisfies Translation<typeof en>;

@@ -3,5 +3,4 @@ import type { Translation } from '../../translate.ts';
 
 export const list = {
   'list.none': '无',
-  'list.items': '{items}',
 } satisfies Translation<typeof en>;
