@@ -69,8 +69,8 @@ test('equal rows all arrive, and one of them that differs by a NULL alone is nam
   await fresh.query(`UPDATE log SET said = '' WHERE ${oneRow}`);
   expect(await prove()).toEqual([
     '1 of 1 checksums of log differ.',
-    'log 1, , 0 is in the target only',
-    'log 1, \\N, 0 is missing in the target',
+    'The row 1, , 0 of log exists only in the target.',
+    'The row 1, \\N, 0 of log is missing in the target.',
   ]);
 });
 
@@ -95,7 +95,10 @@ test('what was corrected or waived stays so, row by row; one more of the kind is
   );
   await settle();
   await old.query(`${bad}; DELETE FROM log WHERE said = 'gone'`);
-  expect(await run.last()).toEqual(['lastDelta failed', expect.stringContaining('1 by target.23514')]);
+  expect(await run.last()).toEqual([
+    'lastDelta failed',
+    expect.stringContaining('1 by the rule target.23514'),
+  ]);
   expect(await held()).toMatchObject([{ decoded: { said: 'bad' } }]);
   await settle();
   expect(await run.last()).toEqual([]);
@@ -123,10 +126,10 @@ test('later writes are listed one by one with their values, and account for no r
   await fresh.query(
     `ALTER TABLE log DISABLE TRIGGER USER; UPDATE log SET said = '' WHERE ${oneRow}; ALTER TABLE log ENABLE TRIGGER USER`,
   );
-  const unseen = 'log 1, , 0 is in the target only';
+  const unseen = 'The row 1, , 0 of log exists only in the target.';
   expect((await prove({ ended: false })).slice(1)).toEqual([
     unseen,
-    'log 1, \\N, 0 is missing in the target',
+    'The row 1, \\N, 0 of log is missing in the target.',
   ]);
   await run.reverse('closeReverse');
   await run.reverse('stopReverse');

@@ -94,7 +94,7 @@ test('a SQL_ASCII database that is written in another encoding than the plan say
   await legacyDatabase('old-utf8', names.map(written['utf-8']));
   expect(await saidOf('postgres', 'old-gbk', 'utf-8')).toEqual([misread(60, 'utf-8', 'gb18030')]);
   const [said, ...rest] = await saidOf('postgres', 'old-utf8', 'gbk');
-  expect(said).toMatch(/^error 7 \d+ of 60 .* cannot be read as gbk: say encoding: utf-8, which reads them$/);
+  expect(said).toMatch(/^error 7 \d+ of 60 .* cannot be read as gbk\. Set `encoding: utf-8`/);
   expect(rest).toEqual([]);
   expect(await saidOf('postgres', 'old-gbk', 'gb18030')).toEqual([]);
   expect(await saidOf('postgres', 'old-utf8', 'utf-8')).toEqual([]);

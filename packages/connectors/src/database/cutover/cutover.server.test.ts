@@ -113,7 +113,7 @@ test('a role that may do its work passes; one that may not, no row and an error 
   const check = (role: string, sql: string) => smokeCheck(target, { id: 'S1', role, sql });
   expect(await check('clerk', 'SELECT id FROM public.orders')).toMatchObject({
     verdict: 'passed',
-    evidence: 'as clerk: 1 rows',
+    evidence: 'Rows returned (as the role clerk): 1.',
   });
   expect(await check('clerk', 'INSERT INTO public.orders VALUES (2) RETURNING id')).toMatchObject({
     verdict: 'passed',

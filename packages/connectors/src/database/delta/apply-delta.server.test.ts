@@ -287,7 +287,7 @@ test('without the row before, a key made from other columns stops with the table
   await following.catchUp();
   await following.settled();
   await world.legacy.query(`DELETE FROM ${table} WHERE id = 1`);
-  await expect(following.catchUp()).rejects.toThrow(/unkeyed: .*REPLICA IDENTITY FULL/);
+  await expect(following.catchUp()).rejects.toThrow(/target key of unkeyed .*REPLICA IDENTITY FULL/);
 });
 
 test('of rows whose keys meet in the target one waits until the other has gone', async () => {

@@ -101,12 +101,20 @@ test('behind the freeze only what was written since the whole verification is re
   expect(most).toBe(3);
   // Each of these alone: in a row that the changes have touched, in one that nobody has, one lost, one lost for another.
   for (const [hurt, found, mend] of [
-    ['SET qty = 2 WHERE id = 3001', '3001: qty is "2.00", expected "1.00"', 'SET qty = 1 WHERE id = 3001'],
-    ['SET qty = 2 WHERE id = 9', '9: qty is "2.00", expected "9.00"', 'SET qty = 9 WHERE id = 9'],
-    ['SET id = 4000 WHERE id = 10', '10 is missing in the target', 'SET id = 10 WHERE id = 4000'],
+    [
+      'SET qty = 2 WHERE id = 3001',
+      `3001 of ${table}, qty is "2.00" but should be "1.00"`,
+      'SET qty = 1 WHERE id = 3001',
+    ],
+    [
+      'SET qty = 2 WHERE id = 9',
+      `9 of ${table}, qty is "2.00" but should be "9.00"`,
+      'SET qty = 9 WHERE id = 9',
+    ],
+    ['SET id = 4000 WHERE id = 10', `10 of ${table} is missing in the target`, 'SET id = 10 WHERE id = 4000'],
   ] as const) {
     await world.target.query(`UPDATE ${table} ${hurt}`);
-    expect((await touched()).find(({ id }) => id === 'rows')?.evidence).toContain(`${table} ${found}`);
+    expect((await touched()).find(({ id }) => id === 'rows')?.evidence).toContain(found);
     // What has failed is read whole again, though it is all right by now.
     await world.target.query(`UPDATE ${table} ${mend}`);
     expect((await touched()).map(({ id }) => id)).toEqual(['counts', 'checksum', 'rows']);

@@ -78,7 +78,7 @@ describe('a file', () => {
     const [counts, checksum, rows] = await verdicts(run, source, copy);
     expect(counts).toContain('counts failed');
     expect(checksum).toContain('checksum failed');
-    expect(rows).toBe('rows failed: item 51 is missing in the target');
+    expect(rows).toBe('rows failed: The row 51 of item is missing in the target.');
     await world.target.query("INSERT INTO item VALUES (51, 'n51')");
     const row = { run, name: 'item', chunk: 2, ordinal: 10 };
     expect(
@@ -134,7 +134,7 @@ describe.skipIf(mariadbMissing)(mariadbTitle('a table of MariaDB'), () => {
     expect(rows).toEqual([{ lot: '无0', price: '71.428571', photo: '\\x0a5c00', note: 'a\tb\\500' }]);
     await world.target.query("UPDATE stock SET note = NULL WHERE item = 9007199254740990 AND lot = '无1'");
     expect((await verdicts(run, source, copy)).at(-1)).toBe(
-      'rows failed: stock 9007199254740990, 无1: note is NULL, expected ""',
+      'rows failed: In the row 9007199254740990, 无1 of stock, note is NULL but should be "".',
     );
   });
 

@@ -68,7 +68,7 @@ test('a table whose policies hide rows is told, and never read in part; a role o
   await expect(textRows(world.target, 'SELECT id FROM full_one')).rejects.toThrow('row-level security');
   await world.target.query('RESET ROLE');
   const smoke = { id: 'own', role: 'reader', sql: 'SELECT id FROM full_one' };
-  expect((await smokeCheck(world.target, smoke)).evidence).toBe('as reader: 1 rows');
+  expect((await smokeCheck(world.target, smoke)).evidence).toBe('Rows returned (as the role reader): 1.');
   await world.target.query('ALTER TABLE full_one DISABLE ROW LEVEL SECURITY');
 });
 

@@ -10,7 +10,7 @@ export const smoke = {
     'Fix the target and retry, or correct cutover.smoke with `perennial migrate edit-plan`; the loaded rows are kept.',
   'smoke.notRehearsed':
     'Smoke check "{id}" reads the real tables through a function, so it is first run after the load.',
-  'smoke.rows': 'The query returned {rows} rows ({by}).',
+  'smoke.rows': 'Rows returned ({by}): {rows}.',
   'smoke.asMigrationUser': 'as the migration user',
   'smoke.asRole': 'as the role {name}',
 } as const;

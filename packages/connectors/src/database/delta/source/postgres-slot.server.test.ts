@@ -131,7 +131,7 @@ test('a slot that is gone is said, never taken for "no changes"', async () => {
 test('a server that does not log rows says what to set', async () => {
   const plain = await startPostgres();
   const source = await postgresSlot({ connectionString: plain.url, tables: [], name: 'x' });
-  await expect(source.begin()).rejects.toThrow(/wal_level = replica.*set wal_level = logical/);
+  await expect(source.begin()).rejects.toThrow(/wal_level = replica.*Set wal_level = logical/);
   await source.close();
   await plain.stop();
 }, 60_000);
