@@ -69,7 +69,9 @@ const subjects: Record<string, Subject> = {
 
 const wanted = {
   code: 'request.invalid',
-  details: { errors: [{ path: '/reason', code: 'required', message: expect.stringMatching(/say why/) }] },
+  details: {
+    errors: [{ path: '/reason', code: 'required', message: expect.stringMatching(/Give a reason/) }],
+  },
 };
 
 describe.each(Object.entries(subjects))('%s', (_, { stream, write, same }) => {

@@ -114,7 +114,7 @@ describe('a bundle proves the whole of a period', () => {
   test('one that reaches beyond it does not, and the answer says what would', async () => {
     const { status, text } = await read('before', '/v1/audit/export?period=2019');
     expect(status).toBe(403);
-    expect(text).toContain('2018-12-01T00:00:00.000Z to 2019-06-01T00:00:00.000Z');
+    expect(text).toContain('2018-12-01T00:00:00.000Z – 2019-06-01T00:00:00.000Z');
   });
 });
 

@@ -90,7 +90,7 @@ test.each(told)(
         status: 422,
         json: {
           code: 'request.invalid',
-          errors: [{ path: '/reason', code: 'required', message: expect.stringMatching(/say why/) }],
+          errors: [{ path: '/reason', code: 'required', message: expect.stringMatching(/Give a reason/) }],
         },
       });
       expect(refused.json.errors).toHaveLength(1);

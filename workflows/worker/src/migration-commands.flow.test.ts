@@ -15,7 +15,10 @@ beforeAll(async () => {
 afterAll(() => world.stop());
 
 const refusal = (code: string) => ({
-  cause: { type: 'migration.refused', details: [{ errors: [{ code }] }] },
+  cause: {
+    type: 'migration.refused',
+    details: [{ errors: [{ code }] }, { messageCode: expect.any(String) }],
+  },
 });
 const counts = { read: 1, written: 1, quarantined: 0, merged: 0, chunks: 1 };
 /** Held until it is opened. */

@@ -95,7 +95,7 @@ const migrate = async (erp: Erp, old: TestDatabase, fresh: TestDatabase, createT
       'ALTER TABLE history DISABLE TRIGGER ALL',
       planting,
     );
-  expect(await run.disproofs()).toEqual([expect.stringMatching(/^deep: .*history planted is missing/s)]);
+  expect(await run.disproofs()).toEqual([expect.stringMatching(/^deep: .*planted of history is missing/s)]);
 };
 
 const seeds = (first: number) => Array.from({ length: sized(1, 12) }, (_, i) => first + i);

@@ -70,7 +70,7 @@ test('a refusal is an answer and is not tried again', async () => {
   const ref = await asked();
   await run(ref);
   expect(tries).toBe(1);
-  expect(await answerOf(ref)).toEqual({
+  expect(await answerOf(ref)).toMatchObject({
     problem: {
       code: 'database.unavailable',
       message: 'the target does not answer',

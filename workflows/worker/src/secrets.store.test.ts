@@ -50,6 +50,6 @@ test('env:NAME is a setting of the process, whatever is stored under that name, 
   expect(await resolve('env:ERP', 'north')).toBe('postgres://own');
   expect(await resolve('secret:ERP', 'north')).toBe('postgres://north');
   await expect(resolve('env:ERP', 'south')).rejects.toThrow(
-    /^env:ERP is not open to south; .*PERENNIAL_ENV_ALLOW=south=ERP/,
+    /^env:ERP is not available to south\. .*PERENNIAL_ENV_ALLOW=south=ERP/,
   );
 });

@@ -74,7 +74,7 @@ test('rows that are held back are listed and fixed; to leave one out is asked fo
   // The plan asks for signatures; how they let it happen is shown where they can be given.
   expect(await as('qiu', 'quarantine', 'waive', no, 'items/3/7', '--reason', 'a test entry')).toMatchObject({
     code: 5,
-    err: expect.stringMatching(/`perennial approve M-\d+\.rows-\w+\.1`, send exactly this again/),
+    err: expect.stringMatching(/`perennial approve M-\d+\.rows-\w+\.1`\), send the same request again/),
   });
 });
 

@@ -84,7 +84,7 @@ test('a message counts once; one of an agent that was revoked not at all', async
   expect((await recorded(id)).sort()).toEqual(['replayed by us', 'revoked by us']);
   await expect(
     world.store.agentTasks.give('north', { agent: id, site: 'acme-shanghai' }, task()),
-  ).rejects.toThrow('no agent');
+  ).rejects.toThrow('no active agent');
 });
 
 const task = () => ({ id: randomUUID(), work: { kind: 'facts' as const } });

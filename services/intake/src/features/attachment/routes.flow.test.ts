@@ -142,7 +142,7 @@ describe('to know the hash of a file is not to own it', () => {
     const before = await state();
     const first = await open('bohai', 'bohai-tianjin', [sha256]);
     expect(first.status).toBe(422);
-    expect(first.json.errors).toEqual([
+    expect(first.json.errors).toMatchObject([
       {
         path: '/attachments/0',
         code: 'unknown',

@@ -154,7 +154,7 @@ test('a command out of turn is refused with those that are allowed, and changes 
   expect(json).toMatchObject({
     code: 'credit.illegalTransition',
     allowed: ['agree', 'waive', 'dispute', 'choose'],
-    detail: 'a credit that is proposed does not take apply; it takes agree, waive, dispute, choose',
+    detail: 'Cannot apply a service credit that is proposed. Allowed: agree, waive, dispute, choose.',
   });
   expect((await show('lead')).json).toMatchObject({ state: 'proposed', history: [] });
 });

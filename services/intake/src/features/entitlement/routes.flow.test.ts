@@ -49,7 +49,7 @@ test('of requests at once one gets the last unit, the others are told what is le
   expect(answers.map((a) => a.status).toSorted()).toEqual([201, 409, 409, 409]);
   const { json } = answers.find((a) => a.status === 409) ?? { json: undefined };
   expect(json).toMatchObject({ code: 'entitlement.exhausted', title: 'Entitlement used up' });
-  expect(json?.detail).toMatch(/^of reports 0 of 1 are left in 2026-01: close or cancel tickets/);
+  expect(json?.detail).toMatch(/^The service reports has 0 of 1 left in 2026-01\. Close or cancel tickets/);
   expect(json?.detail).toContain('GET /v1/contracts/acme-2026/entitlements');
   expect(await useOf('reports')).toEqual({
     service: 'reports',
@@ -75,7 +75,7 @@ test('a ticket shows what it holds, when it is opened, repeated and read', async
   expect((await world.as('acme', 'GET', `/v1/tickets/${first.json.no}`)).json).toMatchObject(held);
   const refused = await open(asks('interface', { estimate: { hours: 7 } }));
   expect(refused.json.detail).toMatch(
-    /^of customization 6 hours of 10 hours are left in 2026-Q1: estimate at most 6 hours;/,
+    /^The service customization has 6 hours of 10 hours left in 2026-Q1\. Estimate at most 6 hours\./,
   );
 });
 

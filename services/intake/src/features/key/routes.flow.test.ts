@@ -35,9 +35,7 @@ test.each(['administrator', 'security-administrator', 'auditor'])(
     const { status, json } = await make('administrator', { role });
     expect(status).toBe(403);
     expect(json.code).toBe('auth.forbidden');
-    expect(json.detail).toContain(
-      'Only a security administrator can create keys with the role administrator.',
-    );
+    expect(json.detail).toContain(`Only a security administrator can create keys with the role ${role}.`);
     expect(await count()).toBe(before);
   },
 );

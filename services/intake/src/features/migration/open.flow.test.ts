@@ -69,7 +69,7 @@ test('a plan with errors is refused with all of them, each with line and remedy,
   expect([status, json.code]).toEqual([422, 'request.invalid']);
   expect(json.errors.length).toBeGreaterThan(1);
   for (const fault of json.errors)
-    expect(fault).toMatchObject({ line: expect.any(Number), message: expect.stringContaining(': ') });
+    expect(fault).toMatchObject({ line: expect.any(Number), message: expect.stringMatching(/\. \S/) });
   expect(await runs()).toBe(before);
 });
 

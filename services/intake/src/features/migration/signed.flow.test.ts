@@ -58,7 +58,7 @@ test('rows are left out once everybody has signed whom the plan names, and exact
   expect((await s.say('qiu', 'GET', `/v1/approvals/${approval}`)).json).toMatchObject({
     policy: { id: 'change' },
     author: { id: 'lei' },
-    statement: { en: expect.stringMatching(/2 rows .*items: 2.*test entries of 2009/) },
+    statement: { en: expect.stringMatching(/2 quarantined rows .*items: 2.*test entries of 2009/) },
   });
   expect((await sign(approval, 'qiu')).status).toBe(200);
   expect(await waive(no)).toMatchObject({ status: 409, json: { missing: [approval] } });

@@ -245,7 +245,7 @@ test('a key does not ask, whoever it names; without a reason nothing is asked', 
   const { secret } = await world.store.keys.create(seedScope, key);
   expect(await post(id, '', secret)).toMatchObject({
     status: 409,
-    json: { detail: expect.stringContaining('sign in') },
+    json: { detail: expect.stringContaining('Sign in') },
   });
   expect(await post(id, '', adm, {})).toMatchObject({ status: 422, json: { errors: [{ path: '/reason' }] } });
   expect(await post('nobody', '', adm)).toMatchObject({ status: 404 });

@@ -38,7 +38,7 @@ test('a release is entered, read by customers, held against sites, and withdrawn
     {
       compatible: false,
       findings: [
-        { code: 'installed', remedy: 'enter what is installed there' },
+        { code: 'installed', remedy: 'Enter what is installed at the site.' },
         { code: 'interface', level: 'warning' },
       ],
     },
@@ -90,7 +90,7 @@ test('releases that wait for each other are refused at the line of their needs',
     yaml(`dependsOn: [{ product: ${needs}, range: "*" }]\n`).replace('erp', product);
   expect((await add(of('a', 'b'))).status).toBe(201);
   expect((await add(of('b', 'a'))).json.errors).toMatchObject([
-    { path: '/dependsOn', code: 'cycle', line: 7, message: expect.stringContaining('b@1.3.0 needs a@1.3.0') },
+    { path: '/dependsOn', code: 'cycle', line: 7, message: expect.stringContaining('b@1.3.0 → a@1.3.0') },
   ]);
 });
 
