@@ -42,18 +42,19 @@ export const recordTenancyRows = standardTypes.flatMap(([, type]) => {
     { route: `GET ${all}`, path: () => all, bohai: [200, 403], other: [200, 403] },
     { route: `GET ${all}/:no`, path: one, ...refused },
     {
+      route: `POST ${all}/:no`,
+      path: one,
+      call: { body: { state: nextState(type), reason: 'for us' } },
+      ...refused,
+    },
+    // Last, because the other vendor's own record would get the same number as Acme's.
+    {
       route: `POST ${all}`,
       path: () => all,
       call: { body },
       bohai: [403, 404, 422],
       // Without a contract, the other vendor adds a record of its own.
       other: Object.values(body).includes('acme-secret') ? refused.other : [201, 403],
-    },
-    {
-      route: `POST ${all}/:no`,
-      path: one,
-      call: { body: { state: nextState(type), reason: 'for us' } },
-      ...refused,
     },
   ];
 });
