@@ -36,7 +36,7 @@ import type { OversightRepository } from './oversight/port.ts';
 import type { QuarterlyReportRepository } from './quarterly-report/port.ts';
 import type { RecordRepositories } from './record/repository.ts';
 import type { RegisterRepository } from './register/port.ts';
-import type { DrawForRegulation } from './regulation/draw.ts';
+import type { DrawForRegulation } from './regulation/port.ts';
 import type { ReleaseRepository } from './release/port.ts';
 import type { ReportRepository } from './report/port.ts';
 import type { RunRepository } from './run/port.ts';

@@ -1,9 +1,9 @@
 import { ApiError, createClient } from '@perennial/client/client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aBody } from './testing/tenant.ts';
-import { openWorld } from './testing/world.ts';
+import { openWorld, type World } from './testing/world.ts';
 
-let world;
+let world: World;
 beforeAll(async () => {
   world = await openWorld();
 });

@@ -122,19 +122,19 @@ export const isStandard = (type: RecordType): type is StandardType => 'transitio
 export const statesOf = ({ transitions }: StandardType): string[] => Object.keys(transitions);
 
 /** Reads a field by name, for code that serves every record type. */
-export const valueOf = (record: object, field: string): unknown => Reflect.get(record, field);
+export const fieldValue = (record: object, field: string): unknown => Reflect.get(record, field);
 
-export const idOf = ({ idField }: RecordType, record: object): string => String(valueOf(record, idField));
+export const idOf = ({ idField }: RecordType, record: object): string => String(fieldValue(record, idField));
 
 export const labelOf = ({ labels }: RecordType, locale: Locale, key: string): string =>
   labels[locale][key] ?? key;
 
 /** A field's value as people read it. */
 export const textOf = (type: RecordType, record: object, field: string, locale: Locale): string => {
-  const value = valueOf(record, field);
+  const value = fieldValue(record, field);
   if (value === undefined) return '';
   if (typeof value === 'object' && value !== null)
-    return String(valueOf(value, locale === 'en' ? 'en' : 'zh'));
+    return String(fieldValue(value, locale === 'en' ? 'en' : 'zh'));
   return field === 'state' || type.fields[field]?.kind === 'choice'
     ? labelOf(type, locale, `${field}.${value}`)
     : String(value);

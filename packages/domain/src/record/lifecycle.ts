@@ -4,7 +4,7 @@ import type { Change, JsonValue } from '../audit/rules.ts';
 import { localDate } from '../contract/local-date.ts';
 import { DomainError } from '../errors.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
-import { type StandardRecord, type StandardType, valueOf } from './define.ts';
+import { fieldValue, type StandardRecord, type StandardType } from './define.ts';
 import type { RecordUpdate } from './schema.ts';
 
 /** A new version of a record, and its audit event. The event's action is `{type}.{action}`. */
@@ -28,7 +28,7 @@ export const applyUpdate = <R extends StandardRecord>(
   const changes = Object.entries(fields)
     .map(([name, value]) => ({
       path: `/${name}`,
-      old: (valueOf(old, name) ?? null) as JsonValue,
+      old: (fieldValue(old, name) ?? null) as JsonValue,
       new: value as JsonValue,
     }))
     .filter((change) => canonicalize(change.old) !== canonicalize(change.new));
@@ -49,7 +49,7 @@ export const dueDateZone = 'Asia/Shanghai';
 export const isOverdue = (type: StandardType, record: StandardRecord, now: number): boolean =>
   type.reminder !== undefined &&
   type.isOpen(record) &&
-  String(valueOf(record, type.reminder.due) ?? '9999') < localDate(dueDateZone, now);
+  String(fieldValue(record, type.reminder.due) ?? '9999') < localDate(dueDateZone, now);
 
 const remindEveryMs = 7 * 86_400_000;
 

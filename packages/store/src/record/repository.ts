@@ -1,11 +1,11 @@
 /** The repository of a record type: tenant and customer scope, revisions, audit and paging. */
 import {
+  fieldValue,
   idOf,
   type RecordOf,
   type RecordType,
   type StandardRecord,
   type StoredRecord,
-  valueOf,
 } from '@perennial/domain/record/define';
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import type { RecordQuery } from '@perennial/domain/record/schema';
@@ -88,7 +88,7 @@ export const recordRepository = <R extends StoredRecord>(
   const save = async (session: Session, scope: Scope, { record, action, ...noted }: Edit<R>): Promise<R> => {
     const { tenant, customer, rev } = record;
     const id = idOf(type, record);
-    const indexed = Object.fromEntries(indexes.map((field) => [field, valueOf(record, field)]));
+    const indexed = Object.fromEntries(indexes.map((field) => [field, fieldValue(record, field)]));
     const row = {
       _id: `${tenant}/${id}`,
       tenant,
@@ -122,7 +122,7 @@ export const recordRepository = <R extends StoredRecord>(
         .limit(limit === undefined ? 0 : limit + 1)
         .lean();
       return pageOf(found, limit ?? found.length, recordOf, (row) => [
-        valueOf(recordOf(row), type.sortBy ?? 'openedAt'),
+        fieldValue(recordOf(row), type.sortBy ?? 'openedAt'),
         row._id,
       ]);
     },
@@ -131,7 +131,7 @@ export const recordRepository = <R extends StoredRecord>(
       const number = prefix && { no: `${prefix}${await nextNumber(tenant)}` };
       const record = { ...draft, ...number, tenant, rev: 1 } as unknown as R;
       const same = unique
-        ? { isOpen: true, ...equalTo(unique.map((field) => [field, valueOf(record, field)])) }
+        ? { isOpen: true, ...equalTo(unique.map((field) => [field, fieldValue(record, field)])) }
         : { _id: `${tenant}/${idOf(type, record)}` };
       return transact(
         async (session) => (await findOne(scope, same, session)) ?? save(session, scope, { record, action }),

@@ -1,21 +1,10 @@
 import { regulationWork } from '@perennial/domain/entitlement/service-of';
-import type { Regulation } from '@perennial/domain/regulation/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Meter } from '../entitlement/meter.ts';
 import { holdingsOfRun } from '../entitlement/meter.ts';
-
-/**
- * Draws one unit of compliance per customer, once. Call it before creating the regulation: a stored one draws nothing.
- * @throws EntitlementsRefused
- */
-export type DrawForRegulation = (
-  scope: Scope,
-  regulation: Pick<Regulation, 'id' | 'openedAt'>,
-  customers: string[],
-) => Promise<void>;
+import type { DrawForRegulation } from './port.ts';
 
 export const drawForRegulation =
   ({ rows, transact, now }: StoreContext, meter: Meter): DrawForRegulation =>

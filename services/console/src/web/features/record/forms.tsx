@@ -1,6 +1,6 @@
 /** The buttons that add and update a standard record, with forms built from its fields. */
 import type { ButtonProps } from '@mantine/core';
-import { idOf, type StandardType, valueOf } from '@perennial/domain/record/define';
+import { fieldValue, idOf, type StandardType } from '@perennial/domain/record/define';
 import { useQuery } from '@tanstack/react-query';
 import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -16,7 +16,7 @@ const useInputs = (type: StandardType, names: string[], record?: Shown): Field[]
   return Object.entries(type.fields)
     .filter(([name]) => names.includes(name))
     .map(([name, field]): Field => {
-      const initially = String((record && valueOf(record, name)) ?? '');
+      const initially = String((record && fieldValue(record, name)) ?? '');
       const common = { name, label: labelOf(type, `field.${name}`), optional: field.optional, initially };
       switch (field.kind) {
         case 'person':
