@@ -9,9 +9,9 @@ const instant = z.iso
   .transform((iso) => Date.parse(iso));
 
 export const auditGrantBody = z.strictObject({
-  person: registerId.describe('Id of the person, or of an auditor key that names none'),
-  from: instant.describe('Tickets opened from here on'),
-  to: instant.describe('and before here may be read'),
+  person: registerId.describe('The person’s id, or the id of an auditor key without a person'),
+  from: instant.describe('The auditor may read tickets opened at or after this time'),
+  to: instant.describe('The auditor may read tickets opened before this time'),
   scopes: z
     .array(z.enum(auditScopes))
     .min(1, rule('auditGrant.scopesRequired'))

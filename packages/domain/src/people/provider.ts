@@ -26,16 +26,18 @@ export const providerBody = z.strictObject({
     .string()
     // Of a name of its own kind: the provider is told it, and must not be told a database's password.
     .regex(/^secret:OIDC_[A-Z0-9_]{1,58}$/, rule('provider.secretName')),
-  customer: registerId.optional().describe('Whose people it signs in; without it the vendor’s own'),
+  customer: registerId
+    .optional()
+    .describe('The customer whose users it signs in. Default: the vendor’s staff'),
   emailDomains: z
     .array(domain)
     .min(1, rule('input.atLeastOne'))
     .max(50)
-    .describe('Of the addresses whose accounts it may be linked to; subdomains are others'),
+    .describe('Email domains whose accounts it may link to. Subdomains are not included'),
   trustsMfa: z
     .boolean()
     .default(false)
-    .describe('Whether a second factor it reports (`amr`, `acr`) stands in for the code of the account'),
+    .describe('Whether a second factor that it reports (`amr`, `acr`) replaces the account’s one-time code'),
   active: z.boolean().default(true),
 });
 export type ProviderDraft = z.output<typeof providerBody>;

@@ -16,9 +16,9 @@ const text = z
 /** Of a change or a deletion: a fault of the code `required` where it is absent or blank. */
 export const reasonText = z
   .preprocess((given) => given ?? '', text)
-  .describe('Why; it stands in the audit trail');
+  .describe('The reason for the audit trail');
 
 /** Where only the store can say whether anything is changed: it asks for the reason then. A blank one is a fault always. */
 export const reasonIfChanged = text
   .optional()
-  .describe('Why; needed as soon as something that is there already changes, and kept in the audit trail');
+  .describe('The reason for the audit trail. Required when an existing record changes');

@@ -10,5 +10,5 @@ export const securityQuery = z.strictObject({
 });
 
 export const securityReview = z.strictObject({
-  reason: reasonText.describe('What was found'),
+  reason: reasonText.describe('The result of the review'),
 });

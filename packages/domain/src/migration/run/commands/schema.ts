@@ -21,9 +21,14 @@ export const migrationBodies = {
   'resume': z.strictObject({ note }),
   'throttle': z
     .strictObject({
-      lanes: z.int().min(1).max(64).optional().describe('At work at once, over all tables'),
-      rowsPerSecond: z.int().min(1).max(10_000_000).optional().describe('Read by all lanes together'),
-      off: z.boolean().optional().describe('true: as the plan says again'),
+      lanes: z
+        .int()
+        .min(1)
+        .max(64)
+        .optional()
+        .describe('The number of concurrent workers, across all tables'),
+      rowsPerSecond: z.int().min(1).max(10_000_000).optional().describe('The total for all workers'),
+      off: z.boolean().optional().describe('true: remove the limit and follow the plan'),
       note,
     })
     .refine(({ off, ...limits }) => (off === true) !== isLimited(limits), {

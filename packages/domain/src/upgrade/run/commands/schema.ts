@@ -15,10 +15,10 @@ export const upgradeBodies = {
   retry: z.strictObject({ note }),
   accept: z.strictObject({ finding: text(400), reason: reasonText }),
   rollback: z.strictObject({
-    wave: z.int().min(1).max(1_000).optional().describe('Every wave that has begun unless given'),
+    wave: z.int().min(1).max(1_000).optional().describe('Default: every wave that has begun'),
     reason: reasonText,
     causedBy,
-    now: z.boolean().optional().describe('Without waiting for the windows of the sites'),
+    now: z.boolean().optional().describe('Do not wait for the sites’ maintenance windows'),
   }),
 };
 export type PostedUpgradeCommand = keyof typeof upgradeBodies;

@@ -13,7 +13,7 @@ export const siteBodies = {
   'rollback': z.strictObject({
     reason: reasonText,
     causedBy,
-    now: z.boolean().optional().describe('Without waiting for the next window'),
+    now: z.boolean().optional().describe('Do not wait for the next maintenance window'),
   }),
   'accept': z.strictObject({ finding: text(400), reason: reasonText }),
   'extend-window': z.strictObject({
