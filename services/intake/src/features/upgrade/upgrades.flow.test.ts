@@ -1,6 +1,6 @@
 import { fleetPlan } from '@perennial/testkit/flow/fleet';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { stringify } from 'yaml';
 import { begun, openUpgrade } from '../../testing/open-upgrade.ts';
 import { openReasons, type ReasonsWorld } from '../../testing/reasons/world.ts';
@@ -197,6 +197,13 @@ test('what was installed over a release since has to go first', async () => {
 });
 
 test('of an upgrade that has ended all sites, or those of one wave, are taken back at once', async () => {
+  // A finished upgrade changes the site's installed version, which the other tests rely on.
+  const shared = r;
+  r = await openReasons();
+  onTestFinished(async () => {
+    await r.close();
+    r = shared;
+  });
   const { store, clock } = r.world;
   const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
   const { no } = record;
