@@ -50,7 +50,7 @@ export type RecordRepositories = {
   [Name in keyof RecordTypes]: RecordRepository<RecordOf<RecordTypes[Name]>>;
 };
 
-export const recordRepository = <R extends StoredRecord>(
+const recordRepository = <R extends StoredRecord>(
   context: StoreContext,
   type: RecordType<R>,
   model: () => Promise<Model<RecordRow>>,

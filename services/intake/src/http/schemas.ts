@@ -171,3 +171,17 @@ export const messageSchema = model('Message', {
   code: z.string(),
   params: z.record(z.string(), z.union([z.string(), z.number()])),
 });
+
+/** An approval that a migration or an upgrade has requested at one of its gates. */
+export const gateApprovalShape = <const Gates extends readonly string[]>(gates: Gates) => ({
+  no: z.string(),
+  state: z.enum(['approved', 'rejected', 'executing', 'withdrawn', 'pending', 'expired']),
+  gate: z.enum(gates),
+  attempt: z.number(),
+  policy: z.string(),
+  planHash: z.string(),
+  at: instant,
+  mayNotExecute: z.array(z.string()),
+  begun: z.boolean().optional(),
+  replaced: z.literal(true).optional(),
+});

@@ -157,7 +157,7 @@ const warnings = {
   ],
 };
 
-test('whoever signs reads the warnings of the plan’s check first', async () => {
+test('a signer sees the plan’s warnings first', async () => {
   const warned = { body: { ...run, warnings } };
   api.reply(warned, { body: { atWork: [] } });
   const { out } = await perennial('show', 'U-1001');

@@ -8,11 +8,11 @@ import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
+import { chinaTime } from '../../http/to-response.ts';
 import { findApproval, requirePerson, ruleError, tag } from './find.ts';
 import { asSigned, manifestOf } from './manifest.ts';
 import { passkeyFor } from './passkey.ts';
 import { challengeSchema } from './responses.ts';
-import { iso } from './view.ts';
 
 /** What cannot be signed is refused before anybody is asked for a password. */
 export const challengeRoute: Routes = (app, { store, now, identity }) => {
@@ -58,7 +58,7 @@ export const challengeRoute: Routes = (app, { store, now, identity }) => {
         statement: record.statement,
         hash,
         challenge: hash,
-        expiresAt: iso(expiresAt),
+        expiresAt: chinaTime(expiresAt),
         ...(passkey
           ? {
               passkey: {

@@ -1,4 +1,5 @@
 /** What this person would sign now. */
+
 import { randomBytes } from 'node:crypto';
 import type { ApprovalRecord, Signed } from '@perennial/domain/approval/rules';
 import type { challengeBody } from '@perennial/domain/approval/schema';
@@ -7,7 +8,7 @@ import { type Role, rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import type { Manifest, Meaning, Person } from '@perennial/domain/signature/rules';
 import { msg } from '@perennial/messages/message';
 import type { z } from 'zod';
-import { iso } from './view.ts';
+import { chinaTime } from '../../http/to-response.ts';
 
 type Body = z.output<typeof challengeBody>;
 
@@ -72,7 +73,7 @@ export const manifestOf = (
     policy: { id: policy.id, version: policy.version },
     authentication: body.authentication,
     ...(credential === undefined ? {} : { credential }),
-    at: iso(now),
+    at: chinaTime(now),
     workflow: { id: workflow.id, runId: workflow.runId },
     nonce: randomBytes(16).toString('hex'),
   };

@@ -1,19 +1,16 @@
 /** An approval as HTTP shows it. */
 import { isClosed, reviewOf, waitsFor } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord, Retrospective } from '@perennial/domain/approval/rules';
-import { isoIn } from '@perennial/domain/calendar/iso';
 import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import type { Urls } from '../../deps.ts';
+import { chinaTime } from '../../http/to-response.ts';
 
-/** Where the vendor is at home; instants carry their offset. */
-export const iso = isoIn('Asia/Shanghai');
-
-const when = (at: number | undefined): string | undefined => (at === undefined ? undefined : iso(at));
+const when = (at: number | undefined): string | undefined => (at === undefined ? undefined : chinaTime(at));
 
 const reviewView = ({ reviewDueAt, overdueAt, review }: Retrospective) => ({
-  reviewDueAt: iso(reviewDueAt),
+  reviewDueAt: chinaTime(reviewDueAt),
   overdueAt: when(overdueAt),
-  review: review && { ...review, at: iso(review.at) },
+  review: review && { ...review, at: chinaTime(review.at) },
 });
 
 export const approvalView = (record: ApprovalRecord, scope: Scope, { self }: Urls, now: number) => {
@@ -37,25 +34,25 @@ export const approvalView = (record: ApprovalRecord, scope: Scope, { self }: Url
     policy,
     signatures: signatures.map((s) => ({
       ...s,
-      at: iso(s.at),
-      ...(s.void ? { void: { ...s.void, at: iso(s.void.at) } } : {}),
+      at: chinaTime(s.at),
+      ...(s.void ? { void: { ...s.void, at: chinaTime(s.void.at) } } : {}),
     })),
-    delegations: delegations.map((d) => ({ ...d, since: iso(d.since), until: iso(d.until) })),
-    window: window && { from: iso(window.from), to: iso(window.to) },
+    delegations: delegations.map((d) => ({ ...d, since: chinaTime(d.since), until: chinaTime(d.until) })),
+    window: window && { from: chinaTime(window.from), to: chinaTime(window.to) },
     breakGlass: breakGlass && {
       ...breakGlass,
-      at: iso(breakGlass.at),
+      at: chinaTime(breakGlass.at),
       ...reviewView(breakGlass),
     },
     retrospective: retrospective && reviewView(retrospective),
-    openedAt: iso(openedAt),
-    updatedAt: iso(updatedAt),
+    openedAt: chinaTime(openedAt),
+    updatedAt: chinaTime(updatedAt),
     approvedAt: when(approvedAt),
     // What is waited for now: the review, or the signatures.
     deadline:
       review && !review.review
-        ? iso(review.reviewDueAt)
-        : policy.deadline && iso(openedAt + policy.deadline.afterMs),
+        ? chinaTime(review.reviewDueAt)
+        : policy.deadline && chinaTime(openedAt + policy.deadline.afterMs),
     links: { self: `${self}/v1/approvals/${record.no}` },
   };
 };

@@ -1,7 +1,5 @@
-import { isoIn } from '@perennial/domain/calendar/iso';
 import type { ChangeNotice } from '@perennial/domain/change-notice/rules';
-
-const iso = isoIn('Asia/Shanghai');
+import { chinaTime } from '../../http/to-response.ts';
 
 export const noticeView = (notice: ChangeNotice) => {
   const {
@@ -17,13 +15,13 @@ export const noticeView = (notice: ChangeNotice) => {
   } = notice;
   return {
     ...shown,
-    sentAt: iso(sentAt),
+    sentAt: chinaTime(sentAt),
     /** The change begins at no site before. */
-    earliestStart: iso(earliestStart),
-    acknowledgeBy: iso(acknowledgeBy),
-    ...(told ? { told: { ...told, at: iso(told.at) } } : {}),
-    ...(acknowledged ? { acknowledged: { ...acknowledged, at: iso(acknowledged.at) } } : {}),
-    ...(calledOff ? { calledOffAt: iso(calledOff.at) } : {}),
-    ...(escalatedAt === undefined ? {} : { escalatedAt: iso(escalatedAt) }),
+    earliestStart: chinaTime(earliestStart),
+    acknowledgeBy: chinaTime(acknowledgeBy),
+    ...(told ? { told: { ...told, at: chinaTime(told.at) } } : {}),
+    ...(acknowledged ? { acknowledged: { ...acknowledged, at: chinaTime(acknowledged.at) } } : {}),
+    ...(calledOff ? { calledOffAt: chinaTime(calledOff.at) } : {}),
+    ...(escalatedAt === undefined ? {} : { escalatedAt: chinaTime(escalatedAt) }),
   };
 };

@@ -1,10 +1,8 @@
-import { isoIn } from '@perennial/domain/calendar/iso';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
 import { requireNotice } from '@perennial/domain/change-notice/periods';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/store/ports';
-
-const iso = isoIn('Asia/Shanghai');
+import { chinaTime } from '../../http/to-response.ts';
 
 /**
  * A notice that was given is kept, and one that the contract promises has to be given. What cannot wait begins without.
@@ -22,5 +20,5 @@ export const requireNoticeOf = async (
     contracts.inForce(scope, customer, now),
   ]);
   const isPromised = risk !== 'emergency' && contract?.changeNotice?.change !== undefined;
-  if (given.length > 0 || isPromised) requireNotice({ no, customer }, given, now, iso);
+  if (given.length > 0 || isPromised) requireNotice({ no, customer }, given, now, chinaTime);
 };

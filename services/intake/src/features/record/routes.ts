@@ -32,7 +32,7 @@ const viewOf = (type: StandardType, now: () => number): View<StandardRecord> => 
   of: (record) => ({ ...record, overdue: isOverdue(type, record, now()) }),
 });
 
-export const addStandardRoutes = (
+const addStandardRoutes = (
   app: App,
   { store, now }: Pick<IntakeDeps, 'store' | 'now'>,
   type: StandardType,

@@ -21,6 +21,7 @@ import {
   customerDrawSchema,
   customerRecordSchema,
   decisionSchema,
+  gateApprovalShape,
   intervalSchema,
   personRefSchema,
   phaseClockSchema,
@@ -336,18 +337,7 @@ export const waveSchema = model('Wave', {
   lateStartAt: instant.optional(),
 });
 
-export const upgradeApprovalSchema = model('UpgradeApproval', {
-  no: z.string(),
-  state: z.enum(['approved', 'rejected', 'executing', 'withdrawn', 'pending', 'expired']),
-  gate: z.enum(upgradeGates),
-  attempt: z.number(),
-  policy: z.string(),
-  planHash: z.string(),
-  at: instant,
-  mayNotExecute: z.array(z.string()),
-  begun: z.boolean().optional(),
-  replaced: z.literal(true).optional(),
-});
+export const upgradeApprovalSchema = model('UpgradeApproval', gateApprovalShape(upgradeGates));
 
 export const upgradeSchema = model('Upgrade', {
   no: z.string(),

@@ -18,6 +18,7 @@ import {
   customerDrawSchema,
   customerRecordSchema,
   decisionSchema,
+  gateApprovalShape,
   personRefSchema,
   phaseClockSchema,
   phaseHoursSchema,
@@ -208,18 +209,7 @@ export const migrationTermsSchema = model('MigrationTerms', {
   loadOnly: z.literal(true).optional(),
 });
 
-export const migrationApprovalSchema = model('MigrationApproval', {
-  no: z.string(),
-  state: z.enum(['approved', 'rejected', 'executing', 'withdrawn', 'pending', 'expired']),
-  gate: z.enum(gates),
-  attempt: z.number(),
-  policy: z.string(),
-  planHash: z.string(),
-  at: instant,
-  mayNotExecute: z.array(z.string()),
-  begun: z.boolean().optional(),
-  replaced: z.literal(true).optional(),
-});
+export const migrationApprovalSchema = model('MigrationApproval', gateApprovalShape(gates));
 
 export const migrationSchema = model('Migration', {
   no: z.string(),
