@@ -27,6 +27,13 @@ const instant = z.iso
   .datetime({ offset: true, ...rule('input.timestamp') })
   .transform((iso) => Date.parse(iso));
 
+export const maxTags = 20;
+export const tag = z
+  .string()
+  .trim()
+  .toLowerCase()
+  .regex(/^[^,\p{C}\p{Zl}\p{Zp}]{1,40}$/u, rule('ticket.tagFormat'));
+
 export const openTicket = z
   .strictObject({
     type: z.enum(ticketTypes).optional().describe('Default: request if requestKind is given, else incident'),

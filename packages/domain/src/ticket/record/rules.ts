@@ -156,6 +156,8 @@ export type TicketRecord = {
   attachments: string[];
   fingerprint?: string;
   run?: string;
+  /** For staff only. Lower case, sorted, and absent when there are none. */
+  tags?: string[];
   class?: FaultClass;
   requestKind?: RequestKind;
   estimate?: Estimate;

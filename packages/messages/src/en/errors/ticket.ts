@@ -20,4 +20,5 @@ export const ticket = {
   'ticket.asOfFuture': 'The time must not be later than now, {now}.',
   'ticket.asOfEarly': 'Ticket {no} was opened at {time}. Choose a later time.',
   'ticket.noSuchClock': 'The ticket had no clock {name} at that time. Its clocks: {clocks}.',
+  'ticket.tagFormat': 'A tag has 1 to 40 characters, without commas or line breaks.',
 } as const;

@@ -20,4 +20,5 @@ export const ticket = {
   'ticket.asOfFuture': '时间不能晚于当前时间 {now}。',
   'ticket.asOfEarly': '工单 {no} 创建于 {time}，请选择此后的时间。',
   'ticket.noSuchClock': '该工单当时没有时限 {name}。当时的时限：{clocks}。',
+  'ticket.tagFormat': '标签长度为 1 至 40 个字符，不能包含逗号或换行。',
 } satisfies Translation<typeof en>;

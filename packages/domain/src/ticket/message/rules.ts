@@ -1,0 +1,19 @@
+/** The messages of a ticket's conversation, and the files attached to them. */
+import type { EventKind } from '../../notice/rules.ts';
+
+/** A public update, an internal note and a customer's message. Each has `data.text`, and may have `data.attachments`. */
+export const messageKinds = [
+  'update-posted',
+  'note-added',
+  'message-received',
+] as const satisfies EventKind[];
+
+export const isMessage = (kind: string): boolean => messageKinds.some((one) => one === kind);
+
+export const maxAttachments = 20;
+
+/** The name belongs to the message: the same bytes may be attached elsewhere under another. */
+export type MessageAttachment = { sha256: string; name: string; type: string; bytes: number };
+
+export const attachmentsOf = ({ data }: { data: Readonly<Record<string, unknown>> }): MessageAttachment[] =>
+  Array.isArray(data.attachments) ? data.attachments : [];
