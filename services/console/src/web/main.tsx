@@ -1,5 +1,6 @@
 import '@mantine/core/styles.css';
 import './app/console.css';
+import '@fontsource-variable/inter/wght.css';
 // Font subsets are fetched on demand, and only if the system has no Chinese font.
 import '@fontsource-variable/noto-sans-sc/wght.css';
 import { MantineProvider } from '@mantine/core';

@@ -90,6 +90,9 @@ export const common = {
   'palette.goTo': 'Open {no}',
 
   'shell.skip': 'Skip to content',
+  'shell.desk': 'Service desk',
+  'shell.delivery': 'Delivery',
+  'shell.management': 'Management',
   'shell.menu': 'Menu',
   'shell.toggleTheme': 'Toggle dark mode',
   'shell.otherLanguage': '中文',

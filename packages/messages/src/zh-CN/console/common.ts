@@ -93,6 +93,9 @@ export const common = {
   'palette.goTo': '打开 {no}',
 
   'shell.skip': '跳到正文',
+  'shell.desk': '服务台',
+  'shell.delivery': '交付',
+  'shell.management': '管理',
   'shell.menu': '菜单',
   'shell.toggleTheme': '切换浅色/深色模式',
   'shell.otherLanguage': 'English',

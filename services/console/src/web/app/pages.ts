@@ -1,38 +1,54 @@
 /** The menu entries, in order, with the permission that each needs. */
 import type { Action } from '@perennial/domain/access/matrix';
+import {
+  IconChartBar,
+  IconClipboardList,
+  IconContract,
+  IconDatabaseImport,
+  IconHome,
+  IconInbox,
+  IconLayoutKanban,
+  IconRocket,
+  IconSettings,
+  IconTicket,
+  type TablerIcon,
+} from '@tabler/icons-react';
 import type { Me } from '../api/me.ts';
 
-/** `key`: pressed after `g`, as in `g b`. */
-export type MenuPage = {
-  name:
-    | 'board'
-    | 'portal'
-    | 'tickets'
-    | 'work'
-    | 'migrations'
-    | 'upgrades'
-    | 'contracts'
-    | 'reports'
-    | 'records'
-    | 'admin';
+type Entry = {
   to: string;
+  icon: TablerIcon;
   needs: Action;
+  /** Pressed after `g`, as in `g b`. */
   key: string;
   for?: 'vendor' | 'customer';
 };
 
-const menu: readonly MenuPage[] = [
-  { name: 'board', to: '/', needs: 'ticket.read', key: 'b', for: 'vendor' },
-  { name: 'portal', to: '/', needs: 'ticket.read', key: 'b', for: 'customer' },
-  { name: 'tickets', to: '/tickets', needs: 'ticket.read', key: 't' },
-  { name: 'work', to: '/work', needs: 'approval.read', key: 'w', for: 'vendor' },
-  { name: 'migrations', to: '/migrations', needs: 'migration.read', key: 'm' },
-  { name: 'upgrades', to: '/upgrades', needs: 'fleet.read', key: 'u' },
-  { name: 'contracts', to: '/contracts', needs: 'contract.read', key: 's' },
-  { name: 'reports', to: '/reports', needs: 'report.read', key: 'q' },
-  { name: 'records', to: '/records', needs: 'report.read', key: 'r' },
-  { name: 'admin', to: '/admin', needs: 'person.read', key: 'a', for: 'vendor' },
-];
+const sections = {
+  desk: [
+    { name: 'board', to: '/', icon: IconLayoutKanban, needs: 'ticket.read', key: 'b', for: 'vendor' },
+    { name: 'portal', to: '/', icon: IconHome, needs: 'ticket.read', key: 'b', for: 'customer' },
+    { name: 'tickets', to: '/tickets', icon: IconTicket, needs: 'ticket.read', key: 't' },
+    { name: 'work', to: '/work', icon: IconInbox, needs: 'approval.read', key: 'w', for: 'vendor' },
+  ],
+  delivery: [
+    { name: 'migrations', to: '/migrations', icon: IconDatabaseImport, needs: 'migration.read', key: 'm' },
+    { name: 'upgrades', to: '/upgrades', icon: IconRocket, needs: 'fleet.read', key: 'u' },
+  ],
+  management: [
+    { name: 'contracts', to: '/contracts', icon: IconContract, needs: 'contract.read', key: 's' },
+    { name: 'reports', to: '/reports', icon: IconChartBar, needs: 'report.read', key: 'q' },
+    { name: 'records', to: '/records', icon: IconClipboardList, needs: 'report.read', key: 'r' },
+    { name: 'admin', to: '/admin', icon: IconSettings, needs: 'person.read', key: 'a', for: 'vendor' },
+  ],
+} as const;
+
+type Section = keyof typeof sections;
+export type MenuPage = Entry & { name: (typeof sections)[Section][number]['name']; section: Section };
+
+const menu: readonly MenuPage[] = (['desk', 'delivery', 'management'] as const).flatMap((section) =>
+  sections[section].map((page) => ({ ...page, section })),
+);
 
 export const menuFor = ({ customer, may }: Pick<Me, 'customer' | 'may'>): MenuPage[] => {
   const side = customer === undefined ? 'vendor' : 'customer';

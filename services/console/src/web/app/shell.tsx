@@ -1,4 +1,4 @@
-/** The frame of every page: menu, language, colour scheme and account. */
+/** The frame of every page: menu, search, language, colour scheme and account. */
 
 import {
   ActionIcon,
@@ -9,39 +9,69 @@ import {
   Group,
   Kbd,
   Menu,
-  NavLink,
-  ScrollArea,
   Text,
+  UnstyledButton,
   useMantineColorScheme,
 } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
+import {
+  IconContrast,
+  IconKeyboard,
+  IconLogout,
+  IconSearch,
+  IconUserCircle,
+  IconUserShield,
+} from '@tabler/icons-react';
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import { useMe } from '../api/me.ts';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { chooseLang } from '../i18n/lang.ts';
+import logo from '../icon.svg';
 import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
-import { menuFor } from './pages.ts';
-
-const MainMenu = ({ onGo }: { onGo: () => void }) => {
-  const t = useT();
-  const path = useRouterState({ select: ({ location }) => location.pathname });
-  return menuFor(useMe()).map(({ name, to }) => (
-    <NavLink
-      key={name}
-      component={Link}
-      to={to}
-      label={t(`page.${name}`)}
-      active={to === '/' ? path === '/' : path.startsWith(to)}
-      onClick={onGo}
-    />
-  ));
-};
+import { MainMenu } from './menu.tsx';
+import classes from './shell.module.css';
 
 const Palette = lazy(async () => ({ default: (await import('./palette.tsx')).Palette }));
 const KeysHelp = lazy(async () => ({ default: (await import('./keys-help.tsx')).KeysHelp }));
+
+const icon = { 'size': 17, 'stroke': 1.75, 'aria-hidden': true };
+
+const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
+  const t = useT();
+  const me = useMe();
+  return (
+    <Menu position="bottom-end">
+      <Menu.Target>
+        <Button
+          variant="subtle"
+          color="gray"
+          size="compact-sm"
+          translate="no"
+          leftSection={<IconUserCircle {...icon} />}
+        >
+          <Text span inherit truncate maw="min(10rem, 18vw)" title={me.name}>
+            {me.name}
+          </Text>
+        </Button>
+      </Menu.Target>
+      <Menu.Dropdown>
+        <Menu.Label>{me.roles.map((role) => t(`role.${role}`)).join(' · ')}</Menu.Label>
+        <Menu.Item component="a" href="/sign-in" leftSection={<IconUserShield {...icon} />}>
+          {t('shell.account')}
+        </Menu.Item>
+        <Menu.Item onClick={onHelp} leftSection={<IconKeyboard {...icon} />}>
+          {t('common.keyboardShortcuts')}
+        </Menu.Item>
+        <Menu.Item onClick={() => void signOut()} leftSection={<IconLogout {...icon} />}>
+          {t('shell.signOut')}
+        </Menu.Item>
+      </Menu.Dropdown>
+    </Menu>
+  );
+};
 
 export const Shell = () => {
   const t = useT();
@@ -60,62 +90,68 @@ export const Shell = () => {
       className={wall ? 'wall' : ''}
       header={{ height: 52 }}
       navbar={{ width: 208, breakpoint: 'sm', collapsed: { mobile: !opened } }}
-      padding="md"
+      padding={{ base: 'sm', sm: 'lg' }}
+      withBorder={false}
     >
-      <AppShell.Header>
-        <Group h="100%" px="md" justify="space-between" wrap="nowrap">
-          <Group gap="sm" wrap="nowrap">
-            <Anchor href="#content" className="skip">
-              {t('shell.skip')}
-            </Anchor>
-            <Burger opened={opened} onClick={toggle} hiddenFrom="sm" size="sm" aria-label={t('shell.menu')} />
-            <Text fw={700} component={Link} to="/" c="inherit" td="none">
+      <AppShell.Header className={classes.chrome}>
+        <Group h="100%" px={{ base: 'xs', sm: 'md' }} gap="xs" wrap="nowrap">
+          <Anchor href="#content" className="skip">
+            {t('shell.skip')}
+          </Anchor>
+          <Burger opened={opened} onClick={toggle} hiddenFrom="sm" size="sm" aria-label={t('shell.menu')} />
+          <Link to="/" className={classes.brand} aria-label="常年 Perennial" translate="no">
+            <img src={logo} alt="" width={24} height={24} />
+            <Text span inherit visibleFrom="sm" w={157}>
               常年 Perennial
             </Text>
-            {me.vendorName ? (
-              <Text size="sm" truncate maw={320} visibleFrom="md" translate="no">
-                {me.vendorName}
-              </Text>
-            ) : null}
-          </Group>
-          <Group gap="xs" wrap="nowrap">
-            <Button variant="default" size="compact-sm" onClick={openPalette} visibleFrom="xs">
-              {t('common.search')} <Kbd ml={6}>Ctrl K</Kbd>
-            </Button>
-            <Button
-              variant="subtle"
-              size="compact-sm"
-              lang={otherLocale}
-              onClick={() => void chooseLang(otherLocale)}
-            >
-              {t('shell.otherLanguage')}
-            </Button>
-            <ActionIcon variant="subtle" onClick={toggleColorScheme} aria-label={t('shell.toggleTheme')}>
-              ◐
-            </ActionIcon>
-            <Menu position="bottom-end">
-              <Menu.Target>
-                <Button variant="default" size="compact-sm" translate="no">
-                  {me.name}
-                </Button>
-              </Menu.Target>
-              <Menu.Dropdown>
-                <Menu.Label>{me.roles.map((role) => t(`role.${role}`)).join(' · ')}</Menu.Label>
-                <Menu.Item component="a" href="/sign-in">
-                  {t('shell.account')}
-                </Menu.Item>
-                <Menu.Item onClick={help.open}>{t('common.keyboardShortcuts')}</Menu.Item>
-                <Menu.Item onClick={() => void signOut()}>{t('shell.signOut')}</Menu.Item>
-              </Menu.Dropdown>
-            </Menu>
-          </Group>
+          </Link>
+          <Text size="sm" fw={500} truncate visibleFrom="md" translate="no">
+            {me.vendorName}
+          </Text>
+          <UnstyledButton
+            className={classes.search}
+            ml="auto"
+            onClick={openPalette}
+            title={t('common.search')}
+          >
+            <IconSearch {...icon} />
+            <Text span inherit visibleFrom="md" flex={1}>
+              {t('common.search')}
+            </Text>
+            <Kbd size="xs" visibleFrom="md">
+              Ctrl K
+            </Kbd>
+          </UnstyledButton>
+          <Button
+            variant="subtle"
+            color="gray"
+            size="compact-sm"
+            flex="none"
+            lang={otherLocale}
+            onClick={() => void chooseLang(otherLocale)}
+          >
+            {t('shell.otherLanguage')}
+          </Button>
+          <ActionIcon
+            variant="subtle"
+            color="gray"
+            onClick={toggleColorScheme}
+            aria-label={t('shell.toggleTheme')}
+          >
+            <IconContrast {...icon} />
+          </ActionIcon>
+          <AccountMenu onHelp={help.open} />
         </Group>
       </AppShell.Header>
-      <AppShell.Navbar p="xs" aria-label={t('shell.menu')}>
-        <ScrollArea>
-          <MainMenu onGo={close} />
-        </ScrollArea>
+      <AppShell.Navbar
+        px="xs"
+        className={classes.chrome}
+        style={{ overflowY: 'auto' }}
+        aria-label={t('shell.menu')}
+      >
+        <MainMenu onGo={close} />
       </AppShell.Navbar>
+      {wall ? null : <div className={classes.sheet} />}
       <AppShell.Main id="content" tabIndex={-1}>
         {me.can('calendar.write') && !wall ? <HolidayWarning /> : null}
         <Outlet />

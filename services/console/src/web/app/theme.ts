@@ -19,11 +19,25 @@ const pine: MantineColorsTuple = [
   '#04505f',
 ];
 
+/** Cool greys for the dark scheme: 0 is text, 4 a border, 6 a field and 7 the page. */
+const dark: MantineColorsTuple = [
+  '#e3e6ea',
+  '#c3c8cf',
+  '#9aa2ad',
+  '#7d8591',
+  '#363b43',
+  '#2a2f36',
+  '#202429',
+  '#17191d',
+  '#121417',
+  '#0d0f11',
+];
+
 const readable = (color: string): string =>
   `light-dark(color-mix(in srgb, var(--mantine-color-${color}-9), black 30%), var(--mantine-color-${color}-2))`;
 
 export const theme = createTheme({
-  colors: { pine },
+  colors: { pine, dark },
   primaryColor: 'pine',
   primaryShade: 7,
   variantColorResolver: (input) => {
@@ -34,8 +48,22 @@ export const theme = createTheme({
       : colors;
   },
   defaultRadius: 'md',
-  fontFamily:
-    'system-ui, -apple-system, "Segoe UI", "PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "Noto Sans SC Variable", sans-serif',
+  black: '#1b2027',
+  radius: { sm: '0.25rem', md: '0.4375rem', lg: '0.625rem' },
+  fontFamily: 'var(--font-text)',
+  fontSizes: { xs: '0.75rem', sm: '0.85rem', md: '0.9rem', lg: '1.05rem', xl: '1.25rem' },
+  headings: {
+    fontWeight: '600',
+    sizes: {
+      h3: { fontSize: '1.25rem', lineHeight: '1.4' },
+      h4: { fontSize: '1rem', lineHeight: '1.45' },
+      h5: { fontSize: '0.9rem', lineHeight: '1.5' },
+    },
+  },
+  components: {
+    Modal: { defaultProps: { radius: 'lg', overlayProps: { backgroundOpacity: 0.4 } } },
+    Menu: { defaultProps: { shadow: 'md' } },
+  },
   cursorType: 'pointer',
   respectReducedMotion: true,
 });
@@ -44,12 +72,15 @@ export const theme = createTheme({
 export const cssVariables: CSSVariablesResolver = () => ({
   variables: {},
   light: {
-    '--mantine-color-dimmed': 'var(--mantine-color-gray-7)',
+    '--mantine-color-dimmed': '#59626e',
+    '--mantine-color-placeholder': '#6d7682',
+    '--mantine-color-default-border': '#d8dde3',
     '--mantine-color-error': 'var(--mantine-color-red-9)',
     '--mantine-color-red-text': 'var(--mantine-color-red-9)',
   },
   dark: {
-    '--mantine-color-dimmed': 'var(--mantine-color-gray-5)',
+    '--mantine-color-dimmed': '#a7aeb8',
+    '--mantine-color-placeholder': 'var(--mantine-color-dark-2)',
     '--mantine-color-error': 'var(--mantine-color-red-4)',
     '--mantine-color-red-text': 'var(--mantine-color-red-4)',
   },

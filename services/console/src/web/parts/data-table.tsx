@@ -22,7 +22,7 @@ export const DataTable = <T,>({ query, keyOf, columns, none, how }: Props<T>) =>
   if (data.items.length === 0) return <Empty title={none}>{how}</Empty>;
   return (
     <Table.ScrollContainer minWidth={640}>
-      <Table fz="sm" verticalSpacing={6} highlightOnHover>
+      <Table fz="sm" verticalSpacing={8} highlightOnHover>
         <Table.Thead>
           <Table.Tr>
             {columns.map(([heading]) => (

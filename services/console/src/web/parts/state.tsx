@@ -1,6 +1,7 @@
 /** The loading, empty and error states of a page. */
 
 import { Alert, Button, Center, Code, Loader, Stack, Text, Title } from '@mantine/core';
+import { IconInbox, type TablerIcon } from '@tabler/icons-react';
 import type { ReactNode } from 'react';
 import { problemOf } from '../api/client.ts';
 import { statusOf } from '../api/reporting.ts';
@@ -16,18 +17,24 @@ export const Loading = () => {
   );
 };
 
-/** `children` is a hint on what to do. */
-export const Empty = ({ title, children }: { title: string; children?: ReactNode }) => (
-  <Center mih={200}>
-    <Stack align="center" gap="xs" maw={480}>
+type EmptyProps = { title: string; icon?: TablerIcon; action?: ReactNode; children?: ReactNode };
+
+/** `children` is a hint on what to do, and `action` the button that does it. */
+export const Empty = ({ title, icon: Icon = IconInbox, action, children }: EmptyProps) => (
+  <Center mih={240} py="lg">
+    <Stack align="center" gap="xs" maw={440}>
+      <Center w={48} h={48} bg="var(--chrome)" c="dimmed" bdrs="lg">
+        <Icon size={24} stroke={1.5} aria-hidden />
+      </Center>
       <Title order={2} size="h4">
         {title}
       </Title>
       {children === undefined ? null : (
-        <Text c="dimmed" ta="center" component="div">
+        <Text c="dimmed" size="sm" ta="center" component="div">
           {children}
         </Text>
       )}
+      {action}
     </Stack>
   </Center>
 );
