@@ -21,5 +21,5 @@ export const routeTo = (contacts: Addresses, byContract?: NoticeChannel): Route 
   return undefined;
 };
 
-export const isReachable = ({ contacts }: { contacts: Addresses }): boolean =>
-  routeTo(contacts) !== undefined;
+export const isReachable = (person: { contacts: Addresses; deactivatedAt?: string | undefined }): boolean =>
+  person.deactivatedAt === undefined && routeTo(person.contacts) !== undefined;

@@ -139,6 +139,8 @@ export const personRow = closed({
     phone: text(40).optional(),
     wecom: text(80).optional(),
   }).default({}),
+  /** Read-only: set by `POST /v1/people/{id}/deactivate`. A deactivated person is never notified. */
+  deactivatedAt: instant.optional(),
 });
 
 /** Who is on call when: people in turn, and shifts that were swapped. */

@@ -8,6 +8,7 @@ export type Recipient = {
   id: string;
   locale: Delivery['locale'];
   contacts: Addresses;
+  deactivatedAt?: string | undefined;
   /** Replaces `id` in the delivery id. */
   key?: string;
 };
@@ -38,7 +39,7 @@ export const notify = <R extends Recipient>(notification: Notification<R>): Deli
   const { id, tenant, customer = '', about, seq = 1, event, audience = 'person', now } = notification;
   return notification.to.flatMap((recipient): Delivery | [] => {
     const route = routeTo(recipient.contacts, notification.byContract);
-    if (!route) return [];
+    if (!route || recipient.deactivatedAt !== undefined) return [];
     return {
       id: `${id}/${recipient.key ?? recipient.id}/${route.channel}`,
       ...{ tenant, customer, ticket: about, seq, event, audience },

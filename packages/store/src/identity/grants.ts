@@ -7,6 +7,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { note } from './note.ts';
 import type { GrantRepository, NewGrant } from './port.ts';
+import { refuseDeactivated } from './refuse-deactivated.ts';
 
 const conflict = (message: Message): DomainError => new DomainError('identity.conflict', message);
 
@@ -29,9 +30,8 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
       transact(async (session) => {
         const { tenant, actor } = scope;
         if (actor.id === wanted.person) throw conflict(msg('role.selfGrant'));
-        // One row per person is written by every grant: two at once conflict, and the second sees the first.
-        const _id = `${tenant}/${wanted.person}`;
-        await rows.grantLocks.updateOne({ _id }, { $inc: { count: 1 } }, { session, upsert: true });
+        // This also locks the person, so two exclusive roles cannot be granted at once.
+        await refuseDeactivated(rows, session, tenant, wanted.person);
         const held = await rows.grants.find({ tenant, person: wanted.person }, { session }).toArray();
         const against = forbiddenBy(
           wanted.role,

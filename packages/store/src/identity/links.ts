@@ -8,9 +8,12 @@ import type { Delivery } from '../ports.ts';
 import type { Link } from './link.ts';
 import { note } from './note.ts';
 import type { LinkMail, LinkRepository } from './port.ts';
+import { refuseDeactivated } from './refuse-deactivated.ts';
 import type { LinkRow } from './rows.ts';
 
 const viewOf = ({ _id: _hash, usedBy: _call, ...link }: LinkRow): Link => link;
+
+export const unusedAt = (at: number) => ({ usedAt: { $exists: false }, expiresAt: { $gt: at } });
 
 /** The link goes to the address that it was issued for, whatever else the person can be reached on. */
 const notifyOfLink = (link: Link, secret: string, { locale, name, page, timeZone }: LinkMail): Delivery[] => {
@@ -24,7 +27,11 @@ const notifyOfLink = (link: Link, secret: string, { locale, name, page, timeZone
 };
 
 export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepository => ({
-  async create(scope, given, { reason, mail, secret = randomBytes(32).toString('base64url') }) {
+  async create(
+    scope,
+    given,
+    { reason, mail, isShown, cancelEarlier, secret = randomBytes(32).toString('base64url') },
+  ) {
     const link: Link = {
       ...given,
       id: randomUUID(),
@@ -35,19 +42,32 @@ export const linkRepository = ({ rows, transact, now }: StoreContext): LinkRepos
     };
     await transact(async (session) => {
       await refuseErased(rows, session, scope.tenant, [link.person]);
+      await refuseDeactivated(rows, session, scope.tenant, link.person);
+      const { tenant, person, purpose, createdAt: at } = link;
+      const earlier = { tenant, person, purpose, ...unusedAt(at) };
+      const cancelled = cancelEarlier
+        ? (await rows.links.updateMany(earlier, { $set: { expiresAt: at } }, { session })).modifiedCount
+        : 0;
       await rows.links.insertOne({ _id: sha256(secret), ...link }, { session });
       if (mail) await queueDeliveries(rows, session, notifyOfLink(link, secret, mail));
       await note(rows, session, scope, {
         type: 'link',
         id: link.id,
-        action: `${link.purpose}.created`,
-        at: link.createdAt,
+        action: `${purpose}.${isShown ? 'createdAndShown' : 'created'}`,
+        at,
         record: link,
-        changes: [{ path: '/person', old: null, new: link.person }],
+        changes: [
+          { path: '/person', old: null, new: person },
+          ...(cancelled === 0 ? [] : [{ path: '/cancelledLinks', old: null, new: cancelled }]),
+        ],
         reason,
       });
     });
     return { secret, link };
+  },
+  async invitations({ tenant }) {
+    const found = rows.links.find({ tenant, purpose: 'invitation', ...unusedAt(now()) });
+    return (await found.toArray()).map(viewOf).sort((a, b) => a.createdAt - b.createdAt);
   },
   async find(secret) {
     const row = await rows.links.findOne({ _id: sha256(secret) });

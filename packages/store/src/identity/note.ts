@@ -14,6 +14,7 @@ const watched: Readonly<Record<string, SecurityKind>> = {
   'security.lockedOut': 'lockout',
   'role.granted': 'grant',
   'role.revoked': 'grant',
+  'invitation.createdAndShown': 'grant',
   'reset.created': 'reset',
   'login.signingSuspended': 'reset',
   'identity-provider.created': 'identity-provider',

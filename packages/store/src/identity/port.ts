@@ -3,6 +3,7 @@
 import type { PasskeyFault } from '@perennial/domain/people/passkey';
 import type { IdentityProvider, ProviderDraft } from '@perennial/domain/people/provider';
 import type { RoleGrant, TrainingRecord } from '@perennial/domain/people/roles';
+import type { Person } from '@perennial/domain/register/schema';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
 import type { Cause } from '../audit/entry.ts';
 import type { VendorRepository } from '../vendor/port.ts';
@@ -98,6 +99,13 @@ export interface GrantRepository {
   list(scope: Scope): Promise<RoleGrant[]>;
 }
 
+/** Both are idempotent, return undefined for an unknown person, and throw `identity.conflict` for the caller's own id. */
+export interface ActivationRepository {
+  /** Also revokes the person's roles, API keys, audit grants and unused links, in the same transaction. */
+  deactivate(scope: Scope, person: string, reason: string): Promise<Person | undefined>;
+  reactivate(scope: Scope, person: string, reason: string): Promise<Person | undefined>;
+}
+
 export interface TrainingRepository {
   add(scope: Scope, record: Omit<TrainingRecord, 'id'>): Promise<TrainingRecord>;
   /** Of one person, or of the whole tenant. */
@@ -115,8 +123,18 @@ export interface LinkRepository {
   create(
     scope: Scope,
     link: Pick<Link, 'person' | 'purpose' | 'email' | 'customer' | 'account' | 'expiresAt'>,
-    how: { reason: string; mail?: LinkMail; secret?: string },
+    how: {
+      reason: string;
+      mail?: LinkMail;
+      secret?: string;
+      /** The caller gets to see the link, which is recorded as a security event. */
+      isShown?: boolean;
+      /** Cancels the person's unused links of the same purpose. */
+      cancelEarlier?: boolean;
+    },
   ): Promise<{ secret: string; link: Link }>;
+  /** The invitations that can still be accepted, oldest first. */
+  invitations(scope: Scope): Promise<Link[]>;
   /** By secret, used or not; whether it still holds is the caller's to judge. */
   find(secret: string): Promise<Link | undefined>;
   /** Once only: undefined where it was used before or is over. */
@@ -221,6 +239,7 @@ export type IdentityStore = {
   logins: LoginRepository;
   sessions: SessionRepository;
   grants: GrantRepository;
+  activation: ActivationRepository;
   training: TrainingRepository;
   links: LinkRepository;
   providers: IdentityProviderRepository;

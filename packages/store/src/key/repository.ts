@@ -5,6 +5,7 @@ import { rowsById } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf, sha256 } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
+import { refuseDeactivated } from '../identity/refuse-deactivated.ts';
 import type { ApiKey, ApiKeyRepository } from '../ports.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 
@@ -35,6 +36,7 @@ export const keyRepository = ({ rows, transact, now }: StoreContext): ApiKeyRepo
         createdAt: now(),
       };
       await transact(async (session) => {
+        if (key.person !== undefined) await refuseDeactivated(rows, session, scope.tenant, key.person);
         await rows.keys.insertOne({ _id: sha256(secret), tenant: scope.tenant, key }, { session });
         await note(session, scope, key, 'key.created');
         const created = { kind: 'key-created', about: key.id, detail: { role: key.role } } as const;

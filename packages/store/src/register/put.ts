@@ -12,6 +12,7 @@ import type { Wrapper } from '../secret/wrap.ts';
 import { placeSecret } from '../webhook/place.ts';
 import { secretSealer, withoutSecret } from '../webhook/sealed.ts';
 import { fieldChanges } from './changes-of.ts';
+import { keepDeactivated } from './deactivated.ts';
 import { keepInstalled, olderThan } from './installed.ts';
 import type { FieldChange, ImportOptions, PutResult } from './port.ts';
 import { checkReferences, registerKey } from './references.ts';
@@ -85,7 +86,11 @@ export const importRows =
       const { id } = one;
       const old = found && { ...found, row: withoutSecret(found.row) };
       checkUnchanged(id, old?.row);
-      const row = keepInstalled(register, withoutSecret(one), found?.row);
+      const row = keepDeactivated(
+        register,
+        keepInstalled(register, withoutSecret(one), found?.row),
+        found?.row,
+      );
       const sealing =
         register === 'webhooks'
           ? secretOf({ tenant, id }, found, 'secret' in one ? one.secret : undefined)

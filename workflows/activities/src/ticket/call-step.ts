@@ -49,6 +49,7 @@ const idsOf = async (deps: CallDeps, scope: Scope, to: StepAudience, r: StepRequ
 /** Why this person cannot take it now; undefined when it can. */
 const obstacle = (person: Person | undefined, { at, level }: StepRequest): string | undefined => {
   if (!person) return 'not in the register';
+  if (person.deactivatedAt !== undefined) return 'deactivated';
   if (person.contacts.email === undefined) return 'has no address';
   return isQuiet(person, level, at) ? 'quiet hours' : undefined;
 };

@@ -10,4 +10,7 @@ export const person = {
     'Someone other than the account holder and the person who reset it must confirm.',
   'person.trainingInFuture': 'The date of a completed course cannot be in the future.',
   'person.ownTraining': 'You cannot record your own training.',
+  'person.deactivated': '{person} is deactivated. Reactivate them first.',
+  'person.deactivateSelf': 'You cannot deactivate or reactivate yourself. Ask another administrator.',
+  'person.linkNotShown': '{person} already has an account, so a new link can only be sent by email.',
 } as const;

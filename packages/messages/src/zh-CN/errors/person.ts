@@ -12,4 +12,7 @@ export const person = {
   'person.confirmerInvolved': '须由账号本人和重置人以外的第三人确认。',
   'person.trainingInFuture': '培训完成日期不能晚于今天。',
   'person.ownTraining': '不能登记自己的培训记录。',
+  'person.deactivated': '{person} 已停用，请先重新启用。',
+  'person.deactivateSelf': '不能停用或启用本人，请联系其他管理员。',
+  'person.linkNotShown': '{person} 已有账号，新的邀请链接只能通过邮件发送。',
 } satisfies Translation<typeof en>;

@@ -9,7 +9,7 @@ import { type Answers, queries } from './reporting.ts';
 export type Directory = Answers['tickets']['directory'];
 export type Kind = keyof Directory;
 
-type Entry = { id: string; name: string; nameZh?: string; customer?: string };
+type Entry = { id: string; name: string; nameZh?: string; customer?: string; deactivatedAt?: string };
 const nameIn = ({ name, nameZh = name }: Entry, locale: Locale): string =>
   locale === 'zh-CN' ? nameZh : name;
 
@@ -20,14 +20,16 @@ export const useDirectory = (): Directory => {
   return data ?? none;
 };
 
-/** The entries of one kind with localized names. People are limited to the vendor's staff. */
+/** The entries of one kind with localized names. People are limited to the vendor's active staff. */
 export const useEntries = (kind: Kind): { id: string; name: string }[] => {
   const entries: readonly Entry[] = useDirectory()[kind];
   const locale = useLocale();
   return useMemo(
     () =>
       entries
-        .filter(({ customer }) => kind !== 'people' || customer === undefined)
+        .filter(
+          ({ customer, deactivatedAt }) => kind !== 'people' || (customer ?? deactivatedAt) === undefined,
+        )
         .map((entry) => ({ id: entry.id, name: nameIn(entry, locale) })),
     [entries, kind, locale],
   );

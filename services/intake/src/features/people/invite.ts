@@ -1,4 +1,4 @@
-/** Who has a login, and how a person gets one: by a link that only the person receives. */
+/** Who has a login, and how a person gets one: by a one-time link. */
 
 import { DomainError } from '@perennial/domain/errors';
 import { isPending } from '@perennial/domain/people/roles';
@@ -9,6 +9,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import type { Link } from '@perennial/store/identity/link';
 import type { Login } from '@perennial/store/identity/port';
 import { z } from 'zod';
 import type { AuthRoutes } from '../identity/index.ts';
@@ -19,11 +20,19 @@ import { viewOfGrant } from './roles.ts';
 const body = z.strictObject({
   /** The address in the register of people, where absent. */
   email: z.email().max(254).optional(),
+  showLink: z.boolean().optional().describe('Also return the link. Only for a person without an account'),
+  cancelEarlier: z.boolean().optional().describe('Cancel the person’s earlier invitations'),
   reason: reasonText,
 });
 
 const iso = (at: number): string => new Date(at).toISOString();
-const viewOfLogin = ({ tenant: _, lockedUntil, signingSuspended, ...login }: Login) => ({
+export const viewOfInvitation = ({ id, person, email, expiresAt }: Link) => ({
+  id,
+  person,
+  email,
+  expiresAt: iso(expiresAt),
+});
+export const viewOfLogin = ({ tenant: _, lockedUntil, signingSuspended, ...login }: Login) => ({
   ...login,
   ...(lockedUntil === undefined ? {} : { lockedUntil: iso(lockedUntil) }),
   ...(signingSuspended === undefined
@@ -57,7 +66,8 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
     path: '/v1/people/:id/invite',
     permission: 'person.manage',
     summary: 'Invite a person by email',
-    description: 'Only the recipient sees the link.',
+    description:
+      'Only the recipient sees the link, unless `showLink` is set, which is recorded as a security event.',
     tag,
     body,
     statuses: { 202: 'The email is queued' },
@@ -77,7 +87,11 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
         ]);
       if (await store.identity.logins.byEmail(email))
         throw new DomainError('identity.conflict', msg('person.emailTaken', { email }));
-      const { link } = await store.identity.links.create(
+      const { showLink = false, cancelEarlier = false } = given;
+      // Whoever has the link can act as the person, who may have signed records already.
+      if (showLink && (await store.identity.logins.ofPerson(scope.tenant, person.id)).length > 0)
+        throw new DomainError('identity.conflict', msg('person.linkNotShown', { person: person.id }));
+      const { link, secret } = await store.identity.links.create(
         scope,
         {
           person: person.id,
@@ -89,10 +103,12 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
         {
           reason: given.reason,
           mail: mailTo(person, identity.linkPage),
+          isShown: showLink,
+          cancelEarlier,
         },
       );
       return c.json(
-        { id: link.id, person: link.person, email: link.email, expiresAt: iso(link.expiresAt) },
+        { ...viewOfInvitation(link), ...(showLink ? { url: `${identity.linkPage}#${secret}` } : {}) },
         202,
       );
     },

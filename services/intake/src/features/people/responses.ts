@@ -9,6 +9,7 @@ export const invitationSchema = model('Invitation', {
   person: z.string(),
   email: z.string(),
   expiresAt: instant,
+  url: z.string().optional().describe('Only in the response to an invitation with `showLink`'),
 });
 
 export const trainingRecordSchema = model('TrainingRecord', {

@@ -307,6 +307,29 @@ export const reasonTable: Record<string, Row> = {
       return { path, by: 'administrator', fields: { what: 'totp' }, stream: `login/${account}` };
     },
   },
+  'POST /v1/people/:id/deactivate': {
+    change: async ({ aMember }) => {
+      const { person } = await aMember();
+      return {
+        path: `/v1/people/${person}/deactivate`,
+        by: 'administrator',
+        fields: {},
+        stream: `people/${person}`,
+      };
+    },
+  },
+  'POST /v1/people/:id/reactivate': {
+    change: async ({ world, lead, aMember }) => {
+      const { person } = await aMember();
+      await world.store.identity.activation.deactivate(lead, person, 'on leave');
+      return {
+        path: `/v1/people/${person}/reactivate`,
+        by: 'administrator',
+        fields: {},
+        stream: `people/${person}`,
+      };
+    },
+  },
   'POST /v1/people/:id/confirm': {
     change: async ({ world, lead, security, aMember }) => {
       const { person, account } = await aMember();

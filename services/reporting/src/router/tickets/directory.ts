@@ -37,7 +37,12 @@ export const directory = procedureFor('ticket.read').query(async ({ ctx: { store
     customers: customers.map(({ id, name }) => ({ id, name })),
     sites: sites.map(({ id, name, customer, modules: used }) => ({ id, name, customer, modules: used })),
     modules: modules.map(({ id, name, nameZh }) => ({ id, name, ...(nameZh ? { nameZh } : {}) })),
-    people: people.map(({ id, name, customer }) => ({ id, name, ...(customer ? { customer } : {}) })),
+    people: people.map(({ id, name, customer, deactivatedAt }) => ({
+      id,
+      name,
+      ...(customer ? { customer } : {}),
+      ...(deactivatedAt ? { deactivatedAt } : {}),
+    })),
     groups: groups.map(({ id, name }) => ({ id, name })),
   };
 });

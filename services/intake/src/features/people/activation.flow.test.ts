@@ -1,0 +1,102 @@
+import { personRow } from '@perennial/domain/register/schema';
+import type { Role } from '@perennial/domain/scope/rules';
+import { notify } from '@perennial/store/delivery/notify';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openPeople, type PeopleWorld, password, seedScope, tenant } from '../../testing/people.ts';
+
+const expiresAt = Date.now() + 30 * 86_400_000;
+const reason = 'staff change';
+
+let world: PeopleWorld;
+let administrator: string;
+const keyOf = async (role: Role, more: { person?: string } = {}, of = tenant): Promise<string> =>
+  (await world.store.keys.create({ ...seedScope, tenant: of }, { role, name: role, expiresAt, ...more }))
+    .secret;
+beforeAll(async () => {
+  world = await openPeople();
+  administrator = await keyOf('administrator');
+});
+afterAll(() => world.close());
+
+const rowOf = (id: string) => personRow.parse({ id, name: id, contacts: { email: `${id}@vendor.example` } });
+const add = (id: string) => world.store.registers.put(seedScope, 'people', [rowOf(id)], reason);
+const post = (path: string, body: object = {}, token = administrator) =>
+  world.ask('POST', `/v1/people/${path}`, { body: { reason, ...body }, token });
+const invite = async (id: string, body: object = {}): Promise<string> => {
+  const { json } = await post(`${id}/invite`, { showLink: true, ...body });
+  return 'url' in json ? (String(json.url).split('#')[1] ?? '') : '';
+};
+const accept = async (token: string): Promise<number> =>
+  (await world.ask('POST', '/auth/links/accept', { body: { token, password } })).status;
+const overviewOf = async (id: string, token = administrator) =>
+  (await world.ask('GET', '/v1/people/overview', { token })).json.items.find((one) => one.id === id);
+
+test('a link is shown only on request, with a security event, and only for a first account', async () => {
+  await add('new');
+  expect(await overviewOf('new')).toMatchObject({ status: 'uninvited' });
+  expect((await post('new/invite')).json).not.toHaveProperty('url');
+  const link = await invite('new');
+  expect(await overviewOf('new')).toMatchObject({ status: 'invited' });
+  expect(JSON.stringify(await overviewOf('new'))).not.toContain(link);
+  const { items } = await world.store.securityEvents.list(seedScope, { limit: 100 });
+  expect(items.filter(({ detail }) => detail.action === 'invitation.createdAndShown')).toHaveLength(1);
+  expect(await accept(link)).toBe(200);
+  expect(await overviewOf('new')).toMatchObject({ status: 'active' });
+  expect((await post('new/invite', { showLink: true, email: 'second@vendor.example' })).status).toBe(409);
+});
+
+test('a new invitation can cancel one that went to a mistyped address', async () => {
+  await add('typo');
+  const wrong = await invite('typo', { email: 'stranger@other.example' });
+  const right = await invite('typo', { cancelEarlier: true });
+  expect([await accept(wrong), await accept(right)]).toEqual([401, 200]);
+});
+
+test('deactivation ends every kind of access, and reactivation restores none of it', async () => {
+  await add('leaver');
+  const link = await invite('leaver', { email: 'private@vendor.example' });
+  await world.addLogin('leaver');
+  await world.grant('leaver', 'agent');
+  const tokens = [
+    (await world.enrol('leaver@vendor.example')).token,
+    await keyOf('agent', { person: 'leaver' }),
+  ];
+  const statuses = () =>
+    Promise.all(tokens.map(async (token) => (await world.ask('GET', '/v1/tickets', { token })).status));
+  const grant = () => post('leaver/roles', { role: 'agent', expiresAt: new Date(expiresAt).toISOString() });
+  expect(await statuses()).toEqual([200, 200]);
+
+  expect((await post('leaver/deactivate')).status).toBe(200);
+  expect(await statuses()).toEqual([401, 401]);
+  expect(await accept(link)).toBe(401);
+  expect(await overviewOf('leaver')).toMatchObject({ status: 'deactivated', roles: [] });
+  expect((await grant()).json.detail).toBe('leaver is deactivated. Reactivate them first.');
+  expect((await post('leaver/invite', { email: 'again@vendor.example' })).status).toBe(409);
+  await expect(keyOf('agent', { person: 'leaver' })).rejects.toThrow('deactivated');
+
+  expect((await post('leaver/reactivate')).status).toBe(200);
+  expect(await statuses()).toEqual([401, 401]);
+  expect(await overviewOf('leaver')).toMatchObject({ status: 'active', roles: [] });
+  expect((await grant()).status).toBe(201);
+});
+
+test('a deactivated person is not notified, and an import cannot change who is active', async () => {
+  await add('away');
+  await post('away/deactivate');
+  const forged = { ...rowOf('here'), deactivatedAt: '2026-01-01T00:00:00Z' };
+  await world.store.registers.put(seedScope, 'people', [rowOf('away'), forged], reason);
+  const to = [...(await world.store.registers.getMany(seedScope, 'people', ['away', 'here'])).values()];
+  const text = () => ({ subject: 'Hello', text: 'Hello' });
+  const sent = notify({ id: 'n', tenant, event: 'invitation', about: 'T-1', now: 0, to, text });
+  expect(sent.map(({ recipient }) => recipient)).toEqual(['here']);
+});
+
+test('only another administrator of the same vendor can deactivate a person', async () => {
+  await add('boss');
+  const foreign = await keyOf('administrator', {}, 'south');
+  const callers = [await keyOf('administrator', { person: 'boss' }), await keyOf('lead'), foreign];
+  const replies = await Promise.all(callers.map((token) => post('boss/deactivate', {}, token)));
+  expect(replies.map(({ status }) => status)).toEqual([409, 403, 404]);
+  expect(await overviewOf('boss', foreign)).toBeUndefined();
+  expect((await world.ask('GET', '/v1/people/overview', { token: await keyOf('agent') })).status).toBe(403);
+});
