@@ -1,4 +1,4 @@
-/** The one polling loop. Only the start relay, the dispatcher and the sealer poll; other background work runs on Temporal. */
+/** The one polling loop. Only the start relay, the dispatcher, the sealer and the search indexer poll. */
 import { setTimeout as wait } from 'node:timers/promises';
 
 export type PollOptions = {

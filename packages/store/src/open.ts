@@ -45,6 +45,7 @@ import { drawForRegulation } from './regulation/draw.ts';
 import { releaseRepository } from './release/repository.ts';
 import { reportRepository } from './report/repository.ts';
 import { runRepository } from './run/repository.ts';
+import { searchRepository } from './search/repository.ts';
 import { decodeLog } from './secret/decodes.ts';
 import { keyRing } from './secret/key-ring.ts';
 import { secretRepository } from './secret/named.ts';
@@ -107,6 +108,7 @@ export const openStore = (options: StoreOptions): Store => {
   const registers = registerRepository(context, wrapping);
   return guarded<Store>({
     tickets: guarded(tickets),
+    search: guarded(searchRepository(context)),
     starts: guarded(startOutbox(context)),
     notices: guarded(noticeRepository(context)),
     deliveries: guarded(deliveryRepository(context)),

@@ -40,6 +40,7 @@ import type { DrawForRegulation } from './regulation/port.ts';
 import type { ReleaseRepository } from './release/port.ts';
 import type { ReportRepository } from './report/port.ts';
 import type { RunRepository } from './run/port.ts';
+import type { SearchRepository } from './search/port.ts';
 import type { DataKeyRing, DecodeLog, SecretRepository } from './secret/port.ts';
 import type { SecurityEventRepository } from './security-event/port.ts';
 import type { SignatureRepository } from './signature/port.ts';
@@ -137,6 +138,7 @@ export interface AuditRepository {
 
 export interface Store extends RecordRepositories {
   tickets: TicketRepository;
+  search: SearchRepository;
   starts: StartOutbox;
   notices: NoticeRepository;
   deliveries: DeliveryRepository;

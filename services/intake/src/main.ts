@@ -2,6 +2,7 @@
 
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
 import { createLogger } from '@perennial/service-kit/logger';
+import { poll } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart } from '@perennial/service-kit/start-checks';
@@ -68,6 +69,11 @@ const jobRelay = runJobRelay({
   start: (kind, job) => startJob(client, kind, job),
   now: Date.now,
   logger,
+});
+const indexer = poll({
+  work: () => store.search.index(),
+  intervalMs: 500,
+  onError: (err) => logger.warn({ err }, 'failed to update the search index; will retry'),
 });
 const command: IntakeDeps['command'] = (workflowId, envelope) => commandTicket(client, workflowId, envelope);
 const master = env.PERENNIAL_MASTER_KEY;
@@ -137,6 +143,7 @@ serve({
   closers: [
     relay.stop,
     jobRelay.stop,
+    indexer.stop,
     async () => sealer?.stop(),
     () => connection.close(),
     database.close,

@@ -43,6 +43,7 @@ import type { QuarterlyRow } from '../quarterly-report/row.ts';
 import type { RecordRow } from '../record/row.ts';
 import type { ReleaseRow } from '../release/row.ts';
 import type { RunItemRow, RunRow } from '../run/row.ts';
+import type { SearchArticleRow, SearchIndexRow, SearchQueueRow, SearchSegmentRow } from '../search/row.ts';
 import type { SecurityEventRow } from '../security-event/row.ts';
 import type { ChallengeRow, SignatureRow } from '../signature/row.ts';
 import type { SiteClaimRow, SiteEvidenceRow, SiteUpgradeRow } from '../site-upgrade/row.ts';
@@ -228,6 +229,10 @@ export type Rows = Record<RecordCollection, RecordRow> & {
     signed?: string;
     note?: string;
   };
+  searchIndexes: SearchIndexRow;
+  searchSegments: SearchSegmentRow;
+  searchQueue: SearchQueueRow;
+  searchArticles: SearchArticleRow;
   logs: LogRow;
   tiles: TileRow;
   sealKeys: SealKeyRow;
@@ -356,6 +361,10 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   attachments: db.collection('attachments'),
   chunks: db.collection('chunks'),
   audit: db.collection('audit'),
+  searchIndexes: db.collection('searchIndexes'),
+  searchSegments: db.collection('searchSegments'),
+  searchQueue: db.collection('searchQueue'),
+  searchArticles: db.collection('searchArticles'),
   logs: db.collection('logs'),
   tiles: db.collection('tiles'),
   sealKeys: db.collection('sealKeys'),

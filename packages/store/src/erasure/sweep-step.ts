@@ -2,6 +2,7 @@
 import { holds } from '@perennial/domain/erasure/scrub';
 import type { mongo } from 'mongoose';
 import type { Rows } from '../core/collections.ts';
+import { queueErased } from '../search/queue.ts';
 import { type Treatment, treatments } from './treatments.ts';
 import type { Done, Step, Work } from './work.ts';
 
@@ -27,19 +28,24 @@ const pageOf = async <Row extends Swept>(
   return { page: found.filter((row) => row.tenant === tenant), ...(last === undefined ? {} : { last }) };
 };
 
-/** Of the rows that change, what is to be written; nothing of the others. */
-const writesOf = <Row extends Swept>(
+/** The rows that change, each with its write. */
+const changesOf = <Row extends Swept>(
   page: Row[],
   sweep: Extract<Treatment<Row>, { sweep: unknown }>['sweep'],
   { terms, pseudonym, row: { person } }: Work,
-): mongo.AnyBulkWriteOperation<Row>[] =>
-  page.flatMap((row): mongo.AnyBulkWriteOperation<Row>[] => {
+): { row: Row; write: mongo.AnyBulkWriteOperation<Row> }[] =>
+  page.flatMap((row) => {
     const clean = sweep(row, { terms, pseudonym, person });
     if (clean === row) return [];
     const filter = { _id: row._id } as unknown as mongo.Filter<Row>;
     // The same shape with other texts.
     const replacement = clean as mongo.WithoutId<Row>;
-    return [clean === undefined ? { deleteOne: { filter } } : { replaceOne: { filter, replacement } }];
+    return [
+      {
+        row,
+        write: clean === undefined ? { deleteOne: { filter } } : { replaceOne: { filter, replacement } },
+      },
+    ];
   });
 
 const sweepPage = async <Row extends Swept>(
@@ -59,8 +65,15 @@ const sweepPage = async <Row extends Swept>(
     const found = page.filter((row) => only(row) && theirs(row)).length;
     return { ...after, set: { kept: { ...kept, [what]: (kept[what] ?? 0) + found } } };
   }
-  const writes = writesOf(page, treatment.sweep, work);
+  const changes = changesOf(page, treatment.sweep, work);
+  const writes = changes.map(({ write }) => write);
   if (writes.length > 0) await collection.bulkWrite(writes, { session: work.session });
+  await queueErased(
+    work.rows,
+    work.session,
+    name,
+    changes.map(({ row }) => row),
+  );
   return { ...after, counts: { [name]: writes.length } };
 };
 

@@ -30,7 +30,8 @@ const withoutAuthor = (event: Event, person: string): Event => {
   if (actor.id !== person) return event;
   const wrote = event.kind === 'message-received' && event.data.text !== erasedText;
   if (name === undefined && !wrote) return event;
-  return { ...event, actor, ...(wrote ? { data: { ...event.data, text: erasedText } } : {}) };
+  const { attachments: _, ...data } = event.data;
+  return { ...event, actor, ...(wrote ? { data: { ...data, text: erasedText } } : {}) };
 };
 
 const ofEvent = {
@@ -164,6 +165,10 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   attachments: texts,
   chunks: { none: 'bytes are not searched' },
   audit: { none: 'its personal values are a step of their own' },
+  searchIndexes: ids,
+  searchSegments: { none: 'hashes of terms; the indexer rewrites them for every swept ticket and article' },
+  searchQueue: ids,
+  searchArticles: texts,
   logs: ids,
   tiles: ids,
   sealKeys: { none: 'keys, wrapped' },

@@ -13,6 +13,7 @@ import { type News, takeBreaches } from '../credit/take-breaches.ts';
 import { changesUse, followAll } from '../entitlement/settle.ts';
 import { requireContiguous, requireSameRecord } from '../flow/conflicts.ts';
 import type { TicketFlush } from '../ports.ts';
+import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import { type Left, type Memory, memoryOf } from './memory.ts';
 import { keepAhead, positionAt } from './position.ts';
@@ -160,6 +161,7 @@ const writeAll = (
     if (events.length > 0) {
       const eventRows = events.map(({ record, event, workflowId }) => eventRowOf(record, event, workflowId));
       await rows.events.insertMany(eventRows, { session });
+      await queueTickets(rows, session, eventRows);
       const notices = events
         .filter(({ untold }) => !untold)
         .map(({ record, event, workflowId }) => noticeRowOf(record, event, workflowId, now()));

@@ -8,6 +8,7 @@ import { isOutage } from '../core/outage.ts';
 import type { Session } from '../core/transaction.ts';
 import { type Reserved, reserveAll } from '../entitlement/reserve.ts';
 import type { OpenOutcome, OpenWrite } from '../ports.ts';
+import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import type { KnownContracts } from './known-contracts.ts';
 import { positionAt } from './position.ts';
@@ -70,6 +71,7 @@ const insertAll = async (
   await rows.tickets.insertMany(tickets, { session });
   const events = writes.map(({ record, event, start }) => eventRowOf(record, event, start.workflowId));
   await rows.events.insertMany(events, { session });
+  await queueTickets(rows, session, events);
   const notices = writes.map(({ record, event, start }) =>
     noticeRowOf(record, event, start.workflowId, now()),
   );

@@ -3,6 +3,7 @@ import { openedEvent } from '@perennial/domain/ticket/open';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { reserveAll } from '../entitlement/reserve.ts';
+import { queueForIndex } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import { raiseCounter } from './number.ts';
 import type { TicketRepository } from './port.ts';
@@ -25,6 +26,7 @@ export const recoverOpening =
       if (await rows.archive.findOne({ _id }, { session })) return;
       await rows.tickets.insertOne(row, { session });
       await raiseCounter(rows, { tenant, kind: 'ticket', number }, session);
+      await queueForIndex(rows, session, [{ tenant, kind: 'ticket', no: record.no }]);
       // Only the read model was dropped: the events and the entitlement are still there.
       if (await rows.events.findOne({ _id: `${workflowId}/1` }, { session })) return;
       const event = openedEvent(record, systemActor, requestId);

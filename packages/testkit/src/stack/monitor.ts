@@ -9,6 +9,10 @@ type Collection = keyof Rows;
 /** Collections that may be written without an audit event, in a transaction or outside. */
 export const exempt: { readonly [name in Collection]?: string } = {
   archiveIndex: 'says nothing that the archive does not, and is made from it anew at any time',
+  searchIndexes: 'derived from tickets and articles, and rebuilt from them at any time',
+  searchSegments: 'as searchIndexes',
+  searchQueue: 'as searchIndexes',
+  searchArticles: 'a copy of the published text, written with the audited change of the article',
   storeInfo: 'describes the store itself and belongs to no tenant',
   counters: 'numbers are drawn outside the transaction that uses them; gaps are allowed',
   requests: 'remembers Idempotency-Keys for 30 days: says nothing that its ticket does not',

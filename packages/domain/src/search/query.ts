@@ -1,0 +1,88 @@
+/** Turns a search text into weighted clauses. It has no operators: every character is literal. */
+import { gramsOf, isCode, joiner, numberTerm, stem, tokensOf } from './terms.ts';
+
+export type Clause = {
+  /** A document matches if it has all of these index terms. */
+  terms: string[];
+  weight: number;
+  /** Single characters of a longer Chinese word affect the ranking, but do not make a document a result. */
+  rankOnly?: true;
+  /** Another way to match the word of the preceding clause. */
+  variant?: true;
+  /** A regular expression that finds the match in normalised text. */
+  pattern: string;
+};
+
+/** The rest of a longer text is ignored. */
+const maxCharacters = 2_000;
+const maxTerms = 160;
+/** A longer text is ranked by its bigrams alone: single characters have the longest posting lists. */
+const maxRankOnly = 48;
+
+const hanClauses = (run: string[]): Clause[] =>
+  run.flatMap((character, i): Clause[] => {
+    const single = { terms: [character], weight: 1, pattern: character };
+    if (run.length === 1) return [single];
+    const bigram = `${run[i - 1]}${character}`;
+    return [
+      ...(i > 0 ? [{ terms: [bigram], weight: 1, pattern: bigram }] : []),
+      { ...single, rankOnly: true },
+    ];
+  });
+
+/** Overlapping grams that cover the text. Using every other one halves the reads; results are verified anyway. */
+const covering = (compact: string): string[] => {
+  const grams = gramsOf(compact, Math.min(4, compact.length));
+  return grams.filter((_, i) => grams.length <= 8 || i % 2 === 0 || i === grams.length - 1);
+};
+
+const wordClause = (word: string): Clause => ({
+  terms: [stem(word)],
+  weight: 1,
+  pattern: `${stem(word)}[a-z]{0,4}`,
+});
+
+const latinClauses = (original: string[], alone: boolean): Clause[] => {
+  const parts = original.map((part) => part.toLowerCase());
+  const compact = parts.join('');
+  const pattern = [...compact].join(`${joiner}{0,2}`);
+  const variant = (terms: string[], weight: number, found = pattern): Clause => ({
+    terms,
+    weight,
+    pattern: found,
+    variant: true,
+  });
+  const inCodes = compact.length >= 3 ? [variant(covering(compact), 1)] : [];
+  if (isCode(compact))
+    return [
+      ...(inCodes.length > 0 ? [{ terms: covering(compact), weight: 1, pattern }] : []),
+      inCodes.length > 0 ? variant([compact], 1) : { terms: [compact], weight: 1, pattern },
+      variant([numberTerm(compact)], alone ? 8 : 2),
+      // `ORA-01555` also finds `ORA 01555`.
+      ...(parts.length > 1 ? [variant(parts.map(stem), 0.5, parts.join(`(?:\\s|${joiner}){0,3}`))] : []),
+    ];
+  return [
+    ...parts.map(wordClause),
+    ...(parts.length > 1 ? [variant([stem(compact)], 1)] : []),
+    ...(alone ? inCodes.map((clause) => ({ ...clause, weight: 0.3 })) : []),
+  ];
+};
+
+export const clausesOf = (text: string): Clause[] => {
+  const tokens = tokensOf(text.slice(0, maxCharacters));
+  const all = tokens.flatMap((token) =>
+    'han' in token ? hanClauses(token.han) : latinClauses(token.parts, tokens.length === 1),
+  );
+  const long = all.filter((clause) => clause.rankOnly).length > maxRankOnly;
+  const unique = new Map<string, Clause>();
+  let terms = 0;
+  for (const clause of all) {
+    const key = clause.terms.join(' ');
+    const known = unique.get(key);
+    if ((long && clause.rankOnly) || (known && (clause.rankOnly || !known.rankOnly))) continue;
+    if (terms >= maxTerms) break;
+    terms += clause.terms.length;
+    unique.set(key, clause);
+  }
+  return [...unique.values()];
+};

@@ -1,0 +1,69 @@
+/** The text that people typed into a ticket, and who may read each piece. */
+import type { TicketEvent } from '../audit/rules.ts';
+import type { TicketRecord } from '../ticket/record/rules.ts';
+
+export type Passage = { text: string; internal: boolean };
+
+/** Fields of an event's data that hold typed text, at any depth. The others are ids and enum values. */
+const typedFields: ReadonlySet<string> = new Set([
+  ...['text', 'note', 'comment', 'summary', 'plan', 'rollback', 'replacement', 'none', 'what', 'reason'],
+  ...['instructions', 'evidence', 'impact', 'prevention', 'noChange', 'name'],
+]);
+
+const typedIn = (value: unknown, field = ''): string[] => {
+  if (typeof value === 'string') return typedFields.has(field) && value !== '' ? [value] : [];
+  if (Array.isArray(value)) return value.flatMap((item) => typedIn(item, field));
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([name, inner]) => typedIn(inner, name));
+};
+
+export type SearchedEvent = Pick<TicketEvent, 'kind' | 'data' | 'reason' | 'visibility' | 'actor'>;
+
+export const passagesOfEvent = ({ kind, data, reason, visibility, actor }: SearchedEvent): Passage[] => {
+  const typedReason = reason && actor.kind !== 'system' && kind !== 'terms-changed' && kind !== 'opened';
+  return [...typedIn(data), ...(typedReason ? [reason] : [])].map((text) => ({
+    text,
+    internal: visibility !== 'public',
+  }));
+};
+
+export const searchedFields = [
+  'title',
+  'description',
+  'requester',
+  'changeRecord',
+  'fix',
+  'estimate',
+  'tags',
+] as const;
+export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]>;
+
+/** The description first. Apart from the title, everything else is in the ticket's events. */
+export const passagesOfRecord = ({
+  description,
+  requester,
+  changeRecord,
+  fix,
+  estimate,
+  tags = [],
+}: SearchedRecord): Passage[] => [
+  ...[description, ...typedIn([changeRecord, requester])]
+    .filter((text) => text !== '')
+    .map((text) => ({ text, internal: false })),
+  ...[...typedIn([fix?.rollback, estimate]), ...tags].map((text) => ({ text, internal: true })),
+];
+
+/** Events that change neither a ticket's text nor whether it is solved. */
+const textless: ReadonlySet<string> = new Set<TicketEvent['kind']>([
+  ...(['acknowledged', 'assigned', 'started', 'message-read', 'clock-warning', 'clock-breached'] as const),
+  ...([
+    'breach-withdrawn',
+    'escalated',
+    'escalation-skipped',
+    'terms-changed',
+    'update-due',
+    'archived',
+  ] as const),
+]);
+
+export const changesSearch = ({ kind }: Pick<TicketEvent, 'kind'>): boolean => !textless.has(kind);

@@ -1,0 +1,143 @@
+/** Reads the searchable text of tickets and articles from their own collections. The index holds no text. */
+import {
+  type Passage,
+  passagesOfEvent,
+  passagesOfRecord,
+  type SearchedEvent,
+  type SearchedRecord,
+  searchedFields,
+} from '@perennial/domain/search/ticket-text';
+import type { Collections } from '../core/collections.ts';
+import { type TicketRow, ticketKey } from '../ticket/row.ts';
+import type { DocumentRef } from './row.ts';
+
+/** Who may find a document. `removed` hides the older versions of one that no longer exists. */
+export type Access = {
+  state: 'open' | 'solved' | 'internal' | 'public' | 'removed';
+  customer: string;
+  openedAt: number;
+};
+
+export type SearchDocument = DocumentRef & Access & { title: string; numbers: string[]; passages: Passage[] };
+
+/** Of a longer ticket, the newest messages are searched. Public and internal text have a budget each. */
+export const maxDocumentLength = 300_000;
+
+export const keyOf = ({ kind, no }: DocumentRef): string => `${kind.charAt(0)}${no}`;
+export const refOf = (key: string): DocumentRef => ({
+  kind: key.startsWith('t') ? 'ticket' : 'article',
+  no: key.slice(1),
+});
+
+type Projected = Pick<TicketRow, '_id' | 'customer' | 'state' | 'openedAt'> & {
+  record: SearchedRecord & { no: string };
+};
+
+const ticketFields = Object.fromEntries(
+  ['customer', 'state', 'openedAt', 'record.no', ...searchedFields.map((name) => `record.${name}`)].map(
+    (name) => [name, 1],
+  ),
+);
+const eventFields = {
+  '_id': 0,
+  'no': 1,
+  'event.kind': 1,
+  'event.data': 1,
+  'event.reason': 1,
+  'event.visibility': 1,
+  'event.actor.kind': 1,
+};
+
+const readTickets = async (
+  rows: Collections,
+  tenant: string,
+  numbers: string[],
+): Promise<SearchDocument[]> => {
+  if (numbers.length === 0) return [];
+  const ids = numbers.map((no) => ticketKey(tenant, no));
+  const read = (from: Collections['tickets'], wanted: string[]): Promise<Projected[]> =>
+    from
+      .find({ _id: { $in: wanted } })
+      .project<Projected>(ticketFields)
+      .toArray();
+  // In this order, a ticket that is archived between the two reads is still found.
+  const open = await read(rows.tickets, ids);
+  const known = new Set(open.map(({ _id }) => _id));
+  const archived =
+    known.size === ids.length
+      ? []
+      : await read(
+          rows.archive,
+          ids.filter((id) => !known.has(id)),
+        );
+  const documents = new Map(
+    [...open, ...archived].map(({ customer, state, openedAt, record }) => {
+      const document: SearchDocument = {
+        ...{ kind: 'ticket', no: record.no, title: record.title, customer, openedAt },
+        state: state === 'resolved' || state === 'closed' ? 'solved' : 'open',
+        numbers: [record.no],
+        passages: passagesOfRecord(record),
+      };
+      return [record.no, { document, used: { public: 0, internal: 0 } }];
+    }),
+  );
+  const events = rows.events
+    .find({ tenant, no: { $in: [...documents.keys()] } })
+    .sort({ no: -1, seq: -1 })
+    .project<{ no: string; event: SearchedEvent }>(eventFields)
+    .batchSize(2_000);
+  for await (const { no, event } of events) {
+    const ticket = documents.get(no);
+    for (const passage of passagesOfEvent(event)) {
+      const budget = passage.internal ? 'internal' : 'public';
+      if (!ticket || ticket.used[budget] >= maxDocumentLength) continue;
+      ticket.used[budget] += passage.text.length;
+      ticket.document.passages.push(passage);
+    }
+  }
+  return [...documents.values()].map(({ document }) => document);
+};
+
+const readArticles = async (
+  rows: Collections,
+  tenant: string,
+  numbers: string[],
+): Promise<SearchDocument[]> => {
+  if (numbers.length === 0) return [];
+  const found = await rows.searchArticles
+    .find({ _id: { $in: numbers.map((no) => `${tenant}/${no}`) } })
+    .toArray();
+  return found.map(({ no, title, text, visibility }) => ({
+    ...{ kind: 'article', no, title, state: visibility, customer: '', openedAt: 0, numbers: [no] },
+    passages: [{ text: text.slice(0, maxDocumentLength), internal: false }],
+  }));
+};
+
+/** One document for each distinct reference, in their order. */
+export const readDocuments = async (
+  rows: Collections,
+  tenant: string,
+  refs: readonly DocumentRef[],
+): Promise<SearchDocument[]> => {
+  const unique = [...new Map(refs.map((ref) => [keyOf(ref), ref])).values()];
+  const numbers = (kind: DocumentRef['kind']): string[] =>
+    unique.filter((ref) => ref.kind === kind).map(({ no }) => no);
+  const found = await Promise.all([
+    readTickets(rows, tenant, numbers('ticket')),
+    readArticles(rows, tenant, numbers('article')),
+  ]);
+  const byKey = new Map(found.flat().map((document) => [keyOf(document), document]));
+  return unique.map(
+    ({ kind, no }) =>
+      byKey.get(keyOf({ kind, no })) ?? {
+        kind,
+        no,
+        state: 'removed',
+        customer: '',
+        openedAt: 0,
+        title: '',
+        numbers: [],
+        passages: [],
+      },
+  );
+};

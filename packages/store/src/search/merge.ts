@@ -1,0 +1,83 @@
+/** Chooses neighbouring segments and rewrites them as one, without their outdated documents. */
+import {
+  addPosting,
+  bitsFor,
+  bucketOf,
+  decodeList,
+  encodeBuckets,
+  forEachList,
+  type Postings,
+} from './postings.ts';
+import type { SegmentRef } from './row.ts';
+import { bucketId, type SegmentRows } from './segments.ts';
+import { joinTables, outdatedIn } from './table.ts';
+
+/** Keeps a segment's table far below MongoDB's 16 MB per row. */
+const maxDocuments = 100_000;
+/** A segment is merged with all newer ones once they hold this many times its documents. */
+const growth = 3;
+/** A merge holds 2^7 rows of its output in memory at a time. */
+const bitsPerPass = 7;
+
+/** Positions in the list of segments, half-open. */
+export type Run = { from: number; to: number };
+
+export const runToMerge = (segments: readonly Pick<SegmentRef, 'documents'>[]): Run | undefined => {
+  let newer = 0;
+  let run: Run | undefined;
+  for (let from = segments.length - 1; from >= 0; from -= 1) {
+    const documents = segments[from]?.documents ?? 0;
+    if (newer + documents > maxDocuments) break;
+    if (newer >= growth * documents) run = { from, to: segments.length };
+    newer += documents;
+  }
+  return run;
+};
+
+export type Writer = {
+  tenant: string;
+  segment: Pick<SegmentRef, 'id' | 'rev'>;
+  renewLease: () => Promise<void>;
+};
+
+export const mergeSegments = async (
+  stored: SegmentRows,
+  { tenant, segment, renewLease }: Writer,
+  all: readonly SegmentRef[],
+  { from, to }: Run,
+): Promise<SegmentRef> => {
+  const tables = await stored.tables(tenant, all);
+  const inputs = all.slice(from, to);
+  const { table, moved } = joinTables(tables.slice(from, to), outdatedIn(tables).slice(from, to));
+  const bits = bitsFor(inputs.reduce((sum, input) => sum + input.bytes, 0));
+  const passBits = Math.max(0, bits - bitsPerPass);
+  const decoded = new Int32Array(Math.max(...inputs.map((input) => input.documents)));
+  let bytes = 0;
+  for (let pass = 0; pass < 2 ** passBits; pass += 1) {
+    const postings: Postings = new Map();
+    for (const [i, input] of inputs.entries()) {
+      const share = 2 ** (input.bits - passBits);
+      const ids = Array.from({ length: Math.ceil(share) }, (_, n) =>
+        bucketId(tenant, input, Math.floor(pass * share) + n),
+      );
+      const positions = moved[i] ?? [];
+      for (const bucket of (await stored.read(ids)).values())
+        forEachList(bucket, (hash, start, end) => {
+          if (bucketOf(hash, passBits) !== pass) return;
+          const count = decodeList(bucket, start, end, decoded);
+          for (let n = 0; n < count; n += 1) {
+            const posting = decoded[n] ?? 0;
+            const position = positions[posting >> 8] ?? -1;
+            if (position >= 0) addPosting(postings, hash, (position << 8) | (posting & 255));
+          }
+        });
+    }
+    const count = 2 ** (bits - passBits);
+    const buckets = encodeBuckets(postings, bits, pass * count, count);
+    bytes += buckets.reduce((sum, bucket) => sum + bucket.length, 0);
+    await stored.write(tenant, segment, pass * count, buckets);
+    if (pass % 8 === 7) await renewLease();
+  }
+  await stored.writeTable(tenant, segment, table);
+  return { ...segment, documents: table.keys.length, bytes, bits };
+};

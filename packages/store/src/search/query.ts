@@ -1,0 +1,141 @@
+import { isWithinPeriod } from '@perennial/domain/access/period';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { type Clause, clausesOf } from '@perennial/domain/search/query';
+import { matcherOf } from '@perennial/domain/search/snippet';
+import type { Collections } from '../core/collections.ts';
+import { reach } from '../core/reach.ts';
+import { type Access, keyOf, readDocuments, refOf } from './documents.ts';
+import type { SearchHit, SearchQuery, SearchRepository } from './port.ts';
+import { bucketOf, encodeBuckets, hashOf } from './postings.ts';
+import { type Ranking, rank, type Searched } from './rank.ts';
+import { layout } from './row.ts';
+import { bucketId, SegmentGone, type SegmentRows } from './segments.ts';
+import { invert, outdatedIn, positionIn, type Table } from './table.ts';
+
+/** A query itself tokenises this many of the newest changes that the indexer has not reached. */
+const maxUnindexed = 50;
+/** Candidates are verified against their text this many times at most, in case some fail. */
+const maxRounds = 3;
+
+type Admits = (state: Access['state'] | undefined, customer: string | undefined, openedAt: number) => boolean;
+
+const admitsFor = (scope: Scope, { kind, solvedOnly }: SearchQuery): Admits => {
+  const tickets = kind === 'article' ? undefined : reach(scope, 'ticket.read');
+  const articles = kind === 'ticket' ? undefined : reach(scope, 'ticket.read');
+  return (state, customer, openedAt) => {
+    if (state === 'solved' || (state === 'open' && !solvedOnly))
+      return (
+        tickets !== undefined &&
+        (tickets.customer === undefined || tickets.customer === customer) &&
+        isWithinPeriod(scope, openedAt)
+      );
+    return (
+      articles !== undefined &&
+      (state === 'public' || (state === 'internal' && articles.customer === undefined))
+    );
+  };
+};
+
+const visibleLengths = (table: Table, hidden: number[], admits: Admits, publicOnly: boolean): Int32Array => {
+  const { states, customers, openedAt } = table;
+  const all = publicOnly ? table.publicLengths : table.lengths;
+  const lengths = new Int32Array(all.length);
+  for (let i = 0; i < all.length; i += 1)
+    if (admits(states[i], customers[i], openedAt[i] ?? 0)) lengths[i] = all[i] ?? 0;
+  for (const position of hidden) lengths[position] = 0;
+  return lengths;
+};
+
+export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepository['query'] => {
+  const rankIndex = async (
+    scope: Scope,
+    query: SearchQuery,
+    clauses: Clause[],
+    admits: Admits,
+  ): Promise<Ranking> => {
+    const { tenant } = scope;
+    const publicOnly = scope.customer !== undefined;
+    // The queue is read first: a change that leaves it meanwhile is in the segments.
+    const queued = await rows.searchQueue
+      .find({ tenant, at: { $gt: 0 } })
+      .sort({ at: -1 })
+      .limit(maxUnindexed)
+      .toArray();
+    const [index, changed] = await Promise.all([
+      rows.searchIndexes.findOne({ _id: tenant, layout }),
+      readDocuments(rows, tenant, queued),
+    ]);
+    const segments = index?.segments ?? [];
+    const unindexed = invert(changed);
+    const tables = [...(await stored.tables(tenant, segments)), unindexed.table];
+    const outdated = outdatedIn(tables);
+    const { exclude } = query;
+    const excluded =
+      exclude === undefined
+        ? []
+        : [keyOf({ kind: 'ticket', no: exclude }), keyOf({ kind: 'article', no: exclude })];
+    const visible = tables
+      .map((table, i) => {
+        const hidden = [...(outdated[i] ?? []), ...excluded.flatMap((key) => positionIn(table, key) ?? [])];
+        return { table, segment: segments[i], lengths: visibleLengths(table, hidden, admits, publicOnly) };
+      })
+      .filter(({ lengths }) => lengths.some((length) => length > 0));
+    const hashes = clauses.flatMap(({ terms }) => terms.map(hashOf));
+    const buckets = await stored.cached(
+      visible.flatMap(({ segment }) =>
+        segment ? hashes.map((hash) => bucketId(tenant, segment, bucketOf(hash, segment.bits))) : [],
+      ),
+    );
+    const [inMemory = Buffer.alloc(0)] = encodeBuckets(
+      new Map(hashes.map((hash) => [hash, unindexed.postings.get(hash) ?? []])),
+      0,
+    );
+    const searched = visible.map(
+      ({ table, segment, lengths }): Searched => ({
+        ...{ table, lengths },
+        bucket: (hash) =>
+          (segment && buckets.get(bucketId(tenant, segment, bucketOf(hash, segment.bits)))) ?? inMemory,
+      }),
+    );
+    return rank(searched, clauses, {
+      publicOnly,
+      limit: query.limit * maxRounds,
+      minCoverage: query.minCoverage ?? 0,
+    });
+  };
+
+  const rankCurrent = async (...args: Parameters<typeof rankIndex>): Promise<Ranking> => {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await rankIndex(...args);
+      } catch (e) {
+        if (!(e instanceof SegmentGone) || attempt === 5) throw e;
+      }
+    }
+  };
+
+  return async (scope, query) => {
+    const clauses = clausesOf(query.q);
+    if (clauses.length === 0) return [];
+    const admits = admitsFor(scope, query);
+    const { keys, weights } = await rankCurrent(scope, query, clauses, admits);
+    const matcher = matcherOf(clauses, weights);
+    const hits: SearchHit[] = [];
+    for (let from = 0; from < keys.length && hits.length < query.limit; from += query.limit) {
+      // The index may lag, so access and the match are checked again on the document itself.
+      for (const document of await readDocuments(
+        rows,
+        scope.tenant,
+        keys.slice(from, from + query.limit).map(refOf),
+      )) {
+        const { kind, no, title, numbers, passages, state, customer, openedAt } = document;
+        const texts = passages
+          .filter(({ internal }) => !internal || scope.customer === undefined)
+          .map(({ text }) => text);
+        if (!admits(state, customer, openedAt) || ![title, ...numbers, ...texts].some(matcher.test)) continue;
+        hits.push({ kind, no, title, snippet: query.snippets === false ? '' : matcher.snippet(texts) });
+      }
+    }
+    return hits.slice(0, query.limit);
+  };
+};

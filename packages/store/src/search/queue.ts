@@ -1,0 +1,79 @@
+/** What other repositories call, inside their own transactions, to keep the index current. */
+import { randomUUID } from 'node:crypto';
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { changesSearch } from '@perennial/domain/search/ticket-text';
+import type { Collections } from '../core/collections.ts';
+import type { Session } from '../core/transaction.ts';
+import type { ArticleDocument } from './port.ts';
+import type { SearchQueueRow } from './row.ts';
+
+type Changed = Omit<SearchQueueRow, '_id' | 'at'> & { at?: number };
+
+export const queueForIndex = async (
+  rows: Collections,
+  session: Session,
+  changed: readonly Changed[],
+): Promise<void> => {
+  const unique = new Map(changed.map((one) => [`${one.tenant}/${one.kind}/${one.no}`, one]));
+  if (unique.size === 0) return;
+  const queued = [...unique.values()].map((one) => ({ _id: randomUUID(), at: Date.now(), ...one }));
+  await rows.searchQueue.insertMany(queued, { session });
+};
+
+export const queueTickets = (
+  rows: Collections,
+  session: Session,
+  events: readonly { tenant: string; no: string; event: TicketEvent }[],
+): Promise<void> =>
+  queueForIndex(
+    rows,
+    session,
+    events
+      .filter(({ event }) => changesSearch(event))
+      .map(({ tenant, no }) => ({ tenant, kind: 'ticket', no })),
+  );
+
+/** Adds the article to the index, or replaces it. */
+export const putArticleDocument = async (
+  rows: Collections,
+  session: Session,
+  article: ArticleDocument,
+): Promise<void> => {
+  const { tenant, no, title, text, visibility } = article;
+  await rows.searchArticles.replaceOne(
+    { _id: `${tenant}/${no}` },
+    { tenant, no, title, text, visibility },
+    { session, upsert: true },
+  );
+  await queueForIndex(rows, session, [{ tenant, kind: 'article', no }]);
+};
+
+export const removeArticleDocument = async (
+  rows: Collections,
+  session: Session,
+  { tenant, no }: Pick<ArticleDocument, 'tenant' | 'no'>,
+): Promise<void> => {
+  const { deletedCount } = await rows.searchArticles.deleteOne({ _id: `${tenant}/${no}` }, { session });
+  if (deletedCount > 0) await queueForIndex(rows, session, [{ tenant, kind: 'article', no }]);
+};
+
+/** Queues the documents whose text an erasure has changed in these rows of `collection`. */
+export const queueErased = async (
+  rows: Collections,
+  session: Session,
+  collection: string,
+  erased: readonly { _id: string; tenant: string; no?: unknown }[],
+): Promise<void> => {
+  if (!['archive', 'events', 'searchArticles'].includes(collection)) return;
+  const kind = collection === 'searchArticles' ? 'article' : 'ticket';
+  await queueForIndex(
+    rows,
+    session,
+    erased.map(({ _id, tenant, no }) => ({
+      tenant,
+      kind,
+      no: typeof no === 'string' ? no : _id.slice(tenant.length + 1),
+      purge: true,
+    })),
+  );
+};

@@ -1,0 +1,153 @@
+/** BM25 over the documents that a reader may see. The statistics come from those alone, so the order reveals no others. */
+import type { Clause } from '@perennial/domain/search/query';
+import { decodeTerm, hashOf } from './postings.ts';
+import type { Table } from './table.ts';
+
+const k1 = 1.2;
+const b = 0.75;
+
+export type Searched = {
+  table: Table;
+  /** Each document's length for this reader; 0 for one that is hidden from the reader, outdated or filtered out. */
+  lengths: Int32Array;
+  bucket: (hash: number) => Buffer;
+};
+
+export type Ranking = {
+  /** Keys of the best documents, best first. */
+  keys: string[];
+  /** The weight of each clause. */
+  weights: number[];
+};
+
+type Options = { publicOnly: boolean; limit: number; minCoverage: number };
+
+/** Keeps the first `count` postings of `list` that `other` has too, with the lower frequency. Returns their number. */
+const intersect = (list: Int32Array, count: number, other: Int32Array, otherCount: number): number => {
+  let kept = 0;
+  for (let i = 0, j = 0; i < count && j < otherCount; ) {
+    const mine = list[i] ?? 0;
+    const theirs = other[j] ?? 0;
+    if (mine >> 8 === theirs >> 8) list[kept++] = Math.min(mine, theirs);
+    if (mine >> 8 <= theirs >> 8) i += 1;
+    else j += 1;
+  }
+  return kept;
+};
+
+/** Working arrays for one segment. `matches` holds the current clause's postings. */
+const tallyOf = (segment: Searched) => {
+  const size = segment.lengths.length;
+  return {
+    ...segment,
+    matches: new Int32Array(size),
+    count: 0,
+    scores: new Float32Array(size),
+    /** The weight of the words and bigrams that each document has. */
+    covered: new Float32Array(size),
+    /** The last word that was added to `covered`, from 1; 0 if the document is no result. */
+    lastWord: new Uint16Array(size),
+  };
+};
+type Tally = ReturnType<typeof tallyOf>;
+
+/** Decodes a term's postings of visible documents, each with the one frequency that applies to the reader. */
+const readTerm = ({ bucket, lengths }: Tally, hash: number, shift: number, into: Int32Array): number => {
+  const count = decodeTerm(bucket(hash), hash, into);
+  let kept = 0;
+  for (let i = 0; i < count; i += 1) {
+    const posting = into[i] ?? 0;
+    const frequency = (posting >> shift) & 15;
+    if (frequency > 0 && lengths[posting >> 8] !== 0) into[kept++] = (posting & ~255) | frequency;
+  }
+  return kept;
+};
+
+type Scoring = { weight: number; averageLength: number; word: number; wordWeight: number };
+
+const addScores = (
+  { matches, count, lengths, scores, covered, lastWord }: Tally,
+  { weight, averageLength, word, wordWeight }: Scoring,
+): void => {
+  const perLength = (k1 * b) / averageLength;
+  for (let i = 0; i < count; i += 1) {
+    const posting = matches[i] ?? 0;
+    const document = posting >> 8;
+    const frequency = posting & 255;
+    const saturation = frequency + k1 * (1 - b) + perLength * (lengths[document] ?? 0);
+    scores[document] = (scores[document] ?? 0) + (weight * frequency * (k1 + 1)) / saturation;
+    if (word === 0 || lastWord[document] === word) continue;
+    lastWord[document] = word;
+    covered[document] = (covered[document] ?? 0) + wordWeight;
+  }
+};
+
+type Candidate = { key: string; score: number; openedAt: number };
+
+/** Of equal scores, the newer ticket comes first. */
+const compare = (one: Candidate, other: Candidate): number =>
+  other.score - one.score || other.openedAt - one.openedAt || (one.key < other.key ? 1 : -1);
+
+const bestOf = (tallies: Tally[], totalWeight: number, { limit, minCoverage }: Options): string[] => {
+  let best: Candidate[] = [];
+  let threshold = 0;
+  // Newest first, so that of many equal scores the early ones stay.
+  for (const { table, scores, covered, lastWord } of tallies.toReversed())
+    for (let document = scores.length - 1; document >= 0; document -= 1) {
+      if (lastWord[document] === 0) continue;
+      const coverage = (covered[document] ?? 0) / totalWeight;
+      // A long ticket with the whole query beats a short one that repeats a part of it.
+      const score = (scores[document] ?? 0) * (1 + 2 * coverage ** 2);
+      if (score < threshold || coverage + 1e-6 < minCoverage) continue;
+      best.push({ key: table.keys[document] ?? '', score, openedAt: table.openedAt[document] ?? 0 });
+      if (best.length < 4 * limit) continue;
+      best = best.sort(compare).slice(0, limit);
+      threshold = best.at(-1)?.score ?? 0;
+    }
+  return best
+    .sort(compare)
+    .slice(0, limit)
+    .map(({ key }) => key);
+};
+
+export const rank = (
+  segments: readonly Searched[],
+  clauses: readonly Clause[],
+  options: Options,
+): Ranking => {
+  const tallies = segments.map(tallyOf);
+  let documents = 0;
+  let totalLength = 0;
+  for (const { lengths } of segments)
+    for (let i = 0; i < lengths.length; i += 1) {
+      totalLength += lengths[i] ?? 0;
+      if (lengths[i] !== 0) documents += 1;
+    }
+  const spare = new Int32Array(Math.max(0, ...segments.map(({ lengths }) => lengths.length)));
+  const shift = options.publicOnly ? 0 : 4;
+  const words = { word: 0, wordWeight: 0, totalWeight: 0 };
+  const weights = clauses.map((clause) => {
+    const [first = 0, ...rest] = clause.terms.map(hashOf);
+    let found = 0;
+    for (const tally of tallies) {
+      tally.count = readTerm(tally, first, shift, tally.matches);
+      for (const hash of rest)
+        if (tally.count > 0)
+          tally.count = intersect(tally.matches, tally.count, spare, readTerm(tally, hash, shift, spare));
+      found += tally.count;
+    }
+    const idf = Math.log(1 + (documents - found + 0.5) / (found + 0.5));
+    if (!clause.rankOnly && (!clause.variant || words.word === 0))
+      Object.assign(words, { word: words.word + 1, wordWeight: idf, totalWeight: words.totalWeight + idf });
+    const weight = clause.weight * idf;
+    const scoring = {
+      weight,
+      averageLength: totalLength / documents,
+      word: clause.rankOnly ? 0 : words.word,
+      wordWeight: words.wordWeight,
+    };
+    for (const tally of tallies) addScores(tally, scoring);
+    return weight;
+  });
+  return { keys: bestOf(tallies, words.totalWeight, options), weights };
+};

@@ -1,0 +1,21 @@
+import type { StoreContext } from '../core/context.ts';
+import { indexer } from './indexer.ts';
+import type { SearchRepository } from './port.ts';
+import { searchQuery } from './query.ts';
+import { segmentRows } from './segments.ts';
+
+export const searchRepository = (store: StoreContext): SearchRepository => {
+  const { rows } = store;
+  const stored = segmentRows(rows);
+  return {
+    query: searchQuery(rows, stored),
+    index: indexer(store, stored),
+    async isIndexing(tenant) {
+      const [backfilling, imported] = await Promise.all([
+        rows.searchIndexes.findOne({ _id: tenant, backfillBelow: { $gt: 0 } }, { projection: { _id: 1 } }),
+        rows.searchQueue.findOne({ tenant, at: 0 }),
+      ]);
+      return backfilling !== null || imported !== null;
+    },
+  };
+};

@@ -1,0 +1,225 @@
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { Role, Scope } from '@perennial/domain/scope/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { aTicket } from '@perennial/testkit/flow/a-ticket';
+import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { contextOf } from '../core/bulk-client.ts';
+import { openClient } from '../core/client.ts';
+import { openStore } from '../open.ts';
+import type { ArticleDocument, SearchQuery } from './port.ts';
+import { decodeTerm, hashOf } from './postings.ts';
+import { putArticleDocument, queueErased, removeArticleDocument } from './queue.ts';
+
+const uri = freshDatabase();
+const store = openStore({ uri });
+const client = openClient(uri, { serverSelectionTimeoutMs: 3_000, maxPoolSize: 4 });
+const { rows, transact } = contextOf(client);
+beforeAll(() => store.ensureIndexes());
+afterAll(() => Promise.all([store.close(), client.close()]));
+
+const indexAll = async (): Promise<void> => {
+  while (await store.search.index());
+};
+
+const vendor = () => {
+  const tenant = freshName('search');
+  const as = (role: Role, customer?: string): Scope => ({
+    ...{ tenant, requestId: 'test', ...(customer ? { customer } : {}) },
+    actor: { id: 'li-wei', kind: 'person', role },
+  });
+  const records = new Map<string, TicketRecord>();
+  const open = async (title: string, description = '', customer = 'acme'): Promise<string> => {
+    const ticket = aTicket({ tenant, number: await store.tickets.nextNumber(tenant), openedAt: 1_000 });
+    const record = { ...ticket.record, title, description, customer };
+    const start = { workflowId: `ticket/${tenant}/${record.no}`, input: {} };
+    await store.tickets.open(as('agent'), { record, event: ticket.event, start });
+    records.set(record.no, record);
+    return record.no;
+  };
+  const post = async (
+    no: string,
+    text: string,
+    visibility: TicketEvent['visibility'],
+    archive = false,
+  ): Promise<void> => {
+    const old = records.get(no);
+    if (!old) throw new Error(`no ticket ${no}`);
+    const record: TicketRecord = {
+      ...old,
+      seq: old.seq + 1,
+      rev: old.rev + 1,
+      state: archive ? 'closed' : old.state,
+    };
+    const event: TicketEvent = {
+      ...{
+        seq: record.seq,
+        at: 2_000,
+        notedAt: 2_000,
+        actor: as('agent').actor,
+        visibility,
+        data: { text },
+        changes: [],
+      },
+      kind: visibility === 'public' ? 'update-posted' : 'note-added',
+    };
+    await store.tickets.flush({
+      workflowId: `ticket/${tenant}/${no}`,
+      runId: 'run',
+      record,
+      events: [event],
+      archive,
+    });
+    records.set(no, record);
+  };
+  const article = (no: string, title: string, text: string, visibility: ArticleDocument['visibility']) =>
+    transact((session) => putArticleDocument(rows, session, { tenant, no, title, text, visibility }));
+  const find = async (q: string, scope = as('agent'), more: Partial<SearchQuery> = {}): Promise<string[]> =>
+    (await store.search.query(scope, { q, limit: 10, ...more })).map(({ no }) => no);
+  return { tenant, as, open, post, article, find };
+};
+
+describe.each([
+  ['before the indexer has run', async () => undefined],
+  ['from segments', indexAll],
+])('%s', (_, settle) => {
+  const { as, open, post, article, find } = vendor();
+  beforeAll(async () => {
+    await open('供应商对账单金额不符', '批号 LOT20260315A07 的入库单重复，报 ORA-01555。');
+    await open(
+      'Label printer drops batteries',
+      'UDI (01)06901234567892(17)261231(10)B77X raises NullPointerException',
+    );
+    await open('效期预警未发送', '参见 T-1001。批号 LOT20260316A07，错误 ORA 00060', 'globex');
+    await post('T-1001', '怀疑是客户私自修改了触发器', 'internal');
+    await post('T-1001', '已重建物化视图，请确认', 'public', true);
+    await article('K-1001', '如何重建物化视图', '先停止定时任务。', 'public');
+    await article('K-1002', '触发器排查手册', '仅供内部使用。', 'internal');
+    await settle();
+  });
+
+  test.each([
+    ['对账', ['T-1001']],
+    ['账', ['T-1001']],
+    ['ora-01555', ['T-1001']],
+    ['ＯＲＡ－０１５５５', ['T-1001']],
+    ['01555', ['T-1001']],
+    ['ORA-00060', ['T-1003']],
+    ['0315a', ['T-1001']],
+    ['LOT20260316A07', ['T-1003']],
+    ['LOT20260317A07', []],
+    ['06901234567892', ['T-1002']],
+    ['01069012345678921726123110B77X', ['T-1002']],
+    ['(17)261231', ['T-1002']],
+    ['battery', ['T-1002']],
+    ['pointer', ['T-1002']],
+    ['T-1001', ['T-1001', 'T-1003']],
+    ['物化视图', ['K-1001', 'T-1001']],
+    ['为什么效期的预警邮件一直没有发送？', ['T-1003']],
+    ['金发', []],
+    ['.* $where {"$ne":1} \\', []],
+  ])('%s finds %j', async (q, expected) => {
+    expect(await find(q)).toEqual(expected);
+  });
+
+  test('the snippet is the matching message as it was typed', async () => {
+    expect(await store.search.query(as('agent'), { q: '物化视图', kind: 'ticket', limit: 5 })).toEqual([
+      { kind: 'ticket', no: 'T-1001', title: '供应商对账单金额不符', snippet: '已重建物化视图，请确认' },
+    ]);
+  });
+
+  test('a customer finds no internal note, internal article or ticket of another customer', async () => {
+    const acme = as('customer', 'acme');
+    expect(await find('触发器')).toEqual(['K-1002', 'T-1001']);
+    expect(await find('触发器', acme)).toEqual([]);
+    expect(await find('效期预警 T-1003', acme)).toEqual([]);
+    expect(await find('物化视图', as('customer', 'globex'))).toEqual(['K-1001']);
+    expect(
+      JSON.stringify(await store.search.query(acme, { q: '对账 私自修改了触发器', limit: 5 })),
+    ).not.toContain('私自');
+  });
+
+  test('roles, periods, tenants and filters narrow the results', async () => {
+    expect(await find('对账', as('security-administrator'))).toEqual([]);
+    expect(await find('对账', as('customer'))).toEqual([]);
+    expect(await find('对账', { ...as('auditor'), period: { from: 5_000, to: 9_000 } })).toEqual([]);
+    expect(await find('对账', vendor().as('agent'))).toEqual([]);
+    expect(await find('批号', as('agent'), { solvedOnly: true })).toEqual(['T-1001']);
+    expect(await find('批号', as('agent'), { exclude: 'T-1001' })).toEqual(['T-1003']);
+    expect(await find('批号 入库单重复', as('agent'), { minCoverage: 0.5 })).toEqual(['T-1001']);
+  });
+});
+
+test('hidden text does not change the order of a customer’s results', async () => {
+  const { as, open, post, find } = vendor();
+  await open('alpha', 'one two');
+  await open('beta', 'one two three');
+  const before = await find('alpha beta', as('customer', 'acme'));
+  for (let i = 0; i < 4; i += 1) await open('alpha', '', 'globex');
+  await post('T-1001', 'filler '.repeat(200), 'internal');
+  await post('T-1002', 'alpha beta', 'internal');
+  await indexAll();
+  expect(before).toEqual(['T-1001', 'T-1002']);
+  expect(await find('alpha beta', as('customer', 'acme'))).toEqual(before);
+  expect((await find('alpha beta'))[0]).toBe('T-1002');
+});
+
+test('merges keep the newest version of each document, with two indexers at once', async () => {
+  const { tenant, article, find } = vendor();
+  const filler = (n: number): string =>
+    Array.from({ length: 1_500 }, (_, i) => `c${n}x${i * 7919}`).join(' ');
+  for (let n = 0; n < 8; n += 1) {
+    await article(`K-${n % 5}`, `version${n}z`, filler(n), 'public');
+    await Promise.all([indexAll(), indexAll()]);
+  }
+  await transact((session) => removeArticleDocument(rows, session, { tenant, no: 'K-4' }));
+  await indexAll();
+  const found = await Promise.all([0, 1, 2, 3, 4, 5, 6, 7].map((n) => find(`version${n}z`)));
+  expect(found).toEqual([[], [], [], ['K-3'], [], ['K-0'], ['K-1'], ['K-2']]);
+  const { segments = [] } = (await rows.searchIndexes.findOne({ _id: tenant })) ?? {};
+  expect(segments.length).toBeLessThan(5);
+  expect(await rows.searchSegments.distinct('rev', { tenant })).toEqual(
+    segments.map(({ rev }) => rev).sort((a, b) => a - b),
+  );
+});
+
+test('a store without an index gets one, and a crashed indexer’s lease expires', async () => {
+  const { tenant, open, post, article, find } = vendor();
+  await open('盘点差异');
+  await post(await open('旧工单'), '盘点已完成', 'public', true);
+  await article('K-1', '盘点指南', '', 'public');
+  await rows.searchQueue.deleteMany({ tenant });
+  expect(await find('盘点')).toEqual([]);
+  await indexAll();
+  expect(await find('盘点')).toHaveLength(3);
+  await rows.searchIndexes.updateOne(
+    { _id: tenant },
+    { $set: { segments: [], backfillBelow: 2_000, leasedUntil: Date.now() + 60_000 } },
+  );
+  await indexAll();
+  expect(await store.search.isIndexing(tenant)).toBe(true);
+  await rows.searchIndexes.updateOne({ _id: tenant }, { $set: { leasedUntil: 1 } });
+  await indexAll();
+  expect(await store.search.isIndexing(tenant)).toBe(false);
+  expect(await find('盘点')).toHaveLength(3);
+});
+
+test('the terms of erased text are deleted from every segment', async () => {
+  const { tenant, article, find } = vendor();
+  const isStored = async (term: string): Promise<boolean> =>
+    (await rows.searchSegments.find({ tenant, bucket: { $gte: 0 } }).toArray()).some(
+      ({ data }) => decodeTerm(Buffer.from(data.buffer), hashOf(term), new Int32Array(9)) > 0,
+    );
+  await article('K-1', '联系人', '欧阳锋', 'public');
+  await article('K-2', '其他', '', 'public');
+  await indexAll();
+  expect(await isStored('欧阳')).toBe(true);
+  await transact(async (session) => {
+    await rows.searchArticles.updateOne({ _id: `${tenant}/K-1` }, { $set: { text: '' } }, { session });
+    await queueErased(rows, session, 'searchArticles', [{ _id: `${tenant}/K-1`, tenant }]);
+  });
+  expect(await find('欧阳')).toEqual([]);
+  await indexAll();
+  expect(await isStored('欧阳')).toBe(false);
+  expect(await find('联系人')).toEqual(['K-1']);
+});
