@@ -2,7 +2,7 @@ import type { admin as en } from '../../en/console/admin.ts';
 import type { Translation } from '../../translate.ts';
 
 export const admin = {
-  'adminTab.people': '人员与角色',
+  'adminTab.people': '人员',
   'adminTab.import': '数据导入',
   'adminTab.keys': 'API 密钥',
   'adminTab.webhooks': 'Webhook',
@@ -11,21 +11,8 @@ export const admin = {
   'adminTab.audit': '审计日志',
   'adminTab.system': '系统状态',
 
-  'people.roles': '角色及有效期',
-  'people.locked': '已锁定',
-  'people.empty': '暂无账号',
-  'people.add': '新增人员',
-  'people.added': '已新增。请点击“邀请人员”为其开通账号。',
-  'people.trained': '已登记。现在可以授予需要签署培训的角色。',
-  'people.newId': '人员编号，如 li-wei',
-  'people.fullName': '姓名',
-  'people.training': '登记签署培训',
-  'people.passedAt': '通过时间',
-  'people.invite': '邀请人员',
   'people.grant': '授予角色',
   'people.revoke': '撤销',
-  'people.id': '人员编号',
-  'people.inviteEmail': '邮箱（留空则使用已登记的邮箱）',
 
   'webhook.url': '接收地址',
   'webhook.add': '新增 Webhook',
@@ -147,4 +134,16 @@ export const admin = {
   'system.count': '进程数',
   'system.lastSeen': '最近活动',
   'system.temporalUnreachable': '无法连接 Temporal。',
+  'form.removeRow': '删除{list}第 {n} 项',
+  'adminTab.groups': '维护组',
+  'adminTab.rotas': '值班表',
+  'adminTab.customers': '客户',
+  'adminTab.sites': '站点',
+  'adminTab.modules': '模块',
+  'adminTab.interfaces': '接口',
+  'adminTab.secrets': '凭据',
+  'adminTab.start': '初始设置',
+  'list.filter': '筛选',
+  'list.noMatch': '没有匹配的记录',
+  'list.noMatchHint': '请减少或更换关键词。',
 } satisfies Translation<typeof en>;

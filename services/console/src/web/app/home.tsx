@@ -2,6 +2,7 @@
 import { Navigate } from '@tanstack/react-router';
 import { lazy, Suspense } from 'react';
 import { useMe } from '../api/me.ts';
+import { FirstRunGate } from '../features/first-run/gate.tsx';
 import { Loading } from '../parts/state.tsx';
 import { menuFor } from './pages.ts';
 
@@ -14,5 +15,15 @@ export const HomePage = () => {
   // Users who cannot read tickets start on their first menu entry.
   const [first] = menuFor(me);
   if (!me.can('ticket.read') && first) return <Navigate to={first.to} replace />;
-  return <Suspense fallback={<Loading />}>{customer === undefined ? <Board /> : <Portal />}</Suspense>;
+  return (
+    <Suspense fallback={<Loading />}>
+      {customer === undefined ? (
+        <FirstRunGate>
+          <Board />
+        </FirstRunGate>
+      ) : (
+        <Portal />
+      )}
+    </Suspense>
+  );
 };

@@ -1,51 +1,142 @@
-/** The administration page. Each tab belongs to its own feature. */
+/** The administration page: a side navigation, and the section that belongs to another feature. */
 
-import { Stack } from '@mantine/core';
+import { NativeSelect, Stack, Text } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
-import { getRouteApi } from '@tanstack/react-router';
+import type { Action } from '@perennial/domain/access/matrix';
+import {
+  IconActivityHeartbeat,
+  IconArrowsExchange,
+  IconBuilding,
+  IconCalendar,
+  IconCalendarTime,
+  IconChecklist,
+  IconFileImport,
+  IconHistory,
+  IconKey,
+  IconLock,
+  IconMailForward,
+  IconMapPin,
+  IconPuzzle,
+  IconUser,
+  IconUsersGroup,
+  IconWebhook,
+  type TablerIcon,
+} from '@tabler/icons-react';
+import { getRouteApi, Link } from '@tanstack/react-router';
+import type { ComponentType } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
-import { PageTabs, type Part } from '../../parts/page-tabs.tsx';
+import { useSetupT } from '../../i18n/setup.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { Audit } from '../audit/index.ts';
 import { Calendars } from '../calendar/index.ts';
 import { Deliveries } from '../delivery/index.ts';
+import { FirstRun } from '../first-run/index.ts';
 import { Keys } from '../key/index.ts';
-import { People } from '../people/index.ts';
-import { RegisterImport } from '../register/index.ts';
+import { People, PersonPage } from '../people/index.ts';
+import { Customers, Groups, Interfaces, Modules, RegisterImport, Rotas, Sites } from '../register/index.ts';
+import { Secrets } from '../secret/index.ts';
 import { System } from '../system/index.ts';
 import { Webhooks } from '../webhook/index.ts';
+import classes from './page.module.css';
 import { type AdminTab, adminTabs } from './search.ts';
 
+const areas = ['team', 'customers', 'integrations', 'operations'] as const;
+
+type Part = [area: (typeof areas)[number], needs: Action, icon: TablerIcon, content: ComponentType];
+
 const parts: Record<AdminTab, Part> = {
-  people: { needs: 'person.read', content: People },
-  import: { needs: 'register.write', content: RegisterImport },
-  keys: { needs: 'key.manage', content: Keys },
-  webhooks: { needs: 'register.read', content: Webhooks },
-  deliveries: { needs: 'delivery.read', content: Deliveries },
-  calendars: { needs: 'calendar.read', content: Calendars },
-  audit: { needs: 'audit.read', content: Audit },
-  system: { needs: 'system.read', content: System },
+  people: ['team', 'person.read', IconUser, People],
+  groups: ['team', 'register.read', IconUsersGroup, Groups],
+  rotas: ['team', 'register.read', IconCalendarTime, Rotas],
+  calendars: ['team', 'calendar.read', IconCalendar, Calendars],
+  customers: ['customers', 'register.read', IconBuilding, Customers],
+  sites: ['customers', 'register.read', IconMapPin, Sites],
+  modules: ['customers', 'register.read', IconPuzzle, Modules],
+  interfaces: ['customers', 'register.read', IconArrowsExchange, Interfaces],
+  import: ['integrations', 'register.write', IconFileImport, RegisterImport],
+  keys: ['integrations', 'key.manage', IconKey, Keys],
+  secrets: ['integrations', 'secret.manage', IconLock, Secrets],
+  webhooks: ['integrations', 'register.read', IconWebhook, Webhooks],
+  deliveries: ['operations', 'delivery.read', IconMailForward, Deliveries],
+  audit: ['operations', 'audit.read', IconHistory, Audit],
+  system: ['operations', 'system.read', IconActivityHeartbeat, System],
+  start: ['operations', 'person.manage', IconChecklist, FirstRun],
 };
 
 const { useSearch, useNavigate } = getRouteApi('/admin');
 
-export const AdminPage = () => {
-  const t = useT();
-  const { customer } = useMe();
-  const { tab } = useSearch();
-  const navigate = useNavigate();
-  // Customers' users may read some of this data, but on other pages.
-  if (customer !== undefined) return <Failed error={new ApiError(403, undefined)} />;
+const Content = ({ tab, person }: { tab: AdminTab; person: string | undefined }) => {
+  const [t, s] = [useT(), useSetupT()];
+  const [, , , Part] = parts[tab];
+  if (tab === 'start') return <Part />;
+  if (tab === 'people' && person !== undefined) return <PersonPage id={person} />;
   return (
     <Stack>
-      <PageTitle title={t('page.admin')} />
-      <PageTabs
-        {...{ parts, tab, all: adminTabs }}
-        nameOf={(one) => t(`adminTab.${one}`)}
-        onChange={(chosen) => void navigate({ search: { tab: chosen } })}
-      />
+      <PageTitle title={t(`adminTab.${tab}`)} />
+      <Text size="sm" c="dimmed" mt={-12}>
+        {s(`about.${tab}`)}
+      </Text>
+      <Part />
     </Stack>
+  );
+};
+
+export const AdminPage = () => {
+  const [t, s] = [useT(), useSetupT()];
+  const { customer, can } = useMe();
+  const { tab, person } = useSearch();
+  const navigate = useNavigate();
+  const open = adminTabs.filter((one) => can(parts[one][1]));
+  const shown = open.find((one) => one === tab) ?? open[0];
+  // Customers' users may read some of this data, but on other pages.
+  if (customer !== undefined || shown === undefined) return <Failed error={new ApiError(403, undefined)} />;
+  const groups = areas
+    .map((area) => ({ name: s(`area.${area}`), tabs: open.filter((one) => parts[one][0] === area) }))
+    .filter(({ tabs }) => tabs.length > 0);
+  return (
+    <div className={classes.layout}>
+      <Stack component="nav" aria-label={t('page.admin')} visibleFrom="md" gap="md">
+        {groups.map(({ name, tabs }) => (
+          <Stack key={name} gap={2}>
+            <Text size="xs" c="dimmed" fw={500} px={8} py={2}>
+              {name}
+            </Text>
+            {tabs.map((one) => {
+              const [, , Icon] = parts[one];
+              return (
+                <Link
+                  key={one}
+                  to="/admin"
+                  search={{ tab: one }}
+                  className={classes.link}
+                  data-current={one === shown || undefined}
+                >
+                  <Icon size={16} stroke={1.75} aria-hidden />
+                  {t(`adminTab.${one}`)}
+                </Link>
+              );
+            })}
+          </Stack>
+        ))}
+      </Stack>
+      <NativeSelect
+        hiddenFrom="md"
+        aria-label={t('page.admin')}
+        data={groups.map(({ name, tabs }) => ({
+          group: name,
+          items: choicesOf(tabs, (one) => t(`adminTab.${one}`)),
+        }))}
+        value={shown}
+        onChange={({ currentTarget }) =>
+          void navigate({ search: { tab: open.find((one) => one === currentTarget.value) } })
+        }
+      />
+      <div key={shown}>
+        <Content tab={shown} person={person} />
+      </div>
+    </div>
   );
 };

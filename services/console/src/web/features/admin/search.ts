@@ -2,19 +2,14 @@
 import { textIn } from '../../parts/search.ts';
 
 export const adminTabs = [
-  'people',
-  'import',
-  'keys',
-  'webhooks',
-  'deliveries',
-  'calendars',
-  'audit',
-  'system',
+  ...(['people', 'groups', 'rotas', 'calendars', 'customers', 'sites', 'modules', 'interfaces'] as const),
+  ...(['import', 'keys', 'secrets', 'webhooks', 'deliveries', 'audit', 'system', 'start'] as const),
 ] as const;
 export type AdminTab = (typeof adminTabs)[number];
 
 export type AdminSearch = {
   tab?: AdminTab;
+  person?: string;
   state?: string;
   ticket?: string;
   webhook?: string;
@@ -28,6 +23,7 @@ export type AdminSearch = {
 
 export const adminSearch = ({
   tab,
+  person,
   state,
   ticket,
   webhook,
@@ -40,6 +36,6 @@ export const adminSearch = ({
   const known = adminTabs.find((one) => one === tab);
   return {
     ...(known ? { tab: known } : {}),
-    ...textIn({ state, ticket, webhook, stream, actor, action, since, cursor }),
+    ...textIn({ person, state, ticket, webhook, stream, actor, action, since, cursor }),
   };
 };

@@ -1,1 +1,4 @@
+export { AddPerson } from './add.tsx';
+export { PersonPage } from './page.tsx';
+export { peopleQuery } from './queries.ts';
 export { People } from './tab.tsx';

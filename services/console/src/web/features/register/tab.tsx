@@ -1,6 +1,7 @@
 /** Imports a file into a register: first a preview, then, with a reason, the import itself. */
 
 import { Alert, Button, Group, Stack } from '@mantine/core';
+import type { RegisterName } from '@perennial/domain/register/schema';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useT } from '../../i18n/hooks.ts';
@@ -25,7 +26,8 @@ const registerNames = [
   'webhooks',
 ] as const;
 
-export const RegisterImport = () => {
+/** Without `register`, the form asks for one. */
+export const RegisterImport = ({ register: fixed }: { register?: RegisterName }) => {
   const t = useT();
   const reason = t('common.reason');
   const client = useQueryClient();
@@ -40,8 +42,8 @@ export const RegisterImport = () => {
         name: 'register',
         label: t('registerImport.register'),
         choices: registerNames.map((value) => ({ value, label: t(`register.${value}`) })),
-        initially: 'people',
-        half: true,
+        initially: fixed ?? 'people',
+        when: () => fixed === undefined,
       },
       {
         kind: 'file',
@@ -49,7 +51,6 @@ export const RegisterImport = () => {
         label: t('registerImport.file'),
         accept: '.csv,.tsv,.txt,.xlsx,.json,.yaml,.yml',
         onFile: setFile,
-        half: true,
       },
       {
         kind: 'choice',

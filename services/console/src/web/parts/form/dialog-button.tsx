@@ -1,4 +1,4 @@
-/** A button that opens a form in a dialog. */
+/** A form in a dialog, and a button that opens one. */
 import { Button, type ButtonProps } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import { useQueryClient } from '@tanstack/react-query';
@@ -7,68 +7,68 @@ import { Dialog } from '../dialog.tsx';
 import type { Form } from './fields.ts';
 import { FieldsForm } from './form.tsx';
 
-type Props<B extends object, T> = ButtonProps & {
+export type FormAction<B extends object, T> = {
   label: string;
+  /** Default: the label. */
+  title?: string;
+  /** The label of the submit button. Default: the label. */
+  submit?: string;
+  /** Shown above the form, e.g. the consequences of the action. */
+  intro?: ReactNode;
   form: Form<B>;
   send: (body: B, key: string) => Promise<T>;
-  /** Shown after a successful submit, e.g. a one-time secret. Without it the dialog closes. */
-  answer?: (answer: T) => ReactNode;
-  /** The query key to invalidate afterwards. */
+  /** Shown after a successful submit, e.g. a one-time secret. If there is nothing to show, the dialog closes. */
+  answer?: (answer: T, close: () => void) => ReactNode;
+  /** The query key to invalidate afterwards. `[]` invalidates every query. */
   changes: readonly unknown[];
 };
 
-export const DialogButton = <B extends object, T>({
-  label,
-  form,
-  send,
-  answer,
-  changes,
-  ...button
-}: Props<B, T>) => {
-  const [opened, { open, close }] = useDisclosure();
+type DialogProps<B extends object, T> = FormAction<B, T> & { onClose: () => void };
+
+/** A separate component, so that its state resets whenever the dialog opens. */
+const Content = <B extends object, T>(props: DialogProps<B, T>) => {
+  const { label, submit = label, intro, send, answer, changes, onClose } = props;
   const client = useQueryClient();
+  const [result, setResult] = useState<ReactNode>();
+  if (result) return result;
+  return (
+    <FieldsForm
+      {...{ intro, send, form: props.form, button: submit, onBack: onClose }}
+      onDone={(response) => {
+        void client.invalidateQueries({ queryKey: changes });
+        const shown = answer?.(response, onClose);
+        if (shown) setResult(shown);
+        else onClose();
+      }}
+    />
+  );
+};
+
+export const FormDialog = <B extends object, T>({
+  opened,
+  ...props
+}: DialogProps<B, T> & { opened: boolean }) => (
+  // A stray click beside the dialog must not discard the input.
+  <Dialog
+    opened={opened}
+    onClose={props.onClose}
+    title={props.title ?? props.label}
+    size="lg"
+    closeOnClickOutside={false}
+  >
+    <Content {...props} />
+  </Dialog>
+);
+
+export const DialogButton = <B extends object, T>(props: ButtonProps & FormAction<B, T>) => {
+  const { label, title, submit, intro, form, send, answer, changes, ...button } = props;
+  const [opened, { open, close }] = useDisclosure();
   return (
     <>
       <Button size="xs" variant="default" {...button} onClick={open}>
         {label}
       </Button>
-      <Dialog opened={opened} onClose={close} title={label} size="lg">
-        <DialogContent
-          {...{ label, form, send, close, ...(answer ? { answer } : {}) }}
-          onDone={() => void client.invalidateQueries({ queryKey: changes })}
-        />
-      </Dialog>
+      <FormDialog {...{ opened, label, title, submit, intro, form, send, answer, changes }} onClose={close} />
     </>
-  );
-};
-
-type ContentProps<B extends object, T> = Pick<Props<B, T>, 'label' | 'form' | 'send' | 'answer'> & {
-  close: () => void;
-  onDone: () => void;
-};
-
-/** A separate component, so that its state resets whenever the dialog opens. */
-const DialogContent = <B extends object, T>({
-  label,
-  form,
-  send,
-  answer,
-  close,
-  onDone,
-}: ContentProps<B, T>) => {
-  const [told, setTold] = useState<ReactNode>();
-  if (told !== undefined) return told;
-  return (
-    <FieldsForm
-      form={form}
-      button={label}
-      send={send}
-      onBack={close}
-      onDone={(answered) => {
-        onDone();
-        if (answer) setTold(answer(answered));
-        else close();
-      }}
-    />
   );
 };

@@ -1,13 +1,20 @@
 /** Form definitions. Values are the strings as typed; `bodyOf` turns them into a request body. */
+import type { FieldError } from '@perennial/client/client';
 import type { Kind } from '../../api/directory.ts';
 
 export type Choice = { value: string; label: string };
 
+/** Converts between a stored value and the text of its field; see `bind`. */
+export type Codec = { read: (value: unknown) => string; write: (text: string) => unknown };
+
 type Common = {
   name: string;
   label: string;
+  hint?: string | undefined;
+  placeholder?: string;
+  codec?: Codec;
   optional?: boolean | ((values: Values) => boolean);
-  initially?: string;
+  initially?: string | undefined;
   /** Shares its line with the next one, where there is room. */
   half?: true;
   /** Shown only while this holds. */
@@ -15,17 +22,23 @@ type Common = {
 };
 export type Field = Common &
   (
-    | { kind: 'line' | 'text' | 'instant' | 'date' }
-    /** `code` is the six digits of an authenticator app. */
-    | { kind: 'password' | 'code' }
-    /** One customer, site, module, person or group. */
-    | { kind: 'entry'; of: Kind }
+    | { kind: 'line' | 'text' | 'instant' | 'date' | 'time' | 'email' | 'number' }
+    /** A checkbox; its value is `true` or empty. */
+    | { kind: 'flag' }
+    /** Starts a section, and has no value. */
+    | { kind: 'heading' }
+    /** A list of small forms. `add` labels the button that appends one. */
+    | { kind: 'rows'; columns: readonly Field[]; add: string }
+    /** `code` is the six digits of an authenticator app. A `secret` is hidden, and not the user's own password. */
+    | { kind: 'password' | 'code' | 'secret' }
+    /** Customers, sites, modules, people or groups: one, or several with an id per line. */
+    | { kind: 'entry' | 'entries'; of: Kind }
     /** Uploaded when chosen. The value is their hashes, one per line. */
     | { kind: 'files' }
     /** One file, which `onFile` gets; the value is its name. `accept`: endings, as `.csv,.json`. */
     | { kind: 'file'; accept: string; onFile: (file: File | null) => void }
-    /** `choice` shows all options at once; `pick` is a searchable list. */
-    | { kind: 'choice' | 'pick'; choices: readonly Choice[] }
+    /** `choice` shows all options at once; `pick` is a searchable list; `many` is one with a value per line. */
+    | { kind: 'choice' | 'pick' | 'many'; choices: readonly Choice[] }
     /** All must be ticked. The value is the ticked ones, one per line. */
     | { kind: 'checks'; choices: readonly Choice[] }
   );
@@ -36,6 +49,26 @@ export type Form<B extends object = object> = {
   fields: readonly Field[];
   bodyOf: (values: Values) => B;
 };
+
+export type InputProps = {
+  field: Field;
+  required: boolean;
+  value: string;
+  fault?: string | undefined;
+  /** All errors of a `rows` field. */
+  faults?: readonly FieldError[];
+  onChange: (value: string) => void;
+};
+
+export const initialValues = (fields: readonly Field[]): Values =>
+  Object.fromEntries(fields.map(({ name, initially = '' }) => [name, initially]));
+
+export const shownOf = (fields: readonly Field[], values: Values): Field[] =>
+  fields.filter(({ when }) => when?.(values) ?? true);
+
+export const linesOf = (value = ''): string[] => value.split('\n').filter(Boolean);
+
+export const rowsOf = (value: string): Values[] => (value === '' ? [] : JSON.parse(value));
 
 export const isOptional = ({ optional = false }: Field, values: Values): boolean =>
   typeof optional === 'function' ? optional(values) : optional;

@@ -4,16 +4,18 @@ import { Alert, Box, Button, Group, SimpleGrid, Stack, Text } from '@mantine/cor
 import type { FieldError } from '@perennial/client/client';
 import { ApiError } from '@perennial/client/client';
 import { useMutation } from '@tanstack/react-query';
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { problemOf } from '../../api/client.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../approval-needed.tsx';
 import { errorText } from '../state.tsx';
-import { type Field, type Form, isOptional, type Values } from './fields.ts';
+import { type Field, type Form, initialValues, isOptional, shownOf } from './fields.ts';
 import { FieldInput } from './input.tsx';
 
 type Props<B extends object, T> = {
   form: Form<B>;
+  /** Shown above the fields. */
+  intro?: ReactNode;
   /** The label of the submit button. */
   button: string;
   /** `key` is the idempotency key. */
@@ -23,12 +25,13 @@ type Props<B extends object, T> = {
   onBack?: () => void;
 };
 
-const initial = (fields: readonly Field[]): Values =>
-  Object.fromEntries(fields.map(({ name, initially = '' }) => [name, initially]));
-
-/** An error belongs to a field if its path contains the field's name. */
-const faultOf = (faults: readonly FieldError[], { name }: Field): string | undefined =>
-  faults.find(({ path }) => path.split('/').includes(name))?.message;
+/** An error belongs to the field whose dotted name occurs first in its path; of two, to the longer name. */
+const fieldOf = (fields: readonly Field[], { path }: FieldError): Field | undefined => {
+  const placeOf = ({ name }: Field): number => `/${path}/`.indexOf(`/${name.replaceAll('.', '/')}/`);
+  return fields
+    .filter((field) => field.kind !== 'heading' && placeOf(field) !== -1)
+    .sort((a, b) => placeOf(a) - placeOf(b) || b.name.length - a.name.length)[0];
+};
 
 const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly FieldError[] }) => {
   const t = useT();
@@ -58,30 +61,40 @@ const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly Field
 
 export const FieldsForm = <B extends object, T>({
   form: { fields, bodyOf },
+  intro,
   button,
   send,
   onDone,
   onBack,
 }: Props<B, T>) => {
   const t = useT();
-  const [values, setValues] = useState(() => initial(fields));
+  const [values, setValues] = useState(() => initialValues(fields));
   // A retry reuses the idempotency key. Any edit makes a new one.
   const [key, setKey] = useState(() => crypto.randomUUID());
   const { mutate, isPending, error } = useMutation({ mutationFn: () => send(bodyOf(values), key) });
-  const shown = fields.filter(({ when }) => when?.(values) ?? true);
+  const shown = shownOf(fields, values);
   const faults = problemOf(error)?.errors ?? [];
-  const elsewhere = faults.filter((fault) => !shown.some((field) => faultOf([fault], field) !== undefined));
+  const elsewhere = faults.filter((fault) => fieldOf(shown, fault) === undefined);
+  const faultsOf = (field: Field) => faults.filter((fault) => fieldOf(shown, fault) === field);
+  const element = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    // In a long form, the field that was refused may be out of view.
+    if (error) element.current?.querySelector('[aria-invalid=true]')?.scrollIntoView({ block: 'nearest' });
+  }, [error]);
   const change = (name: string, value: string): void => {
     setValues((before) => ({ ...before, [name]: value }));
     setKey(crypto.randomUUID());
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
+    // React passes the event of a dialog's form on to a form that contains the dialog's button.
+    event.stopPropagation();
     mutate(undefined, { onSuccess: onDone });
   };
   return (
-    <form onSubmit={submit}>
+    <form ref={element} onSubmit={submit}>
       <Stack>
+        {intro}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           {shown.map((field) => (
             <Box key={field.name} style={field.half ? undefined : { gridColumn: '1 / -1' }}>
@@ -89,7 +102,8 @@ export const FieldsForm = <B extends object, T>({
                 field={field}
                 required={!isOptional(field, values)}
                 value={values[field.name] ?? ''}
-                fault={faultOf(faults, field)}
+                fault={faultsOf(field)[0]?.message}
+                faults={faultsOf(field)}
                 onChange={(value) => change(field.name, value)}
               />
             </Box>

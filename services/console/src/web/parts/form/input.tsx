@@ -2,7 +2,9 @@ import {
   Checkbox,
   FileInput,
   Input,
+  type InputWrapperProps,
   Loader,
+  MultiSelect,
   PasswordInput,
   SegmentedControl,
   Select,
@@ -10,20 +12,17 @@ import {
   Text,
   Textarea,
   TextInput,
+  Title,
 } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId } from 'react';
 import { type Kind, useEntries } from '../../api/directory.ts';
-import type { Choice, Field } from './fields.ts';
+import { type Choice, linesOf, type InputProps as Props } from './fields.ts';
+import { RowsInput } from './rows-input.tsx';
 import { storeFile } from './upload.ts';
 
-type Props = {
-  field: Field;
-  required: boolean;
-  value: string;
-  fault?: string | undefined;
-  onChange: (value: string) => void;
-};
+/** With the hint below, two inputs on one line stay aligned. */
+const inputWrapperOrder: InputWrapperProps['inputWrapperOrder'] = ['label', 'input', 'description', 'error'];
 
 const PickInput = ({
   field,
@@ -32,18 +31,34 @@ const PickInput = ({
   fault,
   onChange,
   data,
-}: Props & { data: readonly Choice[] }) => (
-  <Select
-    label={field.label}
-    required={required}
-    data={[...data]}
-    value={value === '' ? null : value}
-    onChange={(chosen) => onChange(chosen ?? '')}
-    error={fault}
-    searchable
-    clearable
-  />
-);
+}: Props & { data: readonly Choice[] }) => {
+  const chosen = linesOf(value);
+  // A stored value that is no longer on offer, such as a deactivated person, stays visible.
+  const others = chosen.filter((id) => !data.some((one) => one.value === id));
+  const common = {
+    ...{ label: field.label, description: field.hint, placeholder: field.placeholder, error: fault },
+    ...{ searchable: true, limit: 200, inputWrapperOrder },
+    data: [...data, ...others.map((id) => ({ value: id, label: id }))],
+  };
+  return field.kind === 'many' || field.kind === 'entries' ? (
+    <MultiSelect
+      {...common}
+      hidePickedOptions
+      withAsterisk={required}
+      value={chosen}
+      onChange={(ids) => onChange(ids.join('\n'))}
+    />
+  ) : (
+    <Select
+      {...common}
+      clearable={!required}
+      allowDeselect={!required}
+      required={required}
+      value={value === '' ? null : value}
+      onChange={(id) => onChange(id ?? '')}
+    />
+  );
+};
 
 const EntryInput = ({ of, ...props }: Props & { of: Kind }) => (
   <PickInput {...props} data={useEntries(of).map(({ id, name }) => ({ value: id, label: name }))} />
@@ -79,11 +94,35 @@ const leaveTabToBrowser = (event: KeyboardEvent): void => {
   if (event.key === 'Tab') event.stopPropagation();
 };
 
-export const FieldInput = ({ field, required, value, fault, onChange }: Props) => {
+export const FieldInput = (props: Props) => {
   const id = useId();
-  const props = { field, required, value, fault, onChange };
-  if (field.kind === 'entry') return <EntryInput {...props} of={field.of} />;
-  if (field.kind === 'pick') return <PickInput {...props} data={field.choices} />;
+  const { field, required, value, fault, onChange } = props;
+  if (field.kind === 'entry' || field.kind === 'entries') return <EntryInput {...props} of={field.of} />;
+  if (field.kind === 'rows') return <RowsInput {...props} field={field} Cell={FieldInput} />;
+  if (field.kind === 'heading')
+    return (
+      <Stack gap={2} pt="md" style={{ borderTop: '1px solid var(--mantine-color-default-border)' }}>
+        <Title order={2} size="h5">
+          {field.label}
+        </Title>
+        {field.hint === undefined ? null : (
+          <Text size="xs" c="dimmed">
+            {field.hint}
+          </Text>
+        )}
+      </Stack>
+    );
+  if (field.kind === 'flag')
+    return (
+      <Checkbox
+        label={field.label}
+        description={field.hint}
+        error={fault}
+        checked={value === 'true'}
+        onChange={({ currentTarget }) => onChange(currentTarget.checked ? 'true' : '')}
+      />
+    );
+  if (field.kind === 'pick' || field.kind === 'many') return <PickInput {...props} data={field.choices} />;
   if (field.kind === 'files') return <FilesInput {...props} />;
   if (field.kind === 'file')
     return (
@@ -116,6 +155,7 @@ export const FieldInput = ({ field, required, value, fault, onChange }: Props) =
             label: { whiteSpace: 'normal' },
           }}
         />
+        {field.hint === undefined ? null : <Input.Description>{field.hint}</Input.Description>}
         {fault === undefined ? null : (
           <Text size="xs" c="red" role="alert">
             {fault}
@@ -140,6 +180,9 @@ export const FieldInput = ({ field, required, value, fault, onChange }: Props) =
     );
   const common = {
     label: field.label,
+    description: field.hint,
+    placeholder: field.placeholder,
+    inputWrapperOrder,
     value,
     required,
     error: fault,
@@ -158,6 +201,14 @@ export const FieldInput = ({ field, required, value, fault, onChange }: Props) =
       />
     );
   if (field.kind === 'line') return <TextInput type="text" {...common} />;
-  const types: Record<typeof field.kind, string> = { instant: 'datetime-local', date: 'date' };
-  return <TextInput type={types[field.kind]} onKeyDown={leaveTabToBrowser} {...common} />;
+  if (field.kind === 'secret') return <PasswordInput autoComplete="new-password" {...common} />;
+  if (field.kind === 'email') return <TextInput type="email" autoComplete="off" {...common} />;
+  if (field.kind === 'number') return <TextInput type="number" step="any" {...common} />;
+  return (
+    <TextInput
+      type={field.kind === 'instant' ? 'datetime-local' : field.kind}
+      onKeyDown={leaveTabToBrowser}
+      {...common}
+    />
+  );
 };

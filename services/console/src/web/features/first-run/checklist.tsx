@@ -1,0 +1,126 @@
+/** The checklist that takes a new vendor from `perennial init` to its first ticket. */
+import { Box, Group, Paper, Progress, Stack, Text, ThemeIcon, Title, VisuallyHidden } from '@mantine/core';
+import { IconCheck } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { ButtonLink } from '../../parts/links.tsx';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { contractsQuery } from '../contract/index.ts';
+import { AddPerson, peopleQuery } from '../people/index.ts';
+import {
+  AddCustomer,
+  AddRow,
+  rowsQuery,
+  sites as siteEditor,
+  useRegisterContext,
+} from '../register/index.ts';
+import { hasTicket } from './queries.ts';
+import { completedSteps, type Step, steps } from './steps.ts';
+
+const later = ['administrator', 'security'] as const;
+
+export const FirstRun = () => {
+  const context = useRegisterContext();
+  const { s } = context;
+  const queries = [
+    useQuery(rowsQuery('customers')),
+    useQuery(rowsQuery('sites')),
+    useQuery(contractsQuery),
+    useQuery(peopleQuery),
+    useQuery({
+      queryKey: ['first-run'],
+      queryFn: hasTicket,
+      refetchInterval: ({ state }) => !state.data && 10_000,
+    }),
+  ] as const;
+  const [{ data: customers }, { data: sites }, { data: contracts }, { data: people }, { data: ticket }] =
+    queries;
+  if (!customers || !sites || !contracts || !people || ticket === undefined) {
+    const failed = queries.find(({ error }) => error);
+    return failed ? <Failed error={failed.error} retry={() => void failed.refetch()} /> : <Loading />;
+  }
+  const done = completedSteps({
+    customers: customers.items,
+    sites: sites.items,
+    contracts,
+    people: people.items,
+    hasTicket: ticket,
+  });
+  const next = steps.find((step) => !done[step]);
+  const count = steps.filter((step) => done[step]).length;
+  const look = (step: Step) => ({ variant: step === next ? 'filled' : 'default', size: 'xs' });
+  const blocked = { disabled: !done.customer };
+  // The buttons stay mounted when their step is completed, because their dialog may be showing an invitation link.
+  const actions: Record<Step, ReactNode> = {
+    customer: <AddCustomer {...look('customer')} />,
+    site: <AddRow {...look('site')} {...blocked} editor={siteEditor(context)} label={s('sites.add')} />,
+    contract: done.customer ? (
+      <ButtonLink {...look('contract')} to="/contracts">
+        {s('start.contracts')}
+      </ButtonLink>
+    ) : null,
+    agent: <AddPerson {...look('agent')} side="staff" label={s('start.addAgent')} />,
+    user: <AddPerson {...look('user')} {...blocked} side="customer" />,
+    ticket: done.ticket ? (
+      <ButtonLink {...look('ticket')} to="/tickets">
+        {s('start.tickets')}
+      </ButtonLink>
+    ) : null,
+    administrator: <AddPerson side="staff" firstRole="administrator" label={s('start.addAdministrator')} />,
+    security: <AddPerson side="staff" firstRole="security-administrator" label={s('start.addSecurity')} />,
+  };
+  const listOf = (shown: readonly Step[], isNumbered: boolean) => (
+    <Paper component="ol" withBorder m={0} p={0} style={{ listStyle: 'none' }}>
+      {shown.map((step, i) => (
+        <Group
+          key={step}
+          component="li"
+          p="md"
+          style={i === 0 ? undefined : { borderTop: '1px solid var(--hairline)' }}
+        >
+          <ThemeIcon
+            radius="xl"
+            size={28}
+            fz="sm"
+            fw={600}
+            variant={done[step] ? 'filled' : 'default'}
+            aria-hidden
+          >
+            {done[step] ? <IconCheck size={16} stroke={2.5} /> : isNumbered && i + 1}
+          </ThemeIcon>
+          <Box flex="1 1 220px">
+            <Text fw={600}>
+              {s(`start.${step}`)}
+              {done[step] ? <VisuallyHidden>{s('start.done')}</VisuallyHidden> : null}
+            </Text>
+            <Text size="sm" c="dimmed">
+              {s(`start.${step}Hint`)}
+            </Text>
+          </Box>
+          {actions[step]}
+        </Group>
+      ))}
+    </Paper>
+  );
+  const progress = s('start.progress', { done: count, total: steps.length });
+  return (
+    <Stack maw={820} mx="auto">
+      <PageTitle title={s('start.title')} />
+      <Text size="sm" c="dimmed" mt={-8}>
+        {s(next ? 'start.intro' : 'start.complete')}
+      </Text>
+      <Group>
+        <Progress flex={1} value={(100 * count) / steps.length} aria-label={s('start.title')} />
+        <Text size="sm" fw={500} role="status">
+          {progress}
+        </Text>
+      </Group>
+      {listOf(steps, true)}
+      <Title order={2} size="h5" mt="sm">
+        {s('start.recommended')}
+      </Title>
+      {listOf(later, false)}
+    </Stack>
+  );
+};

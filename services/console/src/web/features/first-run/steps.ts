@@ -1,0 +1,44 @@
+/** Which set-up steps a vendor has completed, computed from its data. */
+import type { Contract, PersonOverview } from '@perennial/client/client';
+import { todayIn } from '../../parts/today.ts';
+
+export const steps = ['customer', 'site', 'contract', 'agent', 'user', 'ticket'] as const;
+export type Step = (typeof steps)[number] | 'administrator' | 'security';
+
+type Data = {
+  customers: readonly { id: string }[];
+  sites: readonly { customer: string }[];
+  contracts: readonly Pick<Contract, 'customer' | 'from' | 'to' | 'timeZone'>[];
+  people: readonly Pick<PersonOverview, 'customer' | 'status' | 'roles'>[];
+  hasTicket: boolean;
+};
+
+export const completedSteps = ({
+  customers,
+  sites,
+  contracts,
+  people,
+  hasTicket,
+}: Data): Record<Step, boolean> => {
+  const holders = (...wanted: string[]) =>
+    people.filter(
+      ({ status, roles }) => status !== 'uninvited' && roles.some(({ role }) => wanted.includes(role)),
+    );
+  // A ticket needs a site, a contract in force and a user, all of the same customer.
+  const served = contracts
+    .filter(({ from, to, timeZone }) => from <= todayIn(timeZone) && todayIn(timeZone) <= to)
+    .map(({ customer }) => customer)
+    .filter((id) => sites.some(({ customer }) => customer === id));
+  return {
+    customer: customers.length > 0,
+    site: sites.length > 0,
+    contract: served.length > 0,
+    agent: holders('agent', 'engineer', 'lead').length > 0,
+    user: holders('customer', 'customer-owner').some(
+      ({ customer = '' }) => served.length === 0 || served.includes(customer),
+    ),
+    ticket: hasTicket,
+    administrator: holders('administrator').length > 1,
+    security: holders('security-administrator').length > 0,
+  };
+};

@@ -1,0 +1,56 @@
+/** Deactivates or reactivates a person. */
+import { Alert, List, Stack, Text } from '@mantine/core';
+import type { PersonOverview } from '@perennial/client/client';
+import { useQuery } from '@tanstack/react-query';
+import { api, postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { useSetupT } from '../../i18n/setup.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { given } from '../../parts/form/fields.ts';
+import { Failed } from '../../parts/state.tsx';
+
+/** What depends on this person alone. It does not block a deactivation, which may be urgent. */
+export const Duties = ({ id }: { id: string }) => {
+  const s = useSetupT();
+  const nameOf = useNameOf();
+  const { data, error } = useQuery({
+    queryKey: ['admin', 'duties', id],
+    queryFn: ({ signal }) => api.get('/v1/people/{id}/erase', { params: { id }, signal }),
+  });
+  if (error) return <Failed error={error} />;
+  if (!data?.obstacles?.length) return null;
+  return (
+    <Alert color="orange" role="note" title={s('duties.title')}>
+      <List size="sm">
+        {data.obstacles.map(({ code, subject }) => {
+          const [kind, key = ''] = subject.split('/');
+          const name = kind === 'groups' || kind === 'people' ? (nameOf(kind, key) ?? key) : key;
+          return <List.Item key={subject}>{s(`duties.${code}`, { name })}</List.Item>;
+        })}
+      </List>
+    </Alert>
+  );
+};
+
+export const Activation = ({ person: { id, name, status } }: { person: PersonOverview }) => {
+  const [t, s] = [useT(), useSetupT()];
+  const action = status === 'deactivated' ? 'reactivate' : 'deactivate';
+  return (
+    <DialogButton
+      label={s(`person.${action}`)}
+      intro={
+        <Stack gap="sm">
+          <Text size="sm">{s(`person.${action}Hint`, { name })}</Text>
+          {action === 'deactivate' ? <Duties id={id} /> : null}
+        </Stack>
+      }
+      form={{
+        fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
+        bodyOf: (values) => given(values, 'reason'),
+      }}
+      send={(body) => postForm(`/v1/people/{id}/${action}`, { params: { id }, body })}
+      changes={[]}
+    />
+  );
+};

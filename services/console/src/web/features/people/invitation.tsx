@@ -1,0 +1,47 @@
+/** A new invitation's link, for an administrator who has to pass it on without a mail server. */
+import { Button, CopyButton, Group, Stack, Text, TextInput } from '@mantine/core';
+import type { Invitation } from '@perennial/client/client';
+import { IconCheck, IconCopy } from '@tabler/icons-react';
+import { useSetupT } from '../../i18n/setup.ts';
+import { useInstant } from '../../parts/instant.tsx';
+
+type Props = { invitation: Invitation; onDone: () => void };
+
+export const InvitationLink = ({ invitation: { email, url = '', expiresAt }, onDone }: Props) => {
+  const s = useSetupT();
+  const instant = useInstant();
+  return (
+    <Stack>
+      <Text size="sm" role="status">
+        {s('invite.sent', { email })}
+      </Text>
+      <Group align="flex-end" gap="xs">
+        <TextInput
+          flex={1}
+          readOnly
+          autoFocus
+          label={s('invite.link')}
+          value={url}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
+        <CopyButton value={url}>
+          {({ copied, copy }) => (
+            <Button
+              variant="default"
+              onClick={copy}
+              leftSection={copied ? <IconCheck size={16} /> : <IconCopy size={16} stroke={1.75} />}
+            >
+              {s(copied ? 'invite.copied' : 'invite.copy')}
+            </Button>
+          )}
+        </CopyButton>
+      </Group>
+      <Text size="xs" c="dimmed">
+        {s('invite.linkHint', { time: instant(expiresAt) })}
+      </Text>
+      <Group justify="flex-end">
+        <Button onClick={onDone}>{s('field.done')}</Button>
+      </Group>
+    </Stack>
+  );
+};

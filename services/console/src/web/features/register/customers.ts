@@ -1,0 +1,111 @@
+/** The forms and columns of customers, modules and interfaces. */
+import { faultClasses } from '@perennial/domain/ticket/rules';
+import { choicesOf, languages } from '../../parts/form/choices.ts';
+import type { Field } from '../../parts/form/fields.ts';
+import { type Context, type Description, someNames } from './description.ts';
+
+const optional = true;
+const half = true;
+
+export const contactsField = ({ t, s }: Context): Field => ({
+  kind: 'rows',
+  name: 'contacts',
+  label: s('field.contacts'),
+  hint: s('field.contactsHint'),
+  add: s('field.addContact'),
+  columns: [
+    { kind: 'line', name: 'name', label: s('person.name') },
+    { kind: 'email', name: 'email', label: t('common.email'), optional },
+    { kind: 'line', name: 'phone', label: s('field.phone'), optional },
+  ],
+});
+
+export const customers = (context: Context): Description<'customers'> => {
+  const { t, s } = context;
+  return {
+    ...{ register: 'customers', singular: 'customer', nameOf: ({ name }) => name },
+    ...{ add: s('customers.add'), none: s('customers.none'), how: s('customers.how') },
+    fields: [
+      { kind: 'line', name: 'name', label: t('common.name') },
+      {
+        kind: 'pick',
+        name: 'tier',
+        label: s('customers.tier'),
+        choices: choicesOf(['standard', 'premium'], (tier) => s(`tier.${tier}`)),
+        half,
+      },
+      { kind: 'pick', name: 'locale', label: s('field.language'), choices: languages, half },
+      contactsField(context),
+    ],
+    columns: [
+      [s('customers.tier'), ({ tier }) => s(`tier.${tier}`)],
+      [s('field.language'), ({ locale }) => languages.find(({ value }) => value === locale)?.label],
+      [
+        s('field.contacts'),
+        ({ contacts }) =>
+          someNames(
+            context,
+            contacts.map(({ name }) => name),
+          ),
+      ],
+    ],
+  };
+};
+
+export const modules = ({ t, s, nameOf, locale }: Context): Description<'modules'> => ({
+  ...{ register: 'modules', singular: 'module' },
+  ...{ add: s('modules.add'), none: s('modules.none'), how: s('about.modules') },
+  nameOf: ({ name, nameZh = name }) => (locale === 'en' ? name : nameZh),
+  fields: [
+    { kind: 'line', name: 'name', label: s('field.nameEn'), half },
+    { kind: 'line', name: 'nameZh', label: s('field.nameZh'), optional, half },
+    { kind: 'entry', of: 'groups', name: 'ownerGroup', label: t('common.supportGroup') },
+    { kind: 'flag', name: 'core', label: s('modules.core'), hint: s('modules.coreHint') },
+    { kind: 'heading', name: 'routing', label: s('modules.routing'), hint: s('modules.routingHint') },
+    ...faultClasses.map(
+      (one): Field => ({
+        kind: 'entry',
+        of: 'groups',
+        name: `groupByClass.${one}`,
+        label: t(`category.${one}`),
+        optional,
+        half,
+      }),
+    ),
+  ],
+  columns: [
+    [t('common.supportGroup'), ({ ownerGroup }) => nameOf('groups', ownerGroup)],
+    [s('modules.core'), ({ core }) => (core ? s('field.yes') : undefined)],
+    [s('modules.checks'), ({ checks }) => checks.length || undefined],
+  ],
+});
+
+const systems = ['MES', 'LIMS', 'CRM', 'WMS', 'PLM', 'QMS', 'OA', 'UDI', 'other'];
+
+export const interfaces = ({ t, s, nameOf }: Context): Description<'interfaces'> => {
+  const systemName = (kind: string): string => (kind === 'other' ? s('field.other') : kind);
+  return {
+    ...{ register: 'interfaces', singular: 'interface', nameOf: ({ name }) => name },
+    ...{ add: s('interfaces.add'), none: s('interfaces.none'), how: s('about.interfaces') },
+    fields: [
+      { kind: 'line', name: 'name', label: t('common.name'), half },
+      { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), half },
+      {
+        kind: 'pick',
+        name: 'kind',
+        label: s('interfaces.kind'),
+        choices: choicesOf(systems, systemName),
+        half,
+      },
+      { kind: 'line', name: 'owner', label: t('common.owner'), hint: s('interfaces.ownerHint'), half },
+      { kind: 'line', name: 'version', label: t('common.version'), optional, half },
+      { kind: 'instant', name: 'lastChange', label: s('interfaces.lastChange'), optional, half },
+    ],
+    columns: [
+      [t('common.site'), ({ site }) => nameOf('sites', site)],
+      [s('interfaces.kind'), ({ kind }) => systemName(kind)],
+      [t('common.owner'), ({ owner }) => owner],
+      [t('common.version'), ({ version }) => version],
+    ],
+  };
+};

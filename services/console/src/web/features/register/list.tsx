@@ -1,0 +1,82 @@
+/** The page of any register: a list with a filter, and buttons to add, edit, import and export. */
+import { Group, Text } from '@mantine/core';
+import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { useMe } from '../../api/me.ts';
+import { useT } from '../../i18n/hooks.ts';
+import type { Column } from '../../parts/data-table.tsx';
+import { FilteredTable } from '../../parts/filtered-table.tsx';
+import { AddCustomer } from './add-customer.tsx';
+import { customers, interfaces, modules } from './customers.ts';
+import { type Description, useRegisterContext } from './description.ts';
+import { AddRow, EditRow } from './row-dialog.tsx';
+import { rowsQuery } from './rows.ts';
+import { sites } from './sites.ts';
+import { groups, rotas } from './team.ts';
+import { Transfer } from './transfer.tsx';
+
+type Props<N extends RegisterName> = {
+  page: Description<N>;
+  /** Replaces the usual button. */
+  add?: ReactNode;
+  /** More buttons for a row. */
+  actionsOf?: (row: RegisterRow<N>) => ReactNode;
+};
+
+/** Every text in a row, however deep. */
+const textsIn = (value: unknown): string[] =>
+  typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [String(value)];
+
+export const RegisterList = <N extends RegisterName>({ page, add, actionsOf }: Props<N>) => {
+  const t = useT();
+  const mayWrite = useMe().can('register.write');
+  const { register, nameOf, columns, none, how } = page;
+  const name: Column<RegisterRow<N>> = [
+    t('common.name'),
+    (row) => (
+      <>
+        <Text size="sm" fw={500}>
+          {nameOf(row)}
+        </Text>
+        <Text size="xs" c="dimmed">
+          {row.id}
+        </Text>
+      </>
+    ),
+  ];
+  const actions: Column<RegisterRow<N>> = [
+    t('common.actions'),
+    (row) => (
+      <Group gap={4} wrap="nowrap" data-whole>
+        <EditRow editor={page} row={row} name={nameOf(row)} miw="max-content" />
+        {actionsOf?.(row)}
+      </Group>
+    ),
+  ];
+  return (
+    <FilteredTable
+      {...{ none, how }}
+      query={useQuery(rowsQuery(register))}
+      keyOf={({ id }) => id}
+      textOf={(row) => [
+        ...textsIn(row),
+        ...columns.map(([, cell]) => cell(row)).filter((cell) => typeof cell === 'string'),
+      ]}
+      columns={[name, ...columns, ...(mayWrite ? [actions] : [])]}
+      actions={
+        <>
+          <Transfer register={register} />
+          {mayWrite ? (add ?? <AddRow editor={page} label={page.add} />) : null}
+        </>
+      }
+    />
+  );
+};
+
+export const Groups = () => <RegisterList page={groups(useRegisterContext())} />;
+export const Rotas = () => <RegisterList page={rotas(useRegisterContext())} />;
+export const Customers = () => <RegisterList page={customers(useRegisterContext())} add={<AddCustomer />} />;
+export const Sites = () => <RegisterList page={sites(useRegisterContext())} />;
+export const Modules = () => <RegisterList page={modules(useRegisterContext())} />;
+export const Interfaces = () => <RegisterList page={interfaces(useRegisterContext())} />;

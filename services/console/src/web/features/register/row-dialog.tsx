@@ -1,0 +1,88 @@
+/** The buttons that add and edit a row of any register. */
+import { Button, type ButtonProps } from '@mantine/core';
+import type { RegisterName } from '@perennial/domain/register/schema';
+import { IconPlus } from '@tabler/icons-react';
+import { useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useT } from '../../i18n/hooks.ts';
+import { type SetupTranslate, useSetupT } from '../../i18n/setup.ts';
+import { bind, valueAt } from '../../parts/form/bind.ts';
+import { DialogButton, FormDialog } from '../../parts/form/dialog-button.tsx';
+import type { Field } from '../../parts/form/fields.ts';
+import type { Editor } from './description.ts';
+import { freeId } from './free-id.ts';
+import { createRow, patchOf, patchRow, rowsQuery } from './rows.ts';
+
+export const idField = (s: SetupTranslate): Field => ({
+  kind: 'line',
+  name: 'id',
+  label: s('field.id'),
+  hint: s('field.idHint'),
+  optional: true,
+});
+
+type AddProps = ButtonProps & { editor: Editor<RegisterName>; label: string };
+
+export const AddRow = ({
+  editor: { register, singular, fields, tidy = (row) => row },
+  ...button
+}: AddProps) => {
+  const s = useSetupT();
+  const client = useQueryClient();
+  return (
+    <DialogButton
+      variant="filled"
+      leftSection={<IconPlus size={16} stroke={1.75} />}
+      {...button}
+      form={bind([...fields, idField(s)], undefined)}
+      send={async (row) => {
+        const { items } = await client.fetchQuery({ ...rowsQuery(register), staleTime: 0 });
+        const id = String(row.id ?? freeId(String(valueAt(row, 'name.en') ?? row.name), singular, items));
+        await createRow(register, { ...tidy(row), id }, s('field.idTaken', { id }));
+      }}
+      changes={[]}
+    />
+  );
+};
+
+type EditProps = ButtonProps & { editor: Editor<RegisterName>; row: { id: string }; name: string };
+
+export const EditRow = ({
+  editor: { register, fields, tidy = (row) => row },
+  row,
+  name,
+  ...button
+}: EditProps) => {
+  const [t, s] = [useT(), useSetupT()];
+  const [opened, setOpened] = useState(false);
+  // Changes are computed against the row as it was when the dialog opened, even if it is refetched meanwhile.
+  const [original, setOriginal] = useState(row);
+  const form = bind(fields, original);
+  const title = s('field.editTitle', { name });
+  const open = (): void => {
+    setOriginal(row);
+    setOpened(true);
+  };
+  return (
+    <>
+      <Button size="xs" variant="default" aria-label={title} {...button} onClick={open}>
+        {s('field.edit')}
+      </Button>
+      <FormDialog
+        {...{ opened, title, label: s('field.save'), onClose: () => setOpened(false) }}
+        form={{
+          fields: [
+            ...form.fields,
+            { kind: 'line', name: 'reason', label: t('common.reason'), hint: s('field.reasonHint') },
+          ],
+          bodyOf: (values) => ({
+            patch: patchOf(register, original, tidy(form.bodyOf(values))),
+            reason: values.reason,
+          }),
+        }}
+        send={({ patch, reason }) => patchRow(register, patch, reason)}
+        changes={[]}
+      />
+    </>
+  );
+};

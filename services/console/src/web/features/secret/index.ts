@@ -1,0 +1,1 @@
+export { PutSecret, Secrets, secretsQuery } from './tab.tsx';

@@ -1,0 +1,79 @@
+/** A `DataTable` over a list that is fully loaded, with a text filter, a toolbar and paging. */
+import { Group, Pagination, Stack, Text, TextInput } from '@mantine/core';
+import { IconSearch } from '@tabler/icons-react';
+import type { UseQueryResult } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { useT } from '../i18n/hooks.ts';
+import { type Column, DataTable } from './data-table.tsx';
+
+type Props<T> = {
+  query: Pick<UseQueryResult<{ items: T[] }>, 'data' | 'error' | 'refetch'>;
+  keyOf: (row: T) => string;
+  /** The texts that the filter searches. */
+  textOf: (row: T) => readonly (string | undefined)[];
+  columns: readonly Column<T>[];
+  none: string;
+  how?: string;
+  filters?: ReactNode;
+  actions?: ReactNode;
+};
+
+const pageSize = 50;
+
+const fold = (text: string): string => text.normalize('NFKC').toLowerCase();
+
+export const FilteredTable = <T,>({ query, textOf, filters, actions, ...table }: Props<T>) => {
+  const t = useT();
+  const [{ filter, page }, setView] = useState({ filter: '', page: 1 });
+  const words = fold(filter).split(/\s+/).filter(Boolean);
+  const found = (query.data?.items ?? []).filter((row) => {
+    const text = words.length === 0 ? '' : fold(textOf(row).join(' '));
+    return words.every((word) => text.includes(word));
+  });
+  const pages = Math.ceil(found.length / pageSize);
+  const shown = Math.max(1, Math.min(page, pages));
+  return (
+    <Stack gap="sm">
+      <Group justify="space-between" gap="xs">
+        <Group gap="xs">
+          <TextInput
+            type="search"
+            size="xs"
+            w={220}
+            aria-label={t('list.filter')}
+            placeholder={t('list.filter')}
+            leftSection={<IconSearch size={16} stroke={1.75} />}
+            value={filter}
+            onChange={({ currentTarget }) => setView({ filter: currentTarget.value, page: 1 })}
+          />
+          {filters}
+        </Group>
+        <Group gap="xs">{actions}</Group>
+      </Group>
+      <DataTable
+        {...table}
+        {...(words.length > 0 ? { none: t('list.noMatch'), how: t('list.noMatchHint') } : {})}
+        query={{
+          error: query.error,
+          refetch: query.refetch,
+          data: query.data && { items: found.slice((shown - 1) * pageSize, shown * pageSize) },
+        }}
+      />
+      {found.length === 0 ? null : (
+        <Group justify="space-between">
+          <Text size="xs" c="dimmed" role="status">
+            {t('common.records', { n: found.length })}
+          </Text>
+          <Pagination
+            size="sm"
+            hideWithOnePage
+            withControls={false}
+            total={pages}
+            value={shown}
+            onChange={(next) => setView({ filter, page: next })}
+          />
+        </Group>
+      )}
+    </Stack>
+  );
+};

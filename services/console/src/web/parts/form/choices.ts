@@ -1,0 +1,22 @@
+import type { Choice } from './fields.ts';
+
+export const choicesOf = <T extends string>(
+  values: readonly T[],
+  labelOf: (value: T) => string = String,
+): Choice[] => values.map((value) => ({ value, label: labelOf(value) }));
+
+export const timeZones = (): Choice[] =>
+  choicesOf([...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC'])]);
+
+/** Each language is named in itself. */
+export const languages: readonly Choice[] = [
+  { value: 'zh-CN', label: '简体中文' },
+  { value: 'en', label: 'English' },
+];
+
+/** Weekday names from `mon` to `sun`. 1 January 2024 was a Monday. */
+export const weekdayChoices = (locale: string): Choice[] =>
+  ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'].map((value, i) => ({
+    value,
+    label: new Date(2024, 0, 1 + i).toLocaleDateString(locale, { weekday: 'short' }),
+  }));

@@ -1,0 +1,85 @@
+/** A list of small forms, such as a site's contacts. The value is a JSON array of each row's values. */
+import { ActionIcon, Box, Button, Group, Input, Stack } from '@mantine/core';
+import type { FieldError } from '@perennial/client/client';
+import { IconPlus, IconX } from '@tabler/icons-react';
+import type { ComponentType } from 'react';
+import { useT } from '../../i18n/hooks.ts';
+import {
+  type Field,
+  type InputProps,
+  initialValues,
+  isOptional,
+  rowsOf,
+  shownOf,
+  type Values,
+} from './fields.ts';
+
+type Props = InputProps & { field: Extract<Field, { kind: 'rows' }>; Cell: ComponentType<InputProps> };
+
+export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) => {
+  const t = useT();
+  const rows = rowsOf(value);
+  const set = (next: readonly Values[]): void => onChange(next.length === 0 ? '' : JSON.stringify(next));
+  const isAt = ({ path }: FieldError, i: number, column: Field): boolean =>
+    `${path}/`.includes(`/${[field.name, i, column.name].join('.').replaceAll('.', '/')}/`);
+  const elsewhere = faults.filter(
+    (fault) => !rows.some((row, i) => shownOf(field.columns, row).some((column) => isAt(fault, i, column))),
+  );
+  return (
+    <Input.Wrapper
+      label={field.label}
+      labelElement="div"
+      description={field.hint}
+      error={elsewhere.map(({ message }) => message).join(' ')}
+    >
+      <Stack gap="xs" my={6} align="stretch">
+        {rows.map((row, i) => (
+          <Group
+            // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity, and their inputs no state
+            key={i}
+            role="group"
+            aria-label={`${field.label} ${i + 1}`}
+            gap="xs"
+            p="xs"
+            wrap="nowrap"
+            align="flex-start"
+            bd="1px solid var(--mantine-color-default-border)"
+            bdrs="md"
+          >
+            <Group gap="xs" flex={1} align="flex-start">
+              {shownOf(field.columns, row).map((column) => (
+                <Box key={column.name} flex={column.kind === 'text' ? '1 1 100%' : '1 1 140px'}>
+                  <Cell
+                    field={column}
+                    required={!isOptional(column, row)}
+                    value={row[column.name] ?? ''}
+                    fault={faults.find((fault) => isAt(fault, i, column))?.message}
+                    onChange={(text) => set(rows.with(i, { ...row, [column.name]: text }))}
+                  />
+                </Box>
+              ))}
+            </Group>
+            <ActionIcon
+              variant="subtle"
+              color="gray"
+              aria-label={t('form.removeRow', { list: field.label, n: i + 1 })}
+              onClick={() => set(rows.toSpliced(i, 1))}
+            >
+              <IconX size={16} stroke={1.75} />
+            </ActionIcon>
+          </Group>
+        ))}
+        <Group>
+          <Button
+            size="xs"
+            variant="default"
+            leftSection={<IconPlus size={16} stroke={1.75} />}
+            onClick={() => set([...rows, initialValues(field.columns)])}
+          >
+            {field.add}
+          </Button>
+        </Group>
+      </Stack>
+    </Input.Wrapper>
+  );
+};
