@@ -28,6 +28,8 @@ export const httpStatus = {
   'ticket.illegalTransition': 409,
   'ticket.missing': 409,
   'ticket.archived': 409,
+  /** Somebody else has written since the command's `seenSeq`. */
+  'ticket.writtenMeanwhile': 409,
   'approval.needed': 409,
   /** `errors[0].code` says which rule, as in `approval/rules.ts`. */
   'approval.refused': 409,

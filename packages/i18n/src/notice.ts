@@ -1,6 +1,7 @@
 /** The text of a ticket event, for emails and the console's timeline. */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
+import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
@@ -58,6 +59,10 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
       text(field(check, 'note')),
     ),
   );
+  const entries = (value: unknown): string =>
+    list(value)
+      .map((one) => (event.kind === 'watchers-changed' ? named('people', text(one)) : text(one)))
+      .join(t('format.listComma'));
   const namesOwners = 'assignee' in data || 'group' in data;
   return {
     no: record.no,
@@ -86,6 +91,12 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
     replacement: text(data.replacement),
     steps: steps.join('\n'),
     checks: checks.join('\n'),
+    added: entries(data.added),
+    removed: entries(data.removed),
+    other: [text(data.linked ?? data.ticket), text(data.title)].filter(Boolean).join(' '),
+    into: text(data.mergedInto),
+    files: entries(attachmentsOf(event).map(({ name }) => name)),
+    byStaff: event.actor.role === 'qa' || event.actor.role === 'project-manager' ? 'yes' : '',
   };
 };
 
@@ -97,6 +108,8 @@ const headlineOf = (kind: EventKind, f: Facts) => {
   if (kind === 'assigned' && f.group) return f.assignee ? 'assignedInGroup' : 'transferred';
   if (kind === 'assigned' && !f.assignee) return 'unassigned';
   if (kind === 'message-received' && f.channel) return f.from ? 'messageRecordedFrom' : 'messageRecorded';
+  if (kind === 'message-received' && f.byStaff) return 'requesterWrote';
+  if (kind === 'cancelled' && f.into) return 'mergedInto';
   if (kind === 'releveled' && f.old) return 'releveledFrom';
   if (kind === 'record-missing' && f.reason) return 'regulatoryClockRunning';
   if (kind === 'approval-requested' && f.approval) return 'signaturesRequested';
@@ -114,7 +127,11 @@ type Detail =
   | 'due'
   | 'overrun'
   | 'assignee'
-  | 'group';
+  | 'group'
+  | 'added'
+  | 'removed'
+  | 'other'
+  | 'files';
 
 /** The values shown below a headline. Only these reach the reader, whatever else the event carries. */
 const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>> = {
@@ -122,11 +139,19 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
   'triaged': ['group'],
   'triagedLevelOnly': ['group'],
   'workaround-applied': ['words'],
-  'update-posted': ['words'],
-  'note-added': ['words'],
-  'message-received': ['words'],
-  'messageRecorded': ['words'],
-  'messageRecordedFrom': ['words'],
+  'update-posted': ['words', 'files'],
+  'note-added': ['words', 'files'],
+  'message-received': ['words', 'files'],
+  'messageRecorded': ['words', 'files'],
+  'messageRecordedFrom': ['words', 'files'],
+  'requesterWrote': ['words', 'files'],
+  'tagged': ['added', 'removed'],
+  'watchers-changed': ['added', 'removed'],
+  'cc-changed': ['added', 'removed'],
+  'major-incident-changed': ['added', 'removed'],
+  'linked': ['other'],
+  'unlinked': ['other'],
+  'merged': ['other'],
   'resumed': ['words'],
   'fix-proposed': ['words'],
   'approval-requested': ['words'],
@@ -178,13 +203,16 @@ export const noticeText = (
   locale: Locale,
   link: string,
   nameOf: NameOf,
+  mentioned = false,
 ): NoticeText => {
   // Openings queued by an earlier release name no deadline; their `record` is the ticket as it was opened.
   const data = event.kind === 'opened' ? { ...firstDeadline(record.clocks), ...event.data } : event.data;
   const module = nameOf('modules', record.module) ?? record.module;
   const footer = `${record.context.siteName} · ${module} · ${text(data.level) || record.level}\n${link}`;
+  const actor = event.actor.name ?? nameOf('people', event.actor.id) ?? event.actor.id;
+  const lead = mentioned ? `${mailMessages(locale)('ticket.mentioned', { actor })}\n\n` : '';
   return {
     subject: `[${record.no}] ${record.title.replace(/\s+/g, ' ')}`,
-    text: `${eventText({ ...event, data }, record, locale, nameOf)}\n\n${footer}\n`,
+    text: `${lead}${eventText({ ...event, data }, record, locale, nameOf)}\n\n${footer}\n`,
   };
 };

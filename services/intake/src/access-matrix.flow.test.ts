@@ -145,6 +145,8 @@ const expected = (route: Declared, action: Action, role: Role, side: Side): Outc
   if (ownOnly.has(name)) return 404;
   if (staffOnly.has(name) && isCustomerRole(role)) return 404;
   if (side === 'other vendor') return 404;
+  // They did not open this ticket.
+  if (action.startsWith('command:') && (role === 'qa' || role === 'project-manager')) return 403;
   return side === 'other customer' && !vendors.has(name) ? 404 : 'through';
 };
 

@@ -10,6 +10,7 @@ import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.
 import { recordTenancyRows } from './testing/record-rows.ts';
 import { aBody } from './testing/tenant.ts';
 import { upgradeRows } from './testing/upgrade-rows.ts';
+import { workspaceRows } from './testing/workspace-rows.ts';
 import { type Caller, openWorld, type World } from './testing/world.ts';
 
 const secretWord = 'only-for-acme';
@@ -40,6 +41,7 @@ const bodies: Record<string, unknown> = {
   'close': { changeRecord: { noChange: 'a question of usage' } },
   'reopen': { reason: 'it is back' },
   'cancel': { reason: 'opened twice' },
+  'cc': { add: ['spy@bohai.example'] },
 };
 
 const commandRows: Row[] = postedCommands.map((name) => ({
@@ -47,7 +49,7 @@ const commandRows: Row[] = postedCommands.map((name) => ({
   path: ({ no }) => `/v1/tickets/${no}/${name}`,
   call: { body: bodies[name] },
   // A command that is not for customers at all is refused before anything is looked up.
-  bohai: ['messages', 'accept', 'reopen'].includes(name) ? [404] : [403],
+  bohai: ['messages', 'accept', 'reopen', 'cc'].includes(name) ? [404] : [403],
   other: [404],
 }));
 
@@ -94,6 +96,7 @@ const approvalRows: Row[] = ['challenge', 'sign', 'break-glass', 'review', 'dele
 
 const table: Row[] = [
   ...commandRows,
+  ...workspaceRows,
   ...approvalRows,
   ...migrationRows,
   ...fleetRows,

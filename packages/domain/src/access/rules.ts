@@ -5,8 +5,11 @@ import type { CommandName } from '../ticket/rules.ts';
 const staff = ['agent', 'lead', 'engineer'] as const satisfies Role[];
 const anyone = ['agent', 'lead', 'engineer', 'customer'] as const satisfies Role[];
 
+/** Whoever may open a ticket. `ticket/access.ts` limits QA and project managers to their own afterwards. */
+const requesters = [...anyone, 'qa', 'project-manager', 'customer-owner'] as const satisfies Role[];
+
 /** Whoever follows the work: what they see is bounded by their scope. */
-const readers = [...anyone, 'qa', 'project-manager', 'customer-owner'] as const satisfies Role[];
+const readers = requesters;
 
 const everybody = [
   ...readers,
@@ -31,7 +34,7 @@ export const mayCommand: Record<CommandName, readonly Role[]> = {
   'start': staff,
   'workaround': staff,
   'updates': staff,
-  'messages': anyone,
+  'messages': requesters,
   'record-customer-message': staff,
   'mark-read': staff,
   'hold': staff,
@@ -41,20 +44,33 @@ export const mayCommand: Record<CommandName, readonly Role[]> = {
   'approve': ['lead'],
   'verify': staff,
   'rollback': staff,
-  'accept': anyone,
+  'accept': requesters,
   'close': staff,
-  'reopen': anyone,
+  'reopen': requesters,
   'cancel': staff,
   'alert-ended': staff,
   'attach-clock': staff,
   'stop-clock': staff,
   'log-work': staff,
   'retarget': [],
+  'tag': staff,
+  'watch': staff,
+  'cc': requesters,
+  'link': staff,
+  'unlink': staff,
+  'major-incident': staff,
+  'merge': staff,
+  'absorb': [],
 };
 
 export const procedures = [
   'ticket.open',
   'ticket.read',
+  'ticket.bulk',
+  'saved-reply.read',
+  'saved-reply.write',
+  'major-incident.read',
+  'major-incident.write',
   'attachment.write',
   'attachment.read',
   'register.read',
@@ -137,9 +153,14 @@ export const procedures = [
 export type Procedure = (typeof procedures)[number];
 
 export const mayCall: Record<Procedure, readonly Role[]> = {
-  'ticket.open': anyone,
+  'ticket.open': requesters,
   'ticket.read': [...readers, 'auditor', 'administrator'],
-  'attachment.write': anyone,
+  'ticket.bulk': staff,
+  'saved-reply.read': [...staff, 'administrator'],
+  'saved-reply.write': [...staff, 'administrator'],
+  'major-incident.read': [...staff, 'qa', 'project-manager', 'administrator'],
+  'major-incident.write': staff,
+  'attachment.write': requesters,
   'attachment.read': [...readers, 'auditor'],
   'register.read': [...staff, 'qa', 'project-manager', 'administrator', 'auditor'],
   'register.write': ['lead', 'administrator'],

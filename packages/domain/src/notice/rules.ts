@@ -2,12 +2,15 @@
  * Who is told of which event over which channel. One table; a contract may replace single rows.
  */
 export const audiences = [
+  'mentioned',
   'requester',
   'customerContact',
   'assignee',
   'group',
   'lead',
   'escalation',
+  'watchers',
+  'cc',
   'webhook',
 ] as const;
 export type Audience = (typeof audiences)[number];
@@ -57,6 +60,13 @@ export const eventKinds = [
   'work-logged',
   'update-due',
   'archived',
+  'tagged',
+  'watchers-changed',
+  'cc-changed',
+  'linked',
+  'unlinked',
+  'major-incident-changed',
+  'merged',
 ] as const;
 export type EventKind = (typeof eventKinds)[number];
 
@@ -108,4 +118,37 @@ export const noticeTable: NoticeTable = {
   'work-logged': hook,
   'update-due': { assignee: 'email', webhook: 'webhook' },
   'archived': hook,
+  'tagged': hook,
+  'watchers-changed': hook,
+  'cc-changed': hook,
+  // No webhook: it may belong to one customer, and these events name another's ticket.
+  'linked': {},
+  'unlinked': {},
+  'major-incident-changed': {},
+  'merged': { assignee: 'email', webhook: 'webhook' },
 };
+
+const watched: ReadonlySet<EventKind> = new Set<EventKind>([
+  'responded',
+  'workaround-applied',
+  'update-posted',
+  'note-added',
+  'message-received',
+  'held',
+  'releveled',
+  'fix-proposed',
+  'resolved',
+  'closed',
+  'reopened',
+  'cancelled',
+  'clock-breached',
+  'merged',
+]);
+
+/** Adds those who follow one ticket to a row of the table, so that a contract's own row does not drop them. */
+export const withFollowers = (kind: EventKind, row: NoticeTable[EventKind]): NoticeTable[EventKind] => ({
+  mentioned: 'email',
+  ...(watched.has(kind) ? { watchers: 'email' } : {}),
+  ...(row.requester === undefined ? {} : { cc: 'email' }),
+  ...row,
+});

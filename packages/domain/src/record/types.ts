@@ -1,9 +1,16 @@
 import { improvement } from '../improvement/record.ts';
+import { majorIncident } from '../major-incident/record.ts';
 import { regulation } from '../regulation/record.ts';
+import { savedReply } from '../saved-reply/record.ts';
 import { isStandard, type RecordType, type StandardType } from './define.ts';
 
 /** Every record type, by the name of its collection and of its repository in the store. */
-export const recordTypes = { improvements: improvement, regulations: regulation };
+export const recordTypes = {
+  improvements: improvement,
+  regulations: regulation,
+  savedReplies: savedReply,
+  majorIncidents: majorIncident,
+};
 
 export type RecordTypes = typeof recordTypes;
 export type RecordCollection = keyof RecordTypes;

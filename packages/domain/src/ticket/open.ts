@@ -55,6 +55,7 @@ export const openRecord = (opening: Opening): { record: TicketRecord; event: Tic
     ...(requestKind === undefined ? {} : { requestKind }),
     ...(estimate === undefined ? {} : { estimate }),
     ...(group === undefined ? {} : { group }),
+    ...(actor.kind === 'person' || actor.kind === 'customer' ? { openedBy: actor.id } : {}),
     contract: { id: terms.contract, version: terms.version },
     milestones: {},
     clocks,

@@ -103,11 +103,19 @@ export const commandNames = [
   'stop-clock',
   'log-work',
   'retarget',
+  'tag',
+  'watch',
+  'cc',
+  'link',
+  'unlink',
+  'major-incident',
+  'merge',
+  'absorb',
 ] as const;
 export type CommandName = (typeof commandNames)[number];
 
 /** Given by the system itself, never over HTTP by name. */
-const internal = ['alert-ended', 'retarget'] as const satisfies CommandName[];
+const internal = ['alert-ended', 'retarget', 'absorb'] as const satisfies CommandName[];
 export type PostedCommand = Exclude<CommandName, (typeof internal)[number]>;
 
 const isPosted = (name: CommandName): name is PostedCommand => !internal.some((i) => i === name);
@@ -119,7 +127,18 @@ const asides: ReadonlySet<CommandName> = new Set<CommandName>([
   'stop-clock',
   'log-work',
   'retarget',
+  'tag',
+  'watch',
+  'cc',
+  'link',
+  'unlink',
+  'major-incident',
+  'merge',
+  'absorb',
 ]);
+
+/** The most entries that a ticket holds in each of its lists. */
+export const listLimits = { tags: 20, watchers: 20, cc: 20, links: 50 } as const;
 
 /** The states from which each command may be given. */
 export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
@@ -149,6 +168,15 @@ export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
   'stop-clock': openStates,
   'log-work': openStates,
   'retarget': openStates,
+  'tag': ticketStates,
+  'watch': ticketStates,
+  'cc': ticketStates,
+  'link': ticketStates,
+  'unlink': ticketStates,
+  'major-incident': ticketStates,
+  'merge': unresolvedStates,
+  // The target may have closed since the other ticket was merged into it.
+  'absorb': ticketStates,
 };
 
 /** The fields of a ticket that decide which commands it takes. */

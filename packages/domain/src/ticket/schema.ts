@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
 import type { CommandBodies } from './commands/rules.ts';
+import { maxAttachments } from './message/rules.ts';
 import { planFault } from './plan-statement.ts';
 import {
   checkKinds,
@@ -10,6 +11,7 @@ import {
   holdTargets,
   impacts,
   levels,
+  listLimits,
   messageChannels,
   type PostedCommand,
   requestKinds,
@@ -27,7 +29,7 @@ const instant = z.iso
   .datetime({ offset: true, ...rule('input.timestamp') })
   .transform((iso) => Date.parse(iso));
 
-export const maxTags = 20;
+export const maxTags = listLimits.tags;
 export const tag = z
   .string()
   .trim()
@@ -54,7 +56,7 @@ export const openTicket = z
     dataScope: line(500).optional(),
     requestKind: z.enum(requestKinds).optional(),
     estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: line(500).optional() }).optional(),
-    attachments: z.array(sha256).max(20).default([]),
+    attachments: z.array(sha256).max(maxAttachments).default([]),
   })
   .refine((t) => t.level === undefined || t.levelReason !== undefined, {
     path: ['levelReason'],
@@ -71,6 +73,52 @@ const changeRecord = z.union([
   z.strictObject({ noChange: text(2000) }),
 ]);
 const rollback = z.union([z.strictObject({ step: registerId }), z.strictObject({ instructions: statement })]);
+
+export const ticketNumber = z.string().regex(/^T-\d{1,15}$/, rule('ticket.numberFormat'));
+
+const attachmentRef = z.union([sha256, z.strictObject({ sha256, name: line(200) })]);
+export type AttachmentRef = z.infer<typeof attachmentRef>;
+
+/** A message needs a text, a file or both. */
+const message = <Shape extends z.ZodRawShape>(max: number, more: Shape) =>
+  z
+    .strictObject({
+      text: z.string().trim().max(max).default(''),
+      attachments: z
+        .array(attachmentRef)
+        .max(maxAttachments)
+        .optional()
+        .describe('Uploaded files: each a hash, or a hash with the name to show'),
+      ...more,
+    })
+    .refine((body: { text?: unknown; attachments?: unknown }) => hasContent(body), {
+      path: ['text'],
+      ...rule('ticket.messageEmpty'),
+    });
+
+const hasContent = ({ text, attachments }: { text?: unknown; attachments?: unknown }): boolean =>
+  text !== '' || (Array.isArray(attachments) && attachments.length > 0);
+
+const seenSeq = z
+  .int()
+  .min(1)
+  .optional()
+  .describe(
+    'The `seq` of the last event you have read. If somebody else has written since, the response is 409',
+  );
+
+const listChange = (item: z.ZodType<string, string>, max: number) =>
+  z
+    .strictObject({ add: z.array(item).max(max).optional(), remove: z.array(item).max(max).optional() })
+    .refine(({ add = [], remove = [] }) => add.length + remove.length > 0, {
+      path: ['add'],
+      ...rule('ticket.addOrRemove'),
+    });
+
+/** A command's body as it is posted. Intake looks up the attachments before the workflow gets it. */
+export type PostedBody<N extends PostedCommand> = N extends 'updates' | 'messages' | 'record-customer-message'
+  ? Omit<CommandBodies[N], 'attachments'> & { attachments?: AttachmentRef[] }
+  : CommandBodies[N];
 
 export const commandBodies = {
   'acknowledge': z.strictObject({}),
@@ -106,6 +154,7 @@ export const commandBodies = {
         .array(z.strictObject({ what: line(1000), owner: line(120), by: instant }))
         .min(1, rule('ticket.stepsRequired'))
         .max(20),
+      seenSeq,
     })
     .refine((r) => [r.rollback, r.replacement, r.none].filter((x) => x !== undefined).length >= 1, {
       path: ['rollback'],
@@ -117,13 +166,13 @@ export const commandBodies = {
     }),
   'start': z.strictObject({}),
   'workaround': z.strictObject({ what: statement, confirmedBy: line(120) }),
-  'updates': z.strictObject({
-    text: statement,
+  'updates': message(8000, {
     visibility: z.enum(['public', 'internal']).default('public'),
+    mentions: z.array(registerId).max(20).optional().describe('Ids of staff to notify'),
+    seenSeq,
   }),
-  'messages': z.strictObject({ text: text(20_000) }),
-  'record-customer-message': z.strictObject({
-    text: text(20_000),
+  'messages': message(20_000, {}),
+  'record-customer-message': message(20_000, {
     channel: z.enum(messageChannels).default('phone'),
     from: line(100).optional().describe('Who at the customer said it'),
   }),
@@ -172,4 +221,15 @@ export const commandBodies = {
       path: ['to'],
       ...rule('ticket.workTooLong'),
     }),
-} satisfies { [N in PostedCommand]: z.ZodType<CommandBodies[N]> };
+  'tag': listChange(tag, listLimits.tags),
+  'watch': listChange(registerId, listLimits.watchers),
+  'cc': listChange(z.string().trim().toLowerCase().max(254).pipe(z.email()), listLimits.cc),
+  'link': z.strictObject({ ticket: ticketNumber }),
+  'unlink': z.strictObject({ ticket: ticketNumber }),
+  'major-incident': z.strictObject({
+    incident: line(40)
+      .optional()
+      .describe('Such as MI-1001. Without it, the ticket leaves its major incident'),
+  }),
+  'merge': z.strictObject({ into: ticketNumber.describe('An open ticket of the same customer') }),
+} satisfies { [N in PostedCommand]: z.ZodType<PostedBody<N>> };

@@ -13,6 +13,8 @@ export const pageOf = (number: number): number => Math.floor(number / pageSize);
 const columns = [
   ...(['customer', 'site', 'module', 'group', 'assignee', 'state', 'level', 'sla'] as const),
   'promises',
+  'tags',
+  'majorIncident',
 ] as const;
 export type Column = (typeof columns)[number];
 
@@ -59,11 +61,27 @@ export const wordAt = ({ places }: ColumnRow, place: number): number => places.c
 export const bytesOf = (bytes: Buffer | mongo.Binary): Buffer =>
   Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer);
 
-export type Asked = Pick<TicketRow, 'customer' | 'site' | 'module' | 'assignee' | 'state' | 'level' | 'sla'>;
+export type Asked = Pick<
+  TicketRow,
+  'customer' | 'site' | 'module' | 'assignee' | 'state' | 'level' | 'sla' | 'tags' | 'majorIncident'
+>;
 
-export const wordsOf = ({ customer, site, module, assignee, state, level, sla }: Asked): Words => ({
+export const wordsOf = ({
+  customer,
+  site,
+  module,
+  assignee,
+  state,
+  level,
+  sla,
+  tags,
+  majorIncident,
+}: Asked): Words => ({
   ...{ customer, site, module, state, level, sla: sla.join(' ') },
   ...(assignee === undefined ? {} : { assignee }),
+  // A tag contains no comma.
+  ...(tags === undefined ? {} : { tags: tags.join(',') }),
+  ...(majorIncident === undefined ? {} : { majorIncident }),
 });
 
 /** The page with these tickets in it, too; adding one again changes nothing. */

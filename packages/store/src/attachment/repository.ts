@@ -1,3 +1,4 @@
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { AttachmentRepository } from '../ports.ts';
 import { mayName, metaFor, ownerOf } from './owners.ts';
@@ -5,6 +6,8 @@ import { putAttachment } from './put.ts';
 
 export const attachmentRepository = (store: StoreContext): AttachmentRepository => {
   const { rows } = store;
+  const rowsOf = ({ tenant }: Scope, hashes: string[]) =>
+    rows.attachments.find({ _id: { $in: hashes.map((hash) => `${tenant}/${hash}`) } }).toArray();
   return {
     put: putAttachment(store),
     async get(scope, hash) {
@@ -19,10 +22,14 @@ export const attachmentRepository = (store: StoreContext): AttachmentRepository 
       }
       return { meta: metaFor(row, ownerOf(scope)), bytes: Buffer.concat(parts) };
     },
+    async describe(scope, hashes) {
+      const found = hashes.length === 0 ? [] : await rowsOf(scope, hashes);
+      return hashes.flatMap((hash) =>
+        found.filter((row) => row.meta.sha256 === hash).map((row) => metaFor(row, ownerOf(scope))),
+      );
+    },
     async exists(scope, hashes) {
-      const found = await rows.attachments
-        .find({ _id: { $in: hashes.map((h) => `${scope.tenant}/${h}`) } })
-        .toArray();
+      const found = await rowsOf(scope, hashes);
       return found.filter((row) => mayName(row, scope)).map((row) => row.meta.sha256);
     },
   };

@@ -30,7 +30,9 @@ type Query = {
 const queryOf = (scope: Scope, f: TicketFilter): Query | undefined => {
   const own = reach(scope, 'ticket.read');
   if (!own) return undefined;
-  const { sla } = f;
+  const { sla, tag, majorIncident } = f;
+  // Customers do not see these, and must not learn them by filtering.
+  if (own.customer !== undefined && (tag ?? majorIncident) !== undefined) return undefined;
   return {
     tenant: own.tenant,
     opened: scope.period,
@@ -41,6 +43,10 @@ const queryOf = (scope: Scope, f: TicketFilter): Query | undefined => {
       ...equal('site', f.site),
       ...equal('module', f.module),
       ...equal('assignee', f.assignee),
+      ...equal('majorIncident', majorIncident),
+      ...(tag === undefined
+        ? []
+        : [{ of: 'tags', holds: (word) => word.split(',').includes(tag) } satisfies Test]),
       ...among('state', f.state),
       ...among('level', f.level),
       ...(sla === undefined
@@ -55,7 +61,7 @@ type Window = { from: number; to: number };
 
 const asked = {
   ...{ _id: 0, number: 1, customer: 1, site: 1, module: 1, state: 1, level: 1, assignee: 1, sla: 1 },
-  ...{ openedAt: 1, position: 1 },
+  ...{ openedAt: 1, position: 1, tags: 1, majorIncident: 1 },
 } as const;
 
 type Found = { number: number /** Of its last change; none once it is archived. */; position?: number };

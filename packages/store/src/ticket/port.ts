@@ -1,6 +1,7 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { ClockState } from '@perennial/domain/sla/rules';
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
 import type { Page } from '../core/page.ts';
@@ -13,6 +14,8 @@ export type TicketFilter = {
   site?: string;
   module?: string;
   assignee?: string;
+  tag?: string;
+  majorIncident?: string;
   /** Tickets with at least one clock in this state. */
   sla?: ClockState;
   /** Only tickets whose workflow still runs. */
@@ -82,6 +85,10 @@ export interface TicketRepository {
   /** Numbers of the tickets at a site that are neither closed nor cancelled, newest first. */
   openAt(scope: Scope, site: string, limit: number): Promise<string[]>;
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
+  /** A file on one of the ticket's messages that the scope may read. */
+  attachment(scope: Scope, no: string, sha256: string): Promise<MessageAttachment | undefined>;
+  /** The tags of tickets that are not archived, sorted. None for a customer. */
+  tags(scope: Scope): Promise<string[]>;
   /** The open ticket of an alert's fingerprint. */
   findByFingerprint(scope: Scope, fingerprint: string): Promise<TicketRecord | undefined>;
   /** Records changed after `since` (a change position), oldest first, for live boards. */

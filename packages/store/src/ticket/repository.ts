@@ -1,5 +1,6 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { rowsById } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -25,6 +26,12 @@ const visible = (scope: Scope, row: TicketRow | null): TicketRow | undefined =>
   isWithinPeriod(scope, row.openedAt)
     ? row
     : undefined;
+
+const eventsOf = ({ tenant, customer }: Scope, no: string) => ({
+  tenant,
+  no,
+  ...(customer === undefined ? {} : { customer, visibility: 'public' as const }),
+});
 
 export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketRepository => {
   const { rows, now } = store;
@@ -52,19 +59,25 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     list: listTickets(store),
     openAt: openAt(store),
     async timeline(scope, no, { limit, cursor }) {
-      const { tenant, customer } = scope;
       return readPage(rows.events, {
-        filter: {
-          tenant,
-          no,
-          seq: { $gt: numberCursor(cursor) ?? 0 },
-          ...(customer === undefined ? {} : { customer, visibility: 'public' }),
-        },
+        filter: { ...eventsOf(scope, no), seq: { $gt: numberCursor(cursor) ?? 0 } },
         sort: { seq: 1, _id: 1 },
         limit,
         item: (r) => r.event,
         cursorKey: (r) => r.seq,
       });
+    },
+    async attachment(scope, no, sha256) {
+      const row = await rows.events.findOne({
+        ...eventsOf(scope, no),
+        'event.data.attachments.sha256': sha256,
+      });
+      return row ? attachmentsOf(row.event).find((file) => file.sha256 === sha256) : undefined;
+    },
+    async tags({ tenant, customer }) {
+      if (customer !== undefined) return [];
+      const tags = await rows.tickets.distinct('tags', { tenant });
+      return tags.filter((tag) => typeof tag === 'string').sort();
     },
     async findByFingerprint(scope, fingerprint) {
       const found = await rows.tickets

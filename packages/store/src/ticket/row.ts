@@ -13,6 +13,8 @@ export const rowOf = (record: TicketRecord, position: number): TicketRow => ({
   level: record.level,
   ...(record.assignee === undefined ? {} : { assignee: record.assignee }),
   ...(record.fingerprint === undefined ? {} : { fingerprint: record.fingerprint }),
+  ...(record.tags === undefined ? {} : { tags: record.tags }),
+  ...(record.majorIncident === undefined ? {} : { majorIncident: record.majorIncident }),
   number: record.number,
   sla: [...new Set(record.clocks.map((c) => c.state))],
   promises: promisesOf(record),
@@ -32,6 +34,8 @@ export type TicketRow = {
   level: string;
   assignee?: string;
   fingerprint?: string;
+  tags?: string[];
+  majorIncident?: string;
   number: number;
   /** States of its clocks. */
   sla: string[];

@@ -46,7 +46,12 @@ export const withoutPromises = (terms: ContractTerms): ContractTerms => {
   return { ...terms, levels: { P1: own(P1), P2: own(P2), P3: own(P3) } };
 };
 
-const checkAttachments = async ({ store }: UseCaseDeps, scope: Scope, given: string[]): Promise<void> => {
+/** @throws DomainError `request.invalid` for a file that the caller has not uploaded or may not use. */
+export const checkAttachments = async (
+  { store }: Pick<UseCaseDeps, 'store'>,
+  scope: Scope,
+  given: string[],
+): Promise<void> => {
   const known = new Set(given.length === 0 ? [] : await store.attachments.exists(scope, given));
   const errors = given.flatMap((hash, i) =>
     known.has(hash) ? [] : [{ path: `/attachments/${i}`, code: 'unknown', ...msg('attachment.notUploaded') }],

@@ -1,6 +1,12 @@
 /** One event becomes the deliveries the notice table asks for. */
 
-import { type Audience, audiences, type NoticeTable, noticeTable } from '@perennial/domain/notice/rules';
+import {
+  type Audience,
+  audiences,
+  type NoticeTable,
+  noticeTable,
+  withFollowers,
+} from '@perennial/domain/notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { noticeText } from '@perennial/i18n/notice';
 import { notify } from '@perennial/store/delivery/notify';
@@ -16,7 +22,7 @@ export type ExpandDeps = {
   consoleUrl: string;
 };
 
-const ofCustomer: ReadonlySet<Audience> = new Set<Audience>(['requester', 'customerContact']);
+const ofCustomer: ReadonlySet<Audience> = new Set<Audience>(['requester', 'customerContact', 'cc']);
 
 const tableFor = async ({ store }: ExpandDeps, scope: Scope, { record }: NoticeRow): Promise<NoticeTable> => {
   const contract = await store.contracts.get(scope, record.contract.id, record.contract.version);
@@ -49,7 +55,7 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   const nameIn = await namesOf(deps.store, scope, event, record);
   const page = `${deps.consoleUrl}/tickets/${record.no}`;
   const json = webhookBody(row, `${deps.intakeUrl}/v1/tickets/${record.no}`);
-  const table = (await tableFor(deps, scope, row))[event.kind];
+  const table = withFollowers(event.kind, (await tableFor(deps, scope, row))[event.kind]);
   // By destination: a person in several audiences is notified once, as a member of the first.
   const deliveries = new Map<string, Delivery>();
   for (const audience of audiences) {
@@ -64,7 +70,7 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
       // Nobody is notified of their own action.
       to: recipients.filter(({ id }) => id !== event.actor.id),
       text: ({ locale }, channel) => ({
-        ...noticeText(event, record, locale, page, nameIn(locale)),
+        ...noticeText(event, record, locale, page, nameIn(locale), audience === 'mentioned'),
         ...(channel === 'webhook' ? { json } : {}),
       }),
     })) {

@@ -3,6 +3,7 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { isReachable } from '@perennial/domain/notice/channel';
 import type { Audience } from '@perennial/domain/notice/rules';
+import type { RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
@@ -13,13 +14,21 @@ export type Registers = Pick<Store, 'registers'>;
 const groupOf = ({ group, context }: TicketRecord) =>
   Object.values(context.routing).find((g) => g?.id === group) ?? context.routing.default;
 
-const people = async (store: Registers, scope: Scope, ids: (string | undefined)[]): Promise<Recipient[]> => {
-  const found: Recipient[] = [];
+type Person = RegisterRow<'people'>;
+
+const people = async (store: Registers, scope: Scope, ids: (string | undefined)[]): Promise<Person[]> => {
+  const found: Person[] = [];
   for (const id of new Set(ids)) {
     const person = id === undefined ? undefined : await store.registers.get(scope, 'people', id);
     if (person && isReachable(person)) found.push(person);
   }
   return found;
+};
+
+/** Checked again here, because a person may have moved to a customer since they were named. */
+const staff = async (store: Registers, scope: Scope, ids: unknown): Promise<Recipient[]> => {
+  const found = await people(store, scope, Array.isArray(ids) ? ids : []);
+  return found.filter(({ customer }) => customer === undefined);
 };
 
 const webhooks = async (store: Registers, scope: Scope, customer: string): Promise<Recipient[]> => {
@@ -61,6 +70,12 @@ export const recipientsOf = async (
       return people(store, scope, [groupOf(record)?.lead]);
     case 'escalation':
       return people(store, scope, [idIn(event, 'to') ?? record.escalation?.to]);
+    case 'mentioned':
+      return staff(store, scope, event.data.mentions);
+    case 'watchers':
+      return staff(store, scope, record.watchers);
+    case 'cc':
+      return (record.cc ?? []).map((email, i) => ({ id: `cc-${i}`, contacts: { email }, locale }));
     case 'webhook':
       return webhooks(store, scope, record.customer);
   }

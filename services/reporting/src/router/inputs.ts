@@ -6,6 +6,7 @@ import { registerId } from '@perennial/domain/register/schema';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { clockNames, clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
+import { tag } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 
@@ -20,6 +21,8 @@ const narrowing = {
   site: registerId.optional(),
   module: registerId.optional(),
   assignee: registerId.optional(),
+  tag: tag.optional(),
+  majorIncident: z.string().min(1).max(40).optional(),
 };
 
 export const listInput = z.strictObject({

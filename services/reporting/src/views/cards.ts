@@ -3,6 +3,11 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { ReportingStore } from '../ports.ts';
 import { type TicketCard, ticketCard } from './ticket-card.ts';
 
+const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): TicketRecord => ({
+  ...record,
+  clocks: record.clocks.filter((clock) => clock.kind === 'sla'),
+});
+
 /** Tickets as this reader may see them now: a customer sees what it was promised, not what the vendor agreed inside. */
 export const cardsOf = async (
   { calendars }: Pick<ReportingStore, 'calendars'>,
@@ -16,12 +21,6 @@ export const cardsOf = async (
     clocks.map((clock) => clock.hours),
   );
   return records.map((record) =>
-    ticketCard(
-      customer === undefined
-        ? record
-        : { ...record, clocks: record.clocks.filter((clock) => clock.kind === 'sla') },
-      now,
-      lookup,
-    ),
+    ticketCard(customer === undefined ? record : forCustomer(record), now, lookup),
   );
 };

@@ -5,7 +5,7 @@ import { nextCommands } from '@perennial/domain/ticket/rules';
 import { type ClockChip, clockChip } from './clock-chip.ts';
 import { iso } from './instant.ts';
 
-/** A ticket in a list, on a board and in a live event: what customers and staff alike may see of it. */
+/** A ticket in a list, on a board and in a live event. `cardsOf` removes what a customer may not see. */
 export type TicketCard = {
   no: string;
   type: TicketType;
@@ -17,6 +17,9 @@ export type TicketCard = {
   module: string;
   assignee?: string;
   group?: string;
+  tags?: string[];
+  majorIncident?: string;
+  mergedInto?: string;
   /** By the lead's command, or by the signatures of approval `no`. */
   pendingApproval?: { role?: 'lead'; no?: string; since: string };
   openedAt: string;
@@ -60,6 +63,9 @@ export const ticketCard = (record: TicketRecord, now: number, calendars?: Calend
     module: record.module,
     ...(record.assignee === undefined ? {} : { assignee: record.assignee }),
     ...(record.group === undefined ? {} : { group: record.group }),
+    ...(record.tags === undefined ? {} : { tags: record.tags }),
+    ...(record.majorIncident === undefined ? {} : { majorIncident: record.majorIncident }),
+    ...(record.merged === undefined ? {} : { mergedInto: record.merged.into }),
     ...(record.pendingApproval === undefined ? {} : { pendingApproval: pendingOf(record.pendingApproval) }),
     openedAt: iso(record.openedAt),
     updatedAt: iso(record.updatedAt),

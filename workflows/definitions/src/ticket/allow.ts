@@ -4,11 +4,13 @@
  */
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
 import type { Actor } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
-import { legalFrom, nextCommands, requestKinds } from '@perennial/domain/ticket/rules';
+import type { AnyEnvelope, ListChange } from '@perennial/domain/ticket/commands/rules';
+import { legalFrom, listLimits, nextCommands, requestKinds } from '@perennial/domain/ticket/rules';
 import { type Message, msg } from '@perennial/messages/plain';
 import { signedUnder } from './approval-due.ts';
 import { clockNamed, isLive, openDuties } from './clocks.ts';
+import { changed, type ListName } from './commands/lists.ts';
+import { hasOthersAfter } from './last-writers.ts';
 import type { TicketState } from './state.ts';
 
 export type Refusal = Message & { code: ErrorCode; details: ErrorDetails };
@@ -57,6 +59,15 @@ const personRequired: Refusal = {
   ...msg('ticket.personRequired'),
   details: {},
 };
+
+const overLimit = ({ record }: TicketState, list: ListName, change: ListChange): Refusal | undefined =>
+  changed(record[list], change).length > listLimits[list]
+    ? invalid(
+        list === 'links' ? '/ticket' : '/add',
+        'tooMany',
+        msg('ticket.listFull', { list, max: listLimits[list] }),
+      )
+    : undefined;
 
 /** Preconditions of individual commands, besides the ticket's state. */
 const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
@@ -164,12 +175,34 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
       return (record.work?.length ?? 0) < maxWorkEntries
         ? undefined
         : invalid('/from', 'tooMany', msg('ticket.tooMuchWork', { max: maxWorkEntries }));
+    case 'respond':
+    case 'updates': {
+      const { seenSeq } = command.body;
+      return seenSeq !== undefined && hasOthersAfter(state.lastWriters ?? [], command.actor.id, seenSeq)
+        ? { code: 'ticket.writtenMeanwhile', ...msg('ticket.writtenMeanwhile'), details: {} }
+        : undefined;
+    }
+    case 'tag':
+      return overLimit(state, 'tags', command.body);
+    case 'watch':
+      return overLimit(state, 'watchers', command.body);
+    case 'cc':
+      return overLimit(state, 'cc', command.body);
+    case 'link':
+      return overLimit(state, 'links', { add: [command.body.ticket] });
+    case 'merge': {
+      const { into } = command.body;
+      return record.mergedFrom?.includes(into)
+        ? invalid('/into', 'merged', msg('ticket.mergeAbsorbed', { into }))
+        : overDuties(state);
+    }
+    case 'unlink':
+    case 'major-incident':
+    case 'absorb':
     case 'retarget':
     case 'assign':
-    case 'respond':
     case 'start':
     case 'workaround':
-    case 'updates':
     case 'messages':
     case 'record-customer-message':
     case 'hold':

@@ -6,11 +6,13 @@ import { handleOpened, handleOutcome, handleSignalSent } from './approval.ts';
 import { handleCall } from './calls.ts';
 import { changesBetween } from './changes.ts';
 import { endClocks, syncClocks } from './clocks.ts';
+import { assign } from './commands/assign.ts';
 import { awaitReply } from './commands/messages.ts';
 import { handle } from './commands/registry.ts';
 import type { TicketInput } from './contract.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
 import { type Draft, draftOf } from './draft.ts';
+import { lastWritersAfter } from './last-writers.ts';
 import { trackPauses } from './pauses.ts';
 import { handlePlans } from './settle-clocks.ts';
 import { type ReducerEvent, rememberedCommands, type TicketState } from './state.ts';
@@ -69,8 +71,13 @@ const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void
   const at = Math.min(Math.max(envelope.receivedAt, state.lastCommandAt), now);
   state.lastCommandAt = at;
   state.commandIds = [...state.commandIds, envelope.id].slice(-rememberedCommands);
+  const written = state.events.length;
   if (beforePatch && envelope.name === 'messages') awaitReply(draft, envelope.body, at);
   else handle(draft, envelope, at);
+  if (envelope.selfAssign && state.record.assignee === undefined)
+    assign(draft, { assignee: envelope.actor.id }, at);
+  const writers = lastWritersAfter(state.lastWriters ?? [], state.events.slice(written));
+  if (writers.length > 0) state.lastWriters = writers;
   syncClocks(state);
 };
 

@@ -42,6 +42,10 @@ const stopOf = (clock: Clock, { milestones: m }: TicketRecord): number | undefin
   }
 };
 
+/** A merge stops a breached clock, so that credits count its overrun. The stop is never early enough to withdraw the breach. */
+const stopAtMerge = ({ breachedAt }: Clock, { merged }: TicketRecord): number | undefined =>
+  merged && breachedAt !== undefined ? Math.max(merged.at, breachedAt + 1) : undefined;
+
 const pausesOf = (clock: Clock, all: Pause[], stoppedAt: number | undefined): Pause[] =>
   clock.kind === 'regulatory'
     ? []
@@ -74,7 +78,7 @@ export const isLive = (clock: Clock): boolean =>
 export const syncClocks = (state: TicketState, cause?: Cause): void => {
   for (const clock of state.record.clocks) {
     if (clock.state === 'cancelled') continue;
-    const stoppedAt = stopOf(clock, state.record);
+    const stoppedAt = stopOf(clock, state.record) ?? stopAtMerge(clock, state.record);
     const pauses = pausesOf(clock, state.pauses, stoppedAt);
     if (stoppedAt === clock.stoppedAt && JSON.stringify(pauses) === JSON.stringify(clock.pauses)) continue;
     const { stoppedAt: _, ...rest } = clock;

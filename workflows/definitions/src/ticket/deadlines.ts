@@ -84,6 +84,11 @@ const fireClocks = (draft: Draft): void => {
   for (const clock of draft.state.record.clocks) callSteps(draft, clock);
 };
 
+/** Records the breaches that are due, without warnings and escalation steps. */
+export const fireBreaches = (draft: Draft): void => {
+  for (const clock of draft.state.record.clocks) if (isDue(clock, draft.now)) clockDue(draft, clock);
+};
+
 const autoClose = (draft: Draft, at: number): void => {
   const { state } = draft;
   const { record } = state;

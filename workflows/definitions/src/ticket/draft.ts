@@ -43,6 +43,8 @@ const publicKinds: ReadonlySet<EventKind> = new Set<EventKind>([
   'clock-breached',
   'breach-withdrawn',
   'terms-changed',
+  'cc-changed',
+  'merged',
 ]);
 
 const present = (data: Emission['data']): TicketEvent['data'] =>

@@ -42,6 +42,14 @@ const bodies: { [N in CommandName]: CommandBodies[N] } = {
   'reopen': { reason: 'it is back' },
   'cancel': { reason: 'twice' },
   'alert-ended': { endedAt: opening },
+  'tag': { add: ['udi'] },
+  'watch': { add: ['li-wei'] },
+  'cc': { add: ['qa@acme.example'] },
+  'link': { ticket: 'T-2001' },
+  'unlink': { ticket: 'T-2001' },
+  'major-incident': { incident: 'MI-1001' },
+  'merge': { into: 'T-2001' },
+  'absorb': { ticket: 'T-2002', title: 'twice', tags: ['lot'], watchers: [], cc: [] },
 };
 
 const approving = { ...someTerms(), approval: { classes: ['code' as const], types: [] } };

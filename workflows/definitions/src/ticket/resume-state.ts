@@ -4,6 +4,7 @@ import type { ContractTerms } from '@perennial/domain/contract/rules';
 import type { Pause } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { begin } from './apply.ts';
+import { lastWritersAfter } from './last-writers.ts';
 import type { TicketState } from './state.ts';
 
 const isPausing = (on: unknown): on is Pause['on'] =>
@@ -62,8 +63,10 @@ export const resumeState = ({ record, terms, events, hasApproval }: Stored): Tic
   const author = record.fix?.proposedBy;
   const approval =
     !hasApproval && no && policy && author ? { no, policy, author: { id: author } } : undefined;
+  const lastWriters = lastWritersAfter([], events);
   return {
     ...begin({ record, terms }),
+    ...(lastWriters.length > 0 ? { lastWriters } : {}),
     pauses: pausesOf(record, events),
     wanted: approval ? { approval } : wantedOf(record),
     lastCommandAt: Math.max(

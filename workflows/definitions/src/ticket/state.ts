@@ -10,6 +10,7 @@ import type { Pause, PlanRequest, PlanResult } from '@perennial/domain/sla/rules
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { CheckResult, TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { ApprovalCommand, Outcome } from '../approval/contract.ts';
+import type { LastWriters } from './last-writers.ts';
 
 export type TicketState = {
   record: TicketRecord;
@@ -42,6 +43,7 @@ export type TicketState = {
   commandIds: string[];
   /** The time of the last command. The next one cannot be earlier. */
   lastCommandAt: number;
+  lastWriters?: LastWriters;
   /** The resolution for which the missing change record was already requested. */
   recordAskedFor?: number;
 };

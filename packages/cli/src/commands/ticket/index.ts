@@ -14,6 +14,7 @@ import { t } from '../../language.ts';
 import { type BodyOptions, bodyOptions, required } from '../../options/body.ts';
 import { choice, pagedCommand, time } from '../../options/common.ts';
 import { wholeNumber } from '../../options/parse.ts';
+import { addBulk } from './bulk.ts';
 import { explanationSheet } from './explain.ts';
 import { clocksTable, ticketSheet, ticketsTable, timelineTable } from './render.ts';
 import { addTicketSteps } from './steps.ts';
@@ -57,6 +58,8 @@ export const addTickets: AddCommands = (program, cli) => {
     .option('--customer <id>')
     .option('--module <id>')
     .option('--assignee <person>')
+    .option('--tag <tag>')
+    .option('--major-incident <no>')
     .addOption(choice('--sla <state>', clockStates))
     .action((query) => cli.printPage(intake.get('/v1/tickets', { query }), ticketsTable));
 
@@ -86,4 +89,5 @@ export const addTickets: AddCommands = (program, cli) => {
     );
 
   addTicketSteps(ticket, cli);
+  addBulk(ticket, cli);
 };

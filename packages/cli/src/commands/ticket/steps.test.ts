@@ -127,6 +127,17 @@ const table: [name: (typeof postedCommands)[number], argv: string[], body: objec
     ['log-work', '--from', '2026-01-05T09:00:00+08:00', '--to', '2026-01-05T10:20:00+08:00'],
     { from: '2026-01-05T09:00:00+08:00', to: '2026-01-05T10:20:00+08:00' },
   ],
+  [
+    'tag',
+    ['tag', '--add', 'udi', '--add', '批号', '--remove', 'lot'],
+    { add: ['udi', '批号'], remove: ['lot'] },
+  ],
+  ['watch', ['watch', '--add', 'li.wei'], { add: ['li.wei'] }],
+  ['cc', ['cc', '--remove', 'qa@acme.example'], { remove: ['qa@acme.example'] }],
+  ['link', ['link', '--ticket', 'T-1002'], { ticket: 'T-1002' }],
+  ['unlink', ['unlink', '--ticket', 'T-1002'], { ticket: 'T-1002' }],
+  ['major-incident', ['major-incident', '--incident', 'MI-1001'], { incident: 'MI-1001' }],
+  ['merge', ['merge', '--into', 'T-1002'], { into: 'T-1002' }],
 ];
 
 test('the table of this test names every command a person may give', () => {
@@ -176,4 +187,21 @@ test('a number is one segment of the path, whatever is in it', async () => {
   api.reply({ body: aTicket() });
   await perennial('ticket', 'start', '../keys?x=1');
   expect(api.seen[0]?.path).toBe('/v1/tickets/..%2Fkeys%3Fx%3D1/start');
+});
+
+test('a bulk command prints each ticket, and fails if one did', async () => {
+  const error = { code: 'notFound', message: 'Ticket T-9 does not exist.' };
+  const items = [
+    { no: 'T-1001', ok: true },
+    { no: 'T-9', ok: false, error },
+  ];
+  api.reply({ body: { succeeded: 1, failed: 1, items } });
+  const { code, out, err } = await perennial('ticket', 'bulk', 'assign', 'T-1001', 'T-9', '--to', 'li.wei');
+  expect(JSON.parse(api.seen[0]?.body ?? '')).toEqual({
+    tickets: ['T-1001', 'T-9'],
+    action: 'assign',
+    body: { assignee: 'li.wei' },
+  });
+  expect(out).toMatch(/T-1001 +done\nT-9 +Ticket T-9 does not exist/);
+  expect([code, err]).toEqual([1, expect.stringContaining('1 of 2 tickets')]);
 });

@@ -22,8 +22,16 @@ const nextStep = (text: string, now: number) => {
 
 const reason = required('--reason <text>');
 const note = '--note <text>';
-const text = required('--text <text>');
+const message = {
+  text: required('--text <text>'),
+  attachments: { flags: '--attach <sha256>', repeat: true },
+};
 const clock = required('--clock <name>');
+
+const listChange = (item: string) => ({
+  add: { flags: `--add <${item}>`, repeat: true },
+  remove: { flags: `--remove <${item}>`, repeat: true },
+});
 
 const changeRecord = {
   'changeRecord.what': '--change <text>',
@@ -33,7 +41,7 @@ const changeRecord = {
 };
 
 /** Every command that a ticket accepts. A missing one is a compile error. */
-const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tickets/{no}/${Name}`>> } = {
+export const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tickets/{no}/${Name}`>> } = {
   'acknowledge': {},
   'triage': {
     'class': { flags: '--class <class>', choices: faultClasses },
@@ -54,10 +62,15 @@ const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tickets/{n
   },
   'start': {},
   'workaround': { what: required('--what <text>'), confirmedBy: required('--confirmed-by <name>') },
-  'updates': { text, visibility: { flags: '--visibility <who>', choices: ['public', 'internal'] } },
-  'messages': { text },
+  'updates': {
+    ...message,
+    visibility: { flags: '--visibility <who>', choices: ['public', 'internal'] },
+    mentions: { flags: '--mention <person>', repeat: true },
+    seenSeq: { flags: '--seen <seq>', parse: wholeNumber },
+  },
+  'messages': message,
   'record-customer-message': {
-    text,
+    ...message,
     channel: { flags: '--channel <channel>', choices: messageChannels },
     from: '--from <name>',
   },
@@ -81,10 +94,20 @@ const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tickets/{n
   'attach-clock': { clock, since: '--since <instant>', reason },
   'stop-clock': { clock, note },
   'log-work': { from: required('--from <instant>'), to: required('--to <instant>'), note },
+  'tag': listChange('tag'),
+  'watch': listChange('person'),
+  'cc': listChange('email'),
+  'link': { ticket: required('--ticket <no>') },
+  'unlink': { ticket: required('--ticket <no>') },
+  'major-incident': { incident: '--incident <no>' },
+  'merge': { into: required('--into <no>') },
 };
 
 /** Subcommands that are not named like their route. */
-const commandNames: Partial<Record<PostedCommand, string>> = { updates: 'update', messages: 'message' };
+export const commandNames: Partial<Record<PostedCommand, string>> = {
+  updates: 'update',
+  messages: 'message',
+};
 
 export const addTicketSteps: AddCommands = (ticket, cli) => {
   for (const name of keysOf(ticketSteps)) {

@@ -3,6 +3,7 @@
 import type { ContractTerms } from '../../contract/rules.ts';
 import type { Targeted } from '../../flow/identity/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
+import type { MessageAttachment } from '../message/rules.ts';
 import type {
   CheckKind,
   CommandName,
@@ -16,6 +17,13 @@ import type {
 export type NextStep = { what: string; owner: string; by: number };
 
 export type ChangeRecord = { what: string; impact: string; prevention: string } | { noChange: string };
+
+export type ListChange = { add?: string[]; remove?: string[] };
+
+type Message = { text: string; attachments?: MessageAttachment[] };
+
+/** The last event that the author has seen. The command is refused if somebody else has written since. */
+type Seen = { seenSeq?: number };
 
 /** Instants are epoch milliseconds. */
 export type CommandBodies = {
@@ -35,12 +43,12 @@ export type CommandBodies = {
     replacement?: string;
     none?: string;
     nextSteps: NextStep[];
-  };
+  } & Seen;
   'start': Record<never, never>;
   'workaround': { what: string; confirmedBy: string };
-  'updates': { text: string; visibility: 'public' | 'internal' };
-  'messages': { text: string };
-  'record-customer-message': { text: string; channel: MessageChannel; from?: string };
+  'updates': Message & Seen & { visibility: 'public' | 'internal'; mentions?: string[] };
+  'messages': Message;
+  'record-customer-message': Message & { channel: MessageChannel; from?: string };
   'mark-read': Record<never, never>;
   'hold': { on: HoldTarget; reason: string };
   'resume': { note?: string };
@@ -61,6 +69,16 @@ export type CommandBodies = {
   'log-work': { from: number; to: number; note?: string };
   /** `source` names what was changed: `contract/acme-2026`, `calendar/cn-office`. */
   'retarget': { terms: ContractTerms; reason: 'contract-changed' | 'calendar-changed'; source: string };
+  'tag': ListChange;
+  'watch': ListChange;
+  'cc': ListChange;
+  'link': { ticket: string };
+  'unlink': { ticket: string };
+  /** Without `incident`, the ticket leaves its major incident. */
+  'major-incident': { incident?: string };
+  'merge': { into: string };
+  /** The target's half of a merge: what it takes over from `ticket`. */
+  'absorb': { ticket: string; title: string; tags: string[]; watchers: string[]; cc: string[] };
 };
 
 /** `step` names one of the module's automated rollback steps; `instructions` are carried out and confirmed by hand. */
@@ -78,6 +96,8 @@ export type Envelope<N extends CommandName = CommandName> = Targeted & {
   /** When intake received it; this instant decides met or breached. Epoch ms. */
   receivedAt: number;
   requestId: string;
+  /** Assigns the ticket to the actor if it has no assignee. Commands of earlier releases lack it, and replay unchanged. */
+  selfAssign?: true;
   body: CommandBodies[N];
 };
 

@@ -158,6 +158,19 @@ export type TicketRecord = {
   run?: string;
   /** For staff only. Lower case, sorted, and absent when there are none. */
   tags?: string[];
+  /** Staff who are notified of its messages and main steps. */
+  watchers?: string[];
+  /** Email addresses that get the requester's mail. */
+  cc?: string[];
+  /** Related tickets, of any customer. For staff only. */
+  links?: string[];
+  /** For staff only. */
+  majorIncident?: string;
+  /** A merged ticket is `cancelled`. */
+  merged?: { into: string; at: number };
+  mergedFrom?: string[];
+  /** The person who opened it, if it was one. */
+  openedBy?: string;
   class?: FaultClass;
   requestKind?: RequestKind;
   estimate?: Estimate;

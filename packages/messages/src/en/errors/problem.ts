@@ -38,4 +38,5 @@ export const problem = {
   'problem.flow.unavailable': 'Workflow service unavailable',
   'problem.flow.notStarted': 'The workflow has not started yet',
   'problem.internal': 'Internal error',
+  'problem.ticket.writtenMeanwhile': 'There is a new message',
 } as const;

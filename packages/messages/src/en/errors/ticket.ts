@@ -21,4 +21,20 @@ export const ticket = {
   'ticket.asOfEarly': 'Ticket {no} was opened at {time}. Choose a later time.',
   'ticket.noSuchClock': 'The ticket had no clock {name} at that time. Its clocks: {clocks}.',
   'ticket.tagFormat': 'A tag has 1 to 40 characters, without commas or line breaks.',
+  'ticket.messageEmpty': 'Write a text or attach a file.',
+  'ticket.addOrRemove': 'Give at least one entry to add or remove.',
+  'ticket.notStaff':
+    "{id} belongs to the customer {customer}. Only the vendor's staff can be mentioned or watch a ticket. Use CC for a customer's people.",
+  'ticket.requesterOnly':
+    'Only the person who opened ticket {no}, its customer or the service desk can do this.',
+  'ticket.sameTicket': 'Choose a ticket other than {no} itself.',
+  'ticket.mergeOtherCustomer':
+    '{no} belongs to another customer. Link the tickets, or add both to a major incident.',
+  'ticket.mergeEnded':
+    '{no} is already resolved, closed or cancelled. Reopen it, or merge into another ticket.',
+  'ticket.mergeOpposite': '{into} is being merged into {no}. Reload the ticket.',
+  'ticket.incidentNotFound': 'Major incident {no} does not exist.',
+  'ticket.incidentResolved': 'Major incident {no} is resolved. Reopen it before adding tickets.',
+  'ticket.namesCustomer':
+    'The message names “{name}”, but goes to other customers too. Remove the name, or reply on that ticket alone.',
 } as const;

@@ -106,4 +106,13 @@ export const ticket = {
   'deliveryState.queued': 'Queued',
   'deliveryState.sent': 'Sent',
   'deliveryState.parked': 'Dead letter',
+  'ticketEvent.tagged': 'Tags changed',
+  'ticketEvent.watchers-changed': 'Watchers changed',
+  'ticketEvent.cc-changed': 'CC changed',
+  'ticketEvent.linked': 'Linked',
+  'ticketEvent.unlinked': 'Unlinked',
+  'ticketEvent.major-incident-changed': 'Major incident changed',
+  'ticketEvent.merged': 'Merged',
+  'channel.chatbot': 'Chatbot',
+  'channel.self-diagnosis': 'Self-diagnosis',
 } as const;

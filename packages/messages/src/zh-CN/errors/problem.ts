@@ -41,4 +41,5 @@ export const problem = {
   'problem.flow.unavailable': '工作流服务暂不可用',
   'problem.flow.notStarted': '工作流尚未启动',
   'problem.internal': '系统内部错误',
+  'problem.ticket.writtenMeanwhile': '有新消息',
 } satisfies Translation<typeof en>;

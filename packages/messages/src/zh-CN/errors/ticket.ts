@@ -21,4 +21,16 @@ export const ticket = {
   'ticket.asOfEarly': '工单 {no} 创建于 {time}，请选择此后的时间。',
   'ticket.noSuchClock': '该工单当时没有时限 {name}。当时的时限：{clocks}。',
   'ticket.tagFormat': '标签长度为 1 至 40 个字符，不能包含逗号或换行。',
+  'ticket.messageEmpty': '请填写内容或添加附件。',
+  'ticket.addOrRemove': '请至少指定一项要添加或移除的内容。',
+  'ticket.notStaff':
+    '{id} 是客户 {customer} 的人员。只能提及服务商人员或将其设为关注人，客户人员请加入抄送。',
+  'ticket.requesterOnly': '只有工单 {no} 的提单人、所属客户或服务台人员可以执行此操作。',
+  'ticket.sameTicket': '请选择 {no} 以外的工单。',
+  'ticket.mergeOtherCustomer': '{no} 属于其他客户，不能合并。请改为关联工单，或加入同一重大事件。',
+  'ticket.mergeEnded': '{no} 已解决、关闭或取消。请先重新打开，或合并到其他工单。',
+  'ticket.mergeOpposite': '{into} 正在合并到 {no}，请刷新工单。',
+  'ticket.incidentNotFound': '重大事件 {no} 不存在。',
+  'ticket.incidentResolved': '重大事件 {no} 已解决，请先重新打开再加入工单。',
+  'ticket.namesCustomer': '这条消息提到了“{name}”，但也会发给其他客户。请删除该内容，或只在对应工单中回复。',
 } satisfies Translation<typeof en>;

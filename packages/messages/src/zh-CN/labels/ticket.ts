@@ -109,4 +109,13 @@ export const ticket = {
   'deliveryState.queued': '待发送',
   'deliveryState.sent': '已发送',
   'deliveryState.parked': '死信',
+  'ticketEvent.tagged': '标签变更',
+  'ticketEvent.watchers-changed': '关注人变更',
+  'ticketEvent.cc-changed': '抄送变更',
+  'ticketEvent.linked': '关联工单',
+  'ticketEvent.unlinked': '取消关联',
+  'ticketEvent.major-incident-changed': '重大事件变更',
+  'ticketEvent.merged': '合并工单',
+  'channel.chatbot': '智能客服',
+  'channel.self-diagnosis': '自助诊断',
 } satisfies Translation<typeof en>;

@@ -43,7 +43,7 @@ const typeOf = async (bytes: Uint8Array): Promise<string> => {
 const missing = (): DomainError => notFound(msg('attachment.notFound'));
 
 const disposition = (name: string): string =>
-  `attachment; filename*=UTF-8''${encodeURIComponent(name).replaceAll("'", '%27')}`;
+  `attachment; filename*=UTF-8''${encodeURIComponent(name.toWellFormed()).replaceAll("'", '%27')}`;
 
 export const attachmentRoutes: Routes = (app, { store }) => {
   const tag = 'Attachments';
@@ -53,7 +53,7 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     permission: 'attachment.write',
     summary: 'Upload an attachment',
     description:
-      'At most 25 MB. Refer to it by its SHA-256 hash when opening a ticket. Customers can refer only to their own uploads.',
+      'At most 25 MB. Refer to it by its SHA-256 hash when opening a ticket or writing a message. Customers can refer only to their own uploads.',
     tag,
     query,
     body: z.string().meta({ format: 'binary' }),
@@ -80,10 +80,14 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     if (!file) throw missing();
     return file;
   };
-  const send = (c: Context<AppEnv>, file: Awaited<ReturnType<typeof find>>): Response => {
+  const send = (
+    c: Context<AppEnv>,
+    file: Awaited<ReturnType<typeof find>>,
+    name = file.meta.name,
+  ): Response => {
     return c.body(new Uint8Array(file.bytes), 200, {
       'Content-Type': file.meta.type,
-      'Content-Disposition': disposition(file.meta.name ?? file.meta.sha256),
+      'Content-Disposition': disposition(name ?? file.meta.sha256),
       'Content-Security-Policy': "default-src 'none'; sandbox",
     });
   };
@@ -107,13 +111,17 @@ export const attachmentRoutes: Routes = (app, { store }) => {
     method: 'get',
     path: '/v1/tickets/:no/attachments/:sha256',
     permission: 'attachment.read',
-    summary: 'Download a ticket’s attachment',
+    summary: 'Download an attachment of a ticket or of one of its messages',
+    description: 'Customers cannot download the attachments of internal notes.',
     tag,
     response: '*/*',
     handle: async (c) => {
       const { record } = await findTicket(store, c.var.scope, c.req.param('no'));
-      if (!record.attachments.includes(c.req.param('sha256'))) throw missing();
-      return send(c, await find(c, c.req.param('sha256')));
+      const sha256 = c.req.param('sha256');
+      if (record.attachments.includes(sha256)) return send(c, await find(c, sha256));
+      const attached = await store.tickets.attachment(c.var.scope, record.no, sha256);
+      if (!attached) throw missing();
+      return send(c, await find(c, sha256), attached.name);
     },
   });
 };

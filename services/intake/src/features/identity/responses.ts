@@ -32,6 +32,8 @@ export const meSchema = model('Me', {
   tenant: z.string(),
   name: z.string(),
   customer: z.string().optional(),
+  email: z.string().optional(),
+  phone: z.string().optional(),
   timeZone: z.string(),
   may: z.array(z.string()),
   vendorName: z.string().optional(),

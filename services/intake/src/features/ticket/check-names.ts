@@ -1,11 +1,9 @@
-/** Whom a command gives a ticket to must be in the registers: nobody would be told, and nobody would look after it. */
+/** People and groups that a command names must be in the registers, or nobody would be notified. */
 import { DomainError, type FieldFault } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
-
-type Body = AnyEnvelope['body'];
+import type { Posted } from './posted.ts';
 
 const unknown = (path: string, what: string, id: string, register: string): FieldFault => ({
   path,
@@ -13,29 +11,32 @@ const unknown = (path: string, what: string, id: string, register: string): Fiel
   ...msg('ticket.unknownName', { what, id, register }),
 });
 
-const foreign = (id: string, customer: string): FieldFault => ({
-  path: '/assignee',
-  code: 'notStaff',
-  ...msg('ticket.customerAssignee', { id, customer }),
-});
+/** The staff that a command names, each with its JSON pointer. */
+const staffIn = ({ name, body }: Posted): [path: string, id: string][] => {
+  if (name === 'assign') return body.assignee === undefined ? [] : [['/assignee', body.assignee]];
+  if (name === 'updates') return (body.mentions ?? []).map((id, i) => [`/mentions/${i}`, id]);
+  return name === 'watch' ? (body.add ?? []).map((id, i) => [`/add/${i}`, id]) : [];
+};
 
-/** @throws DomainError `request.invalid` naming `/assignee`, `/group` or both. */
+/** @throws DomainError `request.invalid`, naming each field. */
 export const checkNames = async (
   { registers }: Pick<Store, 'registers'>,
   scope: Scope,
-  body: Body,
+  posted: Posted,
 ): Promise<void> => {
-  const assignee = 'assignee' in body ? body.assignee : undefined;
-  const group = 'group' in body ? body.group : undefined;
-  const [person, team] = await Promise.all([
-    assignee === undefined ? undefined : registers.get(scope, 'people', assignee),
-    group === undefined ? undefined : registers.get(scope, 'groups', group),
-  ]);
-  const errors = [
-    ...(assignee !== undefined && !person ? [unknown('/assignee', 'person', assignee, 'people')] : []),
-    ...(assignee !== undefined && person?.customer !== undefined ? [foreign(assignee, person.customer)] : []),
-    ...(group !== undefined && !team ? [unknown('/group', 'group', group, 'groups')] : []),
-  ];
+  const faults = staffIn(posted).map(async ([path, id]): Promise<FieldFault[]> => {
+    const person = await registers.get(scope, 'people', id);
+    if (!person) return [unknown(path, 'person', id, 'people')];
+    if (person.deactivatedAt !== undefined)
+      return [{ path, code: 'deactivated', ...msg('person.deactivated', { person: id }) }];
+    const { customer } = person;
+    const code = path === '/assignee' ? 'ticket.customerAssignee' : 'ticket.notStaff';
+    return customer === undefined ? [] : [{ path, code: 'notStaff', ...msg(code, { id, customer }) }];
+  });
+  const errors = (await Promise.all(faults)).flat();
+  const group = 'group' in posted.body ? posted.body.group : undefined;
+  if (group !== undefined && !(await registers.get(scope, 'groups', group)))
+    errors.push(unknown('/group', 'group', group, 'groups'));
   const [first] = errors;
   if (first) throw new DomainError('request.invalid', first, { errors });
 };

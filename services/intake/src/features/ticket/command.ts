@@ -1,29 +1,24 @@
-/** One POST per command: the body is checked here, and the workflow decides whether the command is allowed. */
+/** One POST per command. */
 
-import { randomUUID } from 'node:crypto';
-import { DomainError, httpStatus } from '@perennial/domain/errors';
-import { isCustomerRole } from '@perennial/domain/scope/rules';
-import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
+import { DomainError } from '@perennial/domain/errors';
+import { mayCommandOn } from '@perennial/domain/ticket/access';
 import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
-import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
-import { envelopeOf } from '@perennial/use-cases/ticket/envelope';
-import { giveCommand } from '@perennial/use-cases/ticket/give-command';
 import type { Routes } from '../../deps.ts';
 import { requirePerson } from '../approval/index.ts';
-import { checkNames } from './check-names.ts';
 import { findTicket } from './find.ts';
+import { postedOf } from './posted.ts';
+import { prepare } from './prepare.ts';
 import { ticketSchema } from './responses.ts';
+import { requireLive, sendCommand } from './send.ts';
 import { approvalOf } from './views/pending-approval.ts';
 import { readerOf } from './views/reader.ts';
 import { ticketView } from './views/ticket.ts';
-
-/** A refused command changed nothing, so its key is released. After a timeout the command may have been applied. */
-const isRefusal = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] < 500;
 
 const summaries: Record<PostedCommand, string> = {
   'acknowledge': 'Acknowledge a ticket',
@@ -50,17 +45,19 @@ const summaries: Record<PostedCommand, string> = {
   'attach-clock': 'Start an additional clock',
   'stop-clock': 'Stop an additional clock',
   'log-work': 'Log time spent',
+  'tag': 'Add or remove tags',
+  'watch': 'Add or remove staff who watch a ticket',
+  'cc': 'Add or remove email addresses that get a ticket’s public mail',
+  'link': 'Link two tickets',
+  'unlink': 'Remove the link between two tickets',
+  'major-incident': 'Add a ticket to a major incident, or remove it',
+  'merge': 'Merge a duplicate into another ticket of the same customer',
 };
-
-/** Staff cannot speak as the customer by accident: that takes `record-customer-message`. */
-const asItsAuthor = (envelope: AnyEnvelope): AnyEnvelope =>
-  envelope.name === 'messages' && !isCustomerRole(envelope.actor.role)
-    ? { ...envelope, name: 'updates', body: { text: envelope.body.text, visibility: 'public' } }
-    : envelope;
 
 const commandRoute =
   (name: PostedCommand): Routes =>
-  (app, { store, command, now, urls }) => {
+  (app, deps) => {
+    const { store, now, urls } = deps;
     route(app, {
       method: 'post',
       path: `/v1/tickets/:no/${name}`,
@@ -74,28 +71,15 @@ const commandRoute =
       handle: async (c) => {
         const { scope, receivedAt } = c.var;
         const { record, archived } = await findTicket(store, scope, c.req.param('no'));
+        if (!mayCommandOn(scope, name, record))
+          throw new DomainError('auth.forbidden', msg('ticket.requesterOnly', { no: record.no }));
         // Where signatures are due the workflow says which.
         if (name === 'approve' && record.pendingApproval?.no === undefined) requirePerson(scope);
         const key = idempotencyKey(c);
-        const body = await readBody(c, commandBodies[name]);
-        if (archived)
-          throw new DomainError('ticket.archived', msg('ticket.archived'), {
-            allowed: [],
-          });
-        await checkNames(store, scope, body);
-        const id = key === undefined ? randomUUID() : `${name}:${key}`;
-        const claim = [scope, `${record.no}/${id}`, bodyHash(body)] as const;
-        if (key !== undefined) await store.tickets.claimKey(...claim, record.no);
-        const after = await giveCommand(
-          { store, command, now },
-          record,
-          asItsAuthor(
-            envelopeOf(name, { id, actor: scope.actor, receivedAt, requestId: scope.requestId }, body),
-          ),
-        ).catch(async (e: unknown) => {
-          if (key !== undefined && isRefusal(e)) await store.tickets.releaseKey(...claim);
-          throw e;
-        });
+        const posted = postedOf(name, await readBody(c, commandBodies[name]));
+        requireLive(archived);
+        const prepared = await prepare(store, scope, posted);
+        const after = await sendCommand(deps, { scope, receivedAt, key }, record, posted, prepared);
         const [reader, approval] = await Promise.all([
           readerOf({ store, now }, scope, [after]),
           approvalOf(store, scope, after),

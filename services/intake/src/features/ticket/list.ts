@@ -1,6 +1,7 @@
 import { registerId } from '@perennial/domain/register/schema';
 import { clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
+import { tag } from '@perennial/domain/ticket/schema';
 import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -24,6 +25,8 @@ const query = z.strictObject({
   site: registerId.optional(),
   module: registerId.optional(),
   assignee: registerId.optional(),
+  tag: tag.optional(),
+  majorIncident: z.string().min(1).max(40).optional(),
   sla: z.enum(clockStates).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(200).optional(),
@@ -47,5 +50,15 @@ export const listRoute: Routes = (app, { store, now, urls }) => {
         ...(nextCursor ? { nextCursor } : {}),
       });
     },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/ticket-tags',
+    permission: 'ticket.read',
+    summary: 'List the tags of tickets that are not archived',
+    description: 'Customers see none.',
+    tag: 'Tickets',
+    response: z.object({ items: z.array(z.string()) }),
+    handle: async (c) => c.json({ items: await store.tickets.tags(c.var.scope) }),
   });
 };

@@ -200,6 +200,14 @@ export const ticketSchema = model('Ticket', {
   channel: z.enum(ticketChannels),
   requester: contactSchema,
   attachments: z.array(z.string()),
+  tags: z.array(z.string()).optional().describe('Staff only'),
+  watchers: z.array(z.string()).optional().describe('Staff only'),
+  linked: z.array(z.string()).optional().describe('Numbers of related tickets. Staff only'),
+  majorIncident: z.string().optional().describe('Staff only'),
+  cc: z.array(z.string()).optional(),
+  mergedInto: z.string().optional(),
+  mergedFrom: z.array(z.string()).optional(),
+  openedBy: z.string().optional(),
   class: z.enum(faultClasses).optional(),
   requestKind: z.enum(requestKinds).optional(),
   estimate: z.object({ hours: z.number(), note: z.string().optional() }).optional(),
@@ -280,4 +288,12 @@ export const ticketSchema = model('Ticket', {
 export const ticketDetailSchema = model('TicketDetail', {
   ...ticketSchema.shape,
   entitlement: entitlementDrawSchema.optional(),
+  files: z
+    .array(z.object({ sha256: z.string(), name: z.string(), type: z.string(), bytes: z.number() }))
+    .optional()
+    .describe('`attachments`, with their names'),
+  names: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('Names of the people whom the ticket has by id'),
 });

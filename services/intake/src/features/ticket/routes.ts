@@ -1,4 +1,5 @@
 import type { Routes } from '../../deps.ts';
+import { bulkRoutes } from './bulk.ts';
 import { clocksRoute } from './clocks.ts';
 import { commandRoutes } from './command.ts';
 import { explainRoute } from './explain.ts';
@@ -15,4 +16,5 @@ export const ticketRoutes: Routes[] = [
   clocksRoute,
   explainRoute,
   commandRoutes,
+  bulkRoutes,
 ];

@@ -116,6 +116,8 @@ const aPasskey = async ({ world, lead, aMember, grantTo }: ReasonsWorld): Promis
 export const reasonTable: Record<string, Row> = {
   ...Object.fromEntries([...credits, ...steps, ...migrationReasons, ...upgradeReasons]),
   'POST /v1/tickets': { none: makes },
+  'POST /v1/tickets/bulk': { none: 'the command takes a reason where it does for one ticket' },
+  'POST /v1/major-incidents/:no/updates': { none: makes },
   'POST /v1/reports/quarterly': { none: 'it freezes what is there, and changes nothing of it' },
   'POST /v1/oversight': { none: 'what was found stands in `note`' },
   ...recordReasonRows(freshName),

@@ -1,19 +1,25 @@
 import { withdrawApproval } from '../approval.ts';
 import { cancelClocks } from '../clocks.ts';
+import type { Draft } from '../draft.ts';
 import type { Handler } from './handler.ts';
 
-export const cancel: Handler<'cancel'> = (draft, { reason }, at) => {
-  const { state, emit } = draft;
+/** `why` is given to a pending approval as the reason for its withdrawal. */
+export const endAsCancelled = (draft: Draft, why: string, at: number): void => {
+  const { state } = draft;
   const { record, wanted } = state;
   record.state = 'cancelled';
   record.milestones.cancelledAt = at;
   delete record.hold;
-  withdrawApproval(draft, `ticket ${record.no} was cancelled: ${reason}`, at);
+  withdrawApproval(draft, why, at);
   delete record.pendingApproval;
   delete record.pendingRollback;
   // Pending signals to approvals must still be sent.
   state.wanted = wanted.tell ? { tell: wanted.tell } : {};
   state.toPlan = [];
   cancelClocks(state);
-  emit({ kind: 'cancelled', at, reason });
+};
+
+export const cancel: Handler<'cancel'> = (draft, { reason }, at) => {
+  endAsCancelled(draft, `ticket ${draft.state.record.no} was cancelled: ${reason}`, at);
+  draft.emit({ kind: 'cancelled', at, reason });
 };

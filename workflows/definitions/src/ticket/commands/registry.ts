@@ -11,7 +11,9 @@ import { cancel } from './cancel.ts';
 import { close } from './close.ts';
 import type { Handler } from './handler.ts';
 import { hold } from './hold.ts';
+import { cc, link, majorIncident, tag, unlink, watch } from './lists.ts';
 import { logWork } from './log-work.ts';
+import { absorb, merge } from './merge.ts';
 import { markRead, messages } from './messages.ts';
 import { priority } from './priority.ts';
 import { proposeFix } from './propose-fix.ts';
@@ -54,6 +56,14 @@ const handlers: { [N in CommandName]: Handler<N> } = {
   'stop-clock': stopClock,
   'log-work': logWork,
   'retarget': retarget,
+  'tag': tag,
+  'watch': watch,
+  'cc': cc,
+  'link': link,
+  'unlink': unlink,
+  'major-incident': majorIncident,
+  'merge': merge,
+  'absorb': absorb,
 };
 
 export const handle = <N extends CommandName>(draft: Draft, envelope: Envelope<N>, at: number): void =>

@@ -2,7 +2,7 @@ import { updatedPublicly } from '../recurring-clocks.ts';
 import type { Handler } from './handler.ts';
 
 /** The first response confirms that a person has taken the ticket, and gives the plan. */
-export const respond: Handler<'respond'> = (draft, plan, at) => {
+export const respond: Handler<'respond'> = (draft, { seenSeq: _, ...plan }, at) => {
   const { record } = draft.state;
   record.milestones.acknowledgedAt ??= at;
   record.milestones.respondedAt = at;

@@ -27,6 +27,8 @@ export const meRoute: Routes = (app, { store }) => {
       return c.json({
         id: actor.id,
         name: person?.name ?? actor.id,
+        email: person?.contacts.email,
+        phone: person?.contacts.phone,
         roles: rolesOf(actor),
         tenant,
         ...(vendor ? { vendorName: vendor.name } : {}),

@@ -1,6 +1,5 @@
 /** A ticket as HTTP shows it: clocks as they stand now, instants with the offset of the site's time zone. */
 
-import { may } from '@perennial/domain/access/policy';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { missingHolidayYears } from '@perennial/domain/calendar/coverage';
@@ -9,6 +8,7 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { clockAt } from '@perennial/domain/sla/clock-at';
 import type { Clock } from '@perennial/domain/sla/rules';
+import { mayCommandOn } from '@perennial/domain/ticket/access';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { nextCommands } from '@perennial/domain/ticket/rules';
 import type { Urls } from '../../../deps.ts';
@@ -135,6 +135,16 @@ export const ticketView = (
     channel: record.channel,
     requester: record.requester,
     attachments: record.attachments,
+    ...(staff && {
+      tags: record.tags,
+      watchers: record.watchers,
+      linked: record.links,
+      majorIncident: record.majorIncident,
+    }),
+    cc: record.cc,
+    mergedInto: record.merged?.into,
+    mergedFrom: record.mergedFrom,
+    openedBy: record.openedBy,
     class: record.class,
     requestKind: record.requestKind,
     estimate: record.estimate,
@@ -168,7 +178,7 @@ export const ticketView = (
       .filter((c) => staff || c.kind === 'sla')
       .map((c) => clockView(c, { now, calendars, iso })),
     // Only what this caller may do. Computed, because the stored list may be from an earlier release.
-    next: nextCommands(record).filter((name) => may(scope, `command:${name}`)),
+    next: nextCommands(record).filter((name) => mayCommandOn(scope, name, record)),
     openedAt: iso(record.openedAt),
     updatedAt: iso(record.updatedAt),
     seq: record.seq,
@@ -177,9 +187,13 @@ export const ticketView = (
   };
 };
 
+/** A public event may carry changes of these fields, as when a merge brings tags along. */
+const staffFields: ReadonlySet<string> = new Set(['/tags', '/watchers', '/links', '/majorIncident']);
+
 /** `name`: of who did it, where it is a person somebody has entered. */
-export const eventView = (event: TicketEvent, timeZone: string, name: string | undefined) => {
+export const eventView = (event: TicketEvent, scope: Scope, timeZone: string, name: string | undefined) => {
   const iso = isoIn(timeZone);
   const actor = { ...event.actor, ...(name === undefined ? {} : { name }) };
-  return { ...event, actor, at: iso(event.at), notedAt: iso(event.notedAt) };
+  const changes = event.changes.filter(({ path }) => scope.customer === undefined || !staffFields.has(path));
+  return { ...event, actor, changes, at: iso(event.at), notedAt: iso(event.notedAt) };
 };

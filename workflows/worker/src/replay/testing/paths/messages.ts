@@ -55,6 +55,37 @@ export const messages: Path[] = [
     },
   },
   {
+    name: 'organised-and-merged',
+    shows: [
+      'assigned',
+      'note-added',
+      'tagged',
+      'merged',
+      { kind: 'cancelled', data: { mergedInto: 'T-2003' } },
+    ],
+    play: async (stage) => {
+      const ticket = await openTicket(stage, { level: 'P3' });
+      await ticket.send({ ...aCommand('acknowledge', {}), selfAssign: true });
+      const attachments = [{ sha256: 'a'.repeat(64), name: 'job.log', type: 'text/plain', bytes: 12 }];
+      await ticket.say('updates', {
+        text: 'see the log',
+        visibility: 'internal',
+        attachments,
+        mentions: ['chen-jie'],
+        seenSeq: 1,
+      });
+      await ticket.say('tag', { add: ['udi'] });
+      await ticket.say('watch', { add: ['chen-jie'] });
+      await ticket.say('cc', { add: ['qa@acme.example'] });
+      await ticket.say('link', { ticket: 'T-2001' });
+      await ticket.say('unlink', { ticket: 'T-2001' });
+      await ticket.say('major-incident', { incident: 'MI-1001' });
+      await ticket.say('absorb', { ticket: 'T-2002', title: 'twice', tags: ['lot'], watchers: [], cc: [] });
+      await ticket.say('merge', { into: 'T-2003' });
+      return ticket;
+    },
+  },
+  {
     name: 'reflushed',
     shows: ['acknowledged', 'started'],
     play: async (stage) => {

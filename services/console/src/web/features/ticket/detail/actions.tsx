@@ -1,13 +1,13 @@
 /** The commands that the user can give the ticket now. */
 
 import { Button, Group } from '@mantine/core';
-import { type PostedCommand, postedCommands, type TicketStateName } from '@perennial/domain/ticket/rules';
+import type { TicketStateName } from '@perennial/domain/ticket/rules';
 import { useMemo, useState } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
-import { formsFor } from './forms.ts';
+import { formsFor, type FormCommand as PostedCommand } from './forms.ts';
 
 /** The first available of these is the primary button. */
 const onward: Record<TicketStateName, readonly PostedCommand[]> = {
@@ -29,7 +29,7 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   const [open, setOpen] = useState<PostedCommand>();
   // A message by staff is a public update, which has its own button.
   const offered = ticket.next.filter((command) => command !== 'messages' || !ticket.next.includes('updates'));
-  const possible = postedCommands.filter((command) => offered.includes(command));
+  const possible = (Object.keys(forms) as PostedCommand[]).filter((command) => offered.includes(command));
   const [first] = onward[ticket.state].filter((command) => possible.includes(command));
   const close = (): void => setOpen(undefined);
   const { mutateAsync } = useTicketCommand(ticket.no);

@@ -1,11 +1,10 @@
 /** What the forms send is what intake takes: held against its own schemas. */
 
-import { type PostedCommand, postedCommands } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { type Field, instantOf, type Values } from '../../../parts/form/fields.ts';
-import { formsFor } from './forms.ts';
+import { type FormCommand, formsFor } from './forms.ts';
 
 const t = await loadConsoleMessages('en');
 
@@ -19,7 +18,7 @@ const typed = (field: Field): string => {
 };
 
 /** As somebody fills it in who sees only what is shown. */
-const fill = (command: PostedCommand, isRequest: boolean, first: Values = {}): object => {
+const fill = (command: FormCommand, isRequest: boolean, first: Values = {}): object => {
   const { fields, bodyOf } = formsFor(t, isRequest)[command];
   let values: Values = first;
   for (const field of fields)
@@ -28,11 +27,16 @@ const fill = (command: PostedCommand, isRequest: boolean, first: Values = {}): o
   return bodyOf(values);
 };
 
-test.each(postedCommands)('the form of %s makes a body that intake takes', (command) => {
-  const chosen: Values = command === 'verify' ? { function: 'pass' } : {};
-  for (const isRequest of [true, false])
-    expect(commandBodies[command].safeParse(fill(command, isRequest, chosen)).error?.issues).toBeUndefined();
-});
+test.each(Object.keys(formsFor(t, false)) as FormCommand[])(
+  'the form of %s makes a body that intake takes',
+  (command) => {
+    const chosen: Values = command === 'verify' ? { function: 'pass' } : {};
+    for (const isRequest of [true, false])
+      expect(
+        commandBodies[command].safeParse(fill(command, isRequest, chosen)).error?.issues,
+      ).toBeUndefined();
+  },
+);
 
 test.each(['change', 'noChange', 'later'])(
   'a change record of kind "%s" is taken on closing and on a fix',

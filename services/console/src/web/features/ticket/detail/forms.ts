@@ -136,7 +136,10 @@ const triage = (t: Translate, isRequest: boolean): Form => {
   };
 };
 
-export const formsFor = (t: Translate, isRequest: boolean): Record<PostedCommand, Form> => ({
+type Organising = 'tag' | 'watch' | 'cc' | 'link' | 'unlink' | 'major-incident' | 'merge';
+export type FormCommand = Exclude<PostedCommand, Organising>;
+
+export const formsFor = (t: Translate, isRequest: boolean): Record<FormCommand, Form> => ({
   'acknowledge': bare,
   'start': bare,
   'triage': triage(t, isRequest),

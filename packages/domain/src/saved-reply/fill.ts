@@ -1,0 +1,24 @@
+export const replyVariables = [
+  'requester',
+  'agent',
+  'ticket',
+  'title',
+  'customer',
+  'site',
+  'module',
+] as const;
+export type ReplyValues = Record<(typeof replyVariables)[number], string>;
+
+const placeholder = /\{\{\s*([^{}]*?)\s*\}\}/g;
+
+const variableNamed = (name: string) => replyVariables.find((one) => one === name);
+
+/** Replaces each `{{variable}}` once; a value is never read as a template. Unknown names stay as they are. */
+export const fillReply = (text: string, values: ReplyValues): string =>
+  text.replace(placeholder, (whole, name: string) => {
+    const variable = variableNamed(name);
+    return variable ? values[variable] : whole;
+  });
+
+export const unknownVariables = (text: string): string[] =>
+  [...text.matchAll(placeholder)].flatMap(([whole, name = '']) => (variableNamed(name) ? [] : [whole]));

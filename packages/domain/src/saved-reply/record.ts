@@ -1,0 +1,20 @@
+/** Saved replies (快捷回复): texts with variables that staff insert into a message. */
+import { savedReply as en } from '@perennial/messages/en/records/saved-reply';
+import { savedReply as zhCN } from '@perennial/messages/zh-CN/records/saved-reply';
+import { defineRecord } from '../record/define.ts';
+
+export const savedReply = defineRecord({
+  name: 'saved-reply',
+  path: 'saved-replies',
+  prefix: 'SR-',
+  fields: {
+    title: { kind: 'text', max: 100, editable: true },
+    text: { kind: 'text', max: 8000, editable: true },
+  },
+  title: 'title',
+  transitions: { active: ['retired'], retired: ['active'] },
+  closedStates: ['retired'],
+  permissions: { read: 'saved-reply.read', write: 'saved-reply.write' },
+  sortBy: 'title',
+  labels: { en, 'zh-CN': zhCN },
+});

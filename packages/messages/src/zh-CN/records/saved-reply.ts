@@ -1,0 +1,11 @@
+import type { savedReply as en } from '../../en/records/saved-reply.ts';
+import type { Translation } from '../../translate.ts';
+
+export const savedReply = {
+  'singular': '快捷回复',
+  'plural': '快捷回复',
+  'field.title': '名称',
+  'field.text': '内容',
+  'state.active': '启用',
+  'state.retired': '已停用',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,67 @@
+/** Mentions, watchers and CC: who gets which mail. */
+import { randomBytes } from 'node:crypto';
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { registers } from '@perennial/domain/register/schema';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/store/open';
+import type { Store } from '@perennial/store/ports';
+import { noticeRowOf } from '@perennial/store/ticket/write-events';
+import { aTicket } from '@perennial/testkit/flow/a-ticket';
+import { freshDatabase } from '@perennial/testkit/stack/fresh';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expandNotice } from './expand.ts';
+
+const ticket = aTicket();
+const record = { ...ticket.record, watchers: ['watcher', 'moved'], cc: ['boss@acme.example'] };
+let store: Store;
+
+beforeAll(async () => {
+  store = openStore({ uri: freshDatabase(), masterKey: randomBytes(32) });
+  await store.ensureIndexes();
+  const scope = { tenant: record.tenant, actor: systemActor, requestId: 'test' };
+  const person = (id: string, more = {}) =>
+    registers.people.parse({ id, name: id, locale: 'en', contacts: { email: `${id}@x.example` }, ...more });
+  await store.registers.put(
+    scope,
+    'customers',
+    [registers.customers.parse({ id: 'acme', name: 'Acme' })],
+    undefined,
+  );
+  const people = [person('watcher'), person('expert'), person('moved', { customer: 'acme' })];
+  await store.registers.put(scope, 'people', people, undefined);
+  const hook = { id: 'acme', url: 'https://hooks.example/acme', customer: record.customer, active: true };
+  await store.registers.put(scope, 'webhooks', [hook], undefined);
+});
+afterAll(() => store.close());
+
+const sentFor = async (event: Pick<TicketEvent, 'kind' | 'visibility' | 'data'>) => {
+  const { _id: id, ...row } = noticeRowOf(record, { ...ticket.event, ...event }, 'ticket', 0);
+  const deliveries = await expandNotice(
+    { store, now: () => 0, intakeUrl: '', consoleUrl: '' },
+    { id, ...row },
+  );
+  return Object.fromEntries(deliveries.map(({ address, payload }) => [address, payload.text]));
+};
+
+test("an internal note reaches the staff who are mentioned or watch, and none of the customer's people", async () => {
+  const data = { text: 'their fault', mentions: ['expert', 'moved'] };
+  const { acme: _webhook, ...mail } = await sentFor({ kind: 'note-added', visibility: 'internal', data });
+  expect(mail).toEqual({
+    'expert@x.example': expect.stringMatching(/mentioned you.*their fault/s),
+    'watcher@x.example': expect.not.stringContaining('mentioned you'),
+  });
+});
+
+test('a public update reaches the CC addresses, and names its files', async () => {
+  const attachments = [{ sha256: 'a', name: 'steps.pdf', type: 'application/pdf', bytes: 1 }];
+  const sent = await sentFor({
+    kind: 'update-posted',
+    visibility: 'public',
+    data: { text: '', attachments },
+  });
+  expect(sent['boss@acme.example']).toContain('steps.pdf');
+});
+
+test("a link to another customer's ticket is sent to nobody", async () => {
+  expect(await sentFor({ kind: 'linked', visibility: 'internal', data: { linked: 'T-2001' } })).toEqual({});
+});
