@@ -20,6 +20,7 @@ const inputs: Record<string, object> = {
   'sla.attainment': range,
   'sla.evidence': { ...range, level: 'P1', clock: 'response' },
   'reports.quarterly': { contract: 'acme-2026', period: '2026-Q1' },
+  'reports.earlier': { contract: 'acme-2026', period: '2026-Q2' },
   'reports.evidence': { contract: 'acme-2026', period: '2026-Q1', figure: 'backlog' },
   'reports.oversight': { contract: 'acme-2026', period: '2026-Q1' },
   'sla.kept': { period: '2026-Q1' },
@@ -36,6 +37,7 @@ const files = [
 ];
 const naming = new Set([
   'reports.quarterly',
+  'reports.earlier',
   'reports.evidence',
   'reports.oversight',
   'sla.report',

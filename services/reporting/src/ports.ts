@@ -17,7 +17,7 @@ import type {
 export type ReportingStore = {
   tickets: Pick<TicketRepository, 'get' | 'list' | 'changedSince'>;
   calendars: Pick<CalendarRepository, 'lookup'>;
-  contracts: Pick<ContractRepository, 'get' | 'versionAt'>;
+  contracts: Pick<ContractRepository, 'get' | 'list' | 'versionAt'>;
   credits: Pick<CreditRepository, 'list'>;
   entitlements: Pick<EntitlementRepository, 'use'>;
   reports: Pick<ReportRepository, 'clockFigures' | 'promiseCounts' | 'stories' | 'dueCounts'>;

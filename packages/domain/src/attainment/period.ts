@@ -15,6 +15,15 @@ export const periodRange = (name: string, timeZone: string): { from: number; to:
   return { from: startOf(first), to: startOf(first + months) };
 };
 
+/** The period of the same length before this one. */
+export const periodBefore = (name: string): string => {
+  const [, year = '', quarter, month] = pattern.exec(name) ?? [];
+  const lastYear = Number(year) - 1;
+  if (quarter !== undefined) return quarter === '1' ? `${lastYear}-Q4` : `${year}-Q${Number(quarter) - 1}`;
+  if (month === undefined) return `${lastYear}`;
+  return month === '01' ? `${lastYear}-12` : `${year}-${`${Number(month) - 1}`.padStart(2, '0')}`;
+};
+
 /** The quarter before the one that `at` lies in: the last that is over. */
 export const lastQuarter = (at: number, timeZone: string): string => {
   const local = new Date(localAt(timeZone, at));

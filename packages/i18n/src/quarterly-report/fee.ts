@@ -14,14 +14,14 @@ export type FeeFormatter = {
 const shareText = (milliPct: number): string =>
   `${milliPct > 0 ? '+' : milliPct < 0 ? '−' : ''}${Math.abs(milliPct) / 1_000}\u00a0%`;
 
-/** `95 % ≤ 97.123 % < 99 %`: the figure within the band of the contract. */
+/** `95 % ≤ 97.123 % < 99 %`: the figure within the band of the contract. Both keep their precision, as a band may end at 99.95. */
 const bandText = ({ by }: FeeStep, { t, value }: FeeFormatter): string => {
   if (!by) return '–';
   if (by.value === null) return t('noData');
   const { unit } = metrics[by.metric];
   const bound = (at: number): string => (unit === 'percent' ? `${at} %` : value(unit, at));
   const from = by.from === undefined ? '' : `${bound(by.from)} ≤ `;
-  return `${from}${value(unit, by.value)}${by.below === undefined ? '' : ` < ${bound(by.below)}`}`;
+  return `${from}${bound(by.value)}${by.below === undefined ? '' : ` < ${bound(by.below)}`}`;
 };
 
 /** One row per term: its name, its metric, the value within its band, and the adjustment. */

@@ -6,12 +6,13 @@ import type { Handler } from 'hono';
 import { z } from 'zod';
 import type { ReportingStore } from '../ports.ts';
 import { quarterlyDocument } from '../quarterly-report/document.ts';
+import { loadEarlier } from '../quarterly-report/earlier.ts';
 import { loadQuarterly } from '../quarterly-report/load.ts';
 import { type FileDeps, type ReportFormat, sendReport } from './report-file.ts';
 
 const query = reportInput.extend({ lang: z.enum(locales).default('zh-CN') });
 
-type Deps = FileDeps & { store: Pick<ReportingStore, 'quarterlyReports'> };
+type Deps = FileDeps & { store: Pick<ReportingStore, 'contracts' | 'quarterlyReports'> };
 
 /**
  * GET /exports/quarterly.pdf?contract=acme-2026&period=2026-Q3[&lang=en], `.html` and `.json` likewise: the sealed report of a
@@ -25,12 +26,14 @@ export const quarterlyReport =
     const { contract, period, lang } = asked.data;
     const found = await loadQuarterly(deps.store, c.var.scope, { contract, period });
     const { text, hash, report, sealedAt } = found;
+    const [previous] =
+      format === 'json' ? [] : await loadEarlier(deps.store, c.var.scope, { contract, period }, 1);
     const sealed = sealedAt === undefined ? {} : { sealedAt };
     return sendReport(
       c,
       {
         ...{ text, hash, format, lang },
-        document: () => quarterlyDocument(report, { hash, ...sealed }, lang),
+        document: () => quarterlyDocument(report, { hash, previous, ...sealed }, lang),
         noted: {
           what: 'quarterly-report',
           of: `${contract}.${period}`,

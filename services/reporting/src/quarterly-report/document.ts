@@ -3,6 +3,7 @@ import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../document/model.ts';
+import type { EarlierPeriod } from './earlier.ts';
 import { faultsSection } from './faults.ts';
 import { feeSection } from './fee.ts';
 import { actionsSection, oversightSection } from './followed.ts';
@@ -23,20 +24,21 @@ const signOff = (_: QuarterlyReport, fmt: Formatter): Section => ({
   ],
 });
 
-const sections: readonly ((report: QuarterlyReport, fmt: Formatter) => Section)[] = [
-  measuresSection,
-  attainmentSection,
-  breachesSection,
-  faultsSection,
-  creditsSection,
-  useSection,
-  worthSection,
-  feeSection,
-  actionsSection,
-  oversightSection,
-  signOff,
-  dictionarySection,
-];
+const sections: readonly ((report: QuarterlyReport, fmt: Formatter, previous?: EarlierPeriod) => Section)[] =
+  [
+    measuresSection,
+    attainmentSection,
+    breachesSection,
+    faultsSection,
+    creditsSection,
+    useSection,
+    worthSection,
+    feeSection,
+    actionsSection,
+    oversightSection,
+    signOff,
+    dictionarySection,
+  ];
 
 /** What everybody asks for first. */
 const first: readonly MetricId[] = [
@@ -52,6 +54,7 @@ export type Printing = {
   hash: string;
   /** Epoch ms; absent for an interim report. */
   sealedAt?: number;
+  previous?: EarlierPeriod | undefined;
 };
 
 const statusOf = (
@@ -65,10 +68,10 @@ const statusOf = (
     : { text: t('interim'), tone: 'open', note: t('inProgress', { time: at(until) }) };
 };
 
-/** The same report is the same document, byte by byte. */
+/** The same input gives the same document, byte for byte. */
 export const quarterlyDocument = (
   report: QuarterlyReport,
-  { hash, sealedAt }: Printing,
+  { hash, sealedAt, previous }: Printing,
   lang: Locale,
 ): PrintedDocument => {
   const { contract, period } = report;
@@ -93,7 +96,7 @@ export const quarterlyDocument = (
     figures: report.figures
       .filter(({ metric }) => first.includes(metric))
       .map((figure) => ({ value: textOf(figure, fmt), label: fmt.localized(metrics[figure.metric].name) })),
-    sections: sections.map((section) => section(report, fmt)),
+    sections: sections.map((section) => section(report, fmt, previous)),
     proof: {
       title: fmt.t('proof'),
       lead: fmt.t('proofLead'),

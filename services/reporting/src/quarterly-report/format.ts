@@ -1,6 +1,7 @@
 /** Formats the values of a quarterly report in one language and in the contract's time zone. */
 
 import { localAt } from '@perennial/domain/calendar/zone';
+import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
 import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
 import { formatDuration } from '@perennial/i18n/duration';
@@ -30,7 +31,7 @@ export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = 
     count,
     money,
     span,
-    percent: (value: number): string => `${value.toFixed(3)} %`,
+    percent: percentText,
     at: (instant: number): string =>
       new Date(localAt(timeZone, instant)).toISOString().slice(0, 16).replace('T', ' '),
     clock: (name: string): string => labelOrId(lang, 'clock', name),
@@ -40,7 +41,7 @@ export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = 
         case 'units':
           return count(value);
         case 'percent':
-          return `${value.toFixed(3)} %`;
+          return percentText(value);
         case 'duration':
           return span(value);
         case 'money':

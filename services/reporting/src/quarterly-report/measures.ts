@@ -1,8 +1,10 @@
 /** The figures of the dictionary, and the dictionary itself. */
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds } from '@perennial/domain/metrics/rules';
+import { arrows, trendOf } from '@perennial/domain/metrics/trend';
 import type { Figure, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Cell, Section } from '../document/model.ts';
+import type { EarlierPeriod } from './earlier.ts';
 import type { Formatter } from './format.ts';
 
 /** The number itself, or why there is none. */
@@ -22,20 +24,42 @@ const basisOf = ({ of, spread, evidence }: Figure, fmt: Formatter): Cell => {
   return evidence.length === 0 ? '–' : fmt.count(evidence.length);
 };
 
-export const measuresSection = ({ figures }: QuarterlyReport, fmt: Formatter): Section => ({
+const comparison = (
+  figure: Figure,
+  { figures }: EarlierPeriod,
+  fmt: Formatter,
+): [previous: Cell, trend: Cell] => {
+  const before = figures.find(({ metric }) => metric === figure.metric);
+  if (!before || before.value === null) return ['–', '–'];
+  const previous = fmt.value(metrics[figure.metric].unit, before.value, before.currency);
+  const trend = trendOf(figure, before);
+  if (!trend) return [previous, '–'];
+  const text = `${arrows[trend.direction]} ${fmt.t(`trend.${trend.verdict ?? trend.direction}`)}`;
+  return [previous, trend.verdict ? { text, tone: trend.verdict === 'better' ? 'good' : 'bad' } : text];
+};
+
+export const measuresSection = (
+  { figures }: QuarterlyReport,
+  fmt: Formatter,
+  previous?: EarlierPeriod,
+): Section => ({
   title: fmt.t('metrics'),
-  lead: fmt.t('metricsLead'),
+  lead: previous
+    ? fmt.t('metricsLeadCompared', { lead: fmt.t('metricsLead'), period: previous.period })
+    : fmt.t('metricsLead'),
   blocks: [
     {
       kind: 'table',
       columns: [
-        { title: fmt.t('metric'), share: 36 },
-        { title: fmt.t('value'), align: 'end', share: 28 },
+        { title: fmt.t('metric'), share: 26 },
+        { title: fmt.t('value'), align: 'end' },
+        ...(previous ? [{ title: previous.period, align: 'end' } as const, { title: fmt.t('trend') }] : []),
         { title: fmt.t('basis'), align: 'end' },
       ],
       rows: figures.map((figure) => [
         fmt.localized(metrics[figure.metric].name),
         figure.value === null ? { text: textOf(figure, fmt), tone: 'open' } : textOf(figure, fmt),
+        ...(previous ? comparison(figure, previous, fmt) : []),
         basisOf(figure, fmt),
       ]),
     },

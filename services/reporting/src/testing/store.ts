@@ -75,6 +75,7 @@ export const memoryStore = () => {
     },
     contracts: {
       get: async (scope, id) => contractOf(scope, id),
+      list: async (scope) => contracts.flatMap(({ contract }) => contractOf(scope, contract.id) ?? []),
       versionAt: async (scope, id) => contractOf(scope, id),
     },
     credits: {

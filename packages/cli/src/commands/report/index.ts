@@ -25,9 +25,11 @@ export const addReports: AddCommands = (program, cli) => {
       cli.printResult({ contract, period, format, lang: locale(), file }, reportSaved);
     });
 
-  periodCommand(report, 'figures').action(async (input) =>
-    cli.printResult(await query(cli, 'reports.quarterly', input), metricsSheet),
-  );
+  periodCommand(report, 'figures').action(async (input) => {
+    const quarterly = await query(cli, 'reports.quarterly', input);
+    const [previous] = cli.flags.json ? [] : await query(cli, 'reports.earlier', input);
+    cli.printResult(quarterly, (result) => metricsSheet(result, previous));
+  });
 
   periodCommand(report, 'evidence')
     .addArgument(new Argument('<figure>').choices(metricIds))

@@ -1,5 +1,7 @@
 import { metrics } from '@perennial/domain/metrics/dictionary';
+import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricId } from '@perennial/domain/metrics/rules';
+import { arrows, type Measured, trendOf } from '@perennial/domain/metrics/trend';
 import type { Queried } from '../../http/reporting.ts';
 import { bilingual, named, t } from '../../language.ts';
 import { formatDuration, formatMoney, formatTime, lines, paragraphs } from '../../output/format.ts';
@@ -7,7 +9,7 @@ import { type Heading, type Row, table } from '../../output/table.ts';
 
 const metricValue = (metric: MetricId, value: number, currency?: string): string => {
   const { unit } = metrics[metric];
-  if (unit === 'percent') return `${value.toFixed(3)} %`;
+  if (unit === 'percent') return percentText(value);
   if (unit === 'duration') return formatDuration(value);
   return unit === 'money' ? formatMoney(value, currency) : String(value);
 };
@@ -39,7 +41,19 @@ const feeSheet = (fee: Report['feeAdjustment']): string => {
   ]);
 };
 
-export const metricsSheet = ({ report }: Queried<'reports.quarterly'>): string =>
+type Earlier = Queried<'reports.earlier'>[number];
+
+const comparison = (figure: Measured, { figures }: Earlier): Row => {
+  const before = figures.find(({ metric }) => metric === figure.metric);
+  const trend = trendOf(figure, before);
+  return {
+    previousPeriod:
+      typeof before?.value === 'number' && metricValue(figure.metric, before.value, before.currency),
+    trend: trend && arrows[trend.direction],
+  };
+};
+
+export const metricsSheet = ({ report }: Queried<'reports.quarterly'>, previous?: Earlier): string =>
   paragraphs(
     table(
       report.figures.map(({ metric, value, currency, missing, evidence }) => ({
@@ -49,6 +63,7 @@ export const metricsSheet = ({ report }: Queried<'reports.quarterly'>): string =
           typeof value === 'number'
             ? metricValue(metric, value, currency)
             : t(missing === 'not-measured' ? 'report.notMeasured' : 'report.noData'),
+        ...(previous && comparison({ metric, value, currency }, previous)),
         records: evidence.length,
       })),
     ),

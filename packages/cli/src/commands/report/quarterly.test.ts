@@ -65,10 +65,11 @@ test('the terminal shows the figures, and the fee they lead to', async () => {
     ...{ milliPct: -1_500, next: 985_000 },
   };
   api.reply({ body: { result: { data: { report: { figures, feeAdjustment } } } } });
+  api.reply({ body: { result: { data: [{ figures: [{ metric: 'sla-attainment', value: 97.5 }] }] } } });
   const { out } = await report('figures', ...asked);
-  expect(out).toMatch(/sla-attainment +SLA attainment +95\.000 % +1/);
+  expect(out).toMatch(/sla-attainment +SLA attainment +95\.0 % +97\.5 % +↓ +1/);
   expect(out).toContain('not measured');
-  expect(out).toMatch(/kept +SLA attainment +95\.000 % +-1\.5 %/);
+  expect(out).toMatch(/kept +SLA attainment +95\.0 % +-1\.5 %/);
   expect(out).toMatch(/CNY 9,850\.00 +-1\.5 %/);
 });
 

@@ -60,7 +60,7 @@ test('figures and breaches are shown in the wall time of the contract', async ()
       'acme-service · 2026-Q1 · 3 tickets · as of 2026-04-01 09:00:00 Asia/Shanghai',
       '',
       'Level  Kind  Clock       Due  Met  Breached  Running  Attainment',
-      'P1     sla   response    3    2    1         0        66.666%',
+      'P1     sla   response    3    2    1         0        66.6 %',
       'P3     sla   resolution  0    0    0         1        -',
       '',
       'Ticket  Level  Kind  Clock     Due                  Completed            Overrun  Title',
@@ -196,9 +196,9 @@ test('attainment over all contracts has a row for each customer, and what they c
   expect(decodeURIComponent(api.seen.at(-1)?.path ?? '')).toContain('{"period":"2026-Q1","by":"customer"}');
   expect(out.split('\n').map((line) => line.trimEnd())).toEqual([
     'Customer  Due  Met  Attainment',
-    'acme      3    2    66.666%',
-    'bohai     1    1    100%',
-    'Total     4    3    75%',
+    'acme      3    2    66.6 %',
+    'bohai     1    1    100.0 %',
+    'Total     4    3    75.0 %',
     '',
   ]);
 });

@@ -1,4 +1,5 @@
 import { cuts } from '@perennial/domain/attainment/rules';
+import { percentText } from '@perennial/domain/metrics/percent';
 import type { AddCommands } from '../../cli.ts';
 import { reportSaved } from '../../files/write.ts';
 import { download, type Queried, query } from '../../http/reporting.ts';
@@ -8,7 +9,7 @@ import { formatDuration, formatMoney, formatTime, joined, paragraphs } from '../
 import { heading, type Row, wideTable } from '../../output/table.ts';
 import { entitlementsTable } from '../entitlement/index.ts';
 
-const attainmentOf = (pct: number | null): string => (pct === null ? '-' : `${pct}%`);
+const attainmentOf = (pct: number | null): string => (pct === null ? '-' : percentText(pct));
 
 const noTargets = (): string => t('report.noTargets');
 

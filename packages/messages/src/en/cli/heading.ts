@@ -28,6 +28,8 @@ export const heading = {
   'heading.error': 'Error',
   'heading.subject': 'Subject',
   'heading.record': 'Record',
+  'heading.previousPeriod': 'Previous period',
+  'heading.trend': 'Trend',
   'heading.records': 'Records',
   'heading.count': 'Count',
   'heading.total': 'Total',

@@ -15,7 +15,7 @@ export const metric = {
   'sla-attainment.name': 'SLA attainment',
   'sla-attainment.definition':
     'Share of the SLA targets due in the period that were met; no value if none was due',
-  'sla-attainment.formula': 'Met ÷ (met + breached), rounded down to three decimals',
+  'sla-attainment.formula': 'Met ÷ (met + breached), rounded down',
   'first-response-time.name': 'First response time',
   'first-response-time.definition':
     'Elapsed time from opening to first response, for tickets first responded to in the period',

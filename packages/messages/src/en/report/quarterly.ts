@@ -12,7 +12,16 @@ export const quarterly = {
 
   'metrics': 'Metrics',
   'metricsLead':
-    'Definitions and formulas are in the appendix. Percentages are rounded down to three decimals. A metric without data in the period has no value.',
+    'Definitions and formulas are in the appendix. Percentages are rounded down to one decimal. A metric without data in the period has no value.',
+  'metricsLeadCompared':
+    '{lead} The figures of {period} are for comparison, and are not covered by this report’s hash.',
+  'previous': 'Previous period',
+  'trend': 'Trend',
+  'trend.better': 'Better',
+  'trend.worse': 'Worse',
+  'trend.up': 'Higher',
+  'trend.down': 'Lower',
+  'trend.flat': 'Unchanged',
   'metric': 'Metric',
   'value': 'Value',
   'basis': 'Basis',

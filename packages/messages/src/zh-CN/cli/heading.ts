@@ -31,6 +31,8 @@ export const heading = {
   'heading.error': '错误',
   'heading.subject': '对象',
   'heading.record': '记录',
+  'heading.previousPeriod': '上期',
+  'heading.trend': '趋势',
   'heading.records': '记录数',
   'heading.count': '次数',
   'heading.total': '合计',

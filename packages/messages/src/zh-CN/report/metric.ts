@@ -16,7 +16,7 @@ export const metric = {
   'backlog-age.formula': '期末 − 创建时间；平均值、中位数、第 90 百分位',
   'sla-attainment.name': 'SLA 达标率',
   'sla-attainment.definition': '期间内到期的 SLA 指标中达标的比例；没有到期指标时不给出数值',
-  'sla-attainment.formula': '达标 ÷（达标 + 超时），向下取三位小数',
+  'sla-attainment.formula': '达标 ÷（达标 + 超时），向下舍入',
   'first-response-time.name': '首次响应时间',
   'first-response-time.definition': '期间内首次响应的工单，从创建到首次响应的自然时长',
   'first-response-time.formula': '首次响应 − 创建；平均值、中位数、第 90 百分位',

@@ -1,6 +1,6 @@
 /** A card for each metric, which opens its definition and records. */
 
-import { Paper, SimpleGrid, Stack, Text, UnstyledButton } from '@mantine/core';
+import { Group, Paper, SimpleGrid, Stack, Text, UnstyledButton } from '@mantine/core';
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { useQuery } from '@tanstack/react-query';
 import { useLocalized, useT } from '../../i18n/hooks.ts';
@@ -11,7 +11,8 @@ import { useNumber } from '../../parts/number.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Evidence } from './evidence.tsx';
 import { useFigureText, useReportT } from './format.ts';
-import { type Figure, type Metric, metricsQuery } from './queries.ts';
+import { earlierQuery, type Figure, type Metric, metricsQuery } from './queries.ts';
+import { Bars, TrendMark } from './trend.tsx';
 
 const useValue = (): ((figure: Figure, metric: Metric) => string) => {
   const tReport = useReportT();
@@ -35,20 +36,49 @@ const useBasis = (): ((figure: Figure) => string) => {
   };
 };
 
-const Card = ({ figure, metric, onOpen }: { figure: Figure; metric: Metric; onOpen: () => void }) => {
+type Shown = { figure: Figure; metric: Metric; of: ReportInput };
+
+/** The metric in the earlier periods, the latest first. */
+const useEarlier = ({ metric: { id, unit }, of }: Shown) => {
+  const tReport = useReportT();
+  const text = useFigureText();
+  return (useQuery(earlierQuery(of)).data ?? []).map(({ period, figures }) => {
+    const { value = null, currency } = figures.find(({ metric }) => metric === id) ?? {};
+    return {
+      metric: id,
+      period,
+      value,
+      currency,
+      text: value === null ? tReport('noData') : text(unit, value, currency),
+    };
+  });
+};
+
+const Card = ({ onOpen, ...shown }: Shown & { onOpen: () => void }) => {
+  const { figure, metric, of } = shown;
+  const tReport = useReportT();
   const localized = useLocalized();
   const textOf = useValue();
   const basisOf = useBasis();
-  const missing = figure.value === null;
+  const earlier = useEarlier(shown);
+  const [previous] = earlier;
   return (
     <UnstyledButton onClick={onOpen} data-row>
-      <Paper withBorder p="sm" h="100%" component="span" display="block">
-        <Text size="sm" span display="block">
+      <Paper withBorder p="sm" px="md" h="100%" component="span" display="block">
+        <Text size="sm" c="dimmed" span display="block">
           {localized(metric.name)}
         </Text>
-        <Text span display="block" {...(missing ? { c: 'dimmed' } : { size: 'xl', fw: 600 })}>
-          {textOf(figure, metric)}
-        </Text>
+        <Group component="span" justify="space-between" wrap="nowrap" gap="xs">
+          <Text span fz="1.4rem" {...(figure.value === null ? { c: 'dimmed', fw: 300 } : { fw: 600 })}>
+            {textOf(figure, metric)}
+          </Text>
+          <Bars values={[...earlier.toReversed(), { period: of.period, value: figure.value }]} />
+        </Group>
+        {previous ? (
+          <Text size="xs" span display="block">
+            {tReport('previous')} {previous.text} <TrendMark now={figure} before={previous} />
+          </Text>
+        ) : null}
         <Text size="xs" c="dimmed" span display="block">
           {basisOf(figure)}
         </Text>
@@ -57,7 +87,8 @@ const Card = ({ figure, metric, onOpen }: { figure: Figure; metric: Metric; onOp
   );
 };
 
-const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: ReportInput }) => {
+const Meaning = ({ figure, metric, of }: Shown) => {
+  const earlier = useEarlier({ figure, metric, of });
   const t = useT();
   const tReport = useReportT();
   const localized = useLocalized();
@@ -73,6 +104,7 @@ const Meaning = ({ figure, metric, of }: { figure: Figure; metric: Metric; of: R
       </Text>
       <Facts
         rows={[
+          ...earlier.map(({ period, text }) => [period, text] as const),
           [tReport('definition'), localized(metric.definition)],
           [tReport('formula'), localized(metric.formula)],
           [tReport('source'), localized(metric.source)],
@@ -106,7 +138,7 @@ export const Figures = ({ of, figures, open, onOpen }: Props) => {
     <>
       <SimpleGrid cols={{ base: 1, xs: 2, md: 3, xl: 4 }} spacing="sm">
         {known.map((one) => (
-          <Card key={one.metric.id} {...one} onOpen={() => onOpen(one.metric.id)} />
+          <Card key={one.metric.id} {...one} of={of} onOpen={() => onOpen(one.metric.id)} />
         ))}
       </SimpleGrid>
       <Dialog

@@ -1,5 +1,6 @@
 /** Formats metric values. The texts are those of the printed report. */
 
+import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricUnit } from '@perennial/domain/metrics/rules';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { useMessages } from '../../i18n/hooks.ts';
@@ -9,7 +10,7 @@ import { useNumber } from '../../parts/number.ts';
 
 export const useReportT = (): ReturnType<typeof quarterlyMessages> => useMessages(quarterlyMessages);
 
-export const percent = (value: number): string => `${value.toFixed(3)}\u00a0%`;
+export const percent = (value: number): string => percentText(value).replaceAll(' ', '\u00a0');
 
 export const useFigureText = (): ((unit: MetricUnit, value: number, currency?: string) => string) => {
   const count = useNumber();

@@ -18,7 +18,7 @@ import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
 import { quartersOf, yearsOf } from './periods.ts';
 import { fileFormats, fileOf, quarterlyQuery, useSeal } from './queries.ts';
-import { Breaches, Faults, Promises } from './tables.tsx';
+import { Attainment, Breaches, Faults } from './tables.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
@@ -76,7 +76,7 @@ const Report = ({ of }: { of: Of }) => {
       />
       <Grid gap="xl">
         <Grid.Col span={{ base: 12, lg: 6 }}>
-          <Promises report={report} />
+          <Attainment report={report} />
         </Grid.Col>
         <Grid.Col span={{ base: 12, lg: 6 }}>
           <Breaches report={report} />

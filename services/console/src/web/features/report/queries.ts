@@ -30,6 +30,12 @@ export const actionsQuery = (contract: string) =>
 
 export const quarterlyQuery = (of: ReportInput) => queries.reports.quarterly.queryOptions(of);
 
+export type Earlier = Answers['reports']['earlier'][number];
+
+/** The periods before a report's, the latest first. They have ended, so their figures rarely change. */
+export const earlierQuery = (of: ReportInput) =>
+  queryOptions({ ...queries.reports.earlier.queryOptions(of), staleTime: 5 * 60_000 });
+
 /** SLA attainment across all customers and contracts. */
 export const keptQuery = (of: { period: string; by: Cut }) => queries.sla.kept.queryOptions(of);
 

@@ -2,6 +2,7 @@
 
 import { Progress } from '@mantine/core';
 import type { Share } from '@perennial/domain/metrics/rules';
+import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../api/directory.ts';
 import { useClockName, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
@@ -11,29 +12,43 @@ import { useNumber } from '../../parts/number.ts';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { percent, useReportT } from './format.ts';
-import type { Quarterly } from './queries.ts';
+import { earlierQuery, type Quarterly } from './queries.ts';
+import { TrendMark } from './trend.tsx';
 
 type Report = Quarterly['report'];
-export const Promises = ({ report: { attainment } }: { report: Report }) => {
+export const Attainment = ({ report: { attainment, contract, period } }: { report: Report }) => {
+  const [previous] = useQuery(earlierQuery({ contract: contract.id, period: period.name })).data ?? [];
+  const compared = (row: Report['attainment'][number]) => {
+    const isSame = ({ level, kind, clock }: typeof row): boolean =>
+      level === row.level && kind === row.kind && clock === row.clock;
+    const before = previous?.attainment.find(isSame)?.pct ?? null;
+    const metric = 'sla-attainment';
+    return before === null ? (
+      '–'
+    ) : (
+      <span key="previous" data-whole>
+        {percent(before)} <TrendMark now={{ metric, value: row.pct }} before={{ metric, value: before }} />
+      </span>
+    );
+  };
   const tReport = useReportT();
   const clockName = useClockName();
   const count = useNumber();
   return (
     <Section title={tReport('attainment')}>
       <Rows
-        headings={(['level', 'slaTarget', 'due', 'met', 'breached', 'rate'] as const).map((code) =>
-          tReport(code),
+        headings={(['level', 'slaTarget', 'due', 'met', 'breached', 'rate', 'previous'] as const).map(
+          (code) => tReport(code),
         )}
         none={tReport('noTargets')}
-        rows={attainment.map(({ level, kind, clock, due, met, breached, pct }) => ({
-          key: `${level} ${kind} ${clock}`,
+        rows={attainment.map((row) => ({
+          key: `${row.level} ${row.kind} ${row.clock}`,
           cells: [
-            <LevelBadge key="level" level={level} />,
-            clockName(clock),
-            count(due),
-            count(met),
-            count(breached),
-            pct === null ? tReport('noData') : percent(pct),
+            <LevelBadge key="level" level={row.level} />,
+            clockName(row.clock),
+            ...[row.due, row.met, row.breached].map(count),
+            row.pct === null ? tReport('noData') : percent(row.pct),
+            compared(row),
           ],
         }))}
       />

@@ -1,0 +1,54 @@
+/** The figures of the periods before a report's. They are not part of the report, nor of its hash. */
+import { isPeriod, periodBefore, periodRange } from '@perennial/domain/attainment/period';
+import type { ReportInput } from '@perennial/domain/attainment/schema';
+import { localDate } from '@perennial/domain/contract/local-date';
+import type { Contract } from '@perennial/domain/contract/schema';
+import { notFound } from '@perennial/domain/errors';
+import type { Measured } from '@perennial/domain/metrics/trend';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import type { ReportingStore } from '../ports.ts';
+
+export type EarlierPeriod = {
+  contract: string;
+  period: string;
+  figures: Measured[];
+  attainment: QuarterlyReport['attainment'];
+};
+
+const covers = ({ from, to, timeZone }: Contract, period: string): boolean => {
+  const range = periodRange(period, timeZone);
+  return from <= localDate(timeZone, range.to - 1) && to >= localDate(timeZone, range.from);
+};
+
+/**
+ * Up to `count` periods, the latest first. Before the contract began, they come from the customer's earlier contract.
+ * @throws DomainError `notFound`
+ */
+export const loadEarlier = async (
+  { contracts, quarterlyReports }: Pick<ReportingStore, 'contracts' | 'quarterlyReports'>,
+  scope: Scope,
+  key: ReportInput,
+  count: number,
+): Promise<EarlierPeriod[]> => {
+  const own = await contracts.get(scope, key.contract);
+  if (!own) throw notFound(msg('contract.notFound', { contract: key.contract }));
+  const renewed = (await contracts.list(scope)).filter(
+    ({ customer, to }) => customer === own.customer && to < own.from,
+  );
+  const candidates = [own, ...renewed.toSorted((a, b) => b.to.localeCompare(a.to))];
+  const found: EarlierPeriod[] = [];
+  for (
+    let period = periodBefore(key.period);
+    found.length < count && isPeriod(period);
+    period = periodBefore(period)
+  ) {
+    const contract = candidates.find((one) => covers(one, period))?.id;
+    const stored = contract && (await quarterlyReports.read(scope, { contract, period }));
+    if (!stored) break;
+    const figures = stored.report.figures.map(({ metric, value, currency }) => ({ metric, value, currency }));
+    found.push({ contract, period, figures, attainment: stored.report.attainment });
+  }
+  return found;
+};
