@@ -29,10 +29,12 @@ import { addReleases } from './commands/release/index.ts';
 import { addReports } from './commands/report/index.ts';
 import { addSla } from './commands/report/sla.ts';
 import { addRuns } from './commands/run/index.ts';
+import { addSearch } from './commands/search/index.ts';
 import { addSecrets } from './commands/secret/index.ts';
 import { addSecurityEvents } from './commands/security-event/index.ts';
 import { addTickets } from './commands/ticket/index.ts';
 import { addBoard } from './commands/ticket/watch.ts';
+import { addTicketImport } from './commands/ticket-import/index.ts';
 import { addUpgrades } from './commands/upgrade/index.ts';
 import { addWebhooks } from './commands/webhook/index.ts';
 import { describe, helpConfiguration, LocalizedCommand } from './help.ts';
@@ -44,7 +46,7 @@ import { inertIo } from './output/inert.ts';
 /** In the order of `--help`. */
 const features: readonly AddCommands[] = [
   ...[addStack, addVendor, addBackup],
-  ...[addTickets, addBoard, addAttach, addDeliveries],
+  ...[addTickets, addBoard, addSearch, addAttach, addDeliveries, addTicketImport],
   ...[addRegisters, addCustomers, addWebhooks],
   ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],

@@ -58,6 +58,7 @@ import { siteUpgradeRepository } from './site-upgrade/repository.ts';
 import { startOutbox } from './start/repository.ts';
 import { knownContracts } from './ticket/known-contracts.ts';
 import { ticketRepository } from './ticket/repository.ts';
+import { ticketImportRepository } from './ticket-import/repository.ts';
 import { upgradeRepository } from './upgrade/repository.ts';
 import { webhookRepository } from './webhook/repository.ts';
 
@@ -108,6 +109,7 @@ export const openStore = (options: StoreOptions): Store => {
   const registers = registerRepository(context, wrapping);
   return guarded<Store>({
     tickets: guarded(tickets),
+    ticketImports: guarded(ticketImportRepository(context)),
     search: guarded(searchRepository(context)),
     starts: guarded(startOutbox(context)),
     notices: guarded(noticeRepository(context)),

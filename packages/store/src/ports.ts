@@ -47,6 +47,7 @@ import type { SignatureRepository } from './signature/port.ts';
 import type { SiteUpgradeRepository } from './site-upgrade/port.ts';
 import type { StartOutbox } from './start/port.ts';
 import type { TicketRepository } from './ticket/port.ts';
+import type { TicketImportRepository } from './ticket-import/port.ts';
 import type { UpgradeRepository } from './upgrade/port.ts';
 import type { WebhookRepository } from './webhook/port.ts';
 
@@ -138,6 +139,7 @@ export interface AuditRepository {
 
 export interface Store extends RecordRepositories {
   tickets: TicketRepository;
+  ticketImports: TicketImportRepository;
   search: SearchRepository;
   starts: StartOutbox;
   notices: NoticeRepository;

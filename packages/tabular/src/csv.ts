@@ -10,7 +10,7 @@ import { type GridRow, type HeaderScore, headerSearchRows } from './grid.ts';
 export const declaredSeparator = (line: string): string | undefined => /^sep=([^\w\s]|\t)$/i.exec(line)?.[1];
 
 /** A file typed with a Chinese input method mixes both widths. */
-const candidates = [[','], [';'], ['\t'], ['|'], [',', '，'], [';', '；']];
+export const separatorCandidates = [[','], [';'], ['\t'], ['|'], [',', '，'], [';', '；']];
 
 const lineEnds = (text: string): number => text.match(/\r\n|\r|\n/g)?.length ?? 0;
 
@@ -49,8 +49,10 @@ const split = (text: string, delimiter: string[], limit: number): { rows: GridRo
 /** The separator that yields the most known headings. */
 const detectSeparator = (text: string, score: HeaderScore): string[] => {
   const head = text.slice(0, 50_000);
-  const scores = candidates.map((one) => Math.max(0, ...split(head, one, headerSearchRows).rows.map(score)));
-  return candidates[scores.indexOf(Math.max(...scores))] ?? [','];
+  const scores = separatorCandidates.map((one) =>
+    Math.max(0, ...split(head, one, headerSearchRows).rows.map(score)),
+  );
+  return separatorCandidates[scores.indexOf(Math.max(...scores))] ?? [','];
 };
 
 /**

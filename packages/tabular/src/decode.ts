@@ -23,9 +23,9 @@ const aliases = new Map([
   ['latin-1', 'latin1'],
 ]);
 
-const decoderFor = (encoding: string): TextDecoder => {
+export const decoderFor = (encoding: string, fatal = true): TextDecoder => {
   try {
-    return new TextDecoder(aliases.get(encoding.toLowerCase()) ?? encoding, { fatal: true });
+    return new TextDecoder(aliases.get(encoding.toLowerCase()) ?? encoding, { fatal });
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new TableError('encoding', msg('table.unknownEncoding', { encoding }));
@@ -98,39 +98,50 @@ const unmarkedUtf16 = (bytes: Uint8Array): string | undefined => {
   return even + odd < 3 ? undefined : odd > even ? 'utf-16le' : 'utf-16be';
 };
 
+/** Returns the name of the encoding. */
 const detect = (bytes: Uint8Array): string | undefined => {
   const wide = unmarkedUtf16(bytes);
   if (wide !== undefined) {
     const text = tryDecode(bytes, wide);
-    return text !== undefined && /[\r\n]/.test(text) ? text : undefined;
+    return text !== undefined && /[\r\n]/.test(text) ? wide : undefined;
   }
   const utf8 = tryDecode(bytes, 'utf-8');
-  if (utf8 !== undefined && !isAccidentalUtf8(utf8)) return utf8;
+  if (utf8 !== undefined && !isAccidentalUtf8(utf8)) return 'utf-8';
   const chinese = tryDecode(bytes, 'gb18030');
-  if (chinese === undefined || !looksChinese(chinese)) return utf8;
-  return utf8 === undefined && !isDamagedUtf8(bytes) ? chinese : undefined;
+  if (chinese === undefined || !looksChinese(chinese)) return utf8 === undefined ? undefined : 'utf-8';
+  return utf8 === undefined && !isDamagedUtf8(bytes) ? 'gb18030' : undefined;
 };
 
-/**
- * Returns the text without its byte order mark. A mark wins over `encoding`; with neither, UTF-8, UTF-16 and GBK are
- * detected.
- * @throws TableError `encoding`, which names the option that settles it.
- */
-export const decodeText = (bytes: Uint8Array, encoding?: string): string => {
-  const known = byteOrderMark(bytes)?.encoding ?? encoding;
-  const text = known === undefined ? detect(bytes) : tryDecode(bytes, known);
-  if (text !== undefined) return text;
+const undecodable = (bytes: Uint8Array, known: string | undefined): TableError => {
   const nul = bytes.indexOf(0);
   if (nul !== -1 && unmarkedUtf16(bytes) === undefined && !known?.startsWith('utf-16'))
-    throw new TableError(
+    return new TableError(
       'encoding',
       msg('table.nul'),
       bytes.subarray(0, nul).filter((byte) => byte === 0x0a).length + 1,
     );
-  throw new TableError(
+  return new TableError(
     'encoding',
     known === undefined
       ? withZh(msg('table.encodingUnclear'))
       : withZh(msg('table.wrongEncoding', { encoding: known })),
   );
+};
+
+/** Detects UTF-8, UTF-16 and GBK. @throws TableError `encoding`, which names the option that settles it. */
+export const encodingOf = (bytes: Uint8Array): string => {
+  const found = detect(bytes);
+  if (found === undefined) throw undecodable(bytes, undefined);
+  return found;
+};
+
+/**
+ * Returns the text without its byte order mark. A mark wins over `encoding`; with neither, the encoding is detected.
+ * @throws TableError `encoding`
+ */
+export const decodeText = (bytes: Uint8Array, encoding?: string): string => {
+  const known = byteOrderMark(bytes)?.encoding ?? encoding ?? encodingOf(bytes);
+  const text = tryDecode(bytes, known);
+  if (text === undefined) throw undecodable(bytes, known);
+  return text;
 };

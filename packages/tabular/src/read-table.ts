@@ -44,7 +44,7 @@ export type Table<C extends string> = {
   notes: Note[];
 };
 
-const headingKey = (heading: string): string =>
+export const headingKey = (heading: string): string =>
   halfWidth(heading)
     .toLowerCase()
     .replaceAll(/[\s_.*:'"“”-]/g, '');

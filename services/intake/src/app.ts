@@ -42,11 +42,13 @@ import { regulationRoutes } from './features/regulation/routes.ts';
 import { releaseRoutes } from './features/release/routes.ts';
 import { reportRoutes } from './features/report/routes.ts';
 import { runRoutes } from './features/run/routes.ts';
+import { searchRoutes } from './features/search/routes.ts';
 import { dataKeyRoutes } from './features/secret/data-keys.ts';
 import { secretRoutes } from './features/secret/routes.ts';
 import { securityEventRoutes } from './features/security-event/routes.ts';
 import { systemRoute } from './features/system/routes.ts';
 import { ticketRoutes } from './features/ticket/routes.ts';
+import { ticketImportRoutes } from './features/ticket-import/routes.ts';
 import { upgradeRoutes } from './features/upgrade/routes.ts';
 import { webhookSecretRoutes } from './features/webhook/routes.ts';
 import { pageRoutes } from './pages/routes.ts';
@@ -56,6 +58,8 @@ const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, pageRoutes]
 
 const routes: Routes[] = [
   ...ticketRoutes,
+  searchRoutes,
+  ticketImportRoutes,
   attachmentRoutes,
   registerRoutes,
   webhookSecretRoutes,

@@ -8,6 +8,7 @@ import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
 import { recordTenancyRows } from './testing/record-rows.ts';
+import { searchRows } from './testing/search-rows.ts';
 import { aBody } from './testing/tenant.ts';
 import { upgradeRows } from './testing/upgrade-rows.ts';
 import { workspaceRows } from './testing/workspace-rows.ts';
@@ -100,6 +101,7 @@ const table: Row[] = [
   ...approvalRows,
   ...migrationRows,
   ...fleetRows,
+  ...searchRows,
   ...recordTenancyRows,
   ...upgradeRows,
   ...staffRows,

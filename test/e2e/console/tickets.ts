@@ -155,7 +155,7 @@ export const ticketJourneys = (its: Its): void => {
     await page.getByRole('dialog').getByText('Next or previous row').waitFor();
     await closeDialog(page);
     await page.keyboard.press('Control+k');
-    await page.getByPlaceholder('Search by number').fill('T-1003');
+    await page.getByPlaceholder('Search tickets').fill('T-1003');
     await page
       .getByRole('button', { name: /T-1003/ })
       .first()

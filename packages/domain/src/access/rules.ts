@@ -66,6 +66,9 @@ export const mayCommand: Record<CommandName, readonly Role[]> = {
 export const procedures = [
   'ticket.open',
   'ticket.read',
+  'ticket.import',
+  /** All of the vendor's tickets, with internal notes and attachments. */
+  'ticket.export',
   'ticket.bulk',
   'saved-reply.read',
   'saved-reply.write',
@@ -160,7 +163,10 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'saved-reply.write': [...staff, 'administrator'],
   'major-incident.read': [...staff, 'qa', 'project-manager', 'administrator'],
   'major-incident.write': staff,
-  'attachment.write': requesters,
+  'ticket.import': ['lead', 'administrator'],
+  'ticket.export': ['lead', 'administrator'],
+  // An administrator uploads the attachments of imported tickets.
+  'attachment.write': [...requesters, 'administrator'],
   'attachment.read': [...readers, 'auditor'],
   'register.read': [...staff, 'qa', 'project-manager', 'administrator', 'auditor'],
   'register.write': ['lead', 'administrator'],

@@ -15,6 +15,8 @@ export const setupKeyActions: readonly Action[] = [
   'entitlement.read',
   'ticket.open',
   'ticket.read',
+  'ticket.import',
+  'ticket.export',
   'ticket.bulk',
   'saved-reply.read',
   'saved-reply.write',

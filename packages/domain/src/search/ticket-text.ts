@@ -10,7 +10,7 @@ const typedFields: ReadonlySet<string> = new Set([
   ...['instructions', 'evidence', 'impact', 'prevention', 'noChange', 'name'],
 ]);
 
-const typedIn = (value: unknown, field = ''): string[] => {
+export const typedIn = (value: unknown, field = ''): string[] => {
   if (typeof value === 'string') return typedFields.has(field) && value !== '' ? [value] : [];
   if (Array.isArray(value)) return value.flatMap((item) => typedIn(item, field));
   if (typeof value !== 'object' || value === null) return [];
@@ -35,6 +35,7 @@ export const searchedFields = [
   'fix',
   'estimate',
   'tags',
+  'imported',
 ] as const;
 export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]>;
 

@@ -48,6 +48,7 @@ import type { SecurityEventRow } from '../security-event/row.ts';
 import type { ChallengeRow, SignatureRow } from '../signature/row.ts';
 import type { SiteClaimRow, SiteEvidenceRow, SiteUpgradeRow } from '../site-upgrade/row.ts';
 import type { TicketRow } from '../ticket/row.ts';
+import type { ImportedTicketRow } from '../ticket-import/port.ts';
 import type { UpgradeRow, UpgradeWarningsRow } from '../upgrade/row.ts';
 import type { SealedSecret } from '../webhook/row.ts';
 
@@ -229,6 +230,7 @@ export type Rows = Record<RecordCollection, RecordRow> & {
     signed?: string;
     note?: string;
   };
+  importedTickets: ImportedTicketRow;
   searchIndexes: SearchIndexRow;
   searchSegments: SearchSegmentRow;
   searchQueue: SearchQueueRow;
@@ -361,6 +363,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   attachments: db.collection('attachments'),
   chunks: db.collection('chunks'),
   audit: db.collection('audit'),
+  importedTickets: db.collection('importedTickets'),
   searchIndexes: db.collection('searchIndexes'),
   searchSegments: db.collection('searchSegments'),
   searchQueue: db.collection('searchQueue'),

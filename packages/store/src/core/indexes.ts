@@ -101,6 +101,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ place: 1 }, { sparse: true }],
     [{ signed: 1 }, { sparse: true }],
   ],
+  importedTickets: [],
   searchIndexes: [],
   searchSegments: [[{ tenant: 1, rev: 1 }]],
   searchQueue: [[{ tenant: 1, at: -1 }]],

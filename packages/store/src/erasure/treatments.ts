@@ -165,6 +165,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   attachments: texts,
   chunks: { none: 'bytes are not searched' },
   audit: { none: 'its personal values are a step of their own' },
+  importedTickets: ids,
   searchIndexes: ids,
   searchSegments: { none: 'hashes of terms; the indexer rewrites them for every swept ticket and article' },
   searchQueue: ids,

@@ -75,7 +75,10 @@ const readTickets = async (
       const document: SearchDocument = {
         ...{ kind: 'ticket', no: record.no, title: record.title, customer, openedAt },
         state: state === 'resolved' || state === 'closed' ? 'solved' : 'open',
-        numbers: [record.no],
+        numbers: [
+          record.no,
+          ...(record.imported ? [record.imported.id, ...(record.imported.aliases ?? [])] : []),
+        ],
         passages: passagesOfRecord(record),
       };
       return [record.no, { document, used: { public: 0, internal: 0 } }];

@@ -133,7 +133,15 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
           .filter(({ internal }) => !internal || scope.customer === undefined)
           .map(({ text }) => text);
         if (!admits(state, customer, openedAt) || ![title, ...numbers, ...texts].some(matcher.test)) continue;
-        hits.push({ kind, no, title, snippet: query.snippets === false ? '' : matcher.snippet(texts) });
+        hits.push({
+          kind,
+          no,
+          title,
+          snippet:
+            query.snippets === false
+              ? ''
+              : matcher.snippet([...(texts.length > 0 ? texts : ['']), ...numbers.slice(1)]),
+        });
       }
     }
     return hits.slice(0, query.limit);

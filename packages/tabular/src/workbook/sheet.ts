@@ -12,6 +12,8 @@ export type SheetRow = { number: number; hidden: boolean; cells: (Cell | undefin
 export type SheetLayout = {
   hiddenColumns: Set<number>;
   merged: { column: number; firstRow: number; lastRow: number }[];
+  /** As the sheet declares it, which not all programs do. Known from the first row on. */
+  lastRow?: number;
 };
 
 export type WorkbookContext = { strings: readonly string[]; styles: readonly Style[]; since1904: boolean };
@@ -85,6 +87,7 @@ export async function* streamRows(
       } else if (name === 'col' && isTrue(a.hidden))
         for (let i = Math.max(1, Number(a.min)); i <= Math.min(Number(a.max), 1_000); i++)
           layout?.hiddenColumns.add(i - 1);
+      else if (name === 'dimension' && layout) layout.lastRow = Number(/\d+$/.exec(a.ref ?? '')?.[0] ?? 0);
       else if (name === 'mergeCell') {
         const [first = '', last = first] = (a.ref ?? '').split(':');
         const rowOf = (reference: string): number => Number(/\d+$/.exec(reference)?.[0]);

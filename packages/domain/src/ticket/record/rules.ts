@@ -171,6 +171,8 @@ export type TicketRecord = {
   mergedFrom?: string[];
   /** The person who opened it, if it was one. */
   openedBy?: string;
+  /** Where an imported ticket comes from: its old numbers, when it was opened there, and when it was imported. */
+  imported?: { source: string; id: string; aliases?: string[]; openedAt: number; at: number };
   class?: FaultClass;
   requestKind?: RequestKind;
   estimate?: Estimate;

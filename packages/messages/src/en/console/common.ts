@@ -83,10 +83,7 @@ export const common = {
   'page.admin': 'Administration',
   'page.portal': 'My services',
 
-  'palette.placeholder': 'Search by number, title or page',
   'palette.pages': 'Pages',
-  'palette.tickets': 'Tickets',
-  'palette.empty': 'No results. Try a full number, such as T-1042.',
   'palette.goTo': 'Open {no}',
 
   'shell.skip': 'Skip to content',

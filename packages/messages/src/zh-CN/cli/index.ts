@@ -12,6 +12,7 @@ import { operate } from './operate.ts';
 import { record } from './record.ts';
 import { register } from './register.ts';
 import { report } from './report.ts';
+import { search } from './search.ts';
 import { ticket } from './ticket.ts';
 import { upgrade } from './upgrade.ts';
 
@@ -30,6 +31,7 @@ export const cli = {
   ...record,
   ...register,
   ...report,
+  ...search,
   ...ticket,
   ...upgrade,
 };

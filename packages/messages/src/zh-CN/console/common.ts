@@ -86,10 +86,7 @@ export const common = {
   'page.admin': '系统管理',
   'page.portal': '我的服务',
 
-  'palette.placeholder': '输入编号、标题或页面名称',
   'palette.pages': '页面',
-  'palette.tickets': '工单',
-  'palette.empty': '未找到结果。可输入完整编号，如 T-1042。',
   'palette.goTo': '打开 {no}',
 
   'shell.skip': '跳到正文',

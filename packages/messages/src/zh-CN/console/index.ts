@@ -6,6 +6,7 @@ import { contract } from './contract.ts';
 import { migration } from './migration.ts';
 import { record } from './record.ts';
 import { report } from './report.ts';
+import { search } from './search.ts';
 import { ticket } from './ticket.ts';
 import { upgrade } from './upgrade.ts';
 
@@ -18,6 +19,7 @@ export const catalogue = {
   ...migration,
   ...record,
   ...report,
+  ...search,
   ...ticket,
   ...upgrade,
 };

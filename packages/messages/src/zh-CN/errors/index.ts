@@ -48,6 +48,7 @@ import { service } from './service.ts';
 import { site } from './site.ts';
 import { table } from './table.ts';
 import { ticket } from './ticket.ts';
+import { ticketImport } from './ticket-import.ts';
 import { upgrade } from './upgrade.ts';
 import { url } from './url.ts';
 import { vendor } from './vendor.ts';
@@ -101,6 +102,7 @@ export const errors = {
   ...site,
   ...table,
   ...ticket,
+  ...ticketImport,
   ...upgrade,
   ...url,
   ...vendor,

@@ -1,78 +1,106 @@
-/** The command palette: finds pages, records by number, and open tickets by title. */
-import { useT } from '../i18n/hooks.ts';
+/** The command palette: searches tickets and articles, and opens pages and records by number. */
 import '@mantine/spotlight/styles.css';
-import {
-  Spotlight,
-  type SpotlightActionData,
-  type SpotlightActionGroupData,
-  spotlight,
-} from '@mantine/spotlight';
+import { Loader } from '@mantine/core';
+import { useDebouncedValue } from '@mantine/hooks';
+import { Spotlight, spotlight } from '@mantine/spotlight';
+import { IconArrowRight, IconListSearch, IconPlus, IconSearch, type TablerIcon } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { useMe } from '../api/me.ts';
-import { queries } from '../api/reporting.ts';
+import { Hit } from '../features/search/hit.tsx';
+import { pathOfHit, searchQuery } from '../features/search/query.ts';
+import classes from '../features/search/search.module.css';
+import { useT } from '../i18n/hooks.ts';
+import { maxTextLength } from '../parts/search.ts';
+import { errorText } from '../parts/state.tsx';
 import { menuFor } from './pages.ts';
 
 /** The page for each format of record number. */
 const numbered = [
   [/^T-\d+$/i, '/tickets/'],
+  [/^K-\d+$/i, '/knowledge/'],
   [/^M-\d+$/i, '/migrations/'],
-  [/^[TMC]-\d+\.[a-z0-9-]+\.\d+$/i, '/approvals/'],
+  [/^U-\d+$/i, '/upgrades/'],
+  [/^[TMUC]-\d+\.[a-z0-9-]+\.\d+$/i, '/approvals/'],
 ] as const;
 
-const shownTickets = 8;
+const shownHits = 7;
+const typingPauseMs = 150;
+
+const Command = ({ icon: Icon, label, run }: { icon: TablerIcon; label: string; run: () => void }) => (
+  <Spotlight.Action className={classes.action} onClick={run}>
+    <Icon size={18} stroke={1.75} className={classes.icon} aria-hidden />
+    {label}
+  </Spotlight.Action>
+);
 
 /** `asked` counts the requests to open the palette; each increment opens it. */
 export const Palette = ({ asked }: { asked: number }) => {
   const t = useT();
   const me = useMe();
-  const { can } = me;
   const navigate = useNavigate();
   const [query, setQuery] = useState('');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the count is what asks
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each increment must open it again
   useEffect(() => spotlight.open(), [asked]);
-  const { data } = useQuery({
-    ...queries.tickets.due.queryOptions({ limit: 500 }),
-    enabled: can('ticket.read'),
-  });
-  const action = (id: string, label: string, to: string): SpotlightActionData => ({
-    id,
-    label,
-    onClick: () => void navigate({ to }),
-  });
-  const typed = query.trim().toLowerCase();
-  const pages = [
-    ...menuFor(me).map(({ name, to }) => action(name, t(`page.${name}`), to)),
-    ...(can('ticket.open') ? [action('new', t('page.newTicket'), '/tickets/new')] : []),
-  ].filter(({ label = '' }) => label.toLowerCase().includes(typed));
-  const [target] = numbered.flatMap(([pattern, path]) => (pattern.test(typed) ? [path] : []));
-  const tickets = (data?.items ?? [])
-    .filter(({ no, title }) => typed !== '' && `${no} ${title}`.toLowerCase().includes(typed))
-    .slice(0, shownTickets)
-    .map(({ no, title }) => action(no, `${no} · ${title}`, `/tickets/${no}`));
+  const typed = query.trim();
+  const q = me.can('ticket.read') ? typed : '';
+  const [searched] = useDebouncedValue(q, typingPauseMs);
+  const { data, error, isFetching } = useQuery(searchQuery({ q: searched, limit: shownHits, preview: true }));
+  const isCurrent = searched === q && !isFetching;
+  const go = (to: string) => (): void => void navigate({ to });
+
   // Only the first letter of a number is upper case.
-  const no = query.trim().replace(/^[a-z]/, (letter) => letter.toUpperCase());
-  const groups: SpotlightActionGroupData[] = [
-    {
-      group: t('palette.tickets'),
-      actions:
-        target && tickets.length === 0
-          ? [action('no', t('palette.goTo', { no }), `${target}${no}`)]
-          : tickets,
-    },
-    { group: t('palette.pages'), actions: pages },
-  ];
+  const no = typed.normalize('NFKC').replace(/^[a-z]/, (letter) => letter.toUpperCase());
+  const target = numbered.find(([pattern]) => pattern.test(no))?.[1];
+  const hits = q === '' || searched === '' ? [] : (data?.items ?? []);
+  // A number that was not found may still be an old number of an imported ticket, which is then the first result.
+  const opensNumber = target !== undefined && (!isCurrent || hits.length === 0 || /^[MU]|\./.test(no));
+  const pages = [
+    ...menuFor(me).map(({ name, to, icon }) => ({ label: t(`page.${name}`), to, icon })),
+    ...(me.can('ticket.open') ? [{ label: t('page.newTicket'), to: '/tickets/new', icon: IconPlus }] : []),
+  ].filter(({ label }) => label.toLowerCase().includes(typed.toLowerCase()));
+
   return (
-    <Spotlight
-      actions={groups.filter(({ actions }) => actions.length > 0)}
-      query={query}
-      onQueryChange={setQuery}
-      filter={(_, actions) => actions}
-      nothingFound={t('palette.empty')}
-      searchProps={{ 'placeholder': t('palette.placeholder'), 'aria-label': t('palette.placeholder') }}
-      shortcut={null}
-      highlightQuery
-    />
+    <Spotlight.Root query={query} onQueryChange={setQuery} shortcut={null} size={680} scrollable={false}>
+      <Spotlight.Search
+        placeholder={t('search.palette')}
+        aria-label={t('search.palette')}
+        maxLength={maxTextLength}
+        leftSection={<IconSearch size={18} stroke={1.75} aria-hidden />}
+        rightSection={isCurrent ? null : <Loader size={16} aria-hidden />}
+      />
+      <Spotlight.ActionsList mah="70vh">
+        {opensNumber ? (
+          <Command icon={IconArrowRight} label={t('palette.goTo', { no })} run={go(`${target}${no}`)} />
+        ) : null}
+        {pages.length === 0 ? null : (
+          <Spotlight.ActionsGroup label={t('palette.pages')}>
+            {pages.map(({ label, to, icon }) => (
+              <Command key={to} icon={icon} label={label} run={go(to)} />
+            ))}
+          </Spotlight.ActionsGroup>
+        )}
+        {hits.length === 0 ? null : (
+          <Spotlight.ActionsGroup label={t('search.results')}>
+            {hits.map((hit) => (
+              <Spotlight.Action key={pathOfHit(hit)} className={classes.action} onClick={go(pathOfHit(hit))}>
+                <Hit hit={hit} query={searched} />
+              </Spotlight.Action>
+            ))}
+          </Spotlight.ActionsGroup>
+        )}
+        {isCurrent && hits.length + pages.length === 0 && !opensNumber ? (
+          <Spotlight.Empty role="status">{error ? errorText(error, t) : t('search.empty')}</Spotlight.Empty>
+        ) : null}
+        {q === '' ? null : (
+          <Command
+            icon={IconListSearch}
+            label={t('search.showAll')}
+            run={() => void navigate({ to: '/search', search: { q } })}
+          />
+        )}
+      </Spotlight.ActionsList>
+    </Spotlight.Root>
   );
 };

@@ -13,6 +13,7 @@ import { upgradesSearch } from '../features/fleet/search.ts';
 import { migrationsSearch } from '../features/migration/list-search.ts';
 import { migrationSearch } from '../features/migration/search.ts';
 import { reportsSearch } from '../features/report/search.ts';
+import { resultsSearch } from '../features/search/search.ts';
 import { boardSearch } from '../features/ticket/board/search.ts';
 import { ticketsSearch } from '../features/ticket/list/search.ts';
 import { workSearch } from '../features/work/search.ts';
@@ -95,6 +96,13 @@ const ticket = createRoute({
   component: lazyRouteComponent(() => import('../features/ticket/detail/page.tsx'), 'TicketPage'),
 });
 
+const search = createRoute({
+  getParentRoute: () => root,
+  path: '/search',
+  validateSearch: resultsSearch,
+  component: lazyRouteComponent(() => import('../features/search/page.tsx'), 'SearchPage'),
+});
+
 const contracts = createRoute({
   getParentRoute: () => root,
   path: '/contracts',
@@ -140,6 +148,7 @@ export const router = createRouter({
     tickets,
     newTicket,
     ticket,
+    search,
     work,
     approval,
     migrations,

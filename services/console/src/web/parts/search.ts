@@ -1,11 +1,11 @@
 /** Parses URL search parameters. Invalid values are ignored, so that an old link still opens. */
 
-const longest = 400;
+export const maxTextLength = 400;
 
 const textOf = (value: unknown): string | undefined => {
   // The router parses a string of digits as a number.
   const text = typeof value === 'number' ? `${value}` : value;
-  return typeof text === 'string' && text !== '' && text.length <= longest ? text : undefined;
+  return typeof text === 'string' && text !== '' && text.length <= maxTextLength ? text : undefined;
 };
 
 /** Keeps the values that are non-empty strings. */

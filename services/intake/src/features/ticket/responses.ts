@@ -192,6 +192,16 @@ export const ticketSchema = model('Ticket', {
   site: z.string(),
   customer: z.string(),
   contract: versionRefSchema,
+  imported: z
+    .object({
+      source: z.string(),
+      id: z.string(),
+      aliases: z.array(z.string()).optional(),
+      openedAt: instant,
+      at: instant,
+    })
+    .optional()
+    .describe('The number and opening time in the old system. Imported history has an empty contract ID.'),
   levelReason: z.string().optional(),
   description: z.string(),
   module: z.string(),

@@ -121,6 +121,7 @@ export const reasonTable: Record<string, Row> = {
   'POST /v1/reports/quarterly': { none: 'it freezes what is there, and changes nothing of it' },
   'POST /v1/oversight': { none: 'what was found stands in `note`' },
   ...recordReasonRows(freshName),
+  'POST /v1/tickets/import': { none: makes },
   'POST /v1/attachments': { none: makes },
   'POST /v1/keys': { none: makes },
   'POST /v1/training': { none: makes },

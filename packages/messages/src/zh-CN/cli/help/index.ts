@@ -6,6 +6,7 @@ import { identity } from './identity.ts';
 import { migration } from './migration.ts';
 import { operate } from './operate.ts';
 import { register } from './register.ts';
+import { search } from './search.ts';
 import { ticket } from './ticket.ts';
 import { upgrade } from './upgrade.ts';
 
@@ -18,6 +19,7 @@ export const help = {
   ...migration,
   ...operate,
   ...register,
+  ...search,
   ...ticket,
   ...upgrade,
 };

@@ -152,6 +152,11 @@ export const ticketView = (
     group: record.group,
     context: contextView(record, staff, iso),
     contract: record.contract,
+    imported: record.imported && {
+      ...record.imported,
+      openedAt: iso(record.imported.openedAt),
+      at: iso(record.imported.at),
+    },
     plan: plan && {
       ...plan,
       at: iso(plan.at),

@@ -1,0 +1,21 @@
+/** What the readers of all file formats produce. */
+import type { FieldFault } from '@perennial/domain/errors';
+import type { Message } from '@perennial/messages/message';
+
+/** One ticket in the exchange format, not yet validated, with its attachments still as paths or content. */
+export type Entry = {
+  line: number;
+  /** How much of the file has been read, from 0 to 1. */
+  progress: number;
+  ticket: Record<string, unknown>;
+  errors: FieldFault[];
+};
+
+/** `line` is absent for a warning about the whole file. */
+export type Warn = (message: Message, line?: number) => void;
+
+export const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+export const objectsIn = (value: unknown): Record<string, unknown>[] =>
+  Array.isArray(value) ? value.filter(isObject) : [];

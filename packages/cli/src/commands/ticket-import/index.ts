@@ -1,0 +1,26 @@
+import type { AddCommands } from '../../cli.ts';
+import { importCommand } from '../../files/read.ts';
+import { choice } from '../../options/common.ts';
+
+export const addTicketImport: AddCommands = (program, cli) => {
+  importCommand(program.command('import'), 'tickets')
+    .argument('<file>')
+    .option('--dry-run')
+    .option('--map <file>')
+    .option('--source <name>')
+    .option('--customer <id>')
+    .option('--site <id>')
+    .option('--module <id>')
+    .option('--time-zone <zone>')
+    .option('--attachments <dir>')
+    .option('--sheet <name>')
+    .addOption(choice('--format <format>', ['ndjson', 'csv', 'xlsx', 'jira']))
+    // The readers are loaded on demand, so that every other command starts faster.
+    .action(async (file, options) => (await import('./import.ts')).importTickets(cli, file, options));
+
+  program
+    .command('export')
+    .command('tickets')
+    .option('--out <file>')
+    .action(async ({ out }) => (await import('./export.ts')).exportTickets(cli, out));
+};

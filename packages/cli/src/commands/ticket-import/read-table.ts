@@ -1,0 +1,68 @@
+/** Reads tickets from a CSV or Excel file, one per row. */
+import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
+import { jiraHeadings } from '@perennial/domain/ticket-import/vocabulary';
+import { msg } from '@perennial/messages/message';
+import { type DateOrder, dateOrderOf } from '@perennial/tabular/dates';
+import { headingKey } from '@perennial/tabular/read-table';
+import { openTableFile, type TableFile } from '@perennial/tabular/stream/table-file';
+import { type Columns, checkColumns, columnsIn } from './column-map.ts';
+import type { Entry, Warn } from './entry.ts';
+import { rowReader, stamped } from './table-row.ts';
+
+export type TableOptions = {
+  map: ColumnMap;
+  encoding?: string | undefined;
+  sheet?: string | undefined;
+  dateOrder?: DateOrder | undefined;
+  timeZone?: string | undefined;
+  hasFiles: boolean;
+  warn: Warn;
+};
+
+/** The order of day and month, if the file's dates prove one and none contradicts it. */
+const provenOrder = async (table: TableFile, columns: Columns): Promise<DateOrder | undefined> => {
+  const dates = [...columns.openedAt, ...columns.closedAt, ...columns.updatedAt];
+  const messages = [...columns.comments, ...columns.replies, ...columns.notes, ...columns.attachments];
+  const proven = new Set<DateOrder | undefined>();
+  for await (const { cells, fault } of table.rows()) {
+    if (fault) continue;
+    const texts = [
+      ...dates.map((i) => cells[i]),
+      ...messages.map((i) => stamped.exec(cells[i] ?? '')?.groups?.at),
+    ];
+    for (const text of texts) proven.add(dateOrderOf([text ?? '']));
+  }
+  proven.delete(undefined);
+  return proven.size === 1 ? [...proven][0] : undefined;
+};
+
+/** @throws TableError if the file as a whole cannot be read. */
+export async function* readTableTickets(path: string, options: TableOptions): AsyncGenerator<Entry> {
+  const { map, encoding, sheet, dateOrder, timeZone, hasFiles, warn } = options;
+  const score = (headings: string[]): number =>
+    Object.values(columnsIn(headings, map)).filter((found) => found.length > 0).length;
+  const table = await openTableFile(path, { score, encoding, sheet });
+  const header = table.header.headings;
+  const columns = columnsIn(header, map);
+  checkColumns(table.header, columns, map);
+  const used = new Set(Object.values(columns).flat());
+  const ignored = [...new Set(header.filter((heading, i) => heading !== '' && !used.has(i)))];
+  for (const note of table.notes) warn(note);
+  if (ignored.length > 0) warn(msg('ticketImport.columnsIgnored', { headings: ignored }));
+
+  const isJira = header.some((heading) => jiraHeadings.map(headingKey).includes(headingKey(heading)));
+  const times = { order: dateOrder, stated: dateOrder !== undefined, timeZone };
+  const read = rowReader({ header, columns, map, times, isJira, hasFiles, warn });
+  let isOrderKnown = times.stated;
+  for await (const row of table.rows((line) => warn(msg('ticketImport.rowIgnored'), line))) {
+    let entry = read(row);
+    if (!isOrderKnown && entry.errors.some(({ code }) => code === 'ambiguousDate')) {
+      isOrderKnown = true;
+      times.order = await provenOrder(table, columns);
+      if (times.order) warn(msg('ticketImport.orderProven', { order: times.order }));
+      entry = read(row);
+    }
+    if (isJira) entry.ticket.source = 'jira';
+    yield entry;
+  }
+}

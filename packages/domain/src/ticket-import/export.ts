@@ -1,0 +1,77 @@
+/** Turns a ticket into the exchange format. */
+import type { TicketEvent } from '../audit/rules.ts';
+import { isoIn } from '../calendar/iso.ts';
+import { passagesOfEvent, typedIn } from '../search/ticket-text.ts';
+import { attachmentsOf, isMessage } from '../ticket/message/rules.ts';
+import type { TicketRecord } from '../ticket/record/rules.ts';
+import type { ExchangeMessage, ExchangeTicket } from './schema.ts';
+
+/** The `source` of tickets that were opened in this vendor's Perennial. */
+export const ownSource = (tenant: string): string => `perennial:${tenant}`;
+
+/** The actor ID of an imported message whose author is not among the vendor's people. */
+export const unknownAuthor = 'imported';
+
+export type Exported = {
+  record: TicketRecord;
+  events: readonly TicketEvent[];
+  /** The names of people by ID, and of the ticket's own attachments by hash. */
+  names: ReadonlyMap<string, string>;
+};
+
+/** Plans, fixes and reasons become messages too, each as visible as it was. */
+const messagesOf = ({ record, events, names }: Exported, iso: (at: number) => string): ExchangeMessage[] => {
+  const steps = new Set<string>();
+  const messages = events.flatMap((event): ExchangeMessage[] => {
+    const { kind, at, actor, visibility, data } = event;
+    const text = isMessage(kind)
+      ? String(data.text ?? '')
+      : passagesOfEvent(event)
+          .map((one) => one.text)
+          .join('\n');
+    // A fix's summary is in the events of both its proposal and its resolution.
+    if (!isMessage(kind) && (text === '' || steps.has(`${visibility} ${text}`))) return [];
+    steps.add(`${visibility} ${text}`);
+    const author =
+      typeof data.from === 'string' ? data.from : (actor.name ?? names.get(actor.id) ?? actor.id);
+    return [
+      {
+        at: iso(at),
+        ...(author === unknownAuthor ? {} : { author }),
+        from: kind === 'message-received' || actor.kind === 'customer' ? 'customer' : 'staff',
+        visibility,
+        text,
+        attachments: attachmentsOf(event).map(({ name, sha256 }) => ({ name, sha256 })),
+      },
+    ];
+  });
+  const change = typedIn(record.changeRecord).join('\n');
+  const at = iso(events.at(-1)?.at ?? record.updatedAt);
+  return change === ''
+    ? messages
+    : [...messages, { at, from: 'staff', visibility: 'public', text: change, attachments: [] }];
+};
+
+export const exchangeTicketOf = (exported: Exported): ExchangeTicket => {
+  const { record, names } = exported;
+  const { no, title, description, state, type, level, impact, urgency, channel, customer, site, module } =
+    record;
+  const { imported, requester, assignee, rating, milestones } = record;
+  const iso = isoIn(record.context.timeZone);
+  const closedAt = milestones.closedAt ?? milestones.cancelledAt ?? milestones.resolvedAt;
+  const { name, ...contacts } = requester;
+  return {
+    source: imported?.source ?? ownSource(record.tenant),
+    id: imported?.id ?? no,
+    aliases: imported ? [...new Set([...(imported.aliases ?? []), no])].slice(-10) : [],
+    ...{ title, description, state, type, level, impact, urgency, channel, customer, site, module },
+    requester: name === '' ? contacts : requester,
+    ...(assignee === undefined ? {} : { assignee }),
+    tags: record.tags ?? [],
+    ...(rating === undefined ? {} : { rating }),
+    openedAt: iso(imported?.openedAt ?? record.openedAt),
+    ...(closedAt === undefined ? {} : { closedAt: iso(closedAt) }),
+    attachments: record.attachments.map((sha256) => ({ name: names.get(sha256) ?? sha256, sha256 })),
+    messages: messagesOf(exported, iso),
+  };
+};

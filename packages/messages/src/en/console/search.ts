@@ -1,0 +1,21 @@
+export const search = {
+  'search.title': 'Search',
+  'search.label': 'Words, a code or a question',
+  'search.palette': 'Search tickets, articles and pages',
+  'search.results': 'Tickets and articles',
+  'search.showAll': 'Show all results',
+  'search.kinds': 'Kind of result',
+  'search.only.all': 'All',
+  'search.only.ticket': 'Tickets',
+  'search.only.article': 'Articles',
+  'search.kind.ticket': 'Ticket',
+  'search.kind.article': 'Article',
+  'search.count': '{count, plural, one {# result} other {# results}}',
+  'search.best': 'The {count} best results. Add a word to narrow them down.',
+  'search.start': 'Search tickets and articles',
+  'search.startHint':
+    'Closed tickets and their messages are included. Part of a lot number, a UDI or an error code is enough.',
+  'search.empty': 'No matching tickets or articles',
+  'search.emptyHint': 'Try other words, or at least three characters of a code.',
+  'search.indexing': 'Imported or older tickets are still being indexed, so some results may be missing.',
+} as const;

@@ -1,0 +1,49 @@
+import type { SearchHit } from '@perennial/client/client';
+import { clausesOf } from '@perennial/domain/search/query';
+import { matcherOf } from '@perennial/domain/search/snippet';
+import { IconBook2, IconTicket } from '@tabler/icons-react';
+import { Fragment, useMemo } from 'react';
+import { useT } from '../../i18n/hooks.ts';
+import classes from './search.module.css';
+
+/** Marks the query's matches in a text. */
+export const Highlighted = ({ text, query }: { text: string; query: string }) => {
+  const ranges = useMemo(() => matcherOf(clausesOf(query)).ranges(text), [text, query]);
+  return (
+    <>
+      {ranges.map(({ from, to }, i) => (
+        <Fragment key={from}>
+          {text.slice(ranges[i - 1]?.to, from)}
+          <mark className={classes.mark}>{text.slice(from, to)}</mark>
+        </Fragment>
+      ))}
+      {text.slice(ranges.at(-1)?.to)}
+    </>
+  );
+};
+
+/** The content of one result, in the palette and on the results page. */
+export const Hit = ({ hit: { kind, no, title, snippet }, query }: { hit: SearchHit; query: string }) => {
+  const t = useT();
+  const Icon = kind === 'ticket' ? IconTicket : IconBook2;
+  return (
+    <span className={classes.hit}>
+      <Icon
+        size={18}
+        stroke={1.75}
+        className={classes.icon}
+        role="img"
+        aria-label={t(`search.kind.${kind}`)}
+      />
+      <span className={classes.title} translate="no">
+        <Highlighted text={title} query={query} />
+      </span>
+      <span className={classes.no}>{no}</span>
+      {snippet === '' ? null : (
+        <span className={classes.snippet} translate="no">
+          <Highlighted text={snippet} query={query} />
+        </span>
+      )}
+    </span>
+  );
+};

@@ -1,0 +1,2 @@
+export { Highlighted, Hit } from './hit.tsx';
+export { pathOfHit } from './query.ts';

@@ -1,0 +1,43 @@
+import { searchKinds, searchQuerySchema } from '@perennial/domain/search/schema';
+import { readQuery } from '@perennial/service-kit/body';
+import { list, model } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+
+const hitSchema = model('SearchHit', {
+  kind: z.enum(searchKinds),
+  no: z.string(),
+  title: z.string(),
+  snippet: z.string().describe('Plain text around the best match'),
+});
+
+const resultsSchema = list(hitSchema).extend({
+  indexing: z
+    .literal(true)
+    .optional()
+    .describe('Present while imported or older tickets are still being indexed'),
+});
+
+export const searchRoutes: Routes = (app, { store }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/search',
+    permission: 'ticket.read',
+    summary: 'Search tickets and articles, best match first',
+    description: 'Customers search only the public text of their own tickets, and public articles.',
+    tag: 'Search',
+    query: searchQuerySchema,
+    response: resultsSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const query = readQuery(c, searchQuerySchema);
+      const [items, indexing] = await Promise.all([
+        store.search.query(scope, query),
+        // It would tell a customer of the vendor's imports.
+        scope.customer === undefined && store.search.isIndexing(scope.tenant),
+      ]);
+      return c.json({ items, ...(indexing ? { indexing } : {}) });
+    },
+  });
+};

@@ -1,0 +1,236 @@
+import { contextOf, withClient } from '@perennial/store/core/bulk-client';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type Caller, morning, openWorld, type World } from '../../testing/world.ts';
+
+let world: World;
+beforeAll(async () => {
+  world = await openWorld();
+});
+afterAll(() => world.close());
+
+type Result = {
+  outcome: string;
+  no: string;
+  errors: { path: string; code: string }[];
+  warnings: { messageCode: string }[];
+};
+
+const aTicket = (id: string, over: object = {}): object => ({
+  ...{ source: 'zammad', id, title: '盘点差异', state: 'closed', customer: 'Acme', module: 'inventory' },
+  ...{ openedAt: '2019-03-04T09:00:00', closedAt: '2019-03-05T09:00:00+08:00', ...over },
+});
+
+const send = async (tickets: unknown[], more: object = {}, caller: Caller = 'lead'): Promise<Result[]> => {
+  const { status, text } = await world.as(caller, 'POST', '/v1/tickets/import', {
+    body: { tickets, ...more },
+  });
+  expect([status, text]).toEqual([200, expect.any(String)]);
+  return JSON.parse(text).items;
+};
+
+const get = async (caller: Caller, path: string) => JSON.parse((await world.as(caller, 'GET', path)).text);
+const search = async (caller: Caller, q: string): Promise<string[]> =>
+  (await world.as(caller, 'GET', `/v1/search?q=${encodeURIComponent(q)}`)).json.items.map(({ no }) => no);
+
+const sideEffects = () =>
+  withClient(world.uri, async (client) => {
+    const { starts, notices, deliveries, holdings, breaches, credits } = contextOf(client).rows;
+    const [workflows, ...others] = await Promise.all(
+      [starts, notices, deliveries, holdings, breaches, credits].map((rows) => rows.countDocuments()),
+    );
+    return { workflows, others: others.reduce((sum, count) => sum + count) };
+  });
+
+test('a closed ticket becomes readable, searchable history, and sets nothing off', async () => {
+  const before = await sideEffects();
+  const messages = [
+    {
+      at: '2019-03-04T11:00:00+08:00',
+      author: 'li.wei@vendor.example',
+      visibility: 'public',
+      text: '已重算结存',
+    },
+    { at: '2019-03-04T10:00:00+08:00', author: 'Chen Jie', visibility: 'Public', text: '冷库也有' },
+    { visibility: 'team', text: '怀疑人为改数' },
+    { text: '需要复盘' },
+  ];
+  const [{ no = '' } = {}] = await send([
+    aTicket('ERP-81', { customer: 'gamma', requester: { name: 'Chen Jie' }, messages }),
+    aTicket('ERP-82', { messages }),
+  ]);
+  expect(await get('agent', `/v1/tickets/${no}`)).toMatchObject({
+    ...{
+      state: 'closed',
+      site: 'gamma-wuhan',
+      clocks: [],
+      next: [],
+      openedAt: '2019-03-04T09:00:00.000+08:00',
+    },
+    imported: { source: 'zammad', id: 'ERP-81' },
+  });
+  expect((await get('agent', `/v1/tickets/${no}/timeline`)).items).toMatchObject([
+    { kind: 'opened' },
+    { kind: 'message-received', visibility: 'public', actor: { name: 'Chen Jie' } },
+    { kind: 'note-added', visibility: 'internal' },
+    { kind: 'note-added', visibility: 'internal' },
+    { kind: 'update-posted', actor: { id: 'li.wei' } },
+    { kind: 'closed', at: '2019-03-05T09:00:00.000+08:00' },
+  ]);
+  expect((await get('agent', '/v1/tickets?customer=gamma&state=closed')).items).toMatchObject([{ no }]);
+  expect(await search('agent', 'erp-81')).toEqual([no]);
+  expect(await search('agent', '人为改数')).toHaveLength(2);
+  expect([
+    await search('acme', '人为改数'),
+    await search('acme', 'ERP-81'),
+    await search('bohai', '结存'),
+  ]).toEqual([[], [], []]);
+  expect(await search('acme', '结存')).toHaveLength(1);
+  expect(await sideEffects()).toEqual(before);
+  expect(await world.store.audit.verify('north', `ticket/${no}`)).toEqual({ events: 1 });
+});
+
+test('history from the contract’s term is in no report', async () => {
+  await send([
+    aTicket('in-term', { level: 'P1', openedAt: '2026-01-02T09:00:00', closedAt: '2026-01-04T09:00:00' }),
+  ]);
+  const period = { from: Date.parse('2026-01-01T00:00:00Z'), to: morning };
+  const scope = world.scopeOf('lead');
+  expect(await world.store.reports.promiseCounts(scope, period)).toEqual([]);
+  expect(
+    await world.store.reports.stories(scope, {
+      contract: { id: 'acme-2026', customer: 'acme' },
+      period,
+      now: morning,
+    }),
+  ).toEqual([]);
+});
+
+test('an open ticket’s clocks start at the import', async () => {
+  const before = await sideEffects();
+  const open = { state: 'in-progress', level: 'P3', assignee: 'Li Wei', messages: [{ text: '排查中' }] };
+  const [{ no = '' } = {}, uncovered] = await send([
+    aTicket('open-1', open),
+    aTicket('open-2', { ...open, customer: 'gamma' }),
+  ]);
+  expect(await get('agent', `/v1/tickets/${no}`)).toMatchObject({
+    ...{
+      state: 'new',
+      assignee: 'li.wei',
+      group: 'wms',
+      seq: 2,
+      imported: { openedAt: '2019-03-04T09:00:00.000+08:00' },
+    },
+    clocks: [
+      {
+        state: 'running',
+        startedAt: '2026-01-05T09:00:00.000+08:00',
+        dueAt: '2026-01-06T09:00:00.000+08:00',
+      },
+    ],
+  });
+  expect(uncovered?.errors).toMatchObject([{ code: 'noContract' }]);
+  expect(await sideEffects()).toEqual({ ...before, workflows: (before.workflows ?? 0) + 1 });
+  expect(await world.store.audit.verify('north', `ticket/${no}`)).toEqual({ events: 2 });
+});
+
+test('a dry run stores nothing, and repeated or concurrent imports store a ticket once', async () => {
+  const batch = [aTicket('once', { title: '只导入一次' })];
+  expect(await send(batch, { dryRun: true })).toEqual([{ outcome: 'closed', errors: [], warnings: [] }]);
+  expect(await search('agent', '只导入')).toEqual([]);
+  const both = (await Promise.all([send(batch), send(batch)])).flat();
+  expect(both.map(({ outcome }) => outcome).sort()).toEqual(['closed', 'existing']);
+  expect([both[0]?.no, both[1]?.no]).toEqual([...(await search('agent', '只导入')), both[0]?.no]);
+  expect(await send([aTicket('once', { title: '改了标题' })])).toMatchObject([
+    { outcome: 'existing', warnings: [{ messageCode: 'ticketImport.changedSince' }] },
+  ]);
+  const another = { title: '别的系统', openedAt: '2019-01-01T00:00:00Z' };
+  expect(
+    await send([aTicket('once', another), aTicket('once', { ...another, source: 'glpi' })]),
+  ).toMatchObject([{ errors: [{ code: 'conflict' }] }, { outcome: 'closed' }]);
+});
+
+test('bad tickets are reported while good ones go in', async () => {
+  const results = await send(
+    [
+      null,
+      aTicket('b1', { customer: 'Nobody' }),
+      aTicket('b2', { site: 'bohai-tianjin' }),
+      aTicket('b3', { closedAt: '2019-01-01T00:00:00Z' }),
+      aTicket('b4', { openedAt: '2062-01-01T00:00:00Z' }),
+      aTicket('b5', { attachments: [{ name: 'a', sha256: 'a'.repeat(64) }] }),
+      aTicket('b6', { title: '长'.repeat(255), module: 'Backend', assignee: 'Left Long Ago' }),
+      aTicket('b6'),
+    ],
+    { defaults: { site: 'acme-shanghai', module: 'quality' } },
+  );
+  expect(results.map(({ errors, outcome }) => errors[0]?.path ?? outcome)).toEqual([
+    '',
+    '/customer',
+    '/site',
+    '/closedAt',
+    '/openedAt',
+    '/attachments',
+    'closed',
+    '/id',
+  ]);
+  expect(results[6]?.warnings.map(({ messageCode }) => messageCode)).toEqual([
+    'ticketImport.moduleReplaced',
+    'ticketImport.unknownAssignee',
+  ]);
+  expect(await get('agent', `/v1/tickets/${results[6]?.no}`)).toMatchObject({
+    title: `${'长'.repeat(199)}…`,
+    description: '长'.repeat(255),
+    module: 'quality',
+  });
+});
+
+test('only leads and administrators import and export', async () => {
+  expect((await world.as('agent', 'POST', '/v1/tickets/import', { body: { tickets: [] } })).status).toBe(403);
+  expect((await world.as('agent', 'GET', '/v1/ticket-export')).status).toBe(403);
+  expect(await send([], {}, 'administrator')).toEqual([]);
+  expect(
+    (
+      await world.as('lead', 'POST', '/v1/tickets/import', {
+        body: { tickets: [], defaults: { site: 'nowhere' } },
+      })
+    ).status,
+  ).toBe(422);
+});
+
+test('an export, imported by another vendor, exports the same; its own vendor skips it', async () => {
+  await send([
+    aTicket('trip', { tags: ['月结'], rating: 2, messages: [{ author: 'Zhao Min', text: '内部' }] }),
+  ]);
+  const body = {
+    title: '本系统的工单',
+    description: '说明',
+    module: 'inventory',
+    site: 'acme-shanghai',
+    impact: 'user',
+    urgency: 'low',
+    requester: { name: 'Chen Jie' },
+  };
+  await world.as('agent', 'POST', '/v1/tickets', { body });
+  const exportOf = async (caller: Caller): Promise<{ aliases: string[]; assignee?: string }[]> => {
+    const items = [];
+    for (let cursor: string | undefined = ''; cursor !== undefined; ) {
+      const page = await get(caller, `/v1/ticket-export?limit=3${cursor && `&cursor=${cursor}`}`);
+      items.push(...page.items);
+      cursor = page.nextCursor;
+    }
+    return items;
+  };
+  const north = await exportOf('lead');
+  expect(new Set((await send(north)).map(({ outcome }) => outcome))).toEqual(new Set(['existing']));
+  expect((await send(north, {}, 'otherLead')).flatMap(({ errors }) => errors)).toEqual([]);
+  expect(await exportOf('otherLead')).toEqual(
+    north.map((ticket) => ({ ...ticket, aliases: expect.arrayContaining(ticket.aliases) })),
+  );
+});
+
+test.each(['', '?q=', '?q=%20', `?q=${'x'.repeat(1_001)}`, '?q=a&kind=person', '?q=a&limit=101'])(
+  'search refuses bad query %#',
+  async (query) => {
+    expect((await world.as('agent', 'GET', `/v1/search${query}`)).status).toBe(422);
+  },
+);
