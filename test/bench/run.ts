@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- SUBJECT [--json] [--reps N]`, for clocks, console and backup also `[--tickets N]`, for clocks `[--outage SECONDS]`, for migrate `[--case NAME]... [--rows N] [--tables N]`,
+ * `npm run bench -- SUBJECT [--json] [--reps N]`, for clocks, console, search and backup also `[--tickets N]`, for clocks `[--outage SECONDS]`, for migrate `[--case NAME]... [--rows N] [--tables N]`,
  * for upgrade `[--sites N]`, for faults `[--kills N] [--seed N]`: measures and reports, also what misses its target. Exit 0 when everything could be measured, 1 when a part could not, 2 when it
  * was called wrongly.
  */
@@ -15,6 +15,7 @@ import { migrate, migrateCases } from './migrate/subject.ts';
 import type { Measured, Say } from './part.ts';
 import { registers } from './registers/subject.ts';
 import { asJson, asTable, machineNow } from './report.ts';
+import { search } from './search/subject.ts';
 import { ticket } from './ticket/subject.ts';
 import { upgrade } from './upgrade/subject.ts';
 
@@ -42,6 +43,7 @@ const subjects: Record<
   faults,
   registers,
   backup: (reps, say, { tickets }) => backup(reps, say, tickets),
+  search: (reps, say, { tickets }) => search(reps, say, tickets),
   console: (reps, say, { tickets }) => console(reps, say, tickets),
 };
 
@@ -50,7 +52,7 @@ const refuse = (why: string): never => {
   say(why);
   say(
     `usage: npm run bench -- SUBJECT [--json] [--reps N]; subjects: ${Object.keys(subjects).join(', ')}; N from 1, default 5; ` +
-      'clocks, console and backup take --tickets N (from 20, default 10000 for clocks, else 100000), clocks and --outage SECONDS (from 10, default 120), migrate --rows N (from 10000, default 2000000), --tables N (from 20, default 2000) and --case NAME (repeatable; default all), upgrade --sites N (from 4, default 200), faults --kills N (from 1, default 30) and --seed N (from 1)',
+      'clocks, console, search and backup take --tickets N (from 20, default 10000 for clocks, else 100000), clocks and --outage SECONDS (from 10, default 120), migrate --rows N (from 10000, default 2000000), --tables N (from 20, default 2000) and --case NAME (repeatable; default all), upgrade --sites N (from 4, default 200), faults --kills N (from 1, default 30) and --seed N (from 1)',
   );
   process.exit(2);
 };
@@ -89,7 +91,7 @@ const wholeNumber = (name: Exclude<keyof typeof values, 'json' | 'case'>, least:
 const [subject = '', ...more] = positionals;
 const measure = Object.hasOwn(subjects, subject) ? subjects[subject] : undefined;
 const reps = wholeNumber('reps', 1);
-const usualTickets = subject === 'console' || subject === 'backup' ? 100_000 : 10_000;
+const usualTickets = ['console', 'search', 'backup'].includes(subject) ? 100_000 : 10_000;
 const sizes = {
   tickets: values.tickets === undefined ? usualTickets : wholeNumber('tickets', 20),
   outageS: wholeNumber('outage', 10),

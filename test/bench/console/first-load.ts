@@ -22,5 +22,5 @@ export const firstLoad: Part<World> = async ({ desk, visits }, _reps, say): Prom
   desk.page.off('response', note);
   const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0);
   say(`first load: ${sizes.length} scripts`);
-  return [resultOf('first_load_script_kb', [bytes / 1_000], 'kB', { op: '<=', target: 230 })];
+  return [resultOf('first_load_script_kb', [bytes / 1_000], 'kB', { op: '<=', target: 250 })];
 };

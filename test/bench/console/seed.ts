@@ -8,8 +8,8 @@ import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
 
 const day = 86_400_000;
 const year = 365 * day;
-/** Open at any time. */
-const open = 1_000;
+/** Open at any time, unless the store is so small that this is over half of it. */
+const maxOpen = 1_000;
 /** Of the contract whose report is printed: a table of them fills its ten pages. */
 const reported = 300;
 const atOnce = 400;
@@ -36,6 +36,7 @@ const ended = (record: TicketRecord, isBroken: boolean): TicketRecord => ({
 
 /** `age`: how many tickets are newer. */
 const seedOf = (number: number, age: number, now: number, count: number): Seed => {
+  const open = Math.min(maxOpen, Math.floor((count - reported) / 2));
   const isOpen = age < open;
   const isReported = !isOpen && age < open + reported;
   const openedAt =
@@ -55,7 +56,9 @@ const seedOf = (number: number, age: number, now: number, count: number): Seed =
 };
 
 /** Oldest first, as their numbers are drawn. */
-export const seedTickets = async (store: Store, count: number): Promise<void> => {
+export const seedTickets = async (store: Store, wanted: number): Promise<void> => {
+  // The printed report needs its tickets at any size.
+  const count = Math.max(wanted, reported + 20);
   const now = Date.now();
   for (let older = 0; older < count; older += atOnce)
     await Promise.all(
