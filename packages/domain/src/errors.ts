@@ -44,6 +44,10 @@ export const httpStatus = {
   'entitlement.exhausted': 409,
   'credit.illegalTransition': 409,
   'record.illegalTransition': 409,
+  'revision.illegalStep': 409,
+  'revision.ownWork': 409,
+  'revision.conflict': 409,
+  'article.personalDetails': 409,
   /** Of a period that has not ended. */
   'report.early': 409,
   /** Whoever worked on a ticket does not review it. */

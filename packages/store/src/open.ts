@@ -1,9 +1,12 @@
 /** The store: everything behind one connection. Nothing is read or written before the first call. */
+
 import { channel } from 'node:diagnostics_channel';
 import { agentRepository } from './agent/repository.ts';
 import { agentTaskRepository } from './agent/tasks.ts';
 import { alertRepository } from './alert/repository.ts';
 import { approvalRepository } from './approval/repository.ts';
+import { articleRepository } from './article/repository.ts';
+import { searchMissRepository } from './article/search-misses.ts';
 import { attachmentRepository } from './attachment/repository.ts';
 import { auditRepository } from './audit/repository.ts';
 import { sealRepository } from './audit/seal-repository.ts';
@@ -138,6 +141,8 @@ export const openStore = (options: StoreOptions): Store => {
       }),
     ),
     signatures: guarded(signatures),
+    articles: guarded(articleRepository(context)),
+    searchMisses: guarded(searchMissRepository(context)),
     releases: guarded(releaseRepository(context)),
     changes: guarded(changes),
     changeNotices: guarded(changeNoticeRepository(context)),

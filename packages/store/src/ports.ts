@@ -8,6 +8,8 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { AgentRepository, AgentTaskRepository } from './agent/port.ts';
 import type { AlertRepository } from './alert/port.ts';
 import type { ApprovalRepository } from './approval/port.ts';
+import type { ArticleRepository } from './article/repository.ts';
+import type { SearchMissRepository } from './article/search-misses.ts';
 import type { AttachmentRepository } from './attachment/port.ts';
 import type { SealRepository } from './audit/seal-port.ts';
 import type { AuditGrantRepository } from './audit-grant/port.ts';
@@ -160,6 +162,8 @@ export interface Store extends RecordRepositories {
   migrationIssues: MigrationIssueRepository;
   migrationReports: MigrationReportRepository;
   quarterlyReports: QuarterlyReportRepository;
+  articles: ArticleRepository;
+  searchMisses: SearchMissRepository;
   releases: ReleaseRepository;
   changes: ChangeRepository;
   changeNotices: ChangeNoticeRepository;

@@ -34,8 +34,13 @@ const vendors = new Set([
   'GET /v1/releases/:id',
   'GET /v1/releases/:id/compatibility',
 ]);
-/** Of no ticket, so a customer's user never reads it here. */
-const staffOnly = new Set(['GET /v1/attachments/:sha256']);
+/** The sample belongs to no ticket or is internal, so a customer's user never finds it. */
+const staffOnly = new Set([
+  'GET /v1/attachments/:sha256',
+  'GET /v1/articles/:no',
+  'GET /v1/articles/:no/images/:sha256',
+  'POST /v1/articles/:no/solved',
+]);
 /** The name is one of a closed list and belongs to nobody. */
 const nobodys = new Set([
   'GET /v1/registers/:name',
@@ -94,6 +99,8 @@ afterAll(() => world.close());
 /** What stands for each parameter, by the path it is in. */
 const samples = (): Record<string, string> => ({
   '/v1/tickets/:no': acme.no,
+  '/v1/articles/:no': acme.article.no,
+  [`/v1/articles/${acme.article.no}/images/:sha256`]: acme.article.image,
   '/v1/approvals/:no': acme.approval,
   '/v1/migrations/:no': acme.migration,
   '/v1/upgrades/:no': acme.upgrade,

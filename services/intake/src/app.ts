@@ -11,6 +11,7 @@ import { agentMessageRoute } from './features/agent/messages.ts';
 import { agentRoutes } from './features/agent/routes.ts';
 import { alertmanagerRoute, alertPath } from './features/alert/alertmanager.ts';
 import { approvalRoutes } from './features/approval/routes.ts';
+import { articleRoutes } from './features/article/routes.ts';
 import { attachmentBytes, attachmentRoutes } from './features/attachment/routes.ts';
 import { auditEventsRoute } from './features/audit/events.ts';
 import { auditExportRoute } from './features/audit/export.ts';
@@ -61,6 +62,7 @@ const routes: Routes[] = [
   searchRoutes,
   ticketImportRoutes,
   attachmentRoutes,
+  ...articleRoutes,
   registerRoutes,
   webhookSecretRoutes,
   contractRoutes,

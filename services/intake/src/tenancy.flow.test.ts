@@ -4,6 +4,7 @@ import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Acme, seedAcme } from './testing/acme.ts';
+import { articleTenancyRows } from './testing/article-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
@@ -101,6 +102,7 @@ const table: Row[] = [
   ...approvalRows,
   ...migrationRows,
   ...fleetRows,
+  ...articleTenancyRows,
   ...searchRows,
   ...recordTenancyRows,
   ...upgradeRows,

@@ -18,6 +18,8 @@ const everybody = [
   'auditor',
 ] as const satisfies Role[];
 
+const authors = [...staff, 'qa', 'project-manager', 'administrator'] as const satisfies Role[];
+
 /** Beside the staff. */
 const signers = [
   'qa',
@@ -76,6 +78,11 @@ export const procedures = [
   'major-incident.write',
   'attachment.write',
   'attachment.read',
+  'article.read',
+  'article.history',
+  'article.write',
+  'article.publish',
+  'article.vote',
   'register.read',
   'register.write',
   'contract.read',
@@ -168,6 +175,11 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   // An administrator uploads the attachments of imported tickets.
   'attachment.write': [...requesters, 'administrator'],
   'attachment.read': [...readers, 'auditor'],
+  'article.read': [...readers, 'administrator', 'auditor'],
+  'article.history': [...authors, 'auditor'],
+  'article.write': authors,
+  'article.publish': ['lead', 'qa', 'administrator'],
+  'article.vote': readers,
   'register.read': [...staff, 'qa', 'project-manager', 'administrator', 'auditor'],
   'register.write': ['lead', 'administrator'],
   'contract.read': [...readers, 'administrator', 'auditor'],

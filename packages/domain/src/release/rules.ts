@@ -34,6 +34,8 @@ export type Release = ReleaseRef & {
   training: string[];
   /** Regulation changes it answers to. */
   regulations: string[];
+  /** The modules that it changes. Their articles are flagged for review. */
+  modules?: string[] | undefined;
 };
 
 export const releaseId = ({ product, version }: ReleaseRef): string => `${product}@${version}`;

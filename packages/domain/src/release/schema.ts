@@ -29,4 +29,9 @@ export const releaseFile = closed({
   knownIssues: list(closed({ id: registerId, title: text(300), workaround: text(2_000).optional() })),
   training: list(registerId),
   regulations: list(text(60)),
+  modules: z
+    .array(registerId)
+    .max(200)
+    .optional()
+    .describe('The modules that it changes. Their articles are flagged for review.'),
 });

@@ -1,4 +1,5 @@
 /** Every collection, its row and its indexes. Rows are written by exact `_id`; the tenant leads every index. */
+
 import type { AuditEvent, PersonalValue, TicketEvent } from '@perennial/domain/audit/rules';
 import type { Calendar, HolidaySetYear } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
@@ -12,6 +13,7 @@ import type { AgentRow, AgentTaskRow } from '../agent/row.ts';
 import type { AlertRow } from '../alert/row.ts';
 import type { ApprovalRow } from '../approval/row.ts';
 import type { ArchiveIndexRow } from '../archive-index/row.ts';
+import type { ArticleRows } from '../article/row.ts';
 import type { Attachment } from '../attachment/port.ts';
 import type { LogRow, SealKeyRow, TileRow } from '../audit/seal-row.ts';
 import type { AuditGrantRow } from '../audit-grant/row.ts';
@@ -63,182 +65,189 @@ export type Queued = {
 /** Who uploaded a file: a customer's id, or `''` for the vendor's staff. Each owner has its own file name. */
 export type AttachmentOwner = { customer: string; name?: string; createdAt: number };
 
-export type Rows = Record<RecordCollection, RecordRow> & {
-  /** One row. `keyCheck`: an empty value wrapped with the master key, to recognise that key. */
-  storeInfo: { _id: 'store'; format: number; keyCheck?: string };
-  counters: { _id: string; value: number };
-  /** `{tenant}/{no}`. */
-  tickets: TicketRow;
-  archive: TicketRow;
-  archiveIndex: ArchiveIndexRow;
-  /** `{workflowId}/{seq}`. */
-  events: {
-    _id: string;
-    tenant: string;
-    customer: string;
-    no: string;
-    seq: number;
-    visibility: string;
-    event: TicketEvent;
+export type Rows = Record<RecordCollection, RecordRow> &
+  ArticleRows & {
+    /** One row. `keyCheck`: an empty value wrapped with the master key, to recognise that key. */
+    storeInfo: { _id: 'store'; format: number; keyCheck?: string };
+    counters: { _id: string; value: number };
+    /** `{tenant}/{no}`. */
+    tickets: TicketRow;
+    archive: TicketRow;
+    archiveIndex: ArchiveIndexRow;
+    /** `{workflowId}/{seq}`. */
+    events: {
+      _id: string;
+      tenant: string;
+      customer: string;
+      no: string;
+      seq: number;
+      visibility: string;
+      event: TicketEvent;
+    };
+    /** MongoDB deletes a row after `expiresAt`; see `core/expiry.ts`. */
+    requests: { _id: string; bodyHash: string; no: string; createdAt: number; expiresAt: Date };
+    starts: Queued & { _id: string; tenant: string; input: unknown };
+    notices: Queued & {
+      _id: string;
+      tenant: string;
+      customer: string;
+      workflowId: string;
+      event: TicketEvent;
+      record: TicketRecord;
+    };
+    deliveries: Omit<Delivery, 'id' | 'state' | 'nextAttemptAt'> & {
+      _id: string;
+      state: DeliveryState;
+      dueAt: number;
+    };
+    /** `{tenant}/{register}/{id}`. */
+    registers: {
+      _id: string;
+      tenant: string;
+      register: string;
+      id: string;
+      customer?: string;
+      site?: string;
+      row: unknown;
+      rev: number;
+      /** A webhook's encrypted secret. It is never part of `row`. */
+      sealed?: SealedSecret;
+    };
+    /** `{tenant}/{id}/{version}`. */
+    contracts: {
+      _id: string;
+      tenant: string;
+      customer: string;
+      id: string;
+      version: number;
+      latest: boolean;
+      contract: Contract;
+      /** The contract as applied. A calendar reference without a version follows the newest one. */
+      draft: ContractDraft;
+      effectiveFrom: number;
+    } & Stamp;
+    /** `{tenant}/{id}/{version}`. `file` is kept so that later holiday imports can rebuild the calendar. */
+    calendars: {
+      _id: string;
+      tenant: string;
+      id: string;
+      version: number;
+      calendar: Calendar;
+      file?: CalendarFile;
+    } & Stamp;
+    /** `{tenant}/{set}/{year}/{version}`: holiday notices a tenant has imported. */
+    holidays: { _id: string; tenant: string; set: string; notice: HolidaySetYear } & Stamp;
+    /** `{tenant}/{run}`. */
+    runs: RunRow;
+    /** `{tenant}/{run}/{ticket}/{round}`. */
+    runItems: RunItemRow;
+    /** `{tenant}/{contract}/{service}/{period}/{unit}`. Unlimited services have no counter. */
+    entitlements: {
+      _id: string;
+      tenant: string;
+      customer: string;
+      contract: string;
+      /** The newest contract version that drew on this counter. Its limit applies. */
+      version: number;
+      rev: number;
+      counter: Counter;
+    };
+    /** `{tenant}/{no}`: what a ticket holds. */
+    holdings: HoldingRow;
+    /** `{workflowId}/{seq}` of the event. */
+    breaches: BreachRow;
+    /** `{tenant}/{id}`. */
+    credits: CreditRow;
+    approvals: ApprovalRow;
+    migrations: MigrationRow;
+    migrationPlans: PlanRow;
+    migrationJobs: JobRow;
+    migrationIssues: IssueRow;
+    migrationMeasured: MeasuredRow;
+    migrationReports: ReportRow;
+    upgrades: UpgradeRow;
+    upgradePlans: PlanRow;
+    upgradeWarnings: UpgradeWarningsRow;
+    siteUpgrades: SiteUpgradeRow;
+    siteClaims: SiteClaimRow;
+    siteEvidence: SiteEvidenceRow;
+    quarterlyReports: QuarterlyRow;
+    releases: ReleaseRow;
+    changeRecords: ChangeRow;
+    changeNotices: ChangeNoticeRow;
+    drifts: DriftRow;
+    alerts: AlertRow;
+    agents: AgentRow;
+    agentTasks: AgentTaskRow;
+    oversightReviews: OversightRow;
+    challenges: ChallengeRow;
+    signatures: SignatureRow;
+    securityEvents: SecurityEventRow;
+    auditGrants: AuditGrantRow;
+    /** By SHA-256 of the secret. */
+    keys: { _id: string; tenant: string; key: ApiKey };
+    /** `{tenant}.{number}`; wrapped by the master key. */
+    dataKeys: { _id: string; tenant: string; number: number; wrapped: string; createdAt: number };
+    logins: LoginRow;
+    sessions: SessionRow;
+    grants: GrantRow;
+    /** `{tenant}/{person}`. Every grant writes this row, so that concurrent grants conflict. */
+    grantLocks: { _id: string; count: number };
+    training: TrainingRow;
+    links: LinkRow;
+    identityProviders: IdentityProviderRow;
+    externalIdentities: ExternalIdentityRow;
+    usedAnswers: UsedAnswerRow;
+    passkeys: PasskeyRow;
+    ceremonies: CeremonyRow;
+    erasures: ErasureRow;
+    /** `{tenant}/{name}`; the value is wrapped by the master key. */
+    secrets: {
+      _id: string;
+      tenant: string;
+      name: string;
+      wrapped: string;
+      createdAt: number;
+      by: string;
+      rev: number;
+    };
+    /** `{tenant}/{sha256}`. Written after the chunks, so that a partial file is never visible. */
+    attachments: {
+      _id: string;
+      tenant: string;
+      meta: Attachment;
+      chunks: number;
+      owners?: AttachmentOwner[];
+    };
+    chunks: { _id: string; bytes: Buffer };
+    /** `{tenant}/{stream}/{seq}`. */
+    audit: {
+      _id: string;
+      tenant: string;
+      customer?: string;
+      stream: string;
+      seq: number;
+      hash: string;
+      event: AuditEvent;
+      /** Personal values that the event holds only as commitments. Erasing them leaves the hash chain intact. */
+      personal?: PersonalValue[];
+      /** Set until the event is appended to the signed log; see `audit/marker.ts`. */
+      unsealed?: string;
+      /** Its position in the log: `{tenant}/{leaf}`, with the leaf in 15 digits from 0. */
+      place?: string;
+      /** Set if a checkpoint ends with this event: `{tenant}/{size}`, and the signed note. */
+      signed?: string;
+      note?: string;
+    };
+    importedTickets: ImportedTicketRow;
+    searchIndexes: SearchIndexRow;
+    searchSegments: SearchSegmentRow;
+    searchQueue: SearchQueueRow;
+    searchArticles: SearchArticleRow;
+    logs: LogRow;
+    tiles: TileRow;
+    sealKeys: SealKeyRow;
   };
-  /** MongoDB deletes a row after `expiresAt`; see `core/expiry.ts`. */
-  requests: { _id: string; bodyHash: string; no: string; createdAt: number; expiresAt: Date };
-  starts: Queued & { _id: string; tenant: string; input: unknown };
-  notices: Queued & {
-    _id: string;
-    tenant: string;
-    customer: string;
-    workflowId: string;
-    event: TicketEvent;
-    record: TicketRecord;
-  };
-  deliveries: Omit<Delivery, 'id' | 'state' | 'nextAttemptAt'> & {
-    _id: string;
-    state: DeliveryState;
-    dueAt: number;
-  };
-  /** `{tenant}/{register}/{id}`. */
-  registers: {
-    _id: string;
-    tenant: string;
-    register: string;
-    id: string;
-    customer?: string;
-    site?: string;
-    row: unknown;
-    rev: number;
-    /** A webhook's encrypted secret. It is never part of `row`. */
-    sealed?: SealedSecret;
-  };
-  /** `{tenant}/{id}/{version}`. */
-  contracts: {
-    _id: string;
-    tenant: string;
-    customer: string;
-    id: string;
-    version: number;
-    latest: boolean;
-    contract: Contract;
-    /** The contract as applied. A calendar reference without a version follows the newest one. */
-    draft: ContractDraft;
-    effectiveFrom: number;
-  } & Stamp;
-  /** `{tenant}/{id}/{version}`. `file` is kept so that later holiday imports can rebuild the calendar. */
-  calendars: {
-    _id: string;
-    tenant: string;
-    id: string;
-    version: number;
-    calendar: Calendar;
-    file?: CalendarFile;
-  } & Stamp;
-  /** `{tenant}/{set}/{year}/{version}`: holiday notices a tenant has imported. */
-  holidays: { _id: string; tenant: string; set: string; notice: HolidaySetYear } & Stamp;
-  /** `{tenant}/{run}`. */
-  runs: RunRow;
-  /** `{tenant}/{run}/{ticket}/{round}`. */
-  runItems: RunItemRow;
-  /** `{tenant}/{contract}/{service}/{period}/{unit}`. Unlimited services have no counter. */
-  entitlements: {
-    _id: string;
-    tenant: string;
-    customer: string;
-    contract: string;
-    /** The newest contract version that drew on this counter. Its limit applies. */
-    version: number;
-    rev: number;
-    counter: Counter;
-  };
-  /** `{tenant}/{no}`: what a ticket holds. */
-  holdings: HoldingRow;
-  /** `{workflowId}/{seq}` of the event. */
-  breaches: BreachRow;
-  /** `{tenant}/{id}`. */
-  credits: CreditRow;
-  approvals: ApprovalRow;
-  migrations: MigrationRow;
-  migrationPlans: PlanRow;
-  migrationJobs: JobRow;
-  migrationIssues: IssueRow;
-  migrationMeasured: MeasuredRow;
-  migrationReports: ReportRow;
-  upgrades: UpgradeRow;
-  upgradePlans: PlanRow;
-  upgradeWarnings: UpgradeWarningsRow;
-  siteUpgrades: SiteUpgradeRow;
-  siteClaims: SiteClaimRow;
-  siteEvidence: SiteEvidenceRow;
-  quarterlyReports: QuarterlyRow;
-  releases: ReleaseRow;
-  changeRecords: ChangeRow;
-  changeNotices: ChangeNoticeRow;
-  drifts: DriftRow;
-  alerts: AlertRow;
-  agents: AgentRow;
-  agentTasks: AgentTaskRow;
-  oversightReviews: OversightRow;
-  challenges: ChallengeRow;
-  signatures: SignatureRow;
-  securityEvents: SecurityEventRow;
-  auditGrants: AuditGrantRow;
-  /** By SHA-256 of the secret. */
-  keys: { _id: string; tenant: string; key: ApiKey };
-  /** `{tenant}.{number}`; wrapped by the master key. */
-  dataKeys: { _id: string; tenant: string; number: number; wrapped: string; createdAt: number };
-  logins: LoginRow;
-  sessions: SessionRow;
-  grants: GrantRow;
-  /** `{tenant}/{person}`. Every grant writes this row, so that concurrent grants conflict. */
-  grantLocks: { _id: string; count: number };
-  training: TrainingRow;
-  links: LinkRow;
-  identityProviders: IdentityProviderRow;
-  externalIdentities: ExternalIdentityRow;
-  usedAnswers: UsedAnswerRow;
-  passkeys: PasskeyRow;
-  ceremonies: CeremonyRow;
-  erasures: ErasureRow;
-  /** `{tenant}/{name}`; the value is wrapped by the master key. */
-  secrets: {
-    _id: string;
-    tenant: string;
-    name: string;
-    wrapped: string;
-    createdAt: number;
-    by: string;
-    rev: number;
-  };
-  /** `{tenant}/{sha256}`. Written after the chunks, so that a partial file is never visible. */
-  attachments: { _id: string; tenant: string; meta: Attachment; chunks: number; owners?: AttachmentOwner[] };
-  chunks: { _id: string; bytes: Buffer };
-  /** `{tenant}/{stream}/{seq}`. */
-  audit: {
-    _id: string;
-    tenant: string;
-    customer?: string;
-    stream: string;
-    seq: number;
-    hash: string;
-    event: AuditEvent;
-    /** Personal values that the event holds only as commitments. Erasing them leaves the hash chain intact. */
-    personal?: PersonalValue[];
-    /** Set until the event is appended to the signed log; see `audit/marker.ts`. */
-    unsealed?: string;
-    /** Its position in the log: `{tenant}/{leaf}`, with the leaf in 15 digits from 0. */
-    place?: string;
-    /** Set if a checkpoint ends with this event: `{tenant}/{size}`, and the signed note. */
-    signed?: string;
-    note?: string;
-  };
-  importedTickets: ImportedTicketRow;
-  searchIndexes: SearchIndexRow;
-  searchSegments: SearchSegmentRow;
-  searchQueue: SearchQueueRow;
-  searchArticles: SearchArticleRow;
-  logs: LogRow;
-  tiles: TileRow;
-  sealKeys: SealKeyRow;
-};
 
 /** Who made a version, when and why. */
 export type Stamp = { createdAt: number; actor: string; reason?: string };
@@ -332,6 +341,10 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   siteClaims: db.collection('siteClaims'),
   siteEvidence: db.collection('siteEvidence'),
   quarterlyReports: db.collection('quarterlyReports'),
+  articles: db.collection('articles'),
+  revisions: db.collection('revisions'),
+  articleVotes: db.collection('articleVotes'),
+  searchMisses: db.collection('searchMisses'),
   releases: db.collection('releases'),
   changeRecords: db.collection('changeRecords'),
   changeNotices: db.collection('changeNotices'),

@@ -52,6 +52,13 @@ const indexes: Record<keyof Rows, Index[]> = {
   siteClaims: [],
   siteEvidence: [[{ tenant: 1, upgrade: 1, site: 1 }]],
   quarterlyReports: [[{ 'review.state': 1 }, { sparse: true }]],
+  articles: [
+    [{ tenant: 1, 'article.updatedAt': -1, _id: -1 }],
+    [{ 'request.key': 1 }, { unique: true, sparse: true }],
+  ],
+  revisions: [[{ tenant: 1, no: 1, 'revision.number': -1 }]],
+  articleVotes: [[{ tenant: 1, no: 1 }]],
+  searchMisses: [[{ tenant: 1, by: 1, at: -1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   releases: [[{ tenant: 1 }]],
   changeRecords: [
     [{ tenant: 1, position: -1 }],

@@ -134,6 +134,12 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   quarterlyReports: {
     none: 'figures, numbers, and improvement actions with the printed names of their owners; it is sealed',
   },
+  articles: texts,
+  revisions: texts,
+  articleVotes: ids,
+  searchMisses: {
+    sweep: (row, { person, terms }) => (row.by === person || terms.isIn(row.query) ? undefined : row),
+  },
   releases: texts,
   changeRecords: texts,
   changeNotices: texts,

@@ -5,6 +5,7 @@ import { type Release, type ReleaseRef, releaseId } from '@perennial/domain/rele
 import { compareVersions } from '@perennial/domain/release/versions';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { flagArticles } from '../article/save.ts';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import { canonicalize } from '../core/canonicalize.ts';
@@ -32,7 +33,8 @@ const refuseCycle = (release: Release, others: Release[]): void => {
   throw invalidField('/dependsOn', 'cycle', message);
 };
 
-export const releaseRepository = ({ rows, transact, now }: StoreContext): ReleaseRepository => {
+export const releaseRepository = (context: StoreContext): ReleaseRepository => {
+  const { rows, transact, now } = context;
   const write = async (
     session: Session,
     scope: Scope,
@@ -68,6 +70,8 @@ export const releaseRepository = ({ rows, transact, now }: StoreContext): Releas
         );
         const action = release.state === 'released' ? 'release.released' : 'release.drafted';
         await write(session, scope, { release, action, reason }, old);
+        if (release.state === 'released' && release.modules)
+          await flagArticles(context, session, scope, releaseId(release), release.modules);
         return { outcome: old ? 'updated' : 'created', release };
       }),
     async get(scope, ref) {

@@ -21,7 +21,7 @@ type Admits = (state: Access['state'] | undefined, customer: string | undefined,
 
 const admitsFor = (scope: Scope, { kind, solvedOnly }: SearchQuery): Admits => {
   const tickets = kind === 'article' ? undefined : reach(scope, 'ticket.read');
-  const articles = kind === 'ticket' ? undefined : reach(scope, 'ticket.read');
+  const articles = kind === 'ticket' ? undefined : reach(scope, 'article.read');
   return (state, customer, openedAt) => {
     if (state === 'solved' || (state === 'open' && !solvedOnly))
       return (

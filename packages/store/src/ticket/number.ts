@@ -15,6 +15,7 @@ const stems: Record<NumberKind, string> = {
   upgrade: 'U-',
   change: 'C-',
   notice: 'N-',
+  article: 'K-',
 };
 /** A key of `stems`, or the name of a record type. */
 export type NumberKind = string;

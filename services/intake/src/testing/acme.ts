@@ -5,6 +5,7 @@ import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
+import { seedArticle } from './article-rows.ts';
 import { noteBreach } from './breach.ts';
 import { contractYaml, officeYaml } from './files.ts';
 import { openUpgrade } from './open-upgrade.ts';
@@ -24,6 +25,8 @@ export type Acme = {
   upgrade: string;
   change: string;
   notice: string;
+  /** Internal. */
+  article: { no: string; image: string };
   /** By route path. */
   records: Record<string, string>;
 };
@@ -143,6 +146,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     upgrade,
     change: opened.kind === 'conflict' ? 'none' : opened.record.no,
     notice,
+    article: await seedArticle(world, word),
     records: await seedRecords(world, word),
   };
 };

@@ -1,5 +1,6 @@
 import type { JobActivities, JobStep, ScheduledActivities } from '@perennial/definitions/background/contract';
 import { commandTicket } from '@perennial/temporal/command-ticket';
+import { remindOfArticles } from '@perennial/use-cases/article/notify';
 import { addShippedHolidays } from '@perennial/use-cases/calendar/shipped-holidays';
 import type { UseCaseDeps } from '@perennial/use-cases/deps';
 import { queueDigests } from '@perennial/use-cases/digest/queue-digests';
@@ -49,8 +50,11 @@ export const backgroundActivities = (
     addShippedHolidays: activity(addShippedHolidays),
     remindOfAssessments: activity(remindOfAssessments),
     remindOfRegulations: activity(remindOfRegulations),
-    // The name is in recorded histories. It serves every record type.
-    remindOfImprovements: activity(remindOfOverdueRecords),
+    // The name is in recorded histories. It serves every record type, and articles.
+    remindOfImprovements: activity(async () => {
+      await remindOfOverdueRecords(deps);
+      await remindOfArticles(deps);
+    }),
     warnOfHolidayData: activity(warnOfHolidayData),
   };
 };

@@ -64,8 +64,10 @@ test('the terminal shows the figures, and the fee they lead to', async () => {
     steps: [{ id: 'kept', milliPct: -1_500, by: { metric: 'sla-attainment', value: 95 } }],
     ...{ milliPct: -1_500, next: 985_000 },
   };
-  api.reply({ body: { result: { data: { report: { figures, feeAdjustment } } } } });
-  api.reply({ body: { result: { data: [{ figures: [{ metric: 'sla-attainment', value: 97.5 }] }] } } });
+  api.reply(
+    { body: { result: { data: { report: { figures, feeAdjustment } } } } },
+    { body: { result: { data: [{ figures: [{ metric: 'sla-attainment', value: 97.5 }] }] } } },
+  );
   const { out } = await report('figures', ...asked);
   expect(out).toMatch(/sla-attainment +SLA attainment +95\.0 % +97\.5 % +↓ +1/);
   expect(out).toContain('not measured');

@@ -2,6 +2,7 @@ import { account } from './account.ts';
 import { agent } from './agent.ts';
 import { alert } from './alert.ts';
 import { approval } from './approval.ts';
+import { article } from './article.ts';
 import { attachment } from './attachment.ts';
 import { audit } from './audit.ts';
 import { auditGrant } from './audit-grant.ts';
@@ -56,6 +57,7 @@ export const errors = {
   ...agent,
   ...alert,
   ...approval,
+  ...article,
   ...attachment,
   ...audit,
   ...auditGrant,

@@ -1,6 +1,7 @@
 import { labels } from '../labels/index.ts';
 import { admin } from './admin.ts';
 import { approval } from './approval.ts';
+import { article } from './article.ts';
 import { common } from './common.ts';
 import { contract } from './contract.ts';
 import { migration } from './migration.ts';
@@ -14,6 +15,7 @@ export const catalogue = {
   ...labels,
   ...admin,
   ...approval,
+  ...article,
   ...common,
   ...contract,
   ...migration,

@@ -4,6 +4,7 @@ import { account } from './account.ts';
 import { agent } from './agent.ts';
 import { alert } from './alert.ts';
 import { approval } from './approval.ts';
+import { article } from './article.ts';
 import { attachment } from './attachment.ts';
 import { audit } from './audit.ts';
 import { auditGrant } from './audit-grant.ts';
@@ -58,6 +59,7 @@ export const errors = {
   ...agent,
   ...alert,
   ...approval,
+  ...article,
   ...attachment,
   ...audit,
   ...auditGrant,

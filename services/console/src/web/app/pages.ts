@@ -1,6 +1,7 @@
 /** The menu entries, in order, with the permission that each needs. */
 import type { Action } from '@perennial/domain/access/matrix';
 import {
+  IconBook,
   IconChartBar,
   IconClipboardList,
   IconContract,
@@ -30,6 +31,7 @@ const sections = {
     { name: 'portal', to: '/', icon: IconHome, needs: 'ticket.read', key: 'b', for: 'customer' },
     { name: 'tickets', to: '/tickets', icon: IconTicket, needs: 'ticket.read', key: 't' },
     { name: 'work', to: '/work', icon: IconInbox, needs: 'approval.read', key: 'w', for: 'vendor' },
+    { name: 'knowledge', to: '/knowledge', icon: IconBook, needs: 'article.read', key: 'n' },
   ],
   delivery: [
     { name: 'migrations', to: '/migrations', icon: IconDatabaseImport, needs: 'migration.read', key: 'm' },

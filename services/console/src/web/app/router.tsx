@@ -1,4 +1,5 @@
 /** The console's routes. Pages are loaded lazily and keep their state in the URL. */
+
 import { ApiError } from '@perennial/client/client';
 import {
   createRootRouteWithContext,
@@ -9,6 +10,7 @@ import {
 import { meQuery } from '../api/me.ts';
 import { queryClient } from '../api/reporting.ts';
 import { adminSearch } from '../features/admin/search.ts';
+import { articleRoutes } from '../features/article/routes.ts';
 import { upgradesSearch } from '../features/fleet/search.ts';
 import { migrationsSearch } from '../features/migration/list-search.ts';
 import { migrationSearch } from '../features/migration/search.ts';
@@ -161,6 +163,7 @@ export const router = createRouter({
     records,
     record,
     admin,
+    ...articleRoutes(root),
   ]),
   context: { queryClient },
   // Drops search parameters that a route does not declare.

@@ -10,6 +10,7 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { readFileBody } from '../../http/read-file.ts';
+import { requireModules } from '../article/index.ts';
 import { tag } from './find.ts';
 import { releaseSchema } from './responses.ts';
 import { withSbom } from './sbom.ts';
@@ -45,6 +46,7 @@ export const addReleaseRoute: Routes = (app, { store }) => {
       const given =
         sbom === undefined ? checked.release : await withSbom(store, scope, checked.release, sbom);
       try {
+        await requireModules(store, scope, given.modules ?? []);
         const { outcome, release } = await store.releases.put(scope, given, reason);
         return c.json(release, outcome === 'created' ? 201 : 200);
       } catch (e) {

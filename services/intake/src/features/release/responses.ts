@@ -51,6 +51,7 @@ export const releaseSchema = model('Release', {
   knownIssues: z.array(z.object({ id: z.string(), title: z.string(), workaround: z.string().optional() })),
   training: z.array(z.string()),
   regulations: z.array(z.string()),
+  modules: z.array(z.string()).optional(),
 });
 
 export const releaseDetailSchema = model('ReleaseDetail', {

@@ -37,6 +37,7 @@ export const searchRoutes: Routes = (app, { store }) => {
         // It would tell a customer of the vendor's imports.
         scope.customer === undefined && store.search.isIndexing(scope.tenant),
       ]);
+      if (items.length === 0 && !indexing) await store.searchMisses.record(scope, query.q);
       return c.json({ items, ...(indexing ? { indexing } : {}) });
     },
   });

@@ -1,0 +1,139 @@
+import type { Article, ArticleContent } from '@perennial/domain/article/rules';
+import type { ArticleQuery } from '@perennial/domain/article/schema';
+import { todayAt } from '@perennial/domain/article/steps';
+import { DomainError } from '@perennial/domain/errors';
+import type { Revision } from '@perennial/domain/revision/rules';
+import { edit } from '@perennial/domain/revision/steps';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Page } from '../core/page.ts';
+import type { Delivery } from '../delivery/port.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { numberDrawer } from '../ticket/number.ts';
+import { listArticles, readable } from './list.ts';
+import type { ArticleRows } from './row.ts';
+import { type ArticleWrite, saveArticle } from './save.ts';
+
+type NewArticle = {
+  content: ArticleContent;
+  ticket?: string | undefined;
+  request?: ArticleRows['articles']['request'];
+};
+
+export interface ArticleRepository {
+  /** Returns undefined for an article that the scope may not read. It includes its draft, which is not for customers. */
+  get(scope: Scope, no: string): Promise<Article | undefined>;
+  /** The articles lack their bodies. */
+  list(scope: Scope, query: ArticleQuery): Promise<Page<Article>>;
+  /** Repeating a request returns the first article. @throws DomainError `idempotency.conflict` */
+  create(scope: Scope, draft: NewArticle): Promise<Article>;
+  /** Stores the result of `change` in one transaction. `change` may run several times. */
+  update(
+    scope: Scope,
+    no: string,
+    change: (old: Article) => ArticleWrite & { deliveries?: Delivery[] },
+  ): Promise<Article | undefined>;
+  /** Newest first. */
+  revisions(scope: Scope, no: string): Promise<Revision<ArticleContent>[]>;
+  /** Counts once for each person and ticket. */
+  vote(scope: Scope, no: string, ticket: string | undefined): Promise<void>;
+  /** By article number. */
+  votes(scope: Scope, numbers: readonly string[]): Promise<Map<string, number>>;
+  /** Of every tenant: those that need a review, and whose owner was not reminded after `remindedBefore`. */
+  toRemindOf(remindedBefore: number): Promise<Article[]>;
+  /** Leaves `rev` as it is, so that a reminder does not interrupt an editor. */
+  reminded(article: Article, deliveries: Delivery[]): Promise<void>;
+}
+
+export const articleRepository = (context: StoreContext): ArticleRepository => {
+  const { rows, transact, now } = context;
+  const nextNumber = numberDrawer(context, 'article');
+  const one = (scope: Scope, no: string): object => ({ _id: `${scope.tenant}/${no}`, ...readable(scope) });
+  return {
+    get: async (scope, no) => (await rows.articles.findOne(one(scope, no)))?.article,
+    list: (scope, query) => listArticles(context, scope, query),
+    async create(scope, { content, ticket, request }) {
+      const { tenant, actor } = scope;
+      const no = `K-${await nextNumber(tenant)}`;
+      return transact(async (session) => {
+        const first = request && (await rows.articles.findOne({ 'request.key': request.key }, { session }));
+        if (first && first.request?.bodyHash !== request.bodyHash)
+          throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
+        if (first) return first.article;
+        const revised = edit(undefined, content, { by: actor.id, at: now() });
+        const article = {
+          ...revised,
+          tenant,
+          no,
+          rev: 1,
+          owner: actor.id,
+          ticket,
+          releases: [],
+          updatedAt: now(),
+        };
+        const saved = await saveArticle(context, session, scope, undefined, { article, action: 'created' });
+        if (request)
+          await rows.articles.updateOne({ _id: `${tenant}/${no}` }, { $set: { request } }, { session });
+        return saved;
+      });
+    },
+    update: (scope, no, change) =>
+      transact(async (session) => {
+        const old = (await rows.articles.findOne(one(scope, no), { session }))?.article;
+        if (!old) return undefined;
+        const { deliveries = [], ...write } = change(old);
+        await queueDeliveries(rows, session, deliveries);
+        return saveArticle(context, session, scope, old, write);
+      }),
+    async revisions({ tenant }, no) {
+      const found = await rows.revisions.find({ tenant, no }).sort({ 'revision.number': -1 }).toArray();
+      return found.map(({ revision }) => revision);
+    },
+    vote: (scope, no, ticket) =>
+      transact(async (session) => {
+        const { tenant, actor } = scope;
+        const id = `${no}/${actor.id}/${ticket ?? ''}`;
+        const _id = `${tenant}/${id}`;
+        if (await rows.articleVotes.findOne({ _id }, { session })) return;
+        await rows.articleVotes.insertOne({ _id, tenant, no }, { session });
+        const event = {
+          type: 'article-vote',
+          id,
+          action: 'article.solved',
+          at: now(),
+          record: { no, ticket },
+        };
+        await appendAudit(rows, session, [entryOf(scope, event)]);
+      }),
+    async votes({ tenant }, numbers) {
+      const counts = rows.articleVotes.aggregate<{ _id: string; count: number }>([
+        { $match: { tenant, no: { $in: numbers } } },
+        { $group: { _id: '$no', count: { $sum: 1 } } },
+      ]);
+      return new Map((await counts.toArray()).map(({ _id, count }) => [_id, count]));
+    },
+    async toRemindOf(remindedBefore) {
+      const found = rows.articles.find({
+        '$or': [
+          { 'article.reviewOn': { $lte: todayAt(now()) } },
+          { 'article.releases.0': { $exists: true } },
+        ],
+        'article.remindedAt': { $not: { $gt: remindedBefore } },
+      });
+      return (await found.toArray()).map(({ article }) => article);
+    },
+    reminded: ({ tenant, no, rev }, deliveries) =>
+      transact(async (session) => {
+        const unchanged = { '_id': `${tenant}/${no}`, 'article.rev': rev };
+        const { matchedCount } = await rows.articles.updateOne(
+          unchanged,
+          { $set: { 'article.remindedAt': now() } },
+          { session },
+        );
+        if (matchedCount > 0) await queueDeliveries(rows, session, deliveries);
+      }),
+  };
+};

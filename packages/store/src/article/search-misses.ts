@@ -1,0 +1,56 @@
+/** Searches that found nothing. They show which articles are missing. */
+import { randomUUID } from 'node:crypto';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import type { StoreContext } from '../core/context.ts';
+
+export const missDays = 90;
+const typingMs = 30_000;
+
+export type SearchMiss = { query: string; count: number; byCustomers: number; lastAt: number };
+
+export interface SearchMissRepository {
+  record(scope: Scope, query: string): Promise<void>;
+  /** The most frequent first. */
+  list(scope: Scope, limit: number): Promise<SearchMiss[]>;
+}
+
+export const searchMissRepository = ({ rows, now }: StoreContext): SearchMissRepository => ({
+  async record({ tenant, customer, actor: { id: by } }, typed) {
+    const query = oneLine(typed.normalize('NFKC').toLowerCase(), 200);
+    const at = now();
+    // The console searches while the user types, so a query replaces the one that it continues.
+    const last = await rows.searchMisses.findOne(
+      { tenant, by, at: { $gt: at - typingMs } },
+      { sort: { at: -1 } },
+    );
+    if (last?.query.startsWith(query)) return;
+    const _id = last && query.startsWith(last.query) ? last._id : `${tenant}/${randomUUID()}`;
+    const row = {
+      tenant,
+      by,
+      query,
+      fromCustomer: customer !== undefined,
+      at,
+      expiresAt: new Date(Date.now() + missDays * 86_400_000),
+    };
+    await rows.searchMisses.replaceOne({ _id }, row, { upsert: true });
+  },
+  list: ({ tenant }, limit) =>
+    rows.searchMisses
+      .aggregate<SearchMiss>([
+        { $match: { tenant } },
+        {
+          $group: {
+            _id: '$query',
+            count: { $sum: 1 },
+            byCustomers: { $sum: { $toInt: '$fromCustomer' } },
+            lastAt: { $max: '$at' },
+          },
+        },
+        { $sort: { count: -1, lastAt: -1, _id: 1 } },
+        { $limit: limit },
+        { $set: { query: '$_id' } },
+      ])
+      .toArray(),
+});

@@ -1,0 +1,2 @@
+export { ArticleList } from './list.tsx';
+export { SimilarRecords, SuggestedArticles } from './suggestions.tsx';

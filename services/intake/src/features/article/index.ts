@@ -1,0 +1,1 @@
+export { requireModules } from './modules.ts';
