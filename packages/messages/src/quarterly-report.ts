@@ -6,7 +6,10 @@ import { translator } from './translate.ts';
 import { quarterly as quarterlyZh } from './zh-CN/report/quarterly.ts';
 
 /** The codes that take no parameters. */
-export type QuarterlyCode = Exclude<keyof typeof quarterlyEn, 'inProgress' | 'pageNumber'>;
+export type QuarterlyCode = Exclude<
+  keyof typeof quarterlyEn,
+  'inProgress' | 'metricsLeadCompared' | 'pageNumber'
+>;
 
 export const quarterlyMessages = translator(
   { ...labels.en, ...quarterlyEn },

@@ -20,12 +20,9 @@ export const searchMissRepository = ({ rows, now }: StoreContext): SearchMissRep
     const query = oneLine(typed.normalize('NFKC').toLowerCase(), 200);
     const at = now();
     // The console searches while the user types, so a query replaces the one that it continues.
-    const last = await rows.searchMisses.findOne(
-      { tenant, by, at: { $gt: at - typingMs } },
-      { sort: { at: -1 } },
-    );
-    if (last?.query.startsWith(query)) return;
-    const _id = last && query.startsWith(last.query) ? last._id : `${tenant}/${randomUUID()}`;
+    const recent = await rows.searchMisses.find({ tenant, by, at: { $gt: at - typingMs } }).toArray();
+    if (recent.some((miss) => miss.query.startsWith(query))) return;
+    const _id = recent.find((miss) => query.startsWith(miss.query))?._id ?? `${tenant}/${randomUUID()}`;
     const row = {
       tenant,
       by,

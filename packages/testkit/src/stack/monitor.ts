@@ -13,6 +13,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   searchSegments: 'as searchIndexes',
   searchQueue: 'as searchIndexes',
   searchArticles: 'a copy of the published text, written with the audited change of the article',
+  searchMisses: 'usage statistics that expire',
   storeInfo: 'describes the store itself and belongs to no tenant',
   counters: 'numbers are drawn outside the transaction that uses them; gaps are allowed',
   requests: 'remembers Idempotency-Keys for 30 days: says nothing that its ticket does not',
@@ -35,6 +36,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
 
 /** Fields that may change without an audit event, where a collection's other ones may not. */
 export const exemptFields: { readonly [name in Collection]?: { fields: readonly string[]; why: string } } = {
+  articles: { fields: ['article.remindedAt'], why: 'the reminder is in the delivery log' },
   erasures: {
     fields: ['round', 'step', 'after', 'dueAt', 'attempts', 'error', 'kept', 'accounts'],
     why: 'how far it has come; what a page takes away has its event, and so has who asked and confirmed',

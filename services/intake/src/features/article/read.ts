@@ -67,7 +67,7 @@ export const readRoutes: Routes = (app, deps) => {
     summary: 'Get an image of an article',
     description: 'Customers get only the images of the published revision.',
     tag,
-    response: 'image/*',
+    response: '*/*',
     handle: async (c) => {
       const { scope } = c.var;
       const { no, sha256 } = c.req.param();

@@ -1,3 +1,4 @@
+import { personRow } from '@perennial/domain/register/schema';
 import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { remindOfArticles } from '@perennial/use-cases/article/notify';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -8,6 +9,13 @@ import { morning, openWorld, type World } from '../../testing/world.ts';
 let world: World;
 beforeAll(async () => {
   world = await openWorld();
+  const lead = personRow.parse({
+    id: 'sun.li',
+    name: 'Sun Li',
+    roles: ['lead'],
+    contacts: { email: 'sun.li@vendor.example' },
+  });
+  await world.store.registers.put(world.scopeOf('lead'), 'people', [lead], undefined);
 });
 afterAll(() => world.close());
 
@@ -158,7 +166,10 @@ test('a repeated request creates one article', async () => {
 test('a release flags the articles of its modules until somebody confirms them', async () => {
   const [affected, other] = [await published({ modules: ['inventory'] }), await published()];
   const add = (over) =>
-    post('lead', '/v1/releases?reason=ready', aRelease({ product: 'wms', modules: ['inventory'], ...over }));
+    world.as('lead', 'POST', '/v1/releases', {
+      body: aRelease({ product: 'wms', modules: ['inventory'], ...over }),
+      headers: { 'X-Reason': 'ready' },
+    });
   expect((await add({ modules: ['inventroy'] })).json.errors).toMatchObject([{ path: '/modules/0' }]);
   await add({ state: 'draft' });
   expect(await listed('lead', { needsReview: 'true' })).toEqual([]);
