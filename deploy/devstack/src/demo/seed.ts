@@ -1,4 +1,5 @@
 /** Fills an empty stack with the demo; on a stack that has it already, answers the same keys again. */
+
 import { join } from 'node:path';
 import { lastQuarter } from '@perennial/domain/attainment/period';
 import { chinaYears } from '@perennial/domain/calendar/china/index';
@@ -8,6 +9,7 @@ import { openStore } from '@perennial/store/open';
 import type { Store } from '@perennial/store/ports';
 import { readJson, writeJson } from '../process/files.ts';
 import type { Addresses, Demo, DemoPeople } from '../ready.ts';
+import { postArticles } from './articles.ts';
 import { demoCalendar, demoDrafts } from './contracts.ts';
 import { seedHistory } from './history/seed.ts';
 import { postImprovements } from './improvements.ts';
@@ -114,6 +116,7 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
       const post = postTo(target.intake, begun.keys);
       await playStories(post, demoStories(now));
       await postImprovements(post, now);
+      await postArticles(post);
       remember({ played: true });
     }
     return { keys: begun.keys, sites, people };

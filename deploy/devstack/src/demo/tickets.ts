@@ -148,7 +148,12 @@ export const demoStories = (now: number): Story[] => {
   ];
 };
 
-export type Post = (as: DemoKeyName, path: string, body: object, key: string) => Promise<{ no?: string }>;
+export type Post = (
+  as: DemoKeyName,
+  path: string,
+  body: object,
+  key: string,
+) => Promise<{ no?: string; editorial?: { rev: number } }>;
 
 /** Repeating it after a crash opens nothing twice: every request carries a key of its own. */
 export const playStories = async (post: Post, stories: Story[]): Promise<void> => {

@@ -26,8 +26,11 @@ const suggestionQuery = z.strictObject({ q: z.string().trim().min(1).max(500) })
 const similarSchema = model('SimilarRecords', { tickets: z.array(hitSchema), articles: z.array(hitSchema) });
 const draftSchema = model('ArticleDraft', { content: contentSchema, findings: z.array(detailSchema) });
 
-/** A suggestion that shares only a few common words with the question is worse than none. */
-const relevant = { limit: 5, minCoverage: 0.2 };
+/**
+ * Users rarely use an article's own words, so a small share of matching terms must do. The more text a query has, the
+ * smaller the share that a good match reaches; the start of a ticket says what it is about.
+ */
+const queryFor = (text: string) => ({ q: text.slice(0, 100), limit: 3, minCoverage: 0.04 });
 
 const imagesIn = async (
   store: Store,
@@ -57,8 +60,7 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     response: list(hitSchema),
     handle: async (c) => {
       const items = await store.search.query(c.var.scope, {
-        ...readQuery(c, suggestionQuery),
-        ...relevant,
+        ...queryFor(readQuery(c, suggestionQuery).q),
         kind: 'article',
       });
       return c.json(toResponse(list(hitSchema), { items }));
@@ -74,7 +76,7 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     handle: async (c) => {
       const { scope } = c.var;
       const { no, title, description } = (await findTicket(store, scope, c.req.param('no'))).record;
-      const query = { ...relevant, q: `${title}\n${description.slice(0, 200)}`, exclude: no };
+      const query = { ...queryFor(`${title}\n${description}`), exclude: no };
       const [tickets, articles] = await Promise.all([
         store.search.query(scope, { ...query, kind: 'ticket', solvedOnly: true }),
         may(scope, 'article.read') ? store.search.query(scope, { ...query, kind: 'article' }) : [],

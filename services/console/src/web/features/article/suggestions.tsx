@@ -55,7 +55,7 @@ const Articles = ({ hits, ticket }: { hits: readonly Hit[]; ticket?: string }) =
 /** Articles for the text of a ticket that is being written. Shows nothing while there are none. */
 export const SuggestedArticles = ({ text }: { text: string }) => {
   const t = useT();
-  const [q] = useDebouncedValue(text.trim().slice(0, 300).toWellFormed(), 400);
+  const [q] = useDebouncedValue(text.trim().slice(0, 100).toWellFormed(), 400);
   const isAsked = useMe().can('article.read') && q.length > 1;
   const { data } = useQuery({
     queryKey: [...articlesKey, 'suggested', q],
@@ -95,8 +95,8 @@ export const SimilarRecords = ({ no, solved }: { no: string; solved: boolean }) 
       <Title order={2} size="h5">
         {t('article.similar')}
       </Title>
-      <Articles hits={articles.slice(0, 3)} ticket={no} />
-      {tickets.slice(0, 3).map((hit) => (
+      <Articles hits={articles} ticket={no} />
+      {tickets.map((hit) => (
         <Item key={hit.no} symbol={<IconCircleCheck {...icon} />} snippet={hit.snippet}>
           <TextLink to="/tickets/$no" params={{ no: hit.no }} size="sm">
             {hit.no} {hit.title}
