@@ -1,5 +1,6 @@
 /** Form definitions. Values are the strings as typed; `bodyOf` turns them into a request body. */
 import type { FieldError } from '@perennial/client/client';
+import type { ReactNode } from 'react';
 import type { Kind } from '../../api/directory.ts';
 
 export type Choice = { value: string; label: string };
@@ -27,6 +28,8 @@ export type Field = Common &
     | { kind: 'flag' }
     /** Starts a section, and has no value. */
     | { kind: 'heading' }
+    /** Any content between the fields, such as suggestions for what has been typed. It has no value. */
+    | { kind: 'slot'; render: (values: Values) => ReactNode }
     /** A list of small forms. `add` labels the button that appends one. */
     | { kind: 'rows'; columns: readonly Field[]; add: string }
     /** `code` is the six digits of an authenticator app. A `secret` is hidden, and not the user's own password. */

@@ -10,6 +10,7 @@ import { useT } from '../../i18n/hooks.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../approval-needed.tsx';
 import { errorText } from '../state.tsx';
 import { type Field, type Form, initialValues, isOptional, shownOf } from './fields.ts';
+import classes from './form.module.css';
 import { FieldInput } from './input.tsx';
 
 type Props<B extends object, T> = {
@@ -29,7 +30,7 @@ type Props<B extends object, T> = {
 const fieldOf = (fields: readonly Field[], { path }: FieldError): Field | undefined => {
   const placeOf = ({ name }: Field): number => `/${path}/`.indexOf(`/${name.replaceAll('.', '/')}/`);
   return fields
-    .filter((field) => field.kind !== 'heading' && placeOf(field) !== -1)
+    .filter((field) => field.kind !== 'heading' && field.kind !== 'slot' && placeOf(field) !== -1)
     .sort((a, b) => placeOf(a) - placeOf(b) || b.name.length - a.name.length)[0];
 };
 
@@ -97,15 +98,23 @@ export const FieldsForm = <B extends object, T>({
         {intro}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           {shown.map((field) => (
-            <Box key={field.name} style={field.half ? undefined : { gridColumn: '1 / -1' }}>
-              <FieldInput
-                field={field}
-                required={!isOptional(field, values)}
-                value={values[field.name] ?? ''}
-                fault={faultsOf(field)[0]?.message}
-                faults={faultsOf(field)}
-                onChange={(value) => change(field.name, value)}
-              />
+            <Box
+              key={field.name}
+              className={classes.cell}
+              style={field.half ? undefined : { gridColumn: '1 / -1' }}
+            >
+              {field.kind === 'slot' ? (
+                field.render(values)
+              ) : (
+                <FieldInput
+                  field={field}
+                  required={!isOptional(field, values)}
+                  value={values[field.name] ?? ''}
+                  fault={faultsOf(field)[0]?.message}
+                  faults={faultsOf(field)}
+                  onChange={(value) => change(field.name, value)}
+                />
+              )}
             </Box>
           ))}
         </SimpleGrid>
