@@ -1,7 +1,9 @@
 /** The knowledge base beside tickets: suggestions, a draft from a solved ticket, and searches that found nothing. */
+
 import { may } from '@perennial/domain/access/policy';
 import { articleFromTicket } from '@perennial/domain/article/from-ticket';
 import { imageTypes } from '@perennial/domain/article/rules';
+import { suggestionQuery } from '@perennial/domain/article/suggestion-query';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -22,15 +24,9 @@ import { checkText } from './findings.ts';
 import { contentSchema, detailSchema, hitSchema, missSchema } from './responses.ts';
 import { tag } from './view.ts';
 
-const suggestionQuery = z.strictObject({ q: z.string().trim().min(1).max(500) });
+const textQuery = z.strictObject({ q: z.string().trim().min(1).max(500) });
 const similarSchema = model('SimilarRecords', { tickets: z.array(hitSchema), articles: z.array(hitSchema) });
 const draftSchema = model('ArticleDraft', { content: contentSchema, findings: z.array(detailSchema) });
-
-/**
- * Users rarely use an article's own words, so a small share of matching terms must do. The more text a query has, the
- * smaller the share that a good match reaches; the start of a ticket says what it is about.
- */
-const queryFor = (text: string) => ({ q: text.slice(0, 100), limit: 3, minCoverage: 0.04 });
 
 const imagesIn = async (
   store: Store,
@@ -56,11 +52,11 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     permission: 'article.read',
     summary: 'Suggest articles for the text of a new ticket',
     tag,
-    query: suggestionQuery,
+    query: textQuery,
     response: list(hitSchema),
     handle: async (c) => {
       const items = await store.search.query(c.var.scope, {
-        ...queryFor(readQuery(c, suggestionQuery).q),
+        ...suggestionQuery(readQuery(c, textQuery).q),
         kind: 'article',
       });
       return c.json(toResponse(list(hitSchema), { items }));
@@ -76,7 +72,7 @@ export const suggestionRoutes: Routes = (app, { store }) => {
     handle: async (c) => {
       const { scope } = c.var;
       const { no, title, description } = (await findTicket(store, scope, c.req.param('no'))).record;
-      const query = { ...queryFor(`${title}\n${description}`), exclude: no };
+      const query = { ...suggestionQuery(`${title}\n${description}`), exclude: no };
       const [tickets, articles] = await Promise.all([
         store.search.query(scope, { ...query, kind: 'ticket', solvedOnly: true }),
         may(scope, 'article.read') ? store.search.query(scope, { ...query, kind: 'article' }) : [],

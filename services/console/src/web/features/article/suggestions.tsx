@@ -55,7 +55,7 @@ const Articles = ({ hits, ticket }: { hits: readonly Hit[]; ticket?: string }) =
 /** Articles for the text of a ticket that is being written. Shows nothing while there are none. */
 export const SuggestedArticles = ({ text }: { text: string }) => {
   const t = useT();
-  const [q] = useDebouncedValue(text.trim().slice(0, 100).toWellFormed(), 400);
+  const [q] = useDebouncedValue(text.trim().slice(0, 120).toWellFormed(), 400);
   const isAsked = useMe().can('article.read') && q.length > 1;
   const { data } = useQuery({
     queryKey: [...articlesKey, 'suggested', q],

@@ -1,7 +1,7 @@
 /** The page of a contract's quarterly report. */
 
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { useMutation, usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
@@ -17,7 +17,7 @@ import { Figures } from './figures.tsx';
 import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
 import { quartersOf, yearsOf } from './periods.ts';
-import { fileFormats, fileOf, quarterlyQuery, useSeal } from './queries.ts';
+import { fileFormats, fileOf, metricsQuery, quarterlyQuery, useSeal } from './queries.ts';
 import { Attainment, Breaches, Faults } from './tables.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
@@ -46,6 +46,8 @@ const Report = ({ of }: { of: Of }) => {
   const formatInstant = useInstant();
   const { figure: open } = useSearch();
   const navigate = useNavigate();
+  // Requested later, the definitions would share a batch with the slower query of earlier periods.
+  usePrefetchQuery(metricsQuery);
   const { data, error, refetch } = useQuery(quarterlyQuery(of));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
