@@ -1,9 +1,7 @@
 /** One command for many tickets. */
 import { z } from 'zod';
-import type { PostedCommand } from './rules.ts';
+import { maxBulkTickets, type PostedCommand } from './rules.ts';
 import { commandBodies, ticketNumber } from './schema.ts';
-
-export const maxBulkTickets = 100;
 
 const tickets = z.array(ticketNumber).min(1).max(maxBulkTickets);
 

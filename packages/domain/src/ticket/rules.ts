@@ -137,6 +137,8 @@ const asides: ReadonlySet<CommandName> = new Set<CommandName>([
   'absorb',
 ]);
 
+export const maxBulkTickets = 100;
+
 /** The most entries that a ticket holds in each of its lists. */
 export const listLimits = { tags: 20, watchers: 20, cc: 20, links: 50 } as const;
 

@@ -6,9 +6,11 @@ import type { ErrorComponentProps } from '@tanstack/react-router';
 import { api } from '../api/client.ts';
 import { toSignIn } from '../api/sign-in.ts';
 import { useT } from '../i18n/hooks.ts';
+import { clearDrafts } from '../parts/drafts.ts';
 import { Failed } from '../parts/state.tsx';
 
 export const signOut = async (): Promise<void> => {
+  clearDrafts();
   await api.post('/auth/sign-out');
   toSignIn();
 };

@@ -105,6 +105,27 @@ const search = createRoute({
   component: lazyRouteComponent(() => import('../features/search/page.tsx'), 'SearchPage'),
 });
 
+const majorIncidents = createRoute({
+  getParentRoute: () => root,
+  path: '/major-incidents',
+  component: lazyRouteComponent(
+    () => import('../features/major-incident/list-page.tsx'),
+    'MajorIncidentsPage',
+  ),
+});
+
+const majorIncident = createRoute({
+  getParentRoute: () => root,
+  path: '/major-incidents/$no',
+  component: lazyRouteComponent(() => import('../features/major-incident/page.tsx'), 'MajorIncidentPage'),
+});
+
+const savedReplies = createRoute({
+  getParentRoute: () => root,
+  path: '/saved-replies',
+  component: lazyRouteComponent(() => import('../features/saved-reply/page.tsx'), 'SavedRepliesPage'),
+});
+
 const contracts = createRoute({
   getParentRoute: () => root,
   path: '/contracts',
@@ -150,6 +171,9 @@ export const router = createRouter({
     tickets,
     newTicket,
     ticket,
+    majorIncidents,
+    majorIncident,
+    savedReplies,
     search,
     work,
     approval,

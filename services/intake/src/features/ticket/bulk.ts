@@ -1,9 +1,9 @@
 /** One command for many tickets: those that are listed, or those of a major incident. Each ticket succeeds or fails alone. */
 import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { bulkBody, maxBulkTickets } from '@perennial/domain/ticket/bulk';
+import { bulkBody } from '@perennial/domain/ticket/bulk';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { openStates } from '@perennial/domain/ticket/rules';
+import { maxBulkTickets, openStates } from '@perennial/domain/ticket/rules';
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { localized } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';

@@ -3,7 +3,6 @@
 import { Button, Grid, Stack, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import { useMe } from '../../api/me.ts';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -19,27 +18,29 @@ const OpenTickets = () => {
   if (!data) return <Loading />;
   if (data.items.length === 0)
     return <Empty title={t('common.noOpenTickets')}>{t('portal.emptyHint')}</Empty>;
-  return <TicketTable tickets={data.items} without={['customer', 'assignee']} />;
+  return <TicketTable tickets={data.items} without={['customer', 'assignee', 'opened']} />;
 };
 
 export const PortalPage = () => {
   const t = useT();
-  const { can } = useMe();
   useLiveTickets();
   return (
     <Stack>
       <PageTitle
         title={t('page.portal')}
         actions={
-          can('ticket.open') ? (
+          <>
+            <Button component={Link} to="/knowledge" variant="default">
+              {t('portal.searchKnowledge')}
+            </Button>
             <Button component={Link} to="/tickets/new">
               {t('portal.newTicket')}
             </Button>
-          ) : null
+          </>
         }
       />
       <Grid gap="xl">
-        <Grid.Col span={{ base: 12, lg: 5 }}>
+        <Grid.Col span={{ base: 12, lg: 4 }}>
           <Stack>
             <Title order={2} size="h5">
               {t('portal.actionRequired')}
@@ -51,7 +52,7 @@ export const PortalPage = () => {
             <Inbox all={false} />
           </Stack>
         </Grid.Col>
-        <Grid.Col span={{ base: 12, lg: 7 }}>
+        <Grid.Col span={{ base: 12, lg: 8 }}>
           <Stack>
             <Title order={2} size="h5">
               {t('portal.openTickets')}

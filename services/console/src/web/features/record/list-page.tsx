@@ -16,6 +16,8 @@ import { StateBadge, useLabel, useText } from './values.tsx';
 
 const route = getRouteApi('/records');
 
+const withOwnPages = ['major-incidents', 'saved-replies'];
+
 const RecordList = ({ type }: { type: RecordType }) => {
   const t = useT();
   const label = useLabel();
@@ -91,7 +93,9 @@ export const RecordsPage = () => {
   const { can } = useMe();
   const navigate = route.useNavigate();
   const search = route.useSearch();
-  const types = allRecordTypes.map(([, type]) => type).filter(({ permissions }) => can(permissions.read));
+  const types = allRecordTypes
+    .map(([, type]) => type)
+    .filter(({ path, permissions }) => can(permissions.read) && !withOwnPages.includes(path));
   const shown = types.find(({ path }) => path === search.type) ?? types[0];
   if (!shown) return <Failed error={new ApiError(403, undefined)} />;
   return (

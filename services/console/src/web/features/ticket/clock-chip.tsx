@@ -11,7 +11,7 @@ type Clock = Ticket['clocks'][number];
 /** The share of the target that is left when the chip warns. */
 const soon = 0.25;
 
-const colorOf = ({ remainingMs, targetMs }: Clock): string =>
+export const colorOf = ({ remainingMs, targetMs }: Pick<Clock, 'remainingMs' | 'targetMs'>): string =>
   remainingMs <= 0 ? 'red' : remainingMs < targetMs * soon ? 'orange' : 'teal';
 
 export const ClockChip = ({ ticket: { clocks, urgent } }: { ticket: Pick<Ticket, 'clocks' | 'urgent'> }) => {

@@ -2,12 +2,14 @@
 
 import { Button, Chip, Group, Select } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
+import { useQuery } from '@tanstack/react-query';
 import { useEntries } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { tagsQuery } from './queries.ts';
 import type { TicketFilter } from './search.ts';
 
-type Name = 'customer' | 'module' | 'assignee';
+type Name = 'customer' | 'module' | 'assignee' | 'tag';
 type Props = { filter: TicketFilter; onChange: (filter: TicketFilter) => void };
 
 const without = (filter: TicketFilter, name: keyof TicketFilter): TicketFilter => {
@@ -20,10 +22,13 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
   const me = useMe();
   const customers = useEntries('customers');
   const people = useEntries('people');
+  const { data: tags = [] } = useQuery({ ...tagsQuery, enabled: me.customer === undefined });
+  const labelOf = (name: Name): string => (name === 'tag' ? t('ticket.tag') : t(`common.${name}`));
   const choices: Record<Name, { id: string; name: string }[]> = {
     customer: customers.length > 1 ? customers : [],
     module: useEntries('modules'),
     assignee: people,
+    tag: [...new Set([...tags, ...(filter.tag ? [filter.tag] : [])])].map((id) => ({ id, name: id })),
   };
   const isMine = filter.assignee === me.id;
   return (
@@ -44,15 +49,15 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
           ))}
         </Group>
       </Chip.Group>
-      {(['customer', 'module', 'assignee'] as const)
+      {(['customer', 'module', 'assignee', 'tag'] as const)
         .filter((name) => choices[name].length > 0)
         .map((name) => (
           <Select
             key={name}
             size="xs"
-            w={150}
-            aria-label={t(`common.${name}`)}
-            placeholder={t(`common.${name}`)}
+            w={132}
+            aria-label={labelOf(name)}
+            placeholder={labelOf(name)}
             searchable
             clearable
             value={filter[name] ?? null}

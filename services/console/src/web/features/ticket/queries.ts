@@ -40,6 +40,11 @@ export const siteChangesQuery = (site: string) =>
         .then(({ items }) => items.filter((row) => 'what' in row)),
   });
 
+export const tagsQuery = queryOptions({
+  queryKey: ['ticket', 'tags'],
+  queryFn: ({ signal }) => api.get('/v1/ticket-tags', { signal }).then(({ items }) => items),
+});
+
 type Command = { command: PostedCommand; body: object; key: string };
 
 export const useTicketCommand = (no: string) => {
@@ -49,7 +54,7 @@ export const useTicketCommand = (no: string) => {
       postForm(`/v1/tickets/{no}/${command}`, { params: { no }, body, idempotencyKey: key }),
     onSettled: () =>
       Promise.all([
-        client.invalidateQueries({ queryKey: keyOf(no) }),
+        client.invalidateQueries({ queryKey: ['ticket'] }),
         client.invalidateQueries({ queryKey: queries.tickets.pathKey() }),
       ]),
   });

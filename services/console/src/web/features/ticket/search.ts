@@ -9,12 +9,15 @@ export type TicketFilter = {
   site?: string;
   module?: string;
   assignee?: string;
+  tag?: string;
 };
 
 export const ticketFilter = (given: Record<string, unknown>): TicketFilter => {
   const { customer, site, module, assignee } = given;
+  // The router parses `?tag=2026` as a number.
+  const tag = typeof given.tag === 'number' ? `${given.tag}` : given.tag;
   const level = someOf(levels, given.level);
-  return { ...(level.length > 0 ? { level } : {}), ...textIn({ customer, site, module, assignee }) };
+  return { ...(level.length > 0 ? { level } : {}), ...textIn({ customer, site, module, assignee, tag }) };
 };
 
 /** Lists can also be narrowed to tickets with a clock in one state. */

@@ -1,22 +1,37 @@
-import { Anchor, Table, Text } from '@mantine/core';
+import { Anchor, Badge, Checkbox, Group, Table, Text } from '@mantine/core';
+import { maxBulkTickets } from '@perennial/domain/ticket/rules';
 import { Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import type { Answers } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { LevelBadge } from '../../parts/level-badge.tsx';
+import { Assignee } from './assignee.tsx';
 import { ClockChip } from './clock-chip.tsx';
+import { StateBadge } from './state-badge.tsx';
+import { When } from './when.tsx';
 
 type Ticket = Answers['tickets']['due']['items'][number];
-const columns = ['number', 'level', 'timeLeft', 'title', 'state', 'customer', 'module', 'assignee'] as const;
+const columns = [
+  'number',
+  'level',
+  'title',
+  'state',
+  'timeLeft',
+  'customer',
+  'assignee',
+  'opened',
+  'updated',
+] as const;
 type Column = (typeof columns)[number];
 
+const shownTags = 2;
+
 const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
-  const t = useT();
   const nameOf = useNameOf();
   switch (column) {
     case 'number':
       return (
-        <Anchor component={Link} to={`/tickets/${ticket.no}`} size="sm" fw={600} data-row>
+        <Anchor component={Link} to={`/tickets/${ticket.no}`} size="sm" fw={550} data-row>
           {ticket.no}
         </Anchor>
       );
@@ -24,41 +39,108 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
       return <LevelBadge level={ticket.level} />;
     case 'title':
       return (
-        <Text size="sm" lineClamp={1} title={ticket.title} miw={160}>
-          {ticket.title}
-        </Text>
+        <>
+          <Text
+            component={Link}
+            to={`/tickets/${ticket.no}`}
+            tabIndex={-1}
+            size="sm"
+            fw={500}
+            lineClamp={1}
+            title={ticket.title}
+            miw={180}
+            style={{ overflowWrap: 'anywhere' }}
+          >
+            {ticket.title}
+          </Text>
+          <Group gap={5}>
+            <Text size="xs" c="dimmed">
+              {nameOf('modules', ticket.module)}
+            </Text>
+            {ticket.tags?.slice(0, shownTags).map((tag) => (
+              <Badge key={tag} size="xs" variant="default" fw={450} translate="no">
+                {tag}
+              </Badge>
+            ))}
+          </Group>
+        </>
       );
     case 'timeLeft':
       return <ClockChip ticket={ticket} />;
     case 'state':
-      return t(`ticketState.${ticket.state}`);
+      return <StateBadge ticket={ticket} />;
     case 'customer':
-      return nameOf('customers', ticket.customer);
-    case 'module':
-      return nameOf('modules', ticket.module);
+      return (
+        <Text size="sm" truncate maw={150}>
+          {nameOf('customers', ticket.customer)}
+        </Text>
+      );
     case 'assignee':
-      return nameOf('people', ticket.assignee);
+      return <Assignee id={ticket.assignee} size="sm" />;
+    case 'opened':
+    case 'updated':
+      return (
+        <Text size="xs" c="dimmed">
+          <When at={ticket[`${column}At`]} />
+        </Text>
+      );
   }
 };
 
-type Props = { tickets: readonly Ticket[]; without?: readonly Column[] };
+export type Selection = { selected: readonly string[]; onChange: (selected: string[]) => void };
+type Props = { tickets: readonly Ticket[]; without?: readonly Column[]; selection?: Selection | undefined };
 
-export const TicketTable = ({ tickets, without = [] }: Props) => {
+export const TicketTable = ({ tickets, without = [], selection }: Props) => {
   const t = useT();
   const shown = columns.filter((column) => !without.includes(column));
+  const selected = selection?.selected ?? [];
   return (
     <Table.ScrollContainer minWidth={480}>
-      <Table verticalSpacing={6} highlightOnHover>
+      <Table verticalSpacing={5} highlightOnHover>
         <Table.Thead>
           <Table.Tr>
+            {selection ? (
+              <Table.Td w={32}>
+                <Checkbox
+                  size="xs"
+                  aria-label={t('bulk.selectAll')}
+                  checked={selected.length === tickets.length}
+                  indeterminate={selected.length > 0 && selected.length < tickets.length}
+                  onChange={() =>
+                    selection.onChange(
+                      selected.length > 0 ? [] : tickets.slice(0, maxBulkTickets).map(({ no }) => no),
+                    )
+                  }
+                />
+              </Table.Td>
+            ) : null}
             {shown.map((column) => (
-              <Table.Th key={column}>{t(`common.${column}`)}</Table.Th>
+              <Table.Th key={column}>
+                {column === 'opened' ? t('ticket.opened') : t(`common.${column}`)}
+              </Table.Th>
             ))}
           </Table.Tr>
         </Table.Thead>
         <Table.Tbody>
           {tickets.map((ticket) => (
-            <Table.Tr key={ticket.no}>
+            <Table.Tr key={ticket.no} bg={selected.includes(ticket.no) ? 'var(--surface)' : undefined}>
+              {selection ? (
+                <Table.Td>
+                  <Checkbox
+                    size="xs"
+                    aria-label={t('bulk.select', { no: ticket.no })}
+                    checked={selected.includes(ticket.no)}
+                    disabled={selected.length >= maxBulkTickets && !selected.includes(ticket.no)}
+                    onChange={({ currentTarget }) =>
+                      selection.onChange(
+                        currentTarget.checked
+                          ? [...selected, ticket.no]
+                          : selected.filter((no) => no !== ticket.no),
+                      )
+                    }
+                  />
+                </Table.Td>
+              ) : null}
               {shown.map((column) => (
                 <Table.Td key={column} fz="sm" data-whole={column === 'title' ? undefined : true}>
                   <Cell column={column} ticket={ticket} />

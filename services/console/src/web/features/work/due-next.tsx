@@ -19,5 +19,5 @@ export const DueNext = () => {
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   if (data.items.length === 0) return <Empty title={t('work.empty')}>{t('work.emptyHint')}</Empty>;
-  return <TicketTable tickets={data.items} without={['assignee', 'module']} />;
+  return <TicketTable tickets={data.items} without={['assignee', 'opened', 'updated']} />;
 };

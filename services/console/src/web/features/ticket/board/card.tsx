@@ -1,33 +1,62 @@
-import { Anchor, Card, Group, Text } from '@mantine/core';
+import { Anchor, Group, Text } from '@mantine/core';
+import { IconFlame } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
 import { memo } from 'react';
 import { useNameOf } from '../../../api/directory.ts';
 import type { Answers } from '../../../api/reporting.ts';
 import { LevelBadge } from '../../../parts/level-badge.tsx';
+import { Assignee } from '../assignee.tsx';
 import { ClockChip } from '../clock-chip.tsx';
+import classes from './lane.module.css';
 
 export type TicketCard = Answers['tickets']['board']['columns'][number]['cards'][number];
 
 /** Memoized, because a board has hundreds of cards. */
 export const BoardCard = memo(({ ticket }: { ticket: TicketCard }) => {
   const nameOf = useNameOf();
+  const { no, title, assignee, majorIncident } = ticket;
+  const place = [nameOf('customers', ticket.customer), nameOf('modules', ticket.module)].join(' · ');
   return (
-    <Card withBorder padding="xs" component="article" aria-label={`${ticket.no} ${ticket.title}`}>
-      <Group justify="space-between" wrap="nowrap" gap="xs">
-        <Anchor component={Link} to={`/tickets/${ticket.no}`} size="sm" fw={600} data-row>
-          {ticket.no}
+    <article
+      className={classes.card}
+      data-unassigned={assignee === undefined || undefined}
+      aria-label={`${no} ${title}`}
+      title={`${title}\n${place}`}
+    >
+      <Group wrap="nowrap" gap={4}>
+        <Anchor
+          component={Link}
+          to={`/tickets/${no}`}
+          size="xs"
+          c="dimmed"
+          fw={550}
+          mr="auto"
+          textWrap="nowrap"
+          data-row
+        >
+          {no}
         </Anchor>
+        {majorIncident ? (
+          <IconFlame
+            size={14}
+            stroke={1.75}
+            color="var(--mantine-color-red-text)"
+            role="img"
+            aria-label={majorIncident}
+          />
+        ) : null}
         <LevelBadge level={ticket.level} />
       </Group>
-      <Text size="sm" lineClamp={2} title={ticket.title}>
-        {ticket.title}
+      <Text size="sm" fw={500} lh={1.35} lineClamp={3}>
+        {title}
       </Text>
-      <Group justify="space-between" mt={6} gap="xs">
-        <Text size="xs" c="dimmed">
-          {[nameOf('customers', ticket.customer), nameOf('modules', ticket.module)].join(' · ')}
-        </Text>
+      <Text size="xs" c="dimmed" truncate>
+        {place}
+      </Text>
+      <Group justify="space-between" gap={5} mt={2}>
         <ClockChip ticket={ticket} />
+        <Assignee id={assignee} size="xs" />
       </Group>
-    </Card>
+    </article>
   );
 });

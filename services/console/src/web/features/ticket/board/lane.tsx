@@ -1,6 +1,8 @@
-import { Group, Stack, Text, Title } from '@mantine/core';
+import { Stack, Text, Title } from '@mantine/core';
+import type { CSSProperties } from 'react';
 import { useNameOf } from '../../../api/directory.ts';
 import { useT } from '../../../i18n/hooks.ts';
+import { stateColors } from '../state-badge.tsx';
 import { BoardCard } from './card.tsx';
 import classes from './lane.module.css';
 import type { Column, Lane } from './lanes.ts';
@@ -10,21 +12,22 @@ const BoardColumn = ({ column, isAligned }: { column: Column; isAligned: boolean
   const { state, total, cards } = column;
   const t = useT();
   return (
-    <Stack
-      component="section"
-      gap="xs"
+    <section
       className={classes.column}
       data-empty={(total === 0 && !isAligned) || undefined}
       aria-label={t(`ticketState.${state}`)}
     >
-      <Group gap={6}>
-        <Title order={3} size="h5">
+      <div
+        className={classes.heading}
+        style={{ '--state-color': `var(--mantine-color-${stateColors[state]}-5)` } as CSSProperties}
+      >
+        <Title order={isAligned ? 3 : 2} fz="xs" fw={600}>
           {t(`ticketState.${state}`)}
         </Title>
-        <Text size="sm" c="dimmed">
+        <Text size="xs" c="dimmed">
           {total}
         </Text>
-      </Group>
+      </div>
       {cards.map((ticket) => (
         <BoardCard key={ticket.no} ticket={ticket} />
       ))}
@@ -33,7 +36,7 @@ const BoardColumn = ({ column, isAligned }: { column: Column; isAligned: boolean
           {t('board.more', { n: total - cards.length })}
         </Text>
       ) : null}
-    </Stack>
+    </section>
   );
 };
 
@@ -46,11 +49,11 @@ export const BoardLane = ({ lane: { customer, columns } }: { lane: Lane }) => {
           {nameOf('customers', customer)}
         </Title>
       )}
-      <Group align="flex-start" wrap="nowrap" gap="sm">
+      <div className={classes.lane}>
         {columns.map((column) => (
           <BoardColumn key={column.state} column={column} isAligned={customer !== undefined} />
         ))}
-      </Group>
+      </div>
     </Stack>
   );
 };

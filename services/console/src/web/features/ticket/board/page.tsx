@@ -1,6 +1,6 @@
 /** The live board: open tickets by state, sorted by time to breach. */
 
-import { Badge, Chip, Group, ScrollArea, Stack } from '@mantine/core';
+import { Badge, Box, Chip, Group, Stack } from '@mantine/core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { applyChange } from '../../../api/apply-change.ts';
@@ -89,13 +89,13 @@ export const BoardPage = () => {
       {data?.columns.every(({ total }) => total === 0) ? (
         <Empty title={t('common.noOpenTickets')}>{t('board.emptyHint')}</Empty>
       ) : (
-        <ScrollArea>
+        <Box style={{ overflowX: 'auto' }}>
           <Stack gap="lg">
             {lanesOf(data?.columns ?? [], lanes).map((lane) => (
               <BoardLane key={lane.customer ?? ''} lane={lane} />
             ))}
           </Stack>
-        </ScrollArea>
+        </Box>
       )}
     </Stack>
   );

@@ -4,11 +4,12 @@ import type { Column } from './lanes.ts';
 
 type Card = Column['cards'][number];
 
-const isWanted = (card: Card, { level, customer, site, module, assignee }: TicketFilter): boolean =>
+const isWanted = (card: Card, { level, customer, site, module, assignee, tag }: TicketFilter): boolean =>
   (level?.includes(card.level) ?? true) &&
   (customer ?? card.customer) === card.customer &&
   (site ?? card.site) === card.site &&
   (module ?? card.module) === card.module &&
+  (tag === undefined || (card.tags ?? []).includes(tag)) &&
   (assignee === undefined || assignee === card.assignee);
 
 /** Tickets without a due time sort last. */

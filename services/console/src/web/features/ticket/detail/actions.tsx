@@ -1,71 +1,144 @@
-/** The commands that the user can give the ticket now. */
+/** The ticket's next step as the primary button, and every other command in a menu. */
 
-import { Button, Group } from '@mantine/core';
-import type { TicketStateName } from '@perennial/domain/ticket/rules';
-import { useMemo, useState } from 'react';
+import { Button, Group, Menu, Stack, Text } from '@mantine/core';
+import { checkKinds, faultClasses, legalFrom, requestKinds } from '@perennial/domain/ticket/rules';
+import { IconChevronDown } from '@tabler/icons-react';
+import { Fragment, useState } from 'react';
+import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
-import { Dialog } from '../../../parts/dialog.tsx';
-import { FieldsForm } from '../../../parts/form/form.tsx';
+import { errorText } from '../../../parts/state.tsx';
+import { icon } from '../icon.ts';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
-import { formsFor, type FormCommand as PostedCommand } from './forms.ts';
+import { CommandDialog, type DialogCommand } from './command-dialog.tsx';
+import { nextStepOf } from './progress.ts';
 
-/** The first available of these is the primary button. */
-const onward: Record<TicketStateName, readonly PostedCommand[]> = {
-  'new': ['acknowledge', 'triage'],
-  'triaged': ['acknowledge', 'respond'],
-  'responded': ['start'],
-  'in-progress': ['propose-fix'],
-  'waiting': ['resume', 'messages'],
-  'approving': ['approve'],
-  'verifying': ['rollback', 'verify'],
-  'resolved': ['mark-read', 'accept', 'close'],
-  'closed': ['reopen'],
-  'cancelled': [],
-};
+const direct = ['acknowledge', 'start', 'resume', 'mark-read'] as const;
+type Direct = (typeof direct)[number];
+type Command = Direct | DialogCommand;
+const isDirect = (command: Command): command is Direct => direct.some((one) => one === command);
+
+const menu: readonly (readonly Command[])[] = [
+  ['acknowledge', 'triage', 'respond', 'workaround', 'hold', 'accept', 'close', 'reopen'],
+  ['assign', 'priority', 'record-customer-message', 'log-work', 'attach-clock', 'stop-clock'],
+  ['link', 'major-incident', 'merge'],
+  ['cancel'],
+];
+
+/** These do not move a ticket on, so `next` does not list them. */
+const asides: readonly Command[] = [
+  'log-work',
+  'attach-clock',
+  'stop-clock',
+  'link',
+  'major-incident',
+  'merge',
+];
 
 export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
-  const forms = useMemo(() => formsFor(t, ticket.type === 'request'), [t, ticket.type]);
-  const [open, setOpen] = useState<PostedCommand>();
-  // A message by staff is a public update, which has its own button.
-  const offered = ticket.next.filter((command) => command !== 'messages' || !ticket.next.includes('updates'));
-  const possible = (Object.keys(forms) as PostedCommand[]).filter((command) => offered.includes(command));
-  const [first] = onward[ticket.state].filter((command) => possible.includes(command));
-  const close = (): void => setOpen(undefined);
-  const { mutateAsync } = useTicketCommand(ticket.no);
+  const { can } = useMe();
+  const [open, setOpen] = useState<DialogCommand>();
+  const { mutate, isPending, error, reset } = useTicketCommand(ticket.no);
+  const send = (command: Command, body: object = {}): void =>
+    mutate({ command, body, key: crypto.randomUUID() });
+  const start = (command: Command): void => {
+    reset();
+    if (isDirect(command)) send(command);
+    else setOpen(command);
+  };
+  const isOffered = (command: Command): boolean => {
+    if (!asides.includes(command)) return ticket.next.includes(command);
+    if (
+      command === 'stop-clock' &&
+      !ticket.clocks.some(({ goal, stoppedAt }) => goal === 'manual' && !stoppedAt)
+    )
+      return false;
+    return (
+      can(`command:${command}`) && legalFrom[command].includes(ticket.state) && !ticket.milestones.archivedAt
+    );
+  };
+  const next = nextStepOf(ticket);
+  const closesAtOnce = next === 'close' && ticket.changeRecord !== undefined;
+  const groups = menu
+    .map((group) => group.filter((command) => (command !== next || closesAtOnce) && isOffered(command)))
+    .filter((group) => group.length > 0);
+  const [only, ...more] = groups.flat();
+
+  /** The usual answers to a step, which then needs no dialog. */
+  const shortcuts = (): [label: string, body: object][] => {
+    if (next === 'verify')
+      return [[t('ticketForm.allPassed'), { checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) }]];
+    if (next !== 'triage') return [];
+    return ticket.type === 'request'
+      ? requestKinds.map((requestKind) => [t(`category.${requestKind}`), { requestKind }])
+      : faultClasses.map((one) => [t(`category.${one}`), { class: one }]);
+  };
+  const chevron = <IconChevronDown {...icon} size={14} />;
   return (
-    <>
+    <Stack gap={4} align="flex-end">
       <Group gap="xs">
-        {possible
-          .toSorted((a, b) => Number(b === first) - Number(a === first))
-          .map((command) => (
-            <Button
-              key={command}
-              size="xs"
-              variant={command === first ? 'filled' : 'default'}
-              onClick={() => setOpen(command)}
-            >
-              {t(`ticketCommand.${command}`)}
-            </Button>
-          ))}
+        {next && shortcuts().length > 0 ? (
+          <Menu position="bottom-end" withInitialFocusPlaceholder={false}>
+            <Menu.Target>
+              <Button loading={isPending} rightSection={chevron}>
+                {t(`ticketCommand.${next}`)}
+              </Button>
+            </Menu.Target>
+            <Menu.Dropdown>
+              {shortcuts().map(([label, body]) => (
+                <Menu.Item key={label} onClick={() => send(next, body)}>
+                  {label}
+                </Menu.Item>
+              ))}
+              <Menu.Divider />
+              <Menu.Item onClick={() => start(next)}>{t('ticketForm.withDetails')}</Menu.Item>
+            </Menu.Dropdown>
+          </Menu>
+        ) : null}
+        {next && shortcuts().length === 0 ? (
+          <Button loading={isPending} onClick={() => (closesAtOnce ? send(next) : start(next))}>
+            {t(`ticketCommand.${next}`)}
+          </Button>
+        ) : null}
+        {only && more.length === 0 ? (
+          <Button variant="default" onClick={() => start(only)}>
+            {t(`ticketCommand.${only}`)}
+          </Button>
+        ) : null}
+        {more.length > 0 ? (
+          <Menu position="bottom-end" width={230} withInitialFocusPlaceholder={false}>
+            <Menu.Target>
+              <Button variant="default" rightSection={chevron}>
+                {t('ticket.moreActions')}
+              </Button>
+            </Menu.Target>
+            <Menu.Dropdown>
+              {groups.map((group, i) => (
+                <Fragment key={group[0]}>
+                  {i > 0 ? <Menu.Divider /> : null}
+                  {group.map((command) => (
+                    <Menu.Item
+                      key={command}
+                      c={command === 'cancel' ? 'red' : undefined}
+                      onClick={() => start(command)}
+                    >
+                      {command === 'close' && closesAtOnce
+                        ? t('ticket.closeWithNote')
+                        : t(`ticketCommand.${command}`)}
+                    </Menu.Item>
+                  ))}
+                </Fragment>
+              ))}
+            </Menu.Dropdown>
+          </Menu>
+        ) : null}
       </Group>
-      <Dialog
-        opened={open !== undefined}
-        onClose={close}
-        title={open && t(`ticketCommand.${open}`)}
-        size="lg"
-      >
-        {open === undefined ? null : (
-          <FieldsForm
-            key={open}
-            form={forms[open]}
-            button={t(`ticketCommand.${open}`)}
-            send={(body, key) => mutateAsync({ command: open, body, key })}
-            onDone={close}
-            onBack={close}
-          />
-        )}
-      </Dialog>
-    </>
+      {error ? (
+        <Text size="xs" c="red" role="alert" maw={360}>
+          {errorText(error, t)}
+        </Text>
+      ) : null}
+      <CommandDialog ticket={ticket} command={open} onClose={() => setOpen(undefined)} />
+    </Stack>
   );
 };

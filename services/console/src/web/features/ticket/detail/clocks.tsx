@@ -1,54 +1,72 @@
-import { Badge, Button, Card, Collapse, Group, Stack, Text } from '@mantine/core';
+import { Badge, Group, Progress, Text, UnstyledButton } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
+import { IconInfoCircle } from '@tabler/icons-react';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
-import { Instant } from '../../../parts/instant.tsx';
+import { Dialog } from '../../../parts/dialog.tsx';
+import { colorOf } from '../clock-chip.tsx';
+import { icon } from '../icon.ts';
 import type { TicketDetail } from '../queries.ts';
 import { useTimeLeft } from '../time-left.ts';
+import { When } from '../when.tsx';
 import { Explanation } from './explanation.tsx';
+import { Section } from './section.tsx';
 
-const colors = { running: 'teal', paused: 'gray', met: 'teal', breached: 'red', cancelled: 'gray' } as const;
+const colors = { running: 'teal', paused: 'gray', met: 'green', breached: 'red', cancelled: 'gray' } as const;
 
 type Clock = TicketDetail['clocks'][number];
 
-/** The remaining time of such a clock is meaningless. */
-const isOver = ({ state }: Clock): boolean => state === 'met' || state === 'cancelled';
+const isOver = ({ state, stoppedAt }: Clock): boolean => state === 'cancelled' || stoppedAt !== undefined;
 
-const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
+const ClockRow = ({ no, clock }: { no: string; clock: Clock }) => {
   const t = useT();
   const timeLeft = useTimeLeft();
-  const clockName = useClockName();
-  const [open, { toggle }] = useDisclosure();
+  const name = useClockName()(clock.name);
+  const [opened, { open, close }] = useDisclosure();
+  const { state, dueAt, elapsedMs, targetMs } = clock;
   return (
-    <Card withBorder padding="xs" component="section" aria-label={clockName(clock.name)}>
-      <Group justify="space-between">
-        <Text size="sm" fw={600}>
-          {clockName(clock.name)}
+    <section aria-label={name}>
+      <Group gap={0} wrap="nowrap">
+        <Text size="sm" fw={isOver(clock) ? 400 : 550}>
+          {name}
         </Text>
-        <Badge size="sm" variant="light" color={colors[clock.state]} tt="none">
-          {t(`clockState.${clock.state}`)}
+        <UnstyledButton
+          c="dimmed"
+          p={5}
+          lh={0}
+          mr="auto"
+          aria-label={t('sla.breakdown')}
+          title={t('sla.breakdown')}
+          onClick={open}
+        >
+          <IconInfoCircle {...icon} size={14} />
+        </UnstyledButton>
+        <Badge size="sm" variant="light" color={state === 'running' ? colorOf(clock) : colors[state]}>
+          {state === 'running' || state === 'breached' ? timeLeft(clock) : t(`clockState.${state}`)}
         </Badge>
       </Group>
-      <Group justify="space-between" gap="xs">
-        <Text size="xs" c="dimmed">
-          {isOver(clock) ? null : timeLeft(clock)}
-          {isOver(clock) || clock.dueAt === null ? null : ' · '}
-          {clock.dueAt === null ? null : (
-            <>
-              {t('common.due')} <Instant at={clock.dueAt} />
-            </>
-          )}
-        </Text>
-        <Button variant="subtle" size="compact-xs" onClick={toggle} aria-expanded={open}>
-          {t('sla.breakdown')}
-        </Button>
-      </Group>
+      {isOver(clock) ? null : (
+        <Group gap="xs" wrap="nowrap">
+          <Progress
+            flex={1}
+            size={4}
+            aria-label={name}
+            value={Math.min(100, (elapsedMs / targetMs) * 100)}
+            color={state === 'paused' ? 'gray' : colorOf(clock)}
+          />
+          <Text size="xs" c="dimmed">
+            {dueAt === null ? timeLeft(clock) : <When at={dueAt} />}
+          </Text>
+        </Group>
+      )}
       {clock.provisional ? (
         <Text size="xs" fw={600}>
           {t('sla.provisional', { years: clock.missingHolidayYears?.join(', ') ?? '' })}
         </Text>
       ) : null}
-      <Collapse expanded={open}>{open ? <Explanation no={no} clock={clock.name} /> : null}</Collapse>
-    </Card>
+      <Dialog opened={opened} onClose={close} title={name} size="lg">
+        <Explanation no={no} clock={clock.name} />
+      </Dialog>
+    </section>
   );
 };
 
@@ -56,10 +74,25 @@ const ClockCard = ({ no, clock }: { no: string; clock: Clock }) => {
 const byUrgency = (a: Clock, b: Clock): number =>
   Number(isOver(a)) - Number(isOver(b)) || a.remainingMs - b.remainingMs;
 
-export const Clocks = ({ ticket }: { ticket: TicketDetail }) => (
-  <Stack gap="xs">
-    {ticket.clocks.toSorted(byUrgency).map((clock) => (
-      <ClockCard key={`${clock.name} ${clock.startedAt}`} no={ticket.no} clock={clock} />
-    ))}
-  </Stack>
-);
+export const Clocks = ({ ticket }: { ticket: TicketDetail }) => {
+  const t = useT();
+  return ticket.clocks.length === 0 ? null : (
+    <Section title={t('ticket.clocks')}>
+      {ticket.clocks.toSorted(byUrgency).map((clock) => (
+        <ClockRow key={`${clock.name} ${clock.startedAt}`} no={ticket.no} clock={clock} />
+      ))}
+    </Section>
+  );
+};
+
+/** The most urgent clock, for narrow screens, where the side panel is below the conversation. */
+export const NextDeadline = ({ ticket }: { ticket: TicketDetail }) => {
+  const timeLeft = useTimeLeft();
+  const clockName = useClockName();
+  const [clock] = ticket.clocks.filter((one) => !isOver(one) && one.dueAt !== null).sort(byUrgency);
+  return clock && ticket.next.length > 0 ? (
+    <Badge size="sm" variant="light" color={colorOf(clock)} hiddenFrom="md">
+      {clockName(clock.name)} · {timeLeft(clock)}
+    </Badge>
+  ) : null;
+};

@@ -1,14 +1,19 @@
 /** The ticket's properties. */
 
-import { Anchor, Stack } from '@mantine/core';
+import { Anchor } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../../api/directory.ts';
+import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
+import { useDuration } from '../../../parts/duration.ts';
 import { Facts } from '../../../parts/facts.tsx';
 import { Instant } from '../../../parts/instant.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
 import { useAmount } from '../../entitlement/index.ts';
-import type { TicketDetail } from '../queries.ts';
-import { useNamesOn } from './names.ts';
+import { Stars } from '../conversation/stars.tsx';
+import { type TicketDetail, tagsQuery } from '../queries.ts';
+import { ListEditor } from './list-editor.tsx';
+import { Section } from './section.tsx';
 
 const Drawn = ({ entitlement }: { entitlement: NonNullable<TicketDetail['entitlement']> }) => {
   const t = useT();
@@ -23,31 +28,76 @@ const Drawn = ({ entitlement }: { entitlement: NonNullable<TicketDetail['entitle
   return [t(`service.${service}`), period, ...parts].filter(Boolean).join(' · ');
 };
 
-export const FactTable = ({ ticket }: { ticket: TicketDetail }) => {
+export const Properties = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
+  const me = useMe();
   const nameOf = useNameOf();
-  const nameOn = useNamesOn(ticket.no);
-  const { context, requester, contract, links, entitlement } = ticket;
+  const duration = useDuration();
+  const {
+    no,
+    context,
+    contract,
+    links,
+    entitlement,
+    estimate,
+    imported,
+    rating,
+    tags = [],
+    work = [],
+  } = ticket;
+  const mayTag = me.can('command:tag') && !ticket.milestones.archivedAt;
+  const { data: known = [] } = useQuery({ ...tagsQuery, enabled: mayTag });
+  const category = ticket.requestKind ?? ticket.class;
+  const workedMs = work.reduce((sum, { from, to }) => sum + Date.parse(to) - Date.parse(from), 0);
   return (
-    <Stack gap="xs">
+    <Section title={t('ticket.details')}>
       <Facts
         rows={[
-          [t('common.site'), context.siteName],
-          [t('common.module'), nameOf('modules', ticket.module)],
+          [
+            t('ticket.tags'),
+            (mayTag || tags.length > 0) && (
+              <ListEditor
+                key="tags"
+                no={no}
+                command="tag"
+                values={tags}
+                choices={known.map((value) => ({ value, label: value }))}
+                editable={mayTag}
+              />
+            ),
+          ],
+          [t('ticket.rating'), rating !== undefined && <Stars key="rating" rating={rating} />],
+          [t('newTicket.type'), t(`ticketType.${ticket.type}`)],
+          [t('ticketForm.category'), category && t(`category.${category}`)],
+          [t('ticket.impact'), t(`impact.${ticket.impact}`)],
+          [t('ticket.urgency'), t(`urgency.${ticket.urgency}`)],
+          [t('ticket.levelReason'), ticket.levelReason],
+          [t('common.channel'), t(`channel.${ticket.channel}`)],
+          [t('common.customer'), me.customer === undefined && nameOf('customers', ticket.customer)],
           [t('common.version'), context.installedVersion],
-          [t('common.requester'), requester.name],
-          [t('common.assignee'), ticket.assignee && nameOn('people', ticket.assignee)],
-          [t('common.supportGroup'), ticket.group && nameOn('groups', ticket.group)],
-          [t('ticket.contract'), <SubjectLink key="contract" type="contract" id={contract.id} />],
+          [
+            t('ticket.estimate'),
+            estimate && [duration(estimate.hours * 3_600_000), estimate.note].filter(Boolean).join(' · '),
+          ],
+          [t('ticket.worked'), workedMs > 0 && duration(workedMs)],
+          [
+            t('ticket.contract'),
+            contract.id && <SubjectLink key="contract" type="contract" id={contract.id} />,
+          ],
           [t('ticket.entitlement'), entitlement && <Drawn key="drawn" entitlement={entitlement} />],
-          [t('ticket.opened'), <Instant key="opened" at={ticket.openedAt} />],
+          [t('ticket.opened'), <Instant key="opened" at={imported?.openedAt ?? ticket.openedAt} />],
+          [
+            t('ticket.oldNumber'),
+            imported && `${[imported.id, ...(imported.aliases ?? [])].join(', ')} (${imported.source})`,
+          ],
+          [t('ticket.importedAt'), imported && <Instant key="imported" at={imported.at} />],
         ]}
       />
       {links.temporal ? (
-        <Anchor size="sm" href={links.temporal} target="_blank" rel="noreferrer">
+        <Anchor size="xs" py={4} href={links.temporal} target="_blank" rel="noreferrer">
           {t('common.viewInTemporalUi')}
         </Anchor>
       ) : null}
-    </Stack>
+    </Section>
   );
 };

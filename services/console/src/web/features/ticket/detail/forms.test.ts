@@ -1,15 +1,31 @@
 /** What the forms send is what intake takes: held against its own schemas. */
 
+import type { Clock } from '@perennial/client/client';
 import { commandBodies } from '@perennial/domain/ticket/schema';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
-import { type Field, instantOf, type Values } from '../../../parts/form/fields.ts';
+import { type Field, type Form, instantOf, type Values } from '../../../parts/form/fields.ts';
 import { type FormCommand, formsFor } from './forms.ts';
 
 const t = await loadConsoleMessages('en');
 
+const formsOf = (isRequest: boolean): Record<FormCommand, Form> =>
+  formsFor(t, {
+    ticket: {
+      type: isRequest ? 'request' : 'incident',
+      level: 'P3',
+      clocks: [{ name: 'adverse-event', goal: 'manual' } as Clock],
+    },
+    me: 'Li Wei',
+    clockName: (name) => name,
+    siblings: [{ no: 'T-1002', level: 'P3', title: 'The same' }],
+  });
+
 const typed = (field: Field): string => {
-  if (field.kind === 'choice') return field.initially ?? field.choices[0]?.value ?? '';
+  if (field.kind === 'choice' || field.kind === 'pick')
+    return field.initially ?? field.choices[0]?.value ?? '';
+  if (field.kind === 'flag') return '';
+  if (field.name === 'ticket') return ' 1002';
   if (field.kind === 'entry') return 'li-wei';
   if (field.kind === 'instant') return field.name === 'to' ? '2026-01-05T17:00' : '2026-01-05T09:00';
   return field.name === 'plan'
@@ -19,7 +35,7 @@ const typed = (field: Field): string => {
 
 /** As somebody fills it in who sees only what is shown. */
 const fill = (command: FormCommand, isRequest: boolean, first: Values = {}): object => {
-  const { fields, bodyOf } = formsFor(t, isRequest)[command];
+  const { fields, bodyOf } = formsOf(isRequest)[command];
   let values: Values = first;
   for (const field of fields)
     if (values[field.name] === undefined && (field.when?.(values) ?? true))
@@ -27,7 +43,7 @@ const fill = (command: FormCommand, isRequest: boolean, first: Values = {}): obj
   return bodyOf(values);
 };
 
-test.each(Object.keys(formsFor(t, false)) as FormCommand[])(
+test.each(Object.keys(formsOf(false)) as FormCommand[])(
   'the form of %s makes a body that intake takes',
   (command) => {
     const chosen: Values = command === 'verify' ? { function: 'pass' } : {};

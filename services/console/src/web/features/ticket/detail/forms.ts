@@ -1,4 +1,4 @@
-/** A form for each ticket command. A missing one is a compile error. */
+/** The forms of ticket commands. */
 
 import {
   checkKinds,
@@ -18,25 +18,37 @@ import {
   instantOf,
   type Values,
 } from '../../../parts/form/fields.ts';
+import type { TicketDetail } from '../queries.ts';
+
+export type FormContext = {
+  ticket: Pick<TicketDetail, 'type' | 'clocks' | 'changeRecord' | 'assignee' | 'group' | 'level'>;
+  /** The user's name. */
+  me: string;
+  clockName: (name: string) => string;
+  /** The customer's other unresolved tickets. */
+  siblings: readonly { no: string; level: string; title: string }[];
+};
 
 const choicesOf = <V extends string>(values: readonly V[], labelOf: (value: V) => string): Choice[] =>
   values.map((value) => ({ value, label: labelOf(value) }));
 const levelChoices = levels.map((value): Choice => ({ value, label: value }));
 
 /** The change record. `later` postpones it until closing. */
-const changeFields = (t: Translate): Field[] => {
+const changeFields = (t: Translate, later: boolean): Field[] => {
   const isChange = ({ changed }: Values): boolean => changed === 'change';
   return [
     {
       kind: 'choice',
       name: 'changed',
       label: t('ticketForm.changeRecord'),
-      choices: choicesOf(['later', 'change', 'noChange'], (one) => t(`ticketForm.${one}`)),
-      initially: 'later',
+      choices: choicesOf(['change', 'noChange', ...(later ? ['later' as const] : [])], (one) =>
+        t(`ticketForm.${one}`),
+      ),
+      initially: 'change',
     },
-    { kind: 'text', name: 'what', label: t('ticketForm.description'), when: isChange },
-    { kind: 'text', name: 'impact', label: t('ticketForm.impact'), when: isChange },
-    { kind: 'text', name: 'prevention', label: t('ticketForm.prevention'), when: isChange },
+    { kind: 'text', name: 'what', label: t('ticketForm.whatChanged'), when: isChange },
+    { kind: 'text', name: 'impact', label: t('ticketForm.impact'), half: true, when: isChange },
+    { kind: 'text', name: 'prevention', label: t('ticketForm.prevention'), half: true, when: isChange },
     {
       kind: 'line',
       name: 'whyNone',
@@ -51,17 +63,24 @@ const changeOf = (values: Values): object => {
   return values.changed === 'noChange' ? { changeRecord: { noChange: values.whyNone ?? '' } } : {};
 };
 
-const bare: Form = { fields: [], bodyOf: () => ({}) };
-const noted = (t: Translate): Form => ({
-  fields: [{ kind: 'line', name: 'note', label: t('common.note'), optional: true }],
-  bodyOf: (values) => given(values, 'note'),
-});
 const reasoned = (t: Translate): Form => ({
   fields: [{ kind: 'line', name: 'reason', label: t('common.reason') }],
   bodyOf: (values) => given(values, 'reason'),
 });
 
-const respond = (t: Translate): Form => ({
+/** The next deadline after the response, as the value of a `datetime-local` input. */
+const nextDue = ({ clocks }: FormContext['ticket']): string | undefined => {
+  const due = clocks
+    .flatMap(({ goal, dueAt }) =>
+      (goal === 'workaround' || goal === 'resolution') && dueAt ? [Date.parse(dueAt)] : [],
+    )
+    .filter((at) => at > Date.now());
+  return due.length === 0
+    ? undefined
+    : new Date(Math.min(...due)).toLocaleString('sv').slice(0, 16).replace(' ', 'T');
+};
+
+const respond = (t: Translate, ticket: FormContext['ticket'], me: string): Form => ({
   fields: [
     { kind: 'text', name: 'plan', label: t('ticketForm.plan') },
     {
@@ -77,10 +96,12 @@ const respond = (t: Translate): Form => ({
     },
     { kind: 'text', name: 'wayText', label: t('ticketForm.measureDetails') },
     { kind: 'line', name: 'step', label: t('ticketForm.nextStep') },
-    { kind: 'line', name: 'owner', label: t('common.owner') },
-    { kind: 'instant', name: 'by', label: t('ticketForm.dueAt') },
+    { kind: 'line', name: 'owner', label: t('common.owner'), initially: me, half: true },
+    { kind: 'instant', name: 'by', label: t('ticketForm.dueAt'), initially: nextDue(ticket), half: true },
+    { kind: 'flag', name: 'start', label: t('ticketForm.startNow'), initially: 'true', optional: true },
   ],
-  bodyOf: ({ plan, way = 'rollback', wayText, step, owner, by }) => ({
+  bodyOf: ({ plan, way = 'rollback', wayText, step, owner, by, start }) => ({
+    ...(start ? { start: true } : {}),
     plan,
     [way]: wayText,
     nextSteps: [{ what: step, owner, by: instantOf(by) }],
@@ -136,158 +157,178 @@ const triage = (t: Translate, isRequest: boolean): Form => {
   };
 };
 
-type Organising = 'tag' | 'watch' | 'cc' | 'link' | 'unlink' | 'major-incident' | 'merge';
-export type FormCommand = Exclude<PostedCommand, Organising>;
-
-export const formsFor = (t: Translate, isRequest: boolean): Record<FormCommand, Form> => ({
-  'acknowledge': bare,
-  'start': bare,
-  'triage': triage(t, isRequest),
-  'assign': {
-    fields: [
-      { kind: 'entry', of: 'people', name: 'assignee', label: t('common.assignee'), optional: true },
-      { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
-    ],
-    bodyOf: (values) => given(values, 'assignee', 'group'),
-  },
-  'respond': respond(t),
-  'workaround': {
-    fields: [
-      { kind: 'text', name: 'what', label: t('ticketForm.description') },
-      { kind: 'line', name: 'confirmedBy', label: t('ticketForm.confirmedBy') },
-    ],
-    bodyOf: (values) => given(values, 'what', 'confirmedBy'),
-  },
-  'updates': {
-    fields: [
-      { kind: 'text', name: 'text', label: t('ticketForm.message') },
-      {
-        kind: 'choice',
-        name: 'visibility',
-        label: t('ticketForm.visibility'),
-        choices: choicesOf(['public', 'internal'], (one) => t(`ticketForm.${one}`)),
-        initially: 'public',
-      },
-    ],
-    bodyOf: (values) => given(values, 'text', 'visibility'),
-  },
-  'messages': {
-    fields: [{ kind: 'text', name: 'text', label: t('ticketForm.message') }],
-    bodyOf: (values) => given(values, 'text'),
-  },
-  'record-customer-message': {
-    fields: [
-      { kind: 'text', name: 'text', label: t('ticketForm.customerMessage') },
-      {
-        kind: 'choice',
-        name: 'channel',
-        label: t('common.channel'),
-        choices: choicesOf(messageChannels, (one) => t(`channel.${one}`)),
-        initially: 'phone',
-      },
-      { kind: 'line', name: 'from', label: t('ticketForm.contact'), optional: true },
-    ],
-    bodyOf: (values) => given(values, 'text', 'channel', 'from'),
-  },
-  'mark-read': bare,
-  'hold': {
-    fields: [
-      {
-        kind: 'choice',
-        name: 'on',
-        label: t('ticketForm.waitingFor'),
-        choices: choicesOf(holdTargets, (one) => t(`holdTarget.${one}`)),
-      },
-      { kind: 'line', name: 'reason', label: t('common.reason') },
-    ],
-    bodyOf: (values) => given(values, 'on', 'reason'),
-  },
-  'resume': noted(t),
-  'priority': {
-    fields: [
-      { kind: 'choice', name: 'level', label: t('common.level'), choices: levelChoices },
-      { kind: 'line', name: 'reason', label: t('common.reason') },
-    ],
-    bodyOf: (values) => given(values, 'level', 'reason'),
-  },
-  'propose-fix': {
-    fields: [
-      { kind: 'text', name: 'summary', label: t('ticketForm.fixSummary') },
-      { kind: 'text', name: 'instructions', label: t('ticketForm.rollbackPlan'), optional: true },
-      ...changeFields(t),
-    ],
-    bodyOf: (values) => {
-      const rollback = given(values, 'instructions');
-      return {
-        ...given(values, 'summary'),
-        ...(rollback.instructions === undefined ? {} : { rollback }),
-        ...changeOf(values),
-      };
+/** The others have no fields, or are given in the composer or the side panel. */
+export const formsFor = (t: Translate, { ticket, me, clockName, siblings }: FormContext) =>
+  ({
+    'triage': triage(t, ticket.type === 'request'),
+    'assign': {
+      fields: [
+        {
+          kind: 'entry',
+          of: 'people',
+          name: 'assignee',
+          label: t('common.assignee'),
+          optional: true,
+          initially: ticket.assignee,
+        },
+        { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
+      ],
+      bodyOf: (values) => given(values, 'assignee', 'group'),
     },
-  },
-  'approve': {
-    fields: [
-      {
-        kind: 'choice',
-        name: 'verdict',
-        label: t('common.decision'),
-        choices: choicesOf(['approve', 'reject'], (one) => t(`ticketForm.${one}`)),
+    'respond': respond(t, ticket, me),
+    'workaround': {
+      fields: [
+        { kind: 'text', name: 'what', label: t('ticketForm.description') },
+        { kind: 'line', name: 'confirmedBy', label: t('ticketForm.confirmedBy') },
+      ],
+      bodyOf: (values) => given(values, 'what', 'confirmedBy'),
+    },
+    'record-customer-message': {
+      fields: [
+        { kind: 'text', name: 'text', label: t('ticketForm.customerMessage') },
+        {
+          kind: 'choice',
+          name: 'channel',
+          label: t('common.channel'),
+          choices: choicesOf(messageChannels, (one) => t(`channel.${one}`)),
+          initially: 'phone',
+        },
+        { kind: 'line', name: 'from', label: t('ticketForm.contact'), optional: true },
+      ],
+      bodyOf: (values) => given(values, 'text', 'channel', 'from'),
+    },
+    'hold': {
+      fields: [
+        {
+          kind: 'choice',
+          name: 'on',
+          label: t('ticketForm.waitingFor'),
+          choices: choicesOf(holdTargets, (one) => t(`holdTarget.${one}`)),
+        },
+        { kind: 'line', name: 'reason', label: t('common.reason') },
+      ],
+      bodyOf: (values) => given(values, 'on', 'reason'),
+    },
+    'priority': {
+      fields: [
+        {
+          kind: 'choice',
+          name: 'level',
+          label: t('common.level'),
+          choices: levelChoices.filter(({ value }) => value !== ticket.level),
+        },
+        { kind: 'line', name: 'reason', label: t('common.reason') },
+      ],
+      bodyOf: (values) => given(values, 'level', 'reason'),
+    },
+    'propose-fix': {
+      fields: [
+        { kind: 'text', name: 'summary', label: t('ticketForm.fixSummary') },
+        { kind: 'text', name: 'instructions', label: t('ticketForm.rollbackPlan'), optional: true },
+        ...changeFields(t, true),
+      ],
+      bodyOf: (values) => {
+        const rollback = given(values, 'instructions');
+        return {
+          ...given(values, 'summary'),
+          ...(rollback.instructions === undefined ? {} : { rollback }),
+          ...changeOf(values),
+        };
       },
-      { kind: 'line', name: 'reason', label: t('common.reason') },
-    ],
-    bodyOf: (values) => given(values, 'verdict', 'reason'),
-  },
-  'verify': verify(t),
-  'rollback': {
-    fields: [{ kind: 'text', name: 'note', label: t('ticketForm.description') }],
-    bodyOf: (values) => given(values, 'note'),
-  },
-  'accept': {
-    fields: [
-      {
-        kind: 'choice',
-        name: 'rating',
-        label: t('ticketForm.rating'),
-        choices: ['1', '2', '3', '4', '5'].map((value) => ({ value, label: value })),
-        optional: true,
-      },
-      { kind: 'text', name: 'note', label: t('common.note'), optional: true },
-    ],
-    bodyOf: ({ rating = '', ...values }) => ({
-      ...given(values, 'note'),
-      ...(rating === '' ? {} : { rating: Number(rating) }),
-    }),
-  },
-  'close': {
-    fields: [...changeFields(t), { kind: 'line', name: 'note', label: t('common.note'), optional: true }],
-    bodyOf: (values) => ({ ...changeOf(values), ...given(values, 'note') }),
-  },
-  'reopen': reasoned(t),
-  'cancel': reasoned(t),
-  'attach-clock': {
-    fields: [
-      { kind: 'line', name: 'clock', label: t('ticketForm.clock') },
-      { kind: 'line', name: 'reason', label: t('common.reason') },
-    ],
-    bodyOf: (values) => given(values, 'clock', 'reason'),
-  },
-  'stop-clock': {
-    fields: [
-      { kind: 'line', name: 'clock', label: t('ticketForm.clock') },
-      { kind: 'line', name: 'note', label: t('common.note'), optional: true },
-    ],
-    bodyOf: (values) => given(values, 'clock', 'note'),
-  },
-  'log-work': {
-    fields: [
-      { kind: 'instant', name: 'from', label: t('common.from') },
-      { kind: 'instant', name: 'to', label: t('common.to') },
-      { kind: 'line', name: 'note', label: t('common.note'), optional: true },
-    ],
-    bodyOf: (values) => ({
-      from: instantOf(values.from),
-      to: instantOf(values.to),
-      ...given(values, 'note'),
-    }),
-  },
-});
+    },
+    'approve': {
+      fields: [
+        {
+          kind: 'choice',
+          name: 'verdict',
+          label: t('common.decision'),
+          choices: choicesOf(['approve', 'reject'], (one) => t(`ticketForm.${one}`)),
+        },
+        { kind: 'line', name: 'reason', label: t('common.reason') },
+      ],
+      bodyOf: (values) => given(values, 'verdict', 'reason'),
+    },
+    'verify': verify(t),
+    'rollback': {
+      fields: [{ kind: 'text', name: 'note', label: t('ticketForm.description') }],
+      bodyOf: (values) => given(values, 'note'),
+    },
+    'accept': {
+      fields: [
+        {
+          kind: 'choice',
+          name: 'rating',
+          label: t('ticketForm.rating'),
+          choices: ['1', '2', '3', '4', '5'].map((value) => ({ value, label: value })),
+          optional: true,
+        },
+        { kind: 'text', name: 'note', label: t('ticketForm.comment'), optional: true },
+      ],
+      bodyOf: ({ rating = '', ...values }) => ({
+        ...given(values, 'note'),
+        ...(rating === '' ? {} : { rating: Number(rating) }),
+      }),
+    },
+    'close': {
+      fields: [
+        ...(ticket.changeRecord ? [] : changeFields(t, false)),
+        { kind: 'line', name: 'note', label: t('common.note'), optional: true },
+      ],
+      bodyOf: (values) => ({ ...changeOf(values), ...given(values, 'note') }),
+    },
+    'reopen': reasoned(t),
+    'cancel': reasoned(t),
+    'attach-clock': {
+      fields: [
+        { kind: 'line', name: 'clock', label: t('ticketForm.clock') },
+        { kind: 'line', name: 'reason', label: t('common.reason') },
+      ],
+      bodyOf: (values) => given(values, 'clock', 'reason'),
+    },
+    'stop-clock': {
+      fields: [
+        {
+          kind: 'choice',
+          name: 'clock',
+          label: t('ticketForm.clock'),
+          choices: choicesOf(
+            ticket.clocks
+              .filter(({ goal, stoppedAt }) => goal === 'manual' && !stoppedAt)
+              .map(({ name }) => name),
+            clockName,
+          ),
+        },
+        { kind: 'line', name: 'note', label: t('common.note'), optional: true },
+      ],
+      bodyOf: (values) => given(values, 'clock', 'note'),
+    },
+    'log-work': {
+      fields: [
+        { kind: 'instant', name: 'from', label: t('common.from') },
+        { kind: 'instant', name: 'to', label: t('common.to') },
+        { kind: 'line', name: 'note', label: t('common.note'), optional: true },
+      ],
+      bodyOf: (values) => ({
+        from: instantOf(values.from),
+        to: instantOf(values.to),
+        ...given(values, 'note'),
+      }),
+    },
+    'link': {
+      fields: [{ kind: 'line', name: 'ticket', label: t('ticketForm.otherTicket'), placeholder: 'T-1001' }],
+      bodyOf: ({ ticket: no = '' }) => ({ ticket: no.trim().replace(/^(t-?)?(?=\d)/i, 'T-') }),
+    },
+    'merge': {
+      fields: [
+        {
+          kind: 'pick',
+          name: 'into',
+          label: t('ticketForm.mergeInto'),
+          choices: siblings.map(({ no, level, title }) => ({ value: no, label: `${no} ${level} ${title}` })),
+        },
+      ],
+      bodyOf: (values) => given(values, 'into'),
+    },
+  }) satisfies Partial<Record<PostedCommand, Form>>;
+
+export type FormCommand = keyof ReturnType<typeof formsFor>;

@@ -2,17 +2,25 @@
 import type { NameOf } from '@perennial/i18n/notice';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../../api/directory.ts';
-import { timelineQuery } from '../queries.ts';
+import { useT } from '../../../i18n/hooks.ts';
+import { type TimelineEvent, ticketQuery } from '../queries.ts';
 
-/**
- * Returns undefined for an unknown id. Customers cannot read the vendor's people, so names also come from the
- * timeline.
- */
+/** Returns undefined for an unknown id. Customers cannot read the vendor's people, so names also come with the ticket. */
 export const useNamesOn = (no: string): NameOf => {
   const nameOf = useNameOf();
-  const { data: events = [] } = useQuery(timelineQuery(no));
+  const names = new Map(Object.entries(useQuery(ticketQuery(no)).data?.names ?? {}));
   return (kind, id) => {
     const known = nameOf(kind, id);
-    return known === id ? events.find(({ actor }) => actor.id === id)?.actor.name : known;
+    return known === id ? names.get(id) : known;
+  };
+};
+
+export const useAuthorOf = (no: string): ((event: TimelineEvent) => string) => {
+  const t = useT();
+  const nameOf = useNamesOn(no);
+  return ({ actor: { id, kind, name } }) => {
+    if (id === 'imported') return name ?? t('timeline.imported');
+    if (kind === 'system') return t('role.system');
+    return name ?? nameOf('people', id) ?? t('timeline.api');
   };
 };

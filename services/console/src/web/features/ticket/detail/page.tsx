@@ -1,60 +1,78 @@
-/** The page of one ticket. */
+/** The page of one ticket, for staff and customers alike. */
 
-import { Badge, Grid, Stack } from '@mantine/core';
+import { Group, Stack, Text, Title } from '@mantine/core';
+import { useDocumentTitle } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useNameOf } from '../../../api/directory.ts';
 import { readAgain } from '../../../api/refetch.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { LevelBadge } from '../../../parts/level-badge.tsx';
-import { PageTitle } from '../../../parts/page-title.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
-import { useTicketChanges } from '../live.ts';
-import { ticketQuery } from '../queries.ts';
+import { Composer } from '../composer/composer.tsx';
+import { Conversation } from '../conversation/conversation.tsx';
+import { clockMs, useTicketChanges } from '../live.ts';
+import { type TicketDetail, ticketQuery, timelineQuery } from '../queries.ts';
+import { StateBadge } from '../state-badge.tsx';
 import { Actions } from './actions.tsx';
-import { Clocks } from './clocks.tsx';
-import { Report } from './description.tsx';
-import { FactTable } from './facts.tsx';
+import { NextDeadline } from './clocks.tsx';
+import classes from './page.module.css';
 import { Waits } from './pending.tsx';
-import { Surroundings } from './related.tsx';
-import { Stream } from './timeline.tsx';
+import { SidePanel } from './side-panel.tsx';
+import { Steps } from './steps.tsx';
 
 const { useParams } = getRouteApi('/tickets/$no');
 
+const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
+  const t = useT();
+  const nameOf = useNameOf();
+  const { no, title, context } = ticket;
+  const { data: events } = useQuery(timelineQuery(no));
+  useDocumentTitle(`${no} · ${title} · Perennial`);
+  return (
+    <div className={classes.page}>
+      <div className={classes.head}>
+        <Group justify="space-between" align="flex-start" gap="sm">
+          <Stack gap={6} flex="1 1 340px" miw={0}>
+            <Title order={1} size="h3" translate="no" style={{ overflowWrap: 'anywhere' }}>
+              <Text span inherit c="dimmed" fw={450} mr={4}>
+                {no}
+              </Text>{' '}
+              {title}
+            </Title>
+            <Group gap={6}>
+              <LevelBadge level={ticket.level} />
+              <StateBadge ticket={ticket} />
+              <NextDeadline ticket={ticket} />
+              <Text size="xs" c="dimmed" ml={4} translate="no">
+                {[context.siteName, nameOf('modules', ticket.module)].join(' · ')}
+              </Text>
+            </Group>
+          </Stack>
+          <Actions ticket={ticket} />
+        </Group>
+        <Steps ticket={ticket} />
+      </div>
+      <div style={{ gridArea: 'main' }}>
+        <Waits ticket={ticket} />
+        <section aria-label={t('timeline.title')}>
+          <Conversation ticket={ticket} />
+        </section>
+        {events ? <Composer ticket={ticket} events={events} /> : null}
+      </div>
+      <SidePanel ticket={ticket} />
+    </div>
+  );
+};
+
 export const TicketPage = () => {
   const { no } = useParams();
-  const t = useT();
   const client = useQueryClient();
-  const { data: ticket, error, refetch } = useQuery(ticketQuery(no));
+  const { data: ticket, error, refetch } = useQuery({ ...ticketQuery(no), refetchInterval: clockMs });
   useTicketChanges(['ticket', no], (changed) => {
     if (changed.no === no) void readAgain(client, ['ticket', no]);
   });
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
-  if (!ticket) return <Loading />;
-  return (
-    <Stack>
-      <PageTitle own title={`${ticket.no} · ${ticket.title}`}>
-        <LevelBadge level={ticket.level} />
-        <Badge variant="outline" tt="none">
-          {t(`ticketState.${ticket.state}`)}
-        </Badge>
-      </PageTitle>
-      <Waits ticket={ticket} />
-      <Actions ticket={ticket} />
-      <Grid gap="lg">
-        <Grid.Col span={{ base: 12, md: 7 }}>
-          <Stack>
-            <Report ticket={ticket} />
-            <Stream ticket={ticket} />
-          </Stack>
-        </Grid.Col>
-        <Grid.Col span={{ base: 12, md: 5 }}>
-          <Stack>
-            <Clocks ticket={ticket} />
-            <FactTable ticket={ticket} />
-            <Surroundings ticket={ticket} />
-          </Stack>
-        </Grid.Col>
-      </Grid>
-    </Stack>
-  );
+  // A failed refetch must not unmount an open form.
+  if (!ticket) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
+  return <Workspace key={no} ticket={ticket} />;
 };

@@ -32,6 +32,16 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
   const passed = fix?.checks.filter(({ result }) => result === 'pass').map(({ kind }) => kind) ?? [];
   const open = checkKinds.filter((kind) => !passed.includes(kind));
   const lines: [string, ReactNode][] = [];
+  if (ticket.mergedInto)
+    lines.push([
+      'merged',
+      <>
+        {t('ticketPending.merged')}{' '}
+        <TextLink to="/tickets/$no" params={{ no: ticket.mergedInto }} size="sm" underline="always">
+          {ticket.mergedInto}
+        </TextLink>
+      </>,
+    ]);
   if (hold)
     lines.push([
       'hold',
@@ -43,7 +53,7 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
   if (pendingApproval) lines.push(['approval', <ApprovalWait key="approval" approval={pendingApproval} />]);
   if (pendingRollback)
     lines.push(['rollback', `${t('ticketPending.rollback')} ${pendingRollback.instructions}`]);
-  else if (state === 'verifying' && open.length > 0)
+  else if (state === 'verifying' && !isCustomer && open.length > 0)
     lines.push([
       'checks',
       t('ticketPending.checks', { kinds: open.map((kind) => t(`checkKind.${kind}`)).join(', ') }),
@@ -54,9 +64,11 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
     lines.push(['accepted', t('ticketPending.accepted')]);
   if (next.includes('close') && changeRecord === undefined)
     lines.push(['record', t('ticketPending.changeRecord')]);
+  if (next.includes('accept') && !next.includes('close'))
+    lines.push(['accept', t('ticketPending.pleaseAccept')]);
   if (lines.length === 0) return null;
   return (
-    <Alert color="orange" p="xs" role="status">
+    <Alert color="orange" py={8} px="sm" mb="md" role="status">
       <Stack gap={4}>
         {lines.map(([key, line]) => (
           <div key={key}>{line}</div>

@@ -1,6 +1,6 @@
 /** Related records: open tickets and recent changes at the site, interfaces and contacts. */
 
-import { Group, Stack, Text, Title } from '@mantine/core';
+import { Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useMe } from '../../../api/me.ts';
@@ -11,6 +11,7 @@ import { SubjectLink } from '../../../parts/subject-link.tsx';
 import type { TicketDetail } from '../queries.ts';
 import { siteChangesQuery } from '../queries.ts';
 import { useNamesOn } from './names.ts';
+import { Section } from './section.tsx';
 
 const shownChanges = 5;
 
@@ -42,11 +43,10 @@ export const Surroundings = ({ ticket }: { ticket: TicketDetail }) => {
   const { openTickets, runningWork, interfaces, counterpart, lastChange } = ticket.context;
   const answers = counterpart && 'person' in counterpart.vendor ? counterpart.vendor.person : undefined;
   const others = counterpart?.customer;
+  if (!lastChange && !counterpart && openTickets.length + runningWork.length + interfaces.length === 0)
+    return null;
   return (
-    <Stack gap="xs" component="section" aria-label={t('related.title')}>
-      <Title order={2} size="h6">
-        {t('related.title')}
-      </Title>
+    <Section title={t('related.title')}>
       <Facts
         rows={[
           [t('related.changes'), lastChange && <Changes key="changes" ticket={ticket} />],
@@ -73,6 +73,6 @@ export const Surroundings = ({ ticket }: { ticket: TicketDetail }) => {
           ],
         ]}
       />
-    </Stack>
+    </Section>
   );
 };

@@ -5,12 +5,15 @@ import { clockStates } from '@perennial/domain/sla/rules';
 import { endedStates } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useState } from 'react';
+import { useMe } from '../../../api/me.ts';
 import { queries } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { TextLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { SavedViews } from '../../../parts/saved-views.tsx';
 import { Empty, Failed, Loading } from '../../../parts/state.tsx';
+import { BulkBar } from '../bulk/bar.tsx';
 import { TicketFilters } from '../filters.tsx';
 import { clockMs, useLiveTickets } from '../live.ts';
 import { NewTicketButton } from '../new-button.tsx';
@@ -45,6 +48,11 @@ export const TicketsPage = () => {
   const navigate = useNavigate();
   useLiveTickets();
   const { items, error, refetch, nextCursor, total } = useTickets(search);
+  const [picked, onChange] = useState<string[]>([]);
+  // Only what is on the page counts, so a filter never hides a ticket that a command would change.
+  const selected = picked.filter((no) => items?.some((ticket) => ticket.no === no));
+  const selection = useMe().can('ticket.bulk') ? { selected, onChange } : undefined;
+  const isCustomer = useMe().customer !== undefined;
   const { cursor: _, closed, sla, ...filter } = search;
   const kept = { ...(closed ? { closed } : {}), ...(sla ? { sla } : {}) };
   return (
@@ -102,7 +110,17 @@ export const TicketsPage = () => {
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}
       {!items && !error ? <Loading /> : null}
       {items?.length === 0 ? <Empty title={t('ticketList.empty')}>{t('ticketList.emptyHint')}</Empty> : null}
-      {items && items.length > 0 ? <TicketTable tickets={items} /> : null}
+      {items && items.length > 0 ? (
+        <TicketTable
+          tickets={items}
+          selection={selection}
+          without={[
+            ...(isCustomer ? (['customer', 'assignee'] as const) : []),
+            ...(closed ? (['timeLeft'] as const) : []),
+          ]}
+        />
+      ) : null}
+      {selection ? <BulkBar {...selection} /> : null}
       {nextCursor === undefined ? null : (
         <TextLink to="/tickets" search={{ ...search, cursor: nextCursor }} size="sm">
           {t('common.nextPage')}

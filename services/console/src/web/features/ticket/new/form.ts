@@ -1,15 +1,25 @@
 /** The form of a new ticket. The contract derives its level from impact and urgency. */
 
 import { requestKinds } from '@perennial/domain/ticket/rules';
+import type { ReactNode } from 'react';
 import type { Translate } from '../../../i18n/hooks.ts';
 import { type Choice, type Form, given } from '../../../parts/form/fields.ts';
 
-type Reporter = { name: string; isCustomer: boolean };
+type Options = {
+  /** Set if the user reports for themselves, and not for a caller. */
+  requester?: { name: string; email?: string; phone?: string };
+  /** The site and module, where there is only one to choose. */
+  site?: string;
+  module?: string;
+  /** Shown below the description. */
+  files: ReactNode;
+  suggest?: (text: string) => ReactNode;
+};
 
 const choices = (...pairs: [value: string, label: string][]): Choice[] =>
   pairs.map(([value, label]) => ({ value, label }));
 
-export const newTicketForm = (t: Translate, { name, isCustomer }: Reporter): Form => ({
+export const newTicketForm = (t: Translate, { requester, site, module, files, suggest }: Options): Form => ({
   fields: [
     {
       kind: 'choice',
@@ -32,8 +42,22 @@ export const newTicketForm = (t: Translate, { name, isCustomer }: Reporter): For
     },
     { kind: 'line', name: 'title', label: t('common.title') },
     { kind: 'text', name: 'description', label: t('newTicket.description') },
-    { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), half: true },
-    { kind: 'entry', of: 'modules', name: 'module', label: t('common.module'), half: true },
+    { kind: 'slot', name: 'attachments', label: t('newTicket.attachments'), render: () => files },
+    {
+      kind: 'slot',
+      name: 'suggestions',
+      label: '',
+      render: ({ title, description }) => suggest?.(`${title}\n${description}`),
+    },
+    { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), initially: site, half: true },
+    {
+      kind: 'entry',
+      of: 'modules',
+      name: 'module',
+      label: t('common.module'),
+      initially: module,
+      half: true,
+    },
     {
       kind: 'choice',
       name: 'impact',
@@ -58,8 +82,7 @@ export const newTicketForm = (t: Translate, { name, isCustomer }: Reporter): For
       ),
       initially: 'normal',
     },
-    { kind: 'line', name: 'dataScope', label: t('newTicket.dataScope'), optional: true, half: true },
-    { kind: 'files', name: 'attachments', label: t('newTicket.attachments'), optional: true, half: true },
+    { kind: 'line', name: 'dataScope', label: t('newTicket.dataScope'), optional: true },
     {
       kind: 'choice',
       name: 'channel',
@@ -70,12 +93,26 @@ export const newTicketForm = (t: Translate, { name, isCustomer }: Reporter): For
         ['wecom', t('channel.wecom')],
         ['portal', t('channel.portal')],
       ),
-      initially: isCustomer ? 'portal' : 'phone',
-      when: () => !isCustomer,
+      initially: requester ? 'portal' : 'phone',
+      when: () => !requester,
     },
-    { kind: 'line', name: 'name', label: t('common.requester'), initially: isCustomer ? name : '' },
-    { kind: 'line', name: 'email', label: t('newTicket.email'), optional: true, half: true },
-    { kind: 'line', name: 'phone', label: t('newTicket.phone'), optional: true, half: true },
+    { kind: 'line', name: 'name', label: t('common.requester'), initially: requester?.name },
+    {
+      kind: 'email',
+      name: 'email',
+      label: t('newTicket.email'),
+      initially: requester?.email,
+      optional: true,
+      half: true,
+    },
+    {
+      kind: 'line',
+      name: 'phone',
+      label: t('newTicket.phone'),
+      initially: requester?.phone,
+      optional: true,
+      half: true,
+    },
   ],
   bodyOf: (values) => ({
     ...given(
@@ -91,7 +128,6 @@ export const newTicketForm = (t: Translate, { name, isCustomer }: Reporter): For
       'channel',
     ),
     ...(values.type === 'request' ? given(values, 'requestKind') : {}),
-    attachments: (values.attachments ?? '').split('\n').filter(Boolean),
     requester: { name: (values.name ?? '').trim(), ...given(values, 'email', 'phone') },
   }),
 });

@@ -1,32 +1,63 @@
-import { Paper, Stack } from '@mantine/core';
-import { useQueryClient } from '@tanstack/react-query';
+import { Group, Paper, Stack, Text } from '@mantine/core';
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { useMemo } from 'react';
+import { useState } from 'react';
 import { postForm } from '../../../api/client.ts';
 import { useMe } from '../../../api/me.ts';
 import { queries } from '../../../api/reporting.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { FieldsForm } from '../../../parts/form/form.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
+import { Failed, Loading } from '../../../parts/state.tsx';
+import { SuggestedArticles } from '../../article/index.ts';
+import { AttachButton, PendingFiles } from '../files/attach.tsx';
+import fileClasses from '../files/files.module.css';
+import { useUploads, withFile } from '../files/use-uploads.ts';
 import { newTicketForm } from './form.ts';
+
+const onlyOne = <T,>(all: readonly T[]): T | undefined => (all.length === 1 ? all[0] : undefined);
 
 export const NewTicketPage = () => {
   const t = useT();
-  const { name, customer } = useMe();
+  const { name, email, phone, can } = useMe();
   const navigate = useNavigate();
   const client = useQueryClient();
-  const form = useMemo(
-    () => newTicketForm(t, { name, isCustomer: customer !== undefined }),
-    [t, name, customer],
-  );
+  const { data: directory, error } = useQuery(queries.tickets.directory.queryOptions());
+  const [files, setFiles] = useState<MessageAttachment[]>([]);
+  const uploads = useUploads(files.length, (file) => setFiles((all) => withFile(all, file)));
+  if (!directory) return error ? <Failed error={error} /> : <Loading />;
+  const site = onlyOne(directory.sites);
+  const form = newTicketForm(t, {
+    requester: can('command:updates') ? undefined : { name, email, phone },
+    site: site?.id,
+    module: onlyOne(site?.modules ?? []) ?? onlyOne(directory.modules)?.id,
+    suggest: (text) => <SuggestedArticles text={text} />,
+    files: (
+      <Stack gap="xs">
+        <Group gap="xs">
+          <AttachButton uploads={uploads} variant="default" />
+          <Text size="xs" c="dimmed">
+            {t('files.hint')}
+          </Text>
+        </Group>
+        <PendingFiles files={files} uploads={uploads} onChange={setFiles} />
+      </Stack>
+    ),
+  });
+  const send = async (body: object, key: string) => {
+    if (uploads.pending > 0) throw new Error(t('files.wait'));
+    const attachments = files.map(({ sha256 }) => sha256);
+    return postForm('/v1/tickets', { body: { ...body, attachments }, idempotencyKey: key });
+  };
   return (
-    <Stack maw={720}>
+    <Stack maw={760} mx="auto">
       <PageTitle title={t('page.newTicket')} />
-      <Paper withBorder p="md">
+      <Paper withBorder p="lg" radius="lg" className={fileClasses.dropTarget} {...uploads.target}>
         <FieldsForm
           form={form}
           button={t('newTicket.submit')}
-          send={(body, key) => postForm('/v1/tickets', { body, idempotencyKey: key })}
+          send={send}
           onDone={({ no }) => {
             void client.invalidateQueries({ queryKey: queries.tickets.pathKey() });
             void navigate({ to: '/tickets/$no', params: { no } });

@@ -1,0 +1,1 @@
+export { savedRepliesQuery } from './queries.ts';

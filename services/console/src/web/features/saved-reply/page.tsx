@@ -1,0 +1,121 @@
+/** Manages the vendor's saved replies. */
+import { Badge, Button, Card, Group, SimpleGrid, Stack, Text, Title } from '@mantine/core';
+import type { SavedReply } from '@perennial/client/client';
+import { replyVariables, unknownVariables } from '@perennial/domain/saved-reply/fill';
+import { IconMessageBolt } from '@tabler/icons-react';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { postForm } from '../../api/client.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { given } from '../../parts/form/fields.ts';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { savedRepliesQuery } from './queries.ts';
+
+const changes = ['saved-replies'];
+
+/** Adds a reply, or edits this one. */
+const EditButton = ({ reply }: { reply?: SavedReply }) => {
+  const t = useT();
+  const variables = replyVariables.map((name) => `{{${name}}} ${t(`replyVariable.${name}`)}`).join(' · ');
+  const send = async (body: Record<string, string>) => {
+    const unknown = unknownVariables(body.text ?? '');
+    if (unknown.length > 0) throw new Error(t('savedReply.unknownVariables', { names: unknown.join(', ') }));
+    return reply
+      ? postForm('/v1/saved-replies/{no}', {
+          params: { no: reply.no },
+          body: { ...body, reason: t('savedReply.edited') },
+        })
+      : postForm('/v1/saved-replies', { body });
+  };
+  return (
+    <DialogButton
+      label={reply ? t('savedReply.edit') : t('savedReply.add')}
+      submit={t('savedReply.save')}
+      variant={reply ? 'default' : 'filled'}
+      form={{
+        fields: [
+          { kind: 'line', name: 'title', label: t('common.name'), initially: reply?.title },
+          {
+            kind: 'text',
+            name: 'text',
+            label: t('ticketForm.message'),
+            initially: reply?.text,
+            hint: t('savedReply.variables', { variables }),
+          },
+        ],
+        bodyOf: (values) => given(values, 'title', 'text'),
+      }}
+      send={send}
+      changes={changes}
+    />
+  );
+};
+
+const ReplyCard = ({ reply }: { reply: SavedReply }) => {
+  const t = useT();
+  const client = useQueryClient();
+  const isActive = reply.state === 'active';
+  const label = isActive ? t('savedReply.retire') : t('savedReply.restore');
+  const { mutate, isPending, error } = useMutation({
+    mutationFn: () =>
+      postForm('/v1/saved-replies/{no}', {
+        params: { no: reply.no },
+        body: { state: isActive ? 'retired' : 'active', reason: label },
+      }),
+    onSuccess: () => client.invalidateQueries({ queryKey: changes }),
+  });
+  return (
+    <Card
+      withBorder
+      radius="lg"
+      component="article"
+      aria-label={reply.title}
+      style={{ gap: 8, overflowWrap: 'anywhere' }}
+    >
+      <Group gap="xs">
+        <Title order={2} size="h5" translate="no">
+          {reply.title}
+        </Title>
+        {isActive ? null : (
+          <Badge size="sm" variant="light" color="gray">
+            {t('savedReply.retired')}
+          </Badge>
+        )}
+      </Group>
+      <Text size="sm" c="dimmed" lineClamp={5} translate="no" style={{ whiteSpace: 'pre-wrap' }}>
+        {reply.text}
+      </Text>
+      <Group gap="xs" mt="auto">
+        <EditButton reply={reply} />
+        <Button size="xs" variant="subtle" loading={isPending} onClick={() => mutate()}>
+          {label}
+        </Button>
+      </Group>
+      {error ? <Failed error={error} /> : null}
+    </Card>
+  );
+};
+
+export const SavedRepliesPage = () => {
+  const t = useT();
+  const { data, error, refetch } = useQuery(savedRepliesQuery);
+  if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
+  return (
+    <Stack>
+      <PageTitle title={t('page.savedReplies')} actions={<EditButton />} />
+      {data.length === 0 ? (
+        <Empty icon={IconMessageBolt} title={t('savedReply.empty')}>
+          {t('savedReply.emptyHint')}
+        </Empty>
+      ) : null}
+      <SimpleGrid cols={{ base: 1, sm: 2, lg: 3 }}>
+        {data
+          .toSorted((a, b) => a.state.localeCompare(b.state))
+          .map((reply) => (
+            <ReplyCard key={reply.no} reply={reply} />
+          ))}
+      </SimpleGrid>
+    </Stack>
+  );
+};

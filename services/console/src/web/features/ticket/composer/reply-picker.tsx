@@ -1,0 +1,104 @@
+/** Chooses a saved reply, and fills in its variables for this ticket. */
+import { Button, Combobox, Text, useCombobox } from '@mantine/core';
+import { fillReply } from '@perennial/domain/saved-reply/fill';
+import { IconMessageBolt } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { useState } from 'react';
+import { useNameOf } from '../../../api/directory.ts';
+import { useMe } from '../../../api/me.ts';
+import { useT } from '../../../i18n/hooks.ts';
+import { errorText } from '../../../parts/state.tsx';
+import { savedRepliesQuery } from '../../saved-reply/index.ts';
+import { icon } from '../icon.ts';
+import type { TicketDetail } from '../queries.ts';
+
+const manage = 'manage';
+
+export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: (text: string) => void }) => {
+  const t = useT();
+  const me = useMe();
+  const nameOf = useNameOf();
+  const navigate = useNavigate();
+  const [search, setSearch] = useState('');
+  const combobox = useCombobox({
+    onDropdownOpen: () => combobox.focusSearchInput(),
+    onDropdownClose: () => setSearch(''),
+  });
+  const { data = [], error } = useQuery(savedRepliesQuery);
+  const replies = data.filter(
+    ({ state, title, text }) =>
+      state === 'active' && `${title} ${text}`.toLowerCase().includes(search.toLowerCase()),
+  );
+  const submit = (no: string): void => {
+    combobox.closeDropdown();
+    const reply = replies.find((one) => one.no === no);
+    if (!reply) return void navigate({ to: '/saved-replies' });
+    onPick(
+      fillReply(reply.text, {
+        requester: ticket.requester.name,
+        agent: me.name,
+        ticket: ticket.no,
+        title: ticket.title,
+        customer: nameOf('customers', ticket.customer) ?? '',
+        site: ticket.context.siteName,
+        module: nameOf('modules', ticket.module) ?? '',
+      }),
+    );
+  };
+  return (
+    <Combobox
+      store={combobox}
+      width={320}
+      position="top-start"
+      shadow="md"
+      keepMounted={false}
+      onOptionSubmit={submit}
+    >
+      <Combobox.Target targetType="button" withAriaAttributes={false} withKeyboardNavigation={false}>
+        <Button
+          size="xs"
+          px={8}
+          variant="subtle"
+          color="gray"
+          c="dimmed"
+          aria-expanded={combobox.dropdownOpened}
+          leftSection={<IconMessageBolt {...icon} />}
+          onClick={() => combobox.toggleDropdown()}
+        >
+          {t('page.savedReplies')}
+        </Button>
+      </Combobox.Target>
+      <Combobox.Dropdown>
+        <Combobox.Search
+          value={search}
+          aria-label={t('common.search')}
+          placeholder={t('common.search')}
+          onKeyDown={({ key }) => key === 'Escape' && combobox.focusTarget()}
+          onChange={({ currentTarget }) => {
+            setSearch(currentTarget.value);
+            requestAnimationFrame(() => combobox.selectFirstOption());
+          }}
+        />
+        {replies.length === 0 ? (
+          <Text size="xs" c="dimmed" p="xs">
+            {error ? errorText(error, t) : t('savedReply.noneFound')}
+          </Text>
+        ) : null}
+        <Combobox.Options mah={300} style={{ overflowY: 'auto' }} aria-label={t('page.savedReplies')}>
+          {replies.map(({ no, title, text }) => (
+            <Combobox.Option key={no} value={no}>
+              <Text size="sm" fw={500} truncate>
+                {title}
+              </Text>
+              <Text size="xs" opacity={0.85} truncate>
+                {text}
+              </Text>
+            </Combobox.Option>
+          ))}
+          <Combobox.Option value={manage}>{t('savedReply.manage')}</Combobox.Option>
+        </Combobox.Options>
+      </Combobox.Dropdown>
+    </Combobox>
+  );
+};

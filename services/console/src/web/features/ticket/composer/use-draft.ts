@@ -1,0 +1,31 @@
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import { useMe } from '../../../api/me.ts';
+import { useStoredDraft } from '../../../parts/drafts.ts';
+
+export type Draft = {
+  text: string;
+  isNote: boolean;
+  files: MessageAttachment[];
+  /** Ids that were chosen from the list of colleagues. */
+  picked: string[];
+  /** The last event that was on the page when the writing began. */
+  seenSeq: number;
+  /** The idempotency key. A retry reuses it, even after a reload; an edit makes a new one. */
+  key: string;
+};
+
+export const isBlank = ({ text, files }: Draft): boolean => text.trim() === '' && files.length === 0;
+
+/** One draft per user and ticket. `lastSeq` is the last event on the page now. */
+export const useDraft = (no: string, lastSeq: number) => {
+  const { tenant, id } = useMe();
+  const [stored, update] = useStoredDraft<Draft>(`${tenant}/${id}/${no}`);
+  const blank: Draft = { text: '', isNote: false, files: [], picked: [], seenSeq: lastSeq, key: '' };
+  const edit = (change: (draft: Draft) => Partial<Draft>): void =>
+    update((before = blank) => {
+      const seenSeq = isBlank(before) ? lastSeq : before.seenSeq;
+      const after = { ...before, seenSeq, ...change(before), key: crypto.randomUUID() };
+      return after.text === '' && after.files.length === 0 && !after.isNote ? undefined : after;
+    });
+  return [stored ?? blank, edit] as const;
+};

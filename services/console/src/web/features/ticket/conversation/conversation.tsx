@@ -1,0 +1,113 @@
+/** A ticket's description, messages and events, oldest first. */
+import { Button } from '@mantine/core';
+import { attachmentsOf, isMessage } from '@perennial/domain/ticket/message/rules';
+import { messageChannels } from '@perennial/domain/ticket/rules';
+import { eventText } from '@perennial/i18n/notice';
+import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { useLocale, useT } from '../../../i18n/hooks.ts';
+import { Failed, Loading } from '../../../parts/state.tsx';
+import { useAuthorOf, useNamesOn } from '../detail/names.ts';
+import { Files } from '../files/files.tsx';
+import { type TicketDetail, type TimelineEvent, ticketQuery, timelineQuery } from '../queries.ts';
+import classes from './conversation.module.css';
+import { EventLines } from './event-lines.tsx';
+import { LinkedText } from './linked-text.tsx';
+import { Details, Message } from './message.tsx';
+import { stepOf, textIn } from './step.tsx';
+
+/** Loaded on request, because a merged ticket may itself have absorbed others. */
+const Merged = ({ no }: { no: string }) => {
+  const t = useT();
+  const [isOpen, setOpen] = useState(false);
+  const { data, error } = useQuery({ ...ticketQuery(no), enabled: isOpen });
+  return (
+    <>
+      <Button
+        size="compact-xs"
+        variant="default"
+        w="fit-content"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {t('timeline.mergedConversation', { no })}
+      </Button>
+      {isOpen && error ? <Failed error={error} /> : null}
+      {isOpen && data ? <Conversation ticket={data} /> : null}
+    </>
+  );
+};
+
+export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
+  const t = useT();
+  const locale = useLocale();
+  const nameOf = useNamesOn(ticket.no);
+  const authorOf = useAuthorOf(ticket.no);
+  const { no, requester, context } = ticket;
+  const { data: events, error, refetch } = useQuery(timelineQuery(no));
+  if (!events) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
+
+  const cardOf = (event: TimelineEvent): ReactNode => {
+    const { kind, seq, at, visibility, actor } = event;
+    const isRequester = kind === 'message-received' || actor.kind === 'customer';
+    const tone =
+      visibility === 'internal' && isMessage(kind) ? 'internal' : isRequester ? 'requester' : 'staff';
+    const head = { author: authorOf(event), at, tone } as const;
+    if (isMessage(kind)) {
+      const channel = messageChannels.find((one) => one === event.data.channel);
+      const recorded = channel && {
+        author: textIn(event, 'from') || requester.name,
+        caption: t('timeline.recordedBy', { channel: t(`channel.${channel}`), name: head.author }),
+      };
+      return (
+        <Message key={seq} {...head} {...recorded}>
+          <LinkedText text={textIn(event, 'text')} />
+          <Files no={no} files={attachmentsOf(event)} />
+        </Message>
+      );
+    }
+    if (kind === 'merged')
+      return (
+        <Message key={seq} {...head} caption={t('ticketEvent.merged')}>
+          <LinkedText text={`${textIn(event, 'ticket')} ${textIn(event, 'title')}`} />
+          <Merged no={textIn(event, 'ticket')} />
+        </Message>
+      );
+    const step = stepOf(t, event, nameOf);
+    return (
+      step && (
+        <Message key={seq} {...head} caption={t(`ticketEvent.${kind}`)}>
+          <LinkedText text={step.text} />
+          <Details rows={step.rows} />
+        </Message>
+      )
+    );
+  };
+  const textOf = (event: TimelineEvent): string =>
+    eventText({ ...event, actor: { ...event.actor, name: authorOf(event) } }, ticket, locale, nameOf);
+
+  const items: ReactNode[] = [];
+  let run: TimelineEvent[] = [];
+  for (const event of events.filter(({ kind }) => kind !== 'opened')) {
+    const card = cardOf(event);
+    if (card) {
+      items.push(card);
+      run = [];
+    } else if (run.push(event) === 1) items.push(<EventLines key={event.seq} events={run} textOf={textOf} />);
+  }
+  return (
+    <ol className={classes.list}>
+      <Message
+        author={requester.name || t('common.requester')}
+        caption={t(`channel.${ticket.channel}`)}
+        at={ticket.imported?.openedAt ?? ticket.openedAt}
+        tone="requester"
+      >
+        <LinkedText text={ticket.description} />
+        <Details rows={[[t('ticket.affectedData'), context.dataScope]]} />
+        <Files no={no} files={ticket.files ?? []} />
+      </Message>
+      {items}
+    </ol>
+  );
+};

@@ -1,0 +1,90 @@
+/** System events, one line each. */
+import { Anchor } from '@mantine/core';
+import type { EventKind } from '@perennial/domain/notice/rules';
+import {
+  IconAlarm,
+  IconAlertTriangle,
+  IconCircleCheck,
+  IconCircleX,
+  IconDots,
+  IconGitMerge,
+  IconHandStop,
+  IconLink,
+  IconPlayerPause,
+  IconPlayerPlay,
+  IconPoint,
+  IconTag,
+  IconTrendingUp,
+  IconUser,
+  type TablerIcon,
+} from '@tabler/icons-react';
+import { useState } from 'react';
+import { useT } from '../../../i18n/hooks.ts';
+import { icon } from '../icon.ts';
+import type { TimelineEvent } from '../queries.ts';
+import { When } from '../when.tsx';
+import classes from './conversation.module.css';
+
+const icons: Partial<Record<EventKind, TablerIcon>> = {
+  'acknowledged': IconHandStop,
+  'assigned': IconUser,
+  'triaged': IconTag,
+  'tagged': IconTag,
+  'started': IconPlayerPlay,
+  'resumed': IconPlayerPlay,
+  'held': IconPlayerPause,
+  'linked': IconLink,
+  'merged': IconGitMerge,
+  'clock-warning': IconAlarm,
+  'clock-breached': IconAlertTriangle,
+  'check-failed': IconAlertTriangle,
+  'escalated': IconTrendingUp,
+  'approved': IconCircleCheck,
+  'resolved': IconCircleCheck,
+  'accepted': IconCircleCheck,
+  'closed': IconCircleCheck,
+  'rejected': IconCircleX,
+  'cancelled': IconCircleX,
+};
+
+const isAlarm = ({ kind }: TimelineEvent): boolean => kind === 'clock-breached' || kind === 'check-failed';
+
+/** Of a longer run, only the last events and the breaches are shown at first. */
+const longRun = 6;
+const tail = 3;
+
+type Props = { events: TimelineEvent[]; textOf: (event: TimelineEvent) => string };
+
+export const EventLines = ({ events, textOf }: Props) => {
+  const t = useT();
+  const [isOpen, setOpen] = useState(events.length <= longRun);
+  const shown = isOpen ? events : events.filter((event, i) => isAlarm(event) || i >= events.length - tail);
+  return (
+    <>
+      {shown.length < events.length ? (
+        <li>
+          <span className={classes.dot}>
+            <IconDots {...icon} size={14} />
+          </span>
+          <Anchor component="button" size="xs" ta="left" lh="20px" onClick={() => setOpen(true)}>
+            {t('timeline.showEvents', { n: events.length - shown.length })}
+          </Anchor>
+        </li>
+      ) : null}
+      {shown.map((event) => {
+        const Icon = icons[event.kind] ?? IconPoint;
+        return (
+          <li key={event.seq}>
+            <span className={classes.dot} data-alarm={isAlarm(event) || undefined}>
+              <Icon {...icon} size={14} />
+            </span>
+            <div className={classes.event}>
+              <span>{textOf(event).replace(/\n+/g, ' ')}</span>
+              <When at={event.at} />
+            </div>
+          </li>
+        );
+      })}
+    </>
+  );
+};

@@ -1,0 +1,99 @@
+/** The form of a command that has fields. */
+import { Text } from '@mantine/core';
+import { unresolvedStates } from '@perennial/domain/ticket/rules';
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { problemOf } from '../../../api/client.ts';
+import { useMe } from '../../../api/me.ts';
+import { queries } from '../../../api/reporting.ts';
+import { useClockName, useT } from '../../../i18n/hooks.ts';
+import { Dialog } from '../../../parts/dialog.tsx';
+import { FieldsForm } from '../../../parts/form/form.tsx';
+import { useIncidentForm } from '../incident-form.ts';
+import { type TicketDetail, useTicketCommand } from '../queries.ts';
+import { type FormCommand, formsFor } from './forms.ts';
+
+export type DialogCommand = FormCommand | 'major-incident';
+
+type Props = { ticket: TicketDetail; command: DialogCommand; onClose: () => void };
+
+/** The dialog focuses the element with this attribute, so that typing can begin at once. */
+const markFirstField = (element: HTMLElement | null): void =>
+  element
+    ?.querySelector('textarea, input:not([type=hidden], [role=combobox])')
+    ?.setAttribute('data-autofocus', '');
+
+const CommandForm = ({ ticket, command, onClose }: Props) => {
+  const t = useT();
+  const me = useMe();
+  const clockName = useClockName();
+  const { mutateAsync } = useTicketCommand(ticket.no);
+  const incident = useIncidentForm(command === 'major-incident', ticket.majorIncident);
+  const { data: siblings } = useQuery({
+    ...queries.tickets.due.queryOptions({
+      customer: ticket.customer,
+      state: [...unresolvedStates],
+      limit: 500,
+    }),
+    enabled: command === 'merge',
+  });
+  const [seenSeq, setSeenSeq] = useState<number | undefined>(ticket.seq);
+  const forms = formsFor(t, {
+    ticket,
+    me: me.name,
+    clockName,
+    siblings: (siblings?.items ?? []).filter(({ no }) => no !== ticket.no),
+  });
+  const respond = async ({ start, ...body }: { start?: boolean }, key: string): Promise<void> => {
+    await mutateAsync({ command: 'respond', body: { ...body, seenSeq }, key }).catch((error: unknown) => {
+      // The user has been warned, and may send it again.
+      if (problemOf(error)?.code === 'ticket.writtenMeanwhile') setSeenSeq(undefined);
+      throw error;
+    });
+    if (start) await mutateAsync({ command: 'start', body: {}, key });
+  };
+  const send = async (body: object, key: string): Promise<unknown> => {
+    if (command === 'respond') return respond(body, key);
+    return mutateAsync({
+      command,
+      body: command === 'major-incident' ? await incident.resolve(body) : body,
+      key,
+    });
+  };
+  return (
+    <div ref={markFirstField}>
+      <FieldsForm
+        form={command === 'major-incident' ? incident.form : forms[command]}
+        intro={
+          command === 'merge' || command === 'major-incident' ? (
+            <Text size="sm" c="dimmed">
+              {t(`ticketIntro.${command}`)}
+            </Text>
+          ) : null
+        }
+        button={t(`ticketCommand.${command}`)}
+        send={send}
+        onDone={onClose}
+        onBack={onClose}
+      />
+    </div>
+  );
+};
+
+export const CommandDialog = ({
+  command,
+  ...props
+}: Omit<Props, 'command'> & { command: DialogCommand | undefined }) => {
+  const t = useT();
+  return (
+    <Dialog
+      opened={command !== undefined}
+      onClose={props.onClose}
+      title={command && t(`ticketCommand.${command}`)}
+      size="lg"
+      closeOnClickOutside={false}
+    >
+      {command ? <CommandForm key={command} command={command} {...props} /> : null}
+    </Dialog>
+  );
+};

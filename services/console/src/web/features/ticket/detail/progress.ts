@@ -1,0 +1,39 @@
+/** Where a ticket is on its way, and which command takes it further. */
+import type { PostedCommand, TicketStateName } from '@perennial/domain/ticket/rules';
+import type { TicketDetail } from '../queries.ts';
+
+export const steps = ['report', 'triage', 'respond', 'work', 'verify', 'close'] as const;
+
+/** The index of the step in progress; 6 once all are done. */
+const stepIn: Record<Exclude<TicketStateName, 'waiting'>, number | undefined> = {
+  'new': 1,
+  'triaged': 2,
+  'responded': 3,
+  'in-progress': 3,
+  'approving': 3,
+  'verifying': 4,
+  'resolved': 5,
+  'closed': 6,
+  'cancelled': undefined,
+};
+
+export const currentStep = ({ state, hold }: Pick<TicketDetail, 'state' | 'hold'>): number | undefined => {
+  const effective = hold?.from ?? state;
+  return effective === 'waiting' ? undefined : stepIn[effective];
+};
+
+const onward = {
+  'new': ['acknowledge', 'triage'],
+  'triaged': ['respond'],
+  'responded': ['start'],
+  'in-progress': ['propose-fix'],
+  'waiting': ['resume'],
+  'approving': ['approve'],
+  'verifying': ['rollback', 'verify'],
+  'resolved': ['mark-read', 'close', 'accept'],
+  'closed': [],
+  'cancelled': [],
+} as const satisfies Record<TicketStateName, readonly PostedCommand[]>;
+
+export const nextStepOf = ({ state, next }: Pick<TicketDetail, 'state' | 'next'>) =>
+  onward[state].find((command) => next.includes(command));

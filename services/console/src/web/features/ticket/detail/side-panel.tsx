@@ -1,0 +1,25 @@
+import { useMe } from '../../../api/me.ts';
+import { SimilarRecords } from '../../article/index.ts';
+import type { TicketDetail } from '../queries.ts';
+import { Clocks } from './clocks.tsx';
+import { Properties } from './facts.tsx';
+import { LinkedTickets } from './linked.tsx';
+import classes from './page.module.css';
+import { People } from './people.tsx';
+import { Surroundings } from './related.tsx';
+
+export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
+  const isStaff = useMe().customer === undefined;
+  return (
+    <div className={classes.side}>
+      <Clocks ticket={ticket} />
+      <People ticket={ticket} />
+      <LinkedTickets ticket={ticket} />
+      <Properties ticket={ticket} />
+      {isStaff ? (
+        <SimilarRecords no={ticket.no} solved={ticket.state === 'resolved' || ticket.state === 'closed'} />
+      ) : null}
+      <Surroundings ticket={ticket} />
+    </div>
+  );
+};
