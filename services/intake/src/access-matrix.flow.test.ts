@@ -129,6 +129,7 @@ const samples = (): Record<string, string> => ({
   '/v1/registers/:name': 'changes',
   '/v1/registers/changes/:id': 'c-secret',
   '/v1/attachments/:sha256': acme.sha256,
+  '/v1/ticket-export/attachments/:sha256': acme.sha256,
   [`/v1/tickets/${acme.no}/attachments/:sha256`]: acme.sha256,
 });
 

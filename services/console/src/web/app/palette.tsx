@@ -46,7 +46,7 @@ export const Palette = ({ asked }: { asked: number }) => {
   const typed = query.trim();
   const q = me.can('ticket.read') ? typed : '';
   const [searched] = useDebouncedValue(q, typingPauseMs);
-  const { data, error, isFetching } = useQuery(searchQuery({ q: searched, limit: shownHits, preview: true }));
+  const { data, error, isFetching } = useQuery(searchQuery({ q: searched, limit: shownHits }));
   const isCurrent = searched === q && !isFetching;
   const go = (to: string) => (): void => void navigate({ to });
 

@@ -20,5 +20,5 @@ export const search = {
   'export tickets': 'write all tickets with their messages and attachments as NDJSON',
   'export tickets --out': 'file to write, with attachments in FILE.files; default: standard output',
   'import tickets.after':
-    'Example of --map:\n  columns: { id: Case no, title: Subject, openedAt: Reported on, comments: [Log] }\n  values: { state: { Finished: closed }, customer: { ACME Ltd: acme } }\n  defaults: { module: inventory }',
+    'Example of --map:\n  columns:\n    id: Case no\n    comments: [First reply, Follow-up]\n  values:\n    state:\n      Called back: closed\n  defaults:\n    module: inventory',
 } as const;

@@ -23,5 +23,5 @@ export const search = {
   'export tickets': '将全部工单及其消息、附件导出为 NDJSON',
   'export tickets --out': '输出文件，附件保存在“文件名.files”目录；默认写到标准输出',
   'import tickets.after':
-    '--map 文件示例：\n  columns: { id: 流水号, title: 事由, openedAt: 来电时间, comments: [跟进情况] }\n  values: { state: { 已回访: closed }, customer: { 艾克美: acme } }\n  defaults: { module: inventory }',
+    '--map 文件示例：\n  columns:\n    id: 流水号\n    comments: [首次答复, 跟进情况]\n  values:\n    state:\n      已回访: closed\n  defaults:\n    module: inventory',
 } satisfies Translation<typeof en>;

@@ -3,14 +3,13 @@ import type { SearchKind } from '@perennial/domain/search/schema';
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 
-/** `preview`: the user is still typing, so that an empty result is not recorded as a search that found nothing. */
-type Asked = { q: string; kind?: SearchKind | undefined; limit: number; preview?: true };
+type Asked = { q: string; kind?: SearchKind | undefined; limit: number };
 
-export const searchQuery = ({ preview, ...query }: Asked) =>
+export const searchQuery = (query: Asked) =>
   queryOptions({
-    queryKey: ['search', query, preview],
+    queryKey: ['search', query],
     queryFn: ({ signal }) =>
-      api.get('/v1/search', { query, signal, headers: preview ? { 'X-Search-Preview': '1' } : {} }),
+      api.get('/v1/search', { query, signal }),
     enabled: query.q !== '',
     placeholderData: keepPreviousData,
     staleTime: 0,
