@@ -37,6 +37,7 @@ export const screensOf = ({
       above('/admin?tab=calendars', '#content td button:last-of-type'),
       { at: '/tickets', open: { keys: '?' } },
       { at: '/tickets', open: { keys: 'Control+k' } },
+      ...pages('/knowledge', '/knowledge/K-1001', '/knowledge/K-1001/edit', '/knowledge/K-1004?tab=history'),
       ...pages('/records', `/records/improvements/${improvement}`),
     ],
   ],

@@ -189,9 +189,9 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
   await page.getByText('d'.repeat(64)).waitFor();
 
   // The other language shows the same, and the way back is one key away.
-  await page.getByRole('button', { name: 'Switch language' }).click();
+  await page.getByTitle('Switch language').click();
   await page.getByRole('heading', { name: '签署审批' }).waitFor();
-  await page.getByRole('button', { name: '切换语言' }).click();
+  await page.getByTitle('切换语言').click();
 
   await page.getByRole('button', { name: 'Continue to signing' }).click();
   await page.getByRole('heading', { name: 'Review and sign' }).waitFor();

@@ -1,7 +1,9 @@
 /** The console as its people use it, in a real browser. What they do is looked up in the store and in the workflow, too. */
+
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { adminJourneys } from '../console/admin.ts';
 import { approvalJourneys } from '../console/approvals.ts';
+import { articleJourneys } from '../console/articles.ts';
 import { looks } from '../console/looks.ts';
 import { migrationJourneys } from '../console/migration.ts';
 import { portalJourneys } from '../console/portal.ts';
@@ -33,6 +35,7 @@ approvalJourneys(its);
 portalJourneys(its);
 migrationJourneys(its);
 upgradeJourneys(its);
+articleJourneys(its);
 reportJourneys(its);
 adminJourneys(its);
 looks(its);

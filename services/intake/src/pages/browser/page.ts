@@ -32,7 +32,7 @@ export const show = (view: View): void => {
   document.title = `${title} · ${t('product')}`;
   const button = el(
     'button',
-    { 'type': 'button', 'class': 'plain', 'aria-label': t('switchLanguage') },
+    { type: 'button', class: 'plain', title: t('switchLanguage') },
     t('otherLanguage'),
   );
   button.addEventListener('click', switchLanguage);
