@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { pasteScreenshot } from '../browser/paste.ts';
 import { createTicket, toResolved } from './records.ts';
 import type { Its } from './world.ts';
 
@@ -15,6 +16,7 @@ export const portalJourneys = (its: Its): void => {
     const title = 'Labels print without a date';
     await typeInto(page, page.getByRole('textbox', { name: 'Title' }), title);
     await typeInto(page, page.getByRole('textbox', { name: 'Description' }), 'Since this morning');
+    await pasteScreenshot(page.getByRole('textbox', { name: 'Description' }));
     await choose(page, page.getByRole('combobox', { name: 'Site' }), 'Acme 上海工厂');
     await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Inventory');
     await press(page, page.getByRole('button', { name: 'Submit' }));
@@ -22,7 +24,8 @@ export const portalJourneys = (its: Its): void => {
     const { items } = await aside.store.tickets.list(scope, { customer: 'acme', limit: 50 });
     expect(items.find((one) => one.title === title)).toMatchObject({
       channel: 'portal',
-      requester: { name: '王芳' },
+      requester: { name: '王芳', email: 'wang.fang@acme.example' },
+      attachments: [expect.any(String)],
       urgency: 'normal',
     });
     await visits.open('/');
@@ -39,9 +42,14 @@ export const portalJourneys = (its: Its): void => {
     await press(page, solved.getByRole('link'));
     const form = await openDialog(page, page.getByRole('button', { name: 'Accept solution' }));
     await form.getByRole('radio', { name: '5' }).press('Space');
+    await form.getByLabel('Comment').fill('Quick and clear');
     await press(page, form.getByRole('button', { name: 'Accept solution' }));
     await form.waitFor({ state: 'detached' });
     await page.getByText('Closed', { exact: true }).waitFor();
+    await page
+      .getByRole('article')
+      .filter({ hasText: /Quick and clear.*5\/5/ })
+      .waitFor();
     expect(await ticket(no)).toMatchObject({ state: 'closed', rating: 5 });
   });
 

@@ -78,18 +78,18 @@ export const ticketJourneys = (its: Its): void => {
     await visits.become('agent');
     await visits.open('/');
     const no = await openP1(its, 'Acme 上海工厂');
-    const take = { name: 'Acknowledge' };
-    const taking = await openDialog(page, page.getByRole('button', take));
-    await press(page, taking.getByRole('button', take));
-    await taking.waitFor({ state: 'detached' });
+    await press(page, page.getByRole('button', { name: 'Acknowledge' }));
     await page.getByText('acknowledged the ticket').waitFor();
     const respond = { name: 'Respond with a plan' };
+    await press(page, page.getByRole('button', { name: 'Triage', exact: true }));
+    await page.getByRole('menuitem', { name: 'Configuration' }).press('Enter');
     const form = await openDialog(page, page.getByRole('button', respond));
     await form.getByLabel('Preliminary plan').fill('received');
     await form.getByLabel('Details, or why none is needed').fill('put back the view of last night');
     await form.getByLabel('Next step').fill('compare both views');
     await form.getByLabel('Owner').fill('li-wei');
     await form.getByLabel('Due by').fill('2099-01-05T12:00');
+    await form.getByLabel('Start work now').press('Space');
     await form.getByRole('button', respond).press('Enter');
     // What intake refuses is said at its field, and what was typed is still there.
     await form.locator('textarea[aria-invalid=true]').waitFor();
@@ -100,7 +100,7 @@ export const ticketJourneys = (its: Its): void => {
     await form.waitFor({ state: 'detached' });
     await page.getByText('Responded', { exact: true }).waitFor();
     // Whoever carries out the next step is named, not numbered.
-    await page.getByText('- compare both views (李伟').waitFor();
+    await page.getByText('compare both views · 李伟').waitFor();
     const record = await ticket(no);
     const response = record?.clocks.find(({ name }) => name === 'response');
     expect([record?.state, response?.state]).toEqual(['responded', 'met']);
@@ -112,13 +112,13 @@ export const ticketJourneys = (its: Its): void => {
     await visits.become('agent');
     const page = await visits.open(`/tickets/${no}`);
     const clock = page.getByRole('region', { name: 'Resolution' });
-    await press(page, clock.getByRole('button', { name: 'Show calculation' }));
-    await clock.getByRole('columnheader', { name: 'Counted' }).waitFor();
+    const calculation = await openDialog(page, clock.getByRole('button', { name: 'Show calculation' }));
+    await calculation.getByRole('columnheader', { name: 'Counted' }).waitFor();
     const promised = (await ticket(no))?.clocks.find(({ name }) => name === 'resolution');
     const due = await clock.locator('time').first().getAttribute('datetime');
     expect(Date.parse(due ?? '')).toBe(promised?.dueAt);
     // The stretches end when it is due, and add up to the eight hours that were promised.
-    const last = clock.getByRole('row').last();
+    const last = calculation.getByRole('row').last();
     expect(await last.locator('time').last().getAttribute('datetime')).toBe(due);
     expect(await last.getByRole('cell').last().textContent()).toBe('8 h');
   });

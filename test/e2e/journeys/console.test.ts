@@ -10,6 +10,7 @@ import { portalJourneys } from '../console/portal.ts';
 import { reportJourneys } from '../console/report.ts';
 import { ticketJourneys } from '../console/tickets.ts';
 import { upgradeJourneys } from '../console/upgrade.ts';
+import { workspaceJourneys } from '../console/workspace.ts';
 import { openWorld, type World } from '../console/world.ts';
 
 let world: World | undefined;
@@ -31,6 +32,7 @@ afterEach(async ({ task }) => {
 });
 
 ticketJourneys(its);
+workspaceJourneys(its);
 approvalJourneys(its);
 portalJourneys(its);
 migrationJourneys(its);

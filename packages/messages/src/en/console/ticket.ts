@@ -23,7 +23,6 @@ export const ticket = {
   'ticketCommand.stop-clock': 'Stop clock',
   'ticketCommand.log-work': 'Log work',
 
-  'sla.paused': 'Paused: {why}',
   'sla.breakdown': 'Show calculation',
   'sla.provisional': 'Provisional: no holiday data for {years}',
 

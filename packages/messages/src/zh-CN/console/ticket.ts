@@ -26,7 +26,6 @@ export const ticket = {
   'ticketCommand.stop-clock': '结束时限',
   'ticketCommand.log-work': '登记工时',
 
-  'sla.paused': '已暂停：{why}',
   'sla.breakdown': '时限计算明细',
   'sla.provisional': '暂定：缺少 {years} 年的节假日数据',
 

@@ -27,7 +27,7 @@ export const ClockChip = ({ ticket: { clocks, urgent } }: { ticket: Pick<Ticket,
   const paused = clocks.find(({ pause }) => pause !== undefined);
   return paused?.pause ? (
     <Badge size="sm" variant="light" color="gray" tt="none" title={paused.pause.reason}>
-      {t('sla.paused', { why: paused.pause.reason })}
+      {t('clockState.paused')}
     </Badge>
   ) : null;
 };

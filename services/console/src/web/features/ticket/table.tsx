@@ -44,6 +44,7 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
             component={Link}
             to={`/tickets/${ticket.no}`}
             tabIndex={-1}
+            c="var(--mantine-color-text)"
             size="sm"
             fw={500}
             lineClamp={1}

@@ -49,7 +49,7 @@ export const BoardLane = ({ lane: { customer, columns } }: { lane: Lane }) => {
           {nameOf('customers', customer)}
         </Title>
       )}
-      <div className={classes.lane}>
+      <div className={classes.lane} data-only={customer === undefined || undefined}>
         {columns.map((column) => (
           <BoardColumn key={column.state} column={column} isAligned={customer !== undefined} />
         ))}

@@ -75,7 +75,7 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
   if (!mayWrite && isBlank(draft)) return null;
   const mode = !isAgent ? 'message' : isNote ? 'note' : 'reply';
   return (
-    <section className={classes.dock} aria-label={t('composer.title')}>
+    <section aria-label={t('composer.title')}>
       {isOvertaken ? (
         <Alert color="orange" py={6} px="sm" mb="xs">
           <Group justify="space-between" gap="xs">

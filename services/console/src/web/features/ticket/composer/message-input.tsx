@@ -56,7 +56,7 @@ export const MessageInput = ({ ref, value, people, onChange, onSend, ...props }:
         variant="unstyled"
         autosize
         minRows={2}
-        maxRows={12}
+        maxRows={10}
         value={value}
         aria-controls={active && id}
         aria-activedescendant={active && `${id}-${active.id}`}

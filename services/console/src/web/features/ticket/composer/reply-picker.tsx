@@ -62,6 +62,7 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
           variant="subtle"
           color="gray"
           c="dimmed"
+          aria-haspopup="listbox"
           aria-expanded={combobox.dropdownOpened}
           leftSection={<IconMessageBolt {...icon} />}
           onClick={() => combobox.toggleDropdown()}

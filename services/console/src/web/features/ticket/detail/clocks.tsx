@@ -36,6 +36,7 @@ const ClockRow = ({ no, clock }: { no: string; clock: Clock }) => {
           mr="auto"
           aria-label={t('sla.breakdown')}
           title={t('sla.breakdown')}
+          aria-haspopup="dialog"
           onClick={open}
         >
           <IconInfoCircle {...icon} size={14} />

@@ -14,7 +14,7 @@ import { StateBadge } from '../state-badge.tsx';
 import { Section } from './section.tsx';
 
 const Row = ({ icon: Icon, children }: { icon: TablerIcon; children: ReactNode }) => (
-  <Group gap={6} wrap="nowrap" mih={24}>
+  <Group gap={6} wrap="nowrap" mih={24} style={{ overflowWrap: 'anywhere' }}>
     <Icon {...icon} size={14} style={{ flex: 'none' }} color="var(--mantine-color-dimmed)" />
     {children}
   </Group>
@@ -29,7 +29,7 @@ const Other = ({ no, icon: symbol, onRemove }: { no: string; icon: TablerIcon; o
         to="/tickets/$no"
         params={{ no }}
         size="sm"
-        truncate
+        lineClamp={2}
         flex={1}
         translate="no"
         title={data?.title}
@@ -56,7 +56,7 @@ const Incident = ({ no }: { no: string }) => {
   });
   return (
     <Row icon={IconFlame}>
-      <TextLink to="/major-incidents/$no" params={{ no }} size="sm" truncate translate="no">
+      <TextLink to="/major-incidents/$no" params={{ no }} size="sm" lineClamp={2} translate="no">
         {no} {data?.title}
       </TextLink>
     </Row>

@@ -4,7 +4,9 @@ import { Group, Stack, Text, Title } from '@mantine/core';
 import { useDocumentTitle } from '@mantine/hooks';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useEffect, useRef } from 'react';
 import { useNameOf } from '../../../api/directory.ts';
+import { useMe } from '../../../api/me.ts';
 import { readAgain } from '../../../api/refetch.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { LevelBadge } from '../../../parts/level-badge.tsx';
@@ -28,6 +30,13 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
   const nameOf = useNameOf();
   const { no, title, context } = ticket;
   const { data: events } = useQuery(timelineQuery(no));
+  const scroller = useRef<HTMLElement>(null);
+  const { id } = useMe();
+  const lastOwn = events?.findLast(({ actor }) => actor.id === id)?.seq;
+  useEffect(() => {
+    // Shows what the user has just done. 0 is the bottom, because the direction is reversed.
+    if (lastOwn) scroller.current?.scrollTo({ top: 0 });
+  }, [lastOwn]);
   useDocumentTitle(`${no} · ${title} · Perennial`);
   return (
     <div className={classes.page}>
@@ -53,9 +62,15 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
         </Group>
         <Steps ticket={ticket} />
       </div>
-      <div style={{ gridArea: 'main' }}>
+      <div className={classes.main}>
         <Waits ticket={ticket} />
-        <section aria-label={t('timeline.title')}>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which must work by keyboard */}
+        <section
+          ref={scroller}
+          className={classes.conversation}
+          aria-label={t('timeline.title')}
+          tabIndex={0}
+        >
           <Conversation ticket={ticket} />
         </section>
         {events ? <Composer ticket={ticket} events={events} /> : null}

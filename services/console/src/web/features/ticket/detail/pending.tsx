@@ -68,7 +68,7 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
     lines.push(['accept', t('ticketPending.pleaseAccept')]);
   if (lines.length === 0) return null;
   return (
-    <Alert color="orange" py={8} px="sm" mb="md" role="status">
+    <Alert color="orange" py={8} px="sm" flex="none" role="status">
       <Stack gap={4}>
         {lines.map(([key, line]) => (
           <div key={key}>{line}</div>

@@ -6,14 +6,14 @@ import type { ReactNode } from 'react';
 import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { Facts } from '../../../parts/facts.tsx';
-import { Instant } from '../../../parts/instant.tsx';
 import { SubjectLink } from '../../../parts/subject-link.tsx';
 import type { TicketDetail } from '../queries.ts';
 import { siteChangesQuery } from '../queries.ts';
+import { When } from '../when.tsx';
 import { useNamesOn } from './names.ts';
 import { Section } from './section.tsx';
 
-const shownChanges = 5;
+const shownChanges = 3;
 
 const Changes = ({ ticket: { site, context } }: { ticket: TicketDetail }) => {
   const { can } = useMe();
@@ -27,7 +27,10 @@ const Changes = ({ ticket: { site, context } }: { ticket: TicketDetail }) => {
         .slice(0, shownChanges)
         .map(({ id, what, at }) => (
           <Text key={id} size="sm">
-            <Instant at={at} /> · {what}
+            {what}
+            <Text span display="block" size="xs" c="dimmed">
+              <When at={at} />
+            </Text>
           </Text>
         ))}
     </Stack>
@@ -52,7 +55,7 @@ export const Surroundings = ({ ticket }: { ticket: TicketDetail }) => {
           [t('related.changes'), lastChange && <Changes key="changes" ticket={ticket} />],
           [
             t('related.openTickets'),
-            openTickets.length > 0 && <Group gap="xs">{links('ticket', openTickets)}</Group>,
+            openTickets.length > 0 && <Group gap="4px 10px">{links('ticket', openTickets)}</Group>,
           ],
           [
             t('related.runs'),

@@ -4,9 +4,7 @@ import type { ReactNode } from 'react';
 /** One section of the ticket's side panel. */
 export const Section = ({ title, children }: { title: string; children: ReactNode }) => (
   <Stack gap={6} component="section" aria-label={title}>
-    <Title order={2} fz="xs" fw={600} c="dimmed">
-      {title}
-    </Title>
+    <Title order={2}>{title}</Title>
     {children}
   </Stack>
 );

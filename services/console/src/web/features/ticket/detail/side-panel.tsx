@@ -15,10 +15,10 @@ export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
       <Clocks ticket={ticket} />
       <People ticket={ticket} />
       <LinkedTickets ticket={ticket} />
-      <Properties ticket={ticket} />
       {isStaff ? (
         <SimilarRecords no={ticket.no} solved={ticket.state === 'resolved' || ticket.state === 'closed'} />
       ) : null}
+      <Properties ticket={ticket} />
       <Surroundings ticket={ticket} />
     </div>
   );
