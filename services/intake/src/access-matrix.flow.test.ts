@@ -119,6 +119,7 @@ const samples = (): Record<string, string> => ({
   '/v1/identity-providers/:name': 'acme-idp',
   '/v1/sessions/:id': 'some',
   '/v1/changes/:no': acme.change,
+  [`/v1/changes/${acme.change}/attachments/:sha256`]: acme.sha256,
   ...acme.records,
   '/v1/change-notices/:no': acme.notice,
   '/v1/agents/:id': 'acme-agent',

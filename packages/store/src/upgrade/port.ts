@@ -60,6 +60,10 @@ export interface UpgradeRepository extends RestoreHolds {
   noteWarnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>, warnings: PlanWarnings): Promise<void>;
   /** Of every plan the run has followed, in the order in which they were checked; for whoever may read the run. */
   warnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>): Promise<PlanWarnings[]>;
+  /** The findings of the whole upgrade that were accepted as risks, oldest first; for whoever may read the run. */
+  accepted(
+    of: Pick<UpgradeRecord, 'tenant' | 'no'>,
+  ): Promise<Record<'finding' | 'evidence' | 'by' | 'at' | 'reason', string>[]>;
   /** Scope-free: the record carries its tenant. Idempotent. */
   flush(flush: UpgradeFlush): Promise<void>;
   /** Undefined when absent or outside the scope; a customer sees those that concern nobody else. */

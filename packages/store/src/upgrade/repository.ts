@@ -10,6 +10,7 @@ import { openFlow } from '../flow/open.ts';
 import { addPlan, readPlan } from '../flow/plans.ts';
 import { restoreHolds } from '../flow/restore-hold.ts';
 import { numberDrawer } from '../ticket/number.ts';
+import { readAccepted } from './accepted.ts';
 import { mayFollow } from './may-follow.ts';
 import { insertEntry, noteUpgrade } from './note-change.ts';
 import { upgradePlans } from './plans.ts';
@@ -45,6 +46,7 @@ export const upgradeRepository = (store: StoreContext, meter: Meter): UpgradeRep
     mayFollow: mayFollow(store),
     noteWarnings: noteWarnings(store),
     warnings: readWarnings(store),
+    accepted: readAccepted(store),
     async flush({ workflowId, runId, record, events, deliveries, contiguous }) {
       const isAsked = events.some((event) => event.kind === 'approval-requested');
       const stored = isAsked ? await readPlan(kind, record.tenant, record.planHash) : undefined;

@@ -115,7 +115,11 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
   );
   await openUpgrade(world.store, world.scopeOf('lead'), { no: upgrade, name: word, now: morning });
   await world.store.releases.put(world.scopeOf('lead'), aRelease({ version: '1.0.0' }), undefined);
-  const change = aChange({ title: word, customer: 'acme' });
+  const change = aChange({
+    title: word,
+    customer: 'acme',
+    evidence: [{ what: word, result: word, attachments: [file.json.sha256] }],
+  });
   const opened = await world.store.changes.open(world.scopeOf('lead'), {
     content: change,
     author: change.author,

@@ -25,6 +25,19 @@ export const fleetRows: TenancyRow[] = [
   ),
   { route: 'GET /v1/changes', path: () => '/v1/changes?customer=acme', bohai: [200], other: [200] },
   { route: 'POST /v1/changes', path: () => '/v1/changes', call: { body: {} }, bohai: [403], other: [403] },
+  {
+    route: 'GET /v1/changes/:no/attachments/:sha256',
+    path: ({ change, sha256 }) => `/v1/changes/${change}/attachments/${sha256}`,
+    bohai: [404],
+    other: [404],
+  },
+  {
+    route: 'GET /v1/contracts/:id/source',
+    path: () => '/v1/contracts/acme-secret/source',
+    bohai: [403],
+    other: [404],
+  },
+  { route: 'GET /v1/contract-template', path: () => '/v1/contract-template', bohai: [403], other: [200] },
   { route: 'GET /v1/changes/:no', path: ({ change }) => `/v1/changes/${change}`, bohai: [404], other: [404] },
   {
     route: 'POST /v1/changes/:no/announce',

@@ -52,7 +52,7 @@ export const migrationRows: TenancyRow[] = [
     }),
   ),
   { route: 'GET /v1/migrations', path: () => '/v1/migrations?customer=acme', bohai: [200], other: [200] },
-  ...['', '/check', '/introspect', '/draft-target'].map(
+  ...['', '/check', '/introspect', '/draft', '/draft-target'].map(
     (what): TenancyRow => ({
       route: `POST /v1/migrations${what}`,
       path: () => `/v1/migrations${what}`,

@@ -30,7 +30,7 @@ export const upgradeRows: TenancyRow[] = [
       other: [404],
     }),
   ),
-  ...['', '/plan', '/progress', '/report', '/sites'].map(
+  ...['', '/plan', '/progress', '/report', '/risks', '/sites'].map(
     (what): TenancyRow => ({
       route: `GET /v1/upgrades/:no${what}`,
       path: ({ upgrade }) => `/v1/upgrades/${upgrade}${what}`,

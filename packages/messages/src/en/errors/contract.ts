@@ -66,4 +66,6 @@ export const contract = {
     'Contract {id} belongs to {customer}. Use another ID for a contract with another customer.',
   'contract.effectiveOutside': "The change must take effect within the contract's term, {from} to {to}.",
   'contract.versionNotFound': 'Contract {id} has no version {version}.',
+  'contract.changedMeanwhile':
+    'Contract {id} was amended while you were editing it. Reload it and make your changes again.',
 } as const;

@@ -21,4 +21,11 @@ export const migration = {
     'Approval {no} is waiting for signatures ({seats}). Once it is signed (`perennial approve {no}`), send the same request again.',
   'migration.approvalRequested':
     'Approval {no} has been requested ({seats}). Once it is signed (`perennial approve {no}`), send the same request again.',
+  'migration.draftOtherSchemas':
+    'This schema has no tables that the user can see. There are tables in: {schemas}.',
+  'migration.draftEmptySource': 'The source has no tables or files that its user can read.',
+  'migration.draftEmptyTarget':
+    'The target has no tables that its user can see. Create them, or let the migration create them.',
+  'migration.draftUnmatched': 'The pattern "{pattern}" matches no table of the source.',
+  'migration.draftNothingLeft': 'These patterns leave no table to migrate.',
 } as const;

@@ -59,4 +59,5 @@ export const contract = {
   'contract.otherCustomer': '合同 {id} 属于客户 {customer}，其他客户的合同请使用不同的标识。',
   'contract.effectiveOutside': '变更的生效日期须在合同期内（{from} 至 {to}）。',
   'contract.versionNotFound': '合同 {id} 没有第 {version} 版。',
+  'contract.changedMeanwhile': '合同 {id} 在您编辑期间已被他人修订，请重新加载后再修改。',
 } satisfies Translation<typeof en>;

@@ -21,4 +21,9 @@ export const migration = {
     '审批 {no} 正在等待签署（{seats}）。签署后（`perennial approve {no}`）请原样再次提交。',
   'migration.approvalRequested':
     '已发起审批 {no}（{seats}）。签署后（`perennial approve {no}`）请原样再次提交。',
+  'migration.draftOtherSchemas': '该模式下没有当前用户可见的表。以下模式中有表：{schemas}。',
+  'migration.draftEmptySource': '源端没有当前用户可读取的表或文件。',
+  'migration.draftEmptyTarget': '目标库中没有当前用户可见的表。请先建表，或选择由迁移自动建表。',
+  'migration.draftUnmatched': '源库中没有与“{pattern}”匹配的表。',
+  'migration.draftNothingLeft': '按这些条件筛选后，没有可迁移的表。',
 } satisfies Translation<typeof en>;

@@ -217,3 +217,13 @@ test('the change of an upgraded site takes its steps from the upgrade; what came
   const found = { result: 'not-effective', note: 'lots expire as before' };
   expect((await post('lei', `/${record.no}/assess`, found)).json).toMatchObject({ effectiveness: found });
 });
+
+test('a customer downloads the evidence of its change, and no other file', async () => {
+  const upload = async (raw: string): Promise<string> =>
+    JSON.parse((await t.world.as('agent', 'POST', '/v1/attachments', { raw, type: 'text/plain' })).text).sha256;
+  const [log, other] = [await upload('42 picks in order'), await upload('internal')];
+  const no = await opened({ evidence: [{ what: 'picking', result: 'passed', attachments: [log] }] });
+  const get = (as: 'acme' | 'bohai', file: string) => t.world.as(as, 'GET', `/v1/changes/${no}/attachments/${file}`);
+  expect((await get('acme', log)).text).toBe('42 picks in order');
+  expect([(await get('acme', other)).status, (await get('bohai', log)).status]).toEqual([404, 404]);
+});

@@ -1,6 +1,7 @@
 import type { Routes } from '../../deps.ts';
 import { announceChangeRoute } from './announce.ts';
 import { approveChangeRoute } from './approve.ts';
+import { changeAttachmentRoute } from './attachment.ts';
 import { executeChangeRoute } from './execute.ts';
 import { openChangeRoute } from './open.ts';
 import { readChangeRoutes } from './read.ts';
@@ -13,6 +14,7 @@ export const changeRoutes: Routes = (app, deps) => {
     openChangeRoute,
     repeatChangeRoute,
     readChangeRoutes,
+    changeAttachmentRoute,
     announceChangeRoute,
     approveChangeRoute,
     executeChangeRoute,

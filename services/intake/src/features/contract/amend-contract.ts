@@ -2,7 +2,9 @@
 import type { Change as Difference } from '@perennial/domain/audit/rules';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { RunTarget } from '@perennial/store/run/port';
 import type { AmendStore } from '@perennial/use-cases/sla/new-run';
@@ -21,14 +23,19 @@ export type ContractPlan = {
   items: RunTarget[];
 };
 
-export type How = { effectiveFrom: string | undefined; reason: string | undefined; now: number };
+export type How = {
+  effectiveFrom: string | undefined;
+  basedOn?: number;
+  reason: string | undefined;
+  now: number;
+};
 
 /** What applying the file would do; nothing is stored. */
 export const planContract = async (
   store: AmendStore,
   scope: Scope,
   { draft, contract: given }: CheckedContract,
-  { effectiveFrom: asked, now }: How,
+  { effectiveFrom: asked, basedOn, now }: How,
 ): Promise<ContractPlan> => {
   const { id } = given;
   const old = await store.contracts.get(scope, id);
@@ -47,6 +54,11 @@ export const planContract = async (
       items: [],
     };
   }
+  if (basedOn !== undefined && basedOn !== (old?.version ?? 0))
+    throw new DomainError(
+      'register.conflict',
+      basedOn === 0 ? msg('reason.contractExists', { id }) : msg('contract.changedMeanwhile', { id }),
+    );
   const contract: Contract = { ...given, version: (old?.version ?? 0) + 1 };
   const items = await targetsOf(store, scope.tenant, { contracts: [contract], now });
   return {

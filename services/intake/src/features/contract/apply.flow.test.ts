@@ -242,3 +242,16 @@ test('applied by two at once, one version is made', async () => {
   expect(replies.filter((r) => r.status === 200)).toHaveLength(3);
   expect(await versions()).toHaveLength(before + 1);
 });
+
+test('a contract’s source applies unchanged, and an edit of an outdated version is refused', async () => {
+  await apply(contractYaml({ p2: '3h' }));
+  const { version, file } = JSON.parse((await world.as('lead', 'GET', '/v1/contracts/acme-2026/source')).text);
+  const send = (title: string | undefined, basedOn: number) =>
+    apply(JSON.stringify({ ...file, ...(title && { title }) }), `?basedOn=${basedOn}`, 'application/json');
+  // It still follows its calendar; with a pinned version, it would differ.
+  expect((await send(undefined, version)).json).toMatchObject({ created: false });
+  expect((await send('mine', version)).status).toBe(201);
+  expect((await send('mine', version)).status).toBe(200);
+  expect((await send('theirs', version)).json.detail).toContain('was amended while you were editing');
+  expect((await send('a new one', 0)).json.detail).toBe('Contract acme-2026 already exists.');
+});

@@ -19,6 +19,12 @@ const applyQuery = z.strictObject({
   effectiveFrom: z
     .union([z.iso.date(), z.iso.datetime({ offset: true })], rule('freeze.dateOrTime'))
     .optional(),
+  basedOn: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .optional()
+    .describe('Refuse if this is not the newest version. 0: the contract must be new'),
   encoding: fileOptions.encoding,
   dateOrder: fileOptions.dateOrder,
   ...reasonQuery,
@@ -46,11 +52,11 @@ export const applyContractRoutes: Routes = (app, { store }) => {
     response: contractResultSchema,
     handle: async (c) => {
       const { scope, receivedAt } = c.var;
-      const { dryRun, effectiveFrom, encoding, dateOrder } = readQuery(c, applyQuery);
+      const { dryRun, effectiveFrom, basedOn, encoding, dateOrder } = readQuery(c, applyQuery);
       const reason = readReason(c);
       const file = await readFileBody(c, { encoding, dateOrder, check: contractFaults });
       const checked = await checkContractFile(store, scope, file);
-      const how = { effectiveFrom, reason, now: receivedAt };
+      const how = { effectiveFrom, basedOn, reason, now: receivedAt };
       if (dryRun) {
         const plan = await planContract(store, scope, checked, how);
         const impact = impactView(scope, plan.items, plan.contract.timeZone);

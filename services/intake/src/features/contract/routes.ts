@@ -2,9 +2,11 @@ import type { Routes } from '../../deps.ts';
 import { applyContractRoutes } from './apply.ts';
 import { contractImpactRoute } from './impact.ts';
 import { readContractRoutes } from './read.ts';
+import { contractSourceRoutes } from './source.ts';
 
 export const contractRoutes: Routes = (app, deps) => {
   readContractRoutes(app, deps);
   applyContractRoutes(app, deps);
   contractImpactRoute(app, deps);
+  contractSourceRoutes(app, deps);
 };

@@ -193,3 +193,19 @@ test('lists are filtered and bounded by customer', async () => {
   expect((await m.say('lei', 'GET', '/v1/migrations?open=maybe')).status).toBe(422);
   expect((await m.say('bo', 'GET', `/v1/migrations/${no}`)).status).toBe(404);
 });
+
+test('a plan is drafted from both databases, and a pattern that matches nothing is refused', async () => {
+  const database = { kind: 'postgres', connection: 'secret:ACME_ERP' };
+  const body = {
+    site: 'acme-shanghai',
+    source: database,
+    target: { ...database, connection: 'secret:NEW_ERP' },
+  };
+  const draft = (more: object) => m.say('ann', 'POST', '/v1/migrations/draft', { ...body, ...more });
+  const { text } = (await draft({})).json;
+  expect(text).toMatch(/site: acme-shanghai.*secret:NEW_ERP.*t_item/s);
+  expect((await m.say('ann', 'POST', '/v1/migrations/check', { plan: text })).status).toBe(200);
+  expect((await draft({ include: ['nothing_*'] })).json.errors).toMatchObject([{ path: '/include' }]);
+  expect((await draft({ exclude: ['*'] })).json.errors).toMatchObject([{ path: '/exclude' }]);
+  expect((await draft({ include: ['*a*a*a*a*b'] })).status).toBe(422);
+});

@@ -2,6 +2,7 @@ import type { Routes } from '../../deps.ts';
 import { acceptRiskRoute } from './accept-risk.ts';
 import { checkRoute } from './check.ts';
 import { commandRoutes } from './command.ts';
+import { draftRoute } from './draft.ts';
 import { draftTargetRoute } from './draft-target.ts';
 import { editPlanRoute } from './edit-plan.ts';
 import { fixRoute } from './fix.ts';
@@ -19,6 +20,7 @@ import { waiveRoute } from './waive.ts';
 export const migrationRoutes: Routes = (app, deps) => {
   for (const add of [
     introspectRoute,
+    draftRoute,
     draftTargetRoute,
     checkRoute,
     openRoute,

@@ -6,6 +6,7 @@ import { progressRoute } from './progress.ts';
 import { readRoutes } from './read.ts';
 import { replanRoute } from './replan.ts';
 import { reportRoute } from './report.ts';
+import { risksRoute } from './risks.ts';
 import { siteCommandRoutes } from './site-command.ts';
 import { siteRoutes } from './sites.ts';
 
@@ -20,6 +21,7 @@ export const upgradeRoutes: Routes = (app, deps) => {
     siteRoutes,
     siteCommandRoutes,
     reportRoute,
+    risksRoute,
   ])
     add(app, deps);
 };

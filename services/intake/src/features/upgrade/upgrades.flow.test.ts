@@ -216,3 +216,24 @@ test('of an upgrade that has ended all sites, or those of one wave, are taken ba
   for (const _ of ['first', 'again']) expect((await back({ reason }, 'key')).status).toBe(200);
   expect((await say('lei', 'GET', `/${no}/sites/fleet-one`)).json).toMatchObject({ rollback: { reason } });
 });
+
+test('an accepted risk is listed with who accepted it, when and why', async () => {
+  const { store, clock } = r.world;
+  const record = await openUpgrade(store, r.lead, { now: clock.now, name: freshName('plan') });
+  const data = { finding: 'training', evidence: 'Nobody has taken the course.' };
+  const actor = { id: 'qiu', kind: 'person' } as const;
+  const events = [
+    { seq: record.seq + 1, kind: 'accepted', at: clock.now, actor, data, reason: 'booked for Monday' },
+  ] as const;
+  const after = { ...record, seq: record.seq + 1, rev: record.rev + 1 };
+  await store.upgrades.flush({
+    workflowId: record.workflow.id,
+    runId: 'run',
+    record: after,
+    events: [...events],
+    deliveries: [],
+  });
+  expect((await say('qiu', 'GET', `/${record.no}/risks`)).json.items).toEqual([
+    { ...data, by: 'qiu', at: new Date(clock.now).toISOString(), reason: 'booked for Monday' },
+  ]);
+});

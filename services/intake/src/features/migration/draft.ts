@@ -1,0 +1,93 @@
+import { invalid } from '@perennial/domain/errors';
+import { draftPlan } from '@perennial/domain/migration/draft/draft';
+import { selectTables } from '@perennial/domain/migration/draft/select';
+import { planFile } from '@perennial/domain/migration/plan/schema';
+import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
+import { selectionOf } from '@perennial/domain/migration/target/selection';
+import { type Message, msg } from '@perennial/messages/message';
+import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { tag } from './find.ts';
+import { askWorker } from './job.ts';
+
+const { name, site, source, target } = planFile.shape;
+// Each `*` multiplies the time of a failed match.
+const patterns = z
+  .array(
+    z
+      .string()
+      .max(100)
+      .regex(/^[^*]*(\*[^*]*){0,3}$/),
+  )
+  .max(100)
+  .default([]);
+const body = z.strictObject({
+  ...{ name: name.optional(), site, source, target },
+  include: patterns.describe('Source tables to migrate; `*` and `?` are wildcards. Default: all'),
+  exclude: patterns,
+  createTarget: z.boolean().default(false).describe('The migration creates the target’s tables'),
+  loadOnly: z.boolean().default(false),
+});
+
+const refuse = (path: string, message: Message) => invalid([{ path, code: 'empty', ...message }]);
+
+/** The usual cause of an empty side is that its tables are in another schema. */
+const requireTables = (side: 'source' | 'target', { tables, elsewhere = [] }: SchemaInfo): void => {
+  if (tables.length > 0) return;
+  if (elsewhere.length > 0)
+    throw refuse(`/${side}/schema`, msg('migration.draftOtherSchemas', { schemas: elsewhere }));
+  throw refuse(
+    `/${side}/connection`,
+    msg(side === 'source' ? 'migration.draftEmptySource' : 'migration.draftEmptyTarget'),
+  );
+};
+
+export const draftRoute: Routes = (app, deps) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/migrations/draft',
+    permission: 'migration.plan',
+    summary: 'Draft a migration plan from both databases',
+    description: 'Neither database is changed. Comments in the plan mark what was guessed and what is open.',
+    tag,
+    body,
+    statuses: { 200: 'The plan as YAML', 503: 'No worker, or a database is unavailable' },
+    response: z.object({ text: z.string() }),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { include, exclude, createTarget, ...options } = await readBody(c, body);
+      const ends = { source: options.source, target: options.target };
+      const introspect = async (database: (typeof ends)['source' | 'target']): Promise<SchemaInfo> => {
+        const { answer } = await askWorker(deps, scope, { kind: 'introspect', asks: { database } }, {});
+        const { views = [], ...schema } = answer;
+        return { ...schema, tables: [...schema.tables, ...views] };
+      };
+      const from = await introspect(ends.source);
+      requireTables('source', from);
+      const selected = selectTables(from, ends, { include, exclude });
+      const [pattern] = selected.unmatched;
+      if (pattern !== undefined)
+        throw refuse(
+          include.includes(pattern) ? '/include' : '/exclude',
+          msg('migration.draftUnmatched', { pattern }),
+        );
+      if (selected.source.tables.length === 0) throw refuse('/exclude', msg('migration.draftNothingLeft'));
+      const asks = { ...ends, ...selectionOf(selected.source) };
+      const created = createTarget
+        ? (await askWorker(deps, scope, { kind: 'draft-target', asks }, {})).answer
+        : undefined;
+      const to = created?.target ?? (await introspect(ends.target));
+      requireTables('target', to);
+      const { timeZone } = ends.source;
+      const { text } = draftPlan(selected.source, to, {
+        ...options,
+        timeZone,
+        created,
+        exclude: selected.exclude,
+      });
+      return c.json({ text });
+    },
+  });
+};
