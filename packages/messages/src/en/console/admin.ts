@@ -145,4 +145,7 @@ export const admin = {
   'list.filter': 'Filter',
   'list.noMatch': 'No matches',
   'list.noMatchHint': 'Try fewer or different words.',
+  'page.changes': 'Changes',
+  'page.releases': 'Releases',
+  'form.clear': 'Clear {field}',
 } as const;

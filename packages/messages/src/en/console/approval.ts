@@ -66,4 +66,18 @@ export const approval = {
   'work.allPending': 'All pending',
   'work.dueNext': 'Due next',
   'work.fixToApprove': 'A fix needs your approval',
+  'approval.details': 'Details',
+  'signing.emergency':
+    'This is an emergency approval. It bypasses the missing signatures, is reported as a security event, and must be reviewed afterwards.',
+  'signing.signEmergency': 'Sign emergency approval',
+  'policy.change': 'Change: QA and customer owner',
+  'policy.standard-change': 'Standard change: a lead',
+  'policy.major-change': 'Major change: QA, lead and customer owner',
+  'policy.emergency-change': 'Emergency change: any two of QA, lead and customer owner',
+  'policy.two-of-three': 'Customer owner, and QA or a lead',
+  'policy.fleet': 'Several customers: QA and lead',
+  'policy.major-fleet': 'Major, several customers: QA, lead and project manager',
+  'policy.fix': 'Fix: a lead',
+  'policy.document': 'Document: project manager and customer owner',
+  'policy.report': 'Report: lead and project manager',
 } as const;

@@ -23,7 +23,7 @@ export const contract = {
   'contract.currentPhase': 'Current phase',
   'contract.allModules': 'all modules',
   'contract.workingDays': '{n, plural, one {# working day} other {# working days}}',
-  'contract.emptyHint': 'A lead can add one with perennial contract apply.',
+  'contract.emptyHint': 'A customer needs a contract in force to open tickets.',
   'contract.annualFee': '{sum} per year',
 
   'creditBasis.breach': '{clock} breached by {over}. Due:',
@@ -50,4 +50,8 @@ export const contract = {
   'entitlement.reserved': '{amount} reserved',
   'entitlement.billed': '{amount} billed separately',
   'entitlement.empty': 'This contract has no entitlements',
+  'contract.new': 'New contract',
+  'contract.amend': 'Amend',
+  'contract.versions': 'Versions',
+  'contract.versionFrom': 'Version {version}, from {time}',
 } as const;

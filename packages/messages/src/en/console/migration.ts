@@ -78,6 +78,7 @@ export const migration = {
   'migrationList.tables': 'Tables verified',
   'migrationList.empty': 'No migrations',
   'migrationList.emptyHint':
-    'An engineer can draft a plan with perennial migrate init and start it with perennial migrate start.',
+    'A migration copies a customer’s data into your ERP, verifies it and cuts over. An engineer or a lead starts one.',
   'migrationList.firstPage': 'First page',
+  'launch.migration': 'New migration',
 } as const;

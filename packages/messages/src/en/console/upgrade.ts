@@ -50,7 +50,7 @@ export const upgrade = {
   'upgradeList.sites': 'Sites upgraded',
   'upgradeList.empty': 'No upgrades',
   'upgradeList.emptyHint':
-    'An engineer can draft a plan with perennial upgrade plan and start it with perennial upgrade start.',
+    'An upgrade installs a release at many sites, wave by wave. An engineer or a lead starts one.',
 
   'changeNotice.change': 'Change',
   'changeNotice.sent': 'Sent',
@@ -76,4 +76,6 @@ export const upgrade = {
   'fleet.freeze': 'Change freeze',
   'fleet.noSites': 'No sites',
   'fleet.timeZone': 'Time zone: {zone}',
+  'launch.upgrade': 'New upgrade',
+  'upgradeForm.replanHint': 'It applies to the waves that have not started, and must be signed again.',
 } as const;

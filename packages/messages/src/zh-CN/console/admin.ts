@@ -146,4 +146,7 @@ export const admin = {
   'list.filter': '筛选',
   'list.noMatch': '没有匹配的记录',
   'list.noMatchHint': '请减少或更换关键词。',
+  'page.changes': '变更',
+  'page.releases': '版本发布',
+  'form.clear': '清除{field}',
 } satisfies Translation<typeof en>;

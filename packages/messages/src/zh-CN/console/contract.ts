@@ -26,7 +26,7 @@ export const contract = {
   'contract.currentPhase': '当前阶段',
   'contract.allModules': '全部模块',
   'contract.workingDays': '{n} 个工作日',
-  'contract.emptyHint': '组长可使用 perennial contract apply 导入合同文件。',
+  'contract.emptyHint': '客户须有生效中的合同才能提交工单。',
   'contract.annualFee': '年费 {sum}',
 
   'creditBasis.breach': '{clock}超时 {over}，截止时间：',
@@ -52,4 +52,8 @@ export const contract = {
   'entitlement.reserved': '预留 {amount}',
   'entitlement.billed': '另计费 {amount}',
   'entitlement.empty': '此合同未约定服务额度',
+  'contract.new': '新建合同',
+  'contract.amend': '修订',
+  'contract.versions': '版本记录',
+  'contract.versionFrom': '第 {version} 版，{time} 起生效',
 } satisfies Translation<typeof en>;

@@ -52,8 +52,7 @@ export const upgrade = {
   'upgradeList.release': '版本',
   'upgradeList.sites': '已升级站点',
   'upgradeList.empty': '暂无升级任务',
-  'upgradeList.emptyHint':
-    '工程师可使用 perennial upgrade plan 起草方案，再用 perennial upgrade start 启动。',
+  'upgradeList.emptyHint': '升级会按批次将版本安装到各站点，由工程师或组长发起。',
 
   'changeNotice.change': '变更',
   'changeNotice.sent': '预告时间',
@@ -79,4 +78,6 @@ export const upgrade = {
   'fleet.freeze': '冻结期',
   'fleet.noSites': '暂无站点',
   'fleet.timeZone': '时区：{zone}',
+  'launch.upgrade': '新建升级',
+  'upgradeForm.replanHint': '仅适用于尚未开始的批次，且须重新签署。',
 } satisfies Translation<typeof en>;

@@ -22,6 +22,7 @@ import { workSearch } from '../features/work/search.ts';
 import { textIn } from '../parts/search.ts';
 import { Failed, Loading } from '../parts/state.tsx';
 import { TurnedAway } from './access-error.tsx';
+import { adminRoutes } from './admin-routes.ts';
 import { HomePage } from './home.tsx';
 import { Shell } from './shell.tsx';
 
@@ -188,6 +189,7 @@ export const router = createRouter({
     record,
     admin,
     ...articleRoutes(root),
+    ...adminRoutes(root),
   ]),
   context: { queryClient },
   // Drops search parameters that a route does not declare.

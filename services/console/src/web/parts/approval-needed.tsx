@@ -17,7 +17,7 @@ export const ApprovalNeeded = ({ numbers }: { numbers: readonly string[] }) => {
     <Text size="sm" role="status">
       {t('approval.needed')}{' '}
       {numbers.map((no) => (
-        <Anchor key={no} component={Link} to={`/approvals/${no}`} size="sm">
+        <Anchor key={no} component={Link} to={`/approvals/${no}`} size="sm" underline="always">
           {no}
         </Anchor>
       ))}{' '}

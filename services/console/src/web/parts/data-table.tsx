@@ -1,13 +1,12 @@
 /** A table of query results, with loading, empty and error states. */
 import { Table } from '@mantine/core';
-import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Empty, Failed, Loading } from './state.tsx';
 
 export type Column<T> = readonly [heading: string, cell: (row: T) => ReactNode];
 
 type Props<T> = {
-  query: Pick<UseQueryResult<{ items: T[] }>, 'data' | 'error' | 'refetch'>;
+  query: { data: { items: readonly T[] } | undefined; error?: Error | null; refetch?: () => unknown };
   keyOf: (row: T) => string;
   /** Heading and cell of each column; a heading is its key, too. */
   columns: readonly Column<T>[];
@@ -17,11 +16,14 @@ type Props<T> = {
 
 export const DataTable = <T,>({ query, keyOf, columns, none, how }: Props<T>) => {
   const { data, error, refetch } = query;
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (error) return <Failed error={error} retry={() => void refetch?.()} />;
   if (!data) return <Loading />;
   if (data.items.length === 0) return <Empty title={none}>{how}</Empty>;
   return (
-    <Table.ScrollContainer minWidth={640}>
+    <Table.ScrollContainer
+      minWidth={columns.length > 4 ? 640 : 480}
+      scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}
+    >
       <Table fz="sm" verticalSpacing={8} highlightOnHover>
         <Table.Thead>
           <Table.Tr>

@@ -1,13 +1,12 @@
 /** A `DataTable` over a list that is fully loaded, with a text filter, a toolbar and paging. */
 import { Group, Pagination, Stack, Text, TextInput } from '@mantine/core';
 import { IconSearch } from '@tabler/icons-react';
-import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useT } from '../i18n/hooks.ts';
 import { type Column, DataTable } from './data-table.tsx';
 
 type Props<T> = {
-  query: Pick<UseQueryResult<{ items: T[] }>, 'data' | 'error' | 'refetch'>;
+  query: Parameters<typeof DataTable<T>>[0]['query'];
   keyOf: (row: T) => string;
   /** The texts that the filter searches. */
   textOf: (row: T) => readonly (string | undefined)[];

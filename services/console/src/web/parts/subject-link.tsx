@@ -7,13 +7,17 @@ const pages: Record<string, string> = {
   migration: '/migrations/',
   upgrade: '/upgrades/',
   contract: '/contracts/',
+  change: '/changes/',
+  release: '/releases/',
+  regulation: '/regulations/',
+  approval: '/approvals/',
 };
 
 export const SubjectLink = ({ type, id }: { type: string; id: string }) =>
   pages[type] === undefined ? (
     id
   ) : (
-    <Anchor component={Link} to={`${pages[type]}${id}`} size="sm">
+    <Anchor component={Link} to={`${pages[type]}${encodeURIComponent(id)}`} size="sm" underline="always">
       {id}
     </Anchor>
   );

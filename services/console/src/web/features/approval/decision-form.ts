@@ -13,10 +13,16 @@ const nameOf = ({ purpose, onBehalfOf }: Way, t: Translate): string => {
 
 const withPassword = 'password';
 
-export const askForm = (ways: readonly Way[], passkeys: readonly Passkey[], t: Translate): Form<Asked> => {
+/** `isRisk`: the approval accepts a risk, and the signer's reason is the only record of why. */
+export const askForm = (
+  ways: readonly Way[],
+  passkeys: readonly Passkey[],
+  t: Translate,
+  isRisk = false,
+): Form<Asked> => {
   const wayOf = ({ way }: Values): Way | undefined => ways[Number(way)];
   const needsReason = (values: Values): boolean =>
-    values.verdict === 'reject' || wayOf(values)?.purpose === 'break-glass';
+    isRisk || values.verdict === 'reject' || wayOf(values)?.purpose === 'break-glass';
   const methods: Choice[] = [
     ...passkeys.map(({ id, name }) => ({ value: id, label: t('decision.byPasskey', { name }) })),
     { value: withPassword, label: t('decision.byPassword') },

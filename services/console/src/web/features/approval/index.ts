@@ -1,2 +1,3 @@
 export { Inbox } from './inbox.tsx';
-export { pendingQuery } from './queries.ts';
+export { approvalQuery, pendingQuery } from './queries.ts';
+export { Seats } from './signatures.tsx';

@@ -1,16 +1,19 @@
 /** The page of one approval. */
 
-import { Badge, Code, Grid, Stack, Title } from '@mantine/core';
+import { Alert, Badge, Code, Grid, Stack } from '@mantine/core';
+import { policyIds } from '@perennial/domain/approval/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
-import { Instant } from '../../parts/instant.tsx';
+import { Instant, useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
+import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { PlanWarnings, upgradeQuery } from '../upgrade/index.ts';
+import { Basis } from './basis.tsx';
 import { approvalColors, History } from './history.tsx';
 import { type Approval, approvalQuery } from './queries.ts';
 import { Seats } from './signatures.tsx';
@@ -23,6 +26,7 @@ const About = ({ approval }: { approval: Approval }) => {
   const t = useT();
   const nameOf = useNameOf();
   const { subject, record, policy, window } = approval;
+  const known = policyIds.find((id) => id === policy.id);
   const due = approval.breakGlass ?? approval.retrospective;
   return (
     <Facts
@@ -32,7 +36,7 @@ const About = ({ approval }: { approval: Approval }) => {
         [t('approval.requester'), approval.author.name],
         [t('common.record'), `${record.type} ${record.id} v${record.version}`],
         [t('common.recordHash'), <Code key="hash">{record.hash}</Code>],
-        [t('common.policy'), `${policy.id} v${policy.version}`],
+        [t('common.policy'), `${known ? t(`policy.${known}`) : policy.id} · v${policy.version}`],
         [t('approval.opened'), <Instant key="opened" at={approval.openedAt} />],
         [t('approval.deadline'), approval.deadline && <Instant key="deadline" at={approval.deadline} />],
         [
@@ -50,44 +54,57 @@ const About = ({ approval }: { approval: Approval }) => {
   );
 };
 
-const UpgradeWarnings = ({ no }: { no: string }) => {
-  const { data: run, error, refetch } = useQuery(upgradeQuery(no));
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
-  return <PlanWarnings warnings={run?.warnings} />;
+const Emergency = ({ approval: { breakGlass, policy } }: { approval: Approval }) => {
+  const [d, instant] = [useDeliveryT(), useInstant()];
+  if (breakGlass)
+    return (
+      <Alert color="red" role="note" title={d('emergency.used')}>
+        {d('emergency.usedBy', {
+          name: breakGlass.by.name,
+          time: instant(breakGlass.at),
+          reason: breakGlass.reason,
+        })}
+      </Alert>
+    );
+  return policy.retrospective ? (
+    <Alert color="red" role="note" title={d('change.emergency')}>
+      {d('change.signers.emergency')}
+    </Alert>
+  ) : null;
 };
 
 export const ApprovalPage = () => {
   const { no } = useParams();
   const t = useT();
   const { data: approval, error, refetch } = useQuery(approvalQuery(no));
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
-  if (!approval) return <Loading />;
+  if (!approval) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
   return (
     <Stack>
-      <PageTitle own title={`${approval.no} · ${approval.title}`}>
+      <PageTitle own title={`${approval.no} · ${approval.title.replace(`${approval.subject.id}: `, '')}`}>
         <Badge variant="light" color={approvalColors[approval.state]} tt="none">
           {t(`approvalState.${approval.state}`)}
         </Badge>
       </PageTitle>
-      <Grid gap="xl">
+      <Emergency approval={approval} />
+      <Grid>
         <Grid.Col span={{ base: 12, md: 7 }}>
           <Stack>
             <Statement statement={approval.statement} />
-            {approval.subject.type === 'upgrade' ? <UpgradeWarnings no={approval.subject.id} /> : null}
+            <Basis approval={approval} />
             <Signing key={approval.no} approval={approval} />
-            <About approval={approval} />
           </Stack>
         </Grid.Col>
         <Grid.Col span={{ base: 12, md: 5 }}>
           <Stack>
-            <Title order={2} size="h5">
-              {t('approval.signatures')}
-            </Title>
-            <Seats approval={approval} />
-            <Title order={2} size="h5">
-              {t('approval.history')}
-            </Title>
-            <History approval={approval} />
+            <Section title={t('approval.signatures')}>
+              <Seats approval={approval} />
+            </Section>
+            <Section title={t('approval.details')}>
+              <About approval={approval} />
+            </Section>
+            <Section title={t('approval.history')}>
+              <History approval={approval} />
+            </Section>
           </Stack>
         </Grid.Col>
       </Grid>

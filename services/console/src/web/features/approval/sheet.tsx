@@ -58,6 +58,11 @@ export const SigningSheet = (props: Props) => {
   const leftMs = Date.parse(expiresAt) - useNow(1_000);
   return (
     <Stack>
+      {manifest.purpose === 'break-glass' ? (
+        <Alert color="red" role="note">
+          {t('signing.emergency')}
+        </Alert>
+      ) : null}
       <Statement statement={manifest.statement} />
       <Facts
         rows={[
@@ -100,7 +105,7 @@ export const SigningSheet = (props: Props) => {
           ) : (
             <FieldsForm
               form={proofForm(t)}
-              button={t('signing.sign')}
+              button={t(manifest.purpose === 'break-glass' ? 'signing.signEmergency' : 'signing.sign')}
               send={(body) => sign(no, challenge, body)}
               onDone={(after) => after && onSigned(after)}
               onBack={onBack}

@@ -1,43 +1,98 @@
-/** Signing takes two steps: decide, then review the manifest and authenticate. */
+/** Signing takes two steps: decide, then review the manifest and authenticate. The emergency path is kept apart. */
 
-import { Paper, Text, Title } from '@mantine/core';
+import { Alert, Button, Stack, Text } from '@mantine/core';
+import { useMediaQuery } from '@mantine/hooks';
+import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
+import { useDuration } from '../../parts/duration.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
-import { waysFor, whyNot } from './capacities.ts';
+import { Section } from '../../parts/section.tsx';
+import { type Way, waysFor, whyNot } from './capacities.ts';
 import { askForm } from './decision-form.ts';
+import { Delegate } from './delegate.tsx';
 import { type Approval, askChallenge, type Challenge, passkeysQuery, useApprovalCommand } from './queries.ts';
 import { SigningSheet } from './sheet.tsx';
 
 export const Signing = ({ approval }: { approval: Approval }) => {
-  const t = useT();
-  const me = useMe();
+  const [t, d] = [useT(), useDeliveryT()];
+  const [me, duration] = [useMe(), useDuration()];
+  const isPhone = useMediaQuery('(max-width: 36em)');
   const { refresh } = useApprovalCommand(approval.no);
   const { data: passkeys } = useQuery(passkeysQuery);
   const [challenge, setChallenge] = useState<Challenge>();
-  const ways = useMemo(() => waysFor(approval, me, Date.now()), [approval, me]);
-  const form = useMemo(() => askForm(ways, passkeys ?? [], t), [ways, passkeys, t]);
+  const [isEmergency, setEmergency] = useState(false);
+  const all = waysFor(approval, me, Date.now());
+  const [ways, emergency] = [false, true].map((is) =>
+    all.filter(({ purpose }) => (purpose === 'break-glass') === is),
+  );
   const close = (): void => setChallenge(undefined);
-  if (ways.length === 0) return <Text size="sm">{t(`decision.${whyNot(approval, me)}`)}</Text>;
+  const formOf = (chosen: Way[], button: string, onBack?: () => void) =>
+    passkeys && (
+      <FieldsForm
+        // Resets the form when the capacities change. The dialog below stays open.
+        key={JSON.stringify(chosen)}
+        {...{
+          button,
+          onBack,
+          form: askForm(chosen, passkeys, t, approval.gate.startsWith('risk')),
+          onDone: setChallenge,
+        }}
+        send={(asked) => askChallenge(approval.no, asked)}
+      />
+    );
   return (
-    <Paper withBorder p="md" component="section" aria-label={t('decision.title')}>
-      <Title order={2} size="h5" mb="sm">
-        {t('decision.title')}
-      </Title>
-      {passkeys === undefined ? null : (
-        <FieldsForm
-          // Resets the form when the capacities change. The dialog below stays open.
-          key={JSON.stringify(ways)}
-          form={form}
-          button={t('decision.continue')}
-          send={(asked) => askChallenge(approval.no, asked)}
-          onDone={setChallenge}
-        />
+    <>
+      {isEmergency && emergency?.length ? null : (
+        <Section
+          title={t(
+            ways?.every(({ purpose }) => purpose === 'review') && ways.length > 0
+              ? 'decision.review'
+              : 'decision.title',
+          )}
+          actions={<Delegate approval={approval} />}
+        >
+          {ways?.length ? (
+            formOf(ways, t('decision.continue'))
+          ) : (
+            <Text size="sm">{t(`decision.${whyNot(approval, me)}`)}</Text>
+          )}
+        </Section>
       )}
-      <Dialog opened={challenge !== undefined} onClose={close} title={t('decision.reviewAndSign')} size="xl">
+      {emergency?.length ? (
+        <Alert
+          color="red"
+          variant="outline"
+          role="note"
+          title={d('emergency.title')}
+          icon={<IconAlertTriangle size={18} stroke={1.75} />}
+          styles={{ title: { color: 'var(--mantine-color-red-text)' } }}
+        >
+          <Stack gap="sm">
+            <Text size="sm">
+              {d('emergency.about', { time: duration(approval.policy.breakGlass?.reviewWithinMs ?? 0) })}
+            </Text>
+            {isEmergency ? (
+              formOf(emergency, d('emergency.continue'), () => setEmergency(false))
+            ) : (
+              <Button size="xs" variant="default" w="fit-content" onClick={() => setEmergency(true)}>
+                {d('emergency.use')}
+              </Button>
+            )}
+          </Stack>
+        </Alert>
+      ) : null}
+      <Dialog
+        opened={challenge !== undefined}
+        onClose={close}
+        title={t('decision.reviewAndSign')}
+        size="xl"
+        fullScreen={isPhone}
+      >
         {challenge ? (
           <SigningSheet
             no={approval.no}
@@ -50,6 +105,6 @@ export const Signing = ({ approval }: { approval: Approval }) => {
           />
         ) : null}
       </Dialog>
-    </Paper>
+    </>
   );
 };

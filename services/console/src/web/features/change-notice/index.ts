@@ -1,1 +1,1 @@
-export { Notices } from './tab.tsx';
+export { Acknowledgement, Notices } from './tab.tsx';

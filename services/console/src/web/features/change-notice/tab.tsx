@@ -18,14 +18,19 @@ const noticesQuery = queryOptions({
   queryFn: ({ signal }) => api.get('/v1/change-notices', { query: { limit: 100 }, signal }),
 });
 
-const Answer = ({ notice: { no, acknowledged, escalatedAt, calledOffAt } }: { notice: ChangeNotice }) => {
+export const Acknowledgement = ({
+  notice: { no, acknowledged, escalatedAt, calledOffAt },
+}: {
+  notice: ChangeNotice;
+}) => {
   const t = useT();
   const { can } = useMe();
+  const nameOf = useNameOf();
   if (calledOffAt) return t('changeNotice.cancelled');
   if (acknowledged)
     return (
       <>
-        {acknowledged.by} · <Instant at={acknowledged.at} />
+        {nameOf('people', acknowledged.by)} · <Instant at={acknowledged.at} />
       </>
     );
   return (
@@ -75,7 +80,7 @@ export const Notices = () => {
         [t('common.customer'), ({ customer }) => nameOf('customers', customer)],
         [t('changeNotice.sent'), ({ sentAt }) => <Instant at={sentAt} />],
         [t('changeNotice.start'), ({ earliestStart }) => <Instant at={earliestStart} />],
-        [t('changeNotice.acknowledgement'), (notice) => <Answer notice={notice} />],
+        [t('changeNotice.acknowledgement'), (notice) => <Acknowledgement notice={notice} />],
       ]}
     />
   );

@@ -6,6 +6,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
+import { ButtonLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -15,6 +16,7 @@ import { EntitlementTable } from '../entitlement/index.ts';
 import { ObligationCalendar } from './calendar.tsx';
 import { contractQuery } from './queries.ts';
 import { Stages } from './sla-targets.tsx';
+import { Versions } from './versions.tsx';
 
 const { useParams } = getRouteApi('/contracts/$id');
 
@@ -32,7 +34,17 @@ export const ContractPage = () => {
   const today = todayIn(timeZone);
   return (
     <Stack>
-      <PageTitle own title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id} />
+      <PageTitle
+        own
+        title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id}
+        actions={
+          can('contract.write') ? (
+            <ButtonLink to="/contracts/$id/amend" params={{ id }} size="xs" variant="default">
+              {t('contract.amend')}
+            </ButtonLink>
+          ) : undefined
+        }
+      />
       <Text size="sm" c="dimmed">
         {[
           nameOf('customers', customer),
@@ -69,6 +81,10 @@ export const ContractPage = () => {
               {t('contract.slaTargets')}
             </Title>
             <Stages contract={contract} today={today} />
+            <Title order={2} size="h5">
+              {t('contract.versions')}
+            </Title>
+            <Versions id={id} />
           </Stack>
         </Grid.Col>
       </Grid>

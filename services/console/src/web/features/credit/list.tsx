@@ -56,7 +56,7 @@ const CreditCard = ({ credit }: { credit: Credit }) => {
         </Badge>
       </Group>
       <Text size="sm">
-        <Anchor component={Link} to={`/tickets/${credit.ticket}`} size="sm">
+        <Anchor component={Link} to={`/tickets/${credit.ticket}`} size="sm" underline="always">
           {credit.ticket}
         </Anchor>{' '}
         · {credit.level} · {clockName(credit.clock)} ·{' '}

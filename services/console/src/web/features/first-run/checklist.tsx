@@ -56,8 +56,8 @@ export const FirstRun = () => {
     customer: <AddCustomer {...look('customer')} />,
     site: <AddRow {...look('site')} {...blocked} editor={siteEditor(context)} label={s('sites.add')} />,
     contract: done.customer ? (
-      <ButtonLink {...look('contract')} to="/contracts">
-        {s('start.contracts')}
+      <ButtonLink {...look('contract')} to="/contracts/new">
+        {context.t('contract.new')}
       </ButtonLink>
     ) : null,
     agent: <AddPerson {...look('agent')} side="staff" label={s('start.addAgent')} />,

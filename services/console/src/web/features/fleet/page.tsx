@@ -1,8 +1,11 @@
 /** The upgrades page, with tabs for upgrades, versions, windows and change notices. */
 
 import { Stack } from '@mantine/core';
+import { IconPlus } from '@tabler/icons-react';
 import { getRouteApi } from '@tanstack/react-router';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { ButtonLink } from '../../parts/links.tsx';
 import { PageTabs, type Part } from '../../parts/page-tabs.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Notices } from '../change-notice/index.ts';
@@ -22,11 +25,21 @@ const { useSearch, useNavigate } = getRouteApi('/upgrades');
 
 export const UpgradesPage = () => {
   const t = useT();
+  const { can } = useMe();
   const { tab } = useSearch();
   const navigate = useNavigate();
   return (
     <Stack>
-      <PageTitle title={t('page.upgrades')} />
+      <PageTitle
+        title={t('page.upgrades')}
+        actions={
+          can('upgrade.plan') ? (
+            <ButtonLink to="/upgrades/new" size="xs" leftSection={<IconPlus size={16} stroke={1.75} />}>
+              {t('launch.upgrade')}
+            </ButtonLink>
+          ) : undefined
+        }
+      />
       <PageTabs
         {...{ parts, tab, all: fleetTabs }}
         nameOf={(one) => t(`fleetTab.${one}`)}

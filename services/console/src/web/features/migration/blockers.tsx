@@ -2,10 +2,12 @@
 
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
+import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../../parts/approval-needed.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { type MigrationDetail, useMigrationCommand } from './queries.ts';
+import { useStepName } from './step-name.ts';
 
 type Blocker = MigrationDetail['blockers'][number];
 
@@ -31,6 +33,7 @@ const Accept = ({ run, blocker: { table, finding } }: { run: MigrationDetail; bl
 const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   const t = useT();
   const give = useMigrationCommand(run.no);
+  const [explain, stepName] = [useExplain(), useStepName()];
   const { table, finding, step, reason, waivable } = blocker;
   const retry = useMutation({
     mutationFn: (key: string) => give('retry', table === undefined ? {} : { table }, key),
@@ -38,7 +41,7 @@ const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   return (
     <Stack gap={4} align="flex-start">
       <Text size="sm">
-        <b>{[table, finding ?? step].filter(Boolean).join(' · ')}</b> {reason}
+        <b>{[stepName(step), table, finding].filter(Boolean).join(' · ')}</b> {explain(reason)}
       </Text>
       <Group gap="xs">
         {run.next.includes('retry') ? (

@@ -4,6 +4,7 @@ import { Badge, SegmentedControl, Stack, Table, Text } from '@mantine/core';
 import type { Verdict } from '@perennial/domain/migration/verdict/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { usePaged } from './paged.tsx';
@@ -18,6 +19,7 @@ const colors: Record<Verdict, string> = {
 
 export const Checks = ({ no }: { no: string }) => {
   const t = useT();
+  const explain = useExplain();
   const [shown, setShown] = useState<'differing' | 'all'>('differing');
   const { data, error, refetch } = useQuery(reportQuery(no));
   const { tables = [], invariants = [], smoke = [] } = data?.document.report?.verification ?? {};
@@ -50,7 +52,7 @@ export const Checks = ({ no }: { no: string }) => {
       {listed.length === 0 ? (
         <Empty title={t('migrationCheck.allPassed')} />
       ) : (
-        <Table.ScrollContainer minWidth={560}>
+        <Table.ScrollContainer minWidth={560} scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}>
           <Table fz="sm" verticalSpacing={6}>
             <Table.Thead>
               <Table.Tr>
@@ -78,7 +80,7 @@ export const Checks = ({ no }: { no: string }) => {
                   </Table.Td>
                   <Table.Td>
                     <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
-                      {evidence}
+                      {explain(evidence)}
                     </Text>
                   </Table.Td>
                 </Table.Tr>

@@ -69,7 +69,7 @@ export const formsOf = (t: Translate, { text, checklist }: PlanFacts): Record<Ru
     },
     'edit-plan': {
       fields: [
-        { kind: 'text', name: 'plan', label: t('migrationForm.plan'), initially: text },
+        { kind: 'source', name: 'plan', label: t('migrationForm.plan'), initially: text },
         { kind: 'line', name: 'reason', label: t('common.reason') },
       ],
       bodyOf: ({ plan = '', reason = '' }) => ({ plan, reason: reason.trim() }),

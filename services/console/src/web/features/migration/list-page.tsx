@@ -2,12 +2,14 @@
 
 import { Anchor, Badge, Group, Select, Stack, Table, Text } from '@mantine/core';
 import { runStates } from '@perennial/domain/migration/run/rules';
+import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
-import { TextLink } from '../../parts/links.tsx';
+import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
@@ -53,6 +55,7 @@ const Row = ({ run }: { run: Migration }) => {
 
 export const MigrationsPage = () => {
   const t = useT();
+  const { can } = useMe();
   const search = useSearch();
   const navigate = useNavigate();
   const { data, error, refetch } = useQuery(runsQuery(search));
@@ -62,18 +65,25 @@ export const MigrationsPage = () => {
       <PageTitle
         title={t('page.migrations')}
         actions={
-          <Select
-            aria-label={t('common.state')}
-            placeholder={t('common.allStates')}
-            size="xs"
-            clearable
-            value={search.state ?? null}
-            data={runStates.map((state) => ({ value: state, label: t(`runState.${state}`) }))}
-            onChange={(state) => {
-              const { state: _, ...rest } = filter;
-              void navigate({ search: state === null ? rest : { ...rest, state } });
-            }}
-          />
+          <>
+            <Select
+              aria-label={t('common.state')}
+              placeholder={t('common.allStates')}
+              size="xs"
+              clearable
+              value={search.state ?? null}
+              data={runStates.map((state) => ({ value: state, label: t(`runState.${state}`) }))}
+              onChange={(state) => {
+                const { state: _, ...rest } = filter;
+                void navigate({ search: state === null ? rest : { ...rest, state } });
+              }}
+            />
+            {can('migration.plan') ? (
+              <ButtonLink to="/migrations/new" size="xs" leftSection={<IconPlus size={16} stroke={1.75} />}>
+                {t('launch.migration')}
+              </ButtonLink>
+            ) : null}
+          </>
         }
       />
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}

@@ -6,6 +6,7 @@ import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
+import { BackLink } from '../../parts/back-link.tsx';
 import { useDuration } from '../../parts/duration.ts';
 import { useNumber } from '../../parts/number.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -18,6 +19,7 @@ import { Checks } from './checks.tsx';
 import { CutoverCard } from './cutover.tsx';
 import { HeldRows } from './quarantine.tsx';
 import { runQuery, useProgress } from './queries.ts';
+import { AcceptedRisks } from './risks.tsx';
 import { RuleCounts } from './rule-counts.tsx';
 import { tabs } from './search.ts';
 import { Share, Tables } from './tables.tsx';
@@ -67,6 +69,7 @@ export const MigrationPage = () => {
   const { total } = progress;
   return (
     <Stack>
+      <BackLink to="/migrations">{t('page.migrations')}</BackLink>
       <PageTitle
         own
         title={`${run.no} · ${run.title}`}
@@ -143,7 +146,10 @@ export const MigrationPage = () => {
           </Stack>
         </Grid.Col>
         <Grid.Col span={{ base: 12, lg: 4 }}>
-          <CutoverCard run={run} />
+          <Stack>
+            <CutoverCard run={run} />
+            <AcceptedRisks run={run} />
+          </Stack>
         </Grid.Col>
       </Grid>
     </Stack>

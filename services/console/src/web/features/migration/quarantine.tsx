@@ -5,7 +5,10 @@ import { heldRowStates } from '@perennial/domain/migration/row/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
+import { explainRejection } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
@@ -24,6 +27,7 @@ const nameOfRow = ({ table, chunk, ordinal }: QuarantinedRow) => ({ table, chunk
 
 const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
   const t = useT();
+  const [d, nameOf] = [useDeliveryT(), useNameOf()];
   const { can } = useMe();
   const give = useMigrationCommand(no);
   const [open, setOpen] = useState<'fix' | 'waive'>();
@@ -58,12 +62,12 @@ const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
       </Group>
       {row.reasons.map(({ rule, column, message }) => (
         <Text key={`${rule} ${column}`} size="sm" c="red">
-          {[column, message].filter(Boolean).join(': ')} ({rule})
+          {explainRejection(d, { rule, column, message })}
         </Text>
       ))}
       {row.settled ? (
         <Text size="sm">
-          {row.settled.by}: {row.settled.why}
+          {nameOf('people', row.settled.by)}: {row.settled.why}
         </Text>
       ) : null}
       <Table.ScrollContainer minWidth={200}>
@@ -104,7 +108,7 @@ const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
             send={(body, key) => give('quarantine/fix', { row: nameOfRow(row), ...body }, key)}
             onDone={(result) =>
               'rejections' in result && result.rejections
-                ? setStill(result.rejections.map(({ message }) => message).join('; '))
+                ? setStill(result.rejections.map((one) => explainRejection(d, one)).join(' '))
                 : close()
             }
             onBack={close}

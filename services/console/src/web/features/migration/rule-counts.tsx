@@ -1,6 +1,7 @@
 /** How many values each cleansing rule fixed, flagged or rejected. */
 
 import { Table, Text } from '@mantine/core';
+import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
 import type { MigrationDetail } from './queries.ts';
@@ -11,6 +12,7 @@ export const RuleCounts = ({
   counts: NonNullable<MigrationDetail['ruleCounts']>;
 }) => {
   const t = useT();
+  const explain = useExplain();
   const digits = useNumber();
   if (items.length === 0) return null;
   const number = /^rehearsal-(\d+)$/.exec(load)?.[1];
@@ -38,7 +40,7 @@ export const RuleCounts = ({
             {items.map(({ table, rule, column, fixed, warned, rejected }) => (
               <Table.Tr key={`${table} ${rule} ${column}`}>
                 <Table.Td>{table}</Table.Td>
-                <Table.Td style={{ overflowWrap: 'anywhere' }}>{rule}</Table.Td>
+                <Table.Td style={{ overflowWrap: 'anywhere' }}>{explain(rule)}</Table.Td>
                 <Table.Td>{column === '' ? t('cleansing.wholeRow') : column}</Table.Td>
                 <Table.Td ta="end">{digits(fixed)}</Table.Td>
                 <Table.Td ta="end">{digits(warned)}</Table.Td>

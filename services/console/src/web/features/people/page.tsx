@@ -1,12 +1,11 @@
 /** The page of one person. */
-import { Group, SimpleGrid, Stack } from '@mantine/core';
+import { SimpleGrid, Stack } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
-import { IconChevronLeft } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
+import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { languages } from '../../parts/form/choices.ts';
-import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -37,12 +36,9 @@ export const PersonPage = ({ id }: { id: string }) => {
   const own = groups.filter(({ lead, members }) => lead === id || members.includes(id));
   return (
     <Stack>
-      <TextLink to="/admin" search={{ tab: 'people' }} size="sm" c="dimmed" w="fit-content">
-        <Group gap={2} component="span">
-          <IconChevronLeft size={16} stroke={1.75} />
-          {t('adminTab.people')}
-        </Group>
-      </TextLink>
+      <BackLink to="/admin" search={{ tab: 'people' }}>
+        {t('adminTab.people')}
+      </BackLink>
       <PageTitle
         own
         title={name}

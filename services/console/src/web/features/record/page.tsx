@@ -4,7 +4,7 @@ import { ApiError } from '@perennial/client/client';
 import { isStandard, type RecordType } from '@perennial/domain/record/define';
 import { allRecordTypes } from '@perennial/domain/record/types';
 import { useQuery } from '@tanstack/react-query';
-import { getRouteApi, Link } from '@tanstack/react-router';
+import { getRouteApi, Link, Navigate } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -56,6 +56,8 @@ const RecordDetail = ({ type, id }: { type: RecordType; id: string }) => {
 
 export const RecordPage = () => {
   const params = getRouteApi('/records/$type/$id').useParams();
+  if (params.type === 'regulations')
+    return <Navigate to="/regulations/$id" params={{ id: params.id }} replace />;
   const [, type] = allRecordTypes.find(([, { path }]) => path === params.type) ?? [];
   return type ? <RecordDetail type={type} id={params.id} /> : <Failed error={new ApiError(404, undefined)} />;
 };

@@ -31,6 +31,8 @@ export type Editor<N extends RegisterName> = {
   singular: string;
   /** Named by their dotted path in the row. The id and the reason are added. */
   fields: readonly Field[];
+  /** Adds members for fields that have no place in the row; `tidy` removes them. */
+  prepare?: (row: Json) => Json;
   /** Makes the edited row consistent before it is saved. */
   tidy?: (row: Json) => Json;
 };

@@ -48,7 +48,7 @@ export const AddRow = ({
 type EditProps = ButtonProps & { editor: Editor<RegisterName>; row: { id: string }; name: string };
 
 export const EditRow = ({
-  editor: { register, fields, tidy = (row) => row },
+  editor: { register, fields, prepare = (row) => row, tidy = (row) => row },
   row,
   name,
   ...button
@@ -57,7 +57,7 @@ export const EditRow = ({
   const [opened, setOpened] = useState(false);
   // Changes are computed against the row as it was when the dialog opened, even if it is refetched meanwhile.
   const [original, setOriginal] = useState(row);
-  const form = bind(fields, original);
+  const form = bind(fields, prepare(original));
   const title = s('field.editTitle', { name });
   const open = (): void => {
     setOriginal(row);

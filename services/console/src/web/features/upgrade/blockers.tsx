@@ -1,17 +1,24 @@
 /** The blockers of an upgrade or a site. Some can be accepted as a risk. */
 
 import { Alert, Stack, Text } from '@mantine/core';
+import { useMe } from '../../api/me.ts';
+import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { reasoned } from './forms.ts';
 import type { UpgradeDetail } from './queries.ts';
+import { useTitles } from './titles.ts';
 
 type Props = {
+  no: string;
   blockers: UpgradeDetail['blockers'];
   accept: (body: object, key: string) => Promise<unknown>;
 };
 
-export const Blockers = ({ blockers, accept }: Props) => {
+export const Blockers = ({ no, blockers, accept }: Props) => {
+  const { can } = useMe();
+  const titles = useTitles(no);
+  const explain = useExplain(titles);
   const t = useT();
   if (blockers.length === 0) return null;
   return (
@@ -20,15 +27,15 @@ export const Blockers = ({ blockers, accept }: Props) => {
         {blockers.map(({ step, finding, reason, waivable }) => (
           <Stack key={`${step} ${finding}`} gap={4} align="flex-start">
             <Text size="sm">
-              <b>{finding ?? step}</b> {reason}
+              <b>{titles.get(finding ?? step) ?? finding}</b> {explain(reason)}
             </Text>
-            {waivable && finding !== undefined ? (
+            {waivable && can('upgrade.accept') && finding !== undefined ? (
               <DialogButton
                 label={t('upgradeCommand.accept')}
                 aria-label={`${t('upgradeCommand.accept')}: ${finding}`}
                 form={reasoned(t)}
                 send={(body, key) => accept({ finding, ...body }, key)}
-                changes={['upgrade']}
+                changes={['upgrade-risks']}
               />
             ) : null}
           </Stack>

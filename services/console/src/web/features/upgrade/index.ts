@@ -1,3 +1,5 @@
 export { UpgradeList } from './list.tsx';
 export { PlanWarnings } from './plan-warnings.tsx';
-export { upgradeQuery } from './queries.ts';
+export { upgradePlanQuery, upgradeQuery, waveQuery } from './queries.ts';
+export { UpgradeRisks } from './risks.tsx';
+export { Steps } from './steps.tsx';

@@ -4,8 +4,10 @@ import { Badge, Button, Group, Stack, Text } from '@mantine/core';
 import { upgradePhases } from '@perennial/domain/upgrade/run/phases/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { BackLink } from '../../parts/back-link.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
@@ -13,17 +15,28 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { PhaseLine } from '../../parts/phase-line.tsx';
 import { flowColors } from '../../parts/run-colors.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { SubjectLink } from '../../parts/subject-link.tsx';
+import { RiskBadge } from '../change/index.ts';
 import { Blockers } from './blockers.tsx';
 import { runForms } from './forms.ts';
 import { offeredFor } from './offered.ts';
 import { PlanWarnings } from './plan-warnings.tsx';
-import { type UpgradeDetail, upgradeQuery, useUpgradeCommand, useUpgradeProgress } from './queries.ts';
+import {
+  type UpgradeDetail,
+  upgradePlanQuery,
+  upgradeQuery,
+  useUpgradeCommand,
+  useUpgradeProgress,
+} from './queries.ts';
+import { UpgradeRisks } from './risks.tsx';
 import { Waves } from './waves.tsx';
 
 const Commands = ({ run }: { run: UpgradeDetail }) => {
   const t = useT();
   const give = useUpgradeCommand(run.no);
   const forms = runForms(t);
+  const plan = useQuery(upgradePlanQuery(run.no)).data?.text;
+  const { no, outcome, abort, rollback } = run;
   return (
     <Group gap="xs">
       {offeredFor(run).map((name) => (
@@ -36,6 +49,28 @@ const Commands = ({ run }: { run: UpgradeDetail }) => {
           changes={['upgrade', run.no]}
         />
       ))}
+      {plan === undefined || outcome || abort || rollback ? null : (
+        <DialogButton
+          label={t('migrationCommand.edit-plan')}
+          form={{
+            fields: [
+              {
+                kind: 'source',
+                name: 'plan',
+                label: t('migrationForm.plan'),
+                hint: t('upgradeForm.replanHint'),
+                initially: plan,
+              },
+              { kind: 'line', name: 'reason', label: t('common.reason') },
+            ],
+            bodyOf: (values) => values,
+          }}
+          send={(body, idempotencyKey) =>
+            postForm('/v1/upgrades/{no}/replan', { params: { no }, body, idempotencyKey })
+          }
+          changes={['upgrade', no]}
+        />
+      )}
     </Group>
   );
 };
@@ -54,6 +89,7 @@ export const UpgradePage = () => {
   const waiting = run.approvals.filter(({ state }) => state === 'pending');
   return (
     <Stack>
+      <BackLink to="/upgrades">{t('page.upgrades')}</BackLink>
       <PageTitle
         own
         title={`${run.no} · ${run.title}`}
@@ -68,9 +104,15 @@ export const UpgradePage = () => {
         <Badge variant="light" color={flowColors[run.state]} tt="none">
           {t(`runState.${run.state}`)}
         </Badge>
-        <Text size="sm" c="dimmed">
+        {run.risk === 'major' || run.risk === 'emergency' ? <RiskBadge risk={run.risk} /> : null}
+        <TextLink
+          to="/releases/$id"
+          params={{ id: `${run.release.product}@${run.release.version}` }}
+          size="sm"
+        >
           {run.release.product} {run.release.version}
-        </Text>
+        </TextLink>
+        {run.change === undefined ? null : <SubjectLink type="change" id={run.change} />}
       </PageTitle>
       {can('upgrade.operate') ? <Commands run={run} /> : null}
       {progress ? (
@@ -80,12 +122,12 @@ export const UpgradePage = () => {
           progress={progress}
         />
       ) : null}
-      <Blockers blockers={run.blockers} accept={(body, key) => give('accept', body, key)} />
+      <Blockers no={no} blockers={run.blockers} accept={(body, key) => give('accept', body, key)} />
       <PlanWarnings warnings={run.warnings} />
       {waiting.map((approval) => (
         <Text key={approval.no} size="sm">
           {t('upgrade.awaitingApproval')}{' '}
-          <TextLink to="/approvals/$no" params={{ no: approval.no }} size="sm">
+          <TextLink to="/approvals/$no" params={{ no: approval.no }} size="sm" underline="always">
             {approval.no}
           </TextLink>
         </Text>
@@ -96,6 +138,7 @@ export const UpgradePage = () => {
         </Text>
       ) : null}
       <Waves run={run} />
+      <UpgradeRisks no={no} />
     </Stack>
   );
 };

@@ -24,6 +24,12 @@ export const upgradeQuery = (no: string) =>
     queryFn: ({ signal }) => api.get('/v1/upgrades/{no}', { params: { no }, signal }),
   });
 
+export const upgradePlanQuery = (no: string) =>
+  queryOptions({
+    queryKey: [...keyOf(no), 'plan'],
+    queryFn: ({ signal }) => api.get('/v1/upgrades/{no}/plan', { params: { no }, signal }),
+  });
+
 /** A wave has at most 50 sites. Wave 0 is the rehearsal. */
 export const waveQuery = (no: string, wave: number) =>
   queryOptions({

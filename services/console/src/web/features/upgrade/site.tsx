@@ -1,11 +1,12 @@
 /** A site's card in its wave, and the dialog with its steps and checks. */
 
-import { Badge, Card, Group, Progress, Stack, Table, Text, UnstyledButton } from '@mantine/core';
+import { Badge, Card, Group, Progress, Stack, Text, UnstyledButton } from '@mantine/core';
 import { isGoingBack, siteStages } from '@perennial/domain/upgrade/site/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { useExplain } from '../../i18n/explain.ts';
 import { type Translate, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { useDuration } from '../../parts/duration.ts';
@@ -18,6 +19,8 @@ import { Blockers } from './blockers.tsx';
 import { siteForms } from './forms.ts';
 import { offeredAt } from './offered.ts';
 import { type SiteUpgrade, siteQuery, useSiteCommand } from './queries.ts';
+import { Steps } from './steps.tsx';
+import { useTitles } from './titles.ts';
 
 const stageOf = (site: SiteUpgrade): SiteUpgrade['stage'] | 'rollback' | undefined => {
   if (site.outcome !== undefined || site.state === 'planned') return undefined;
@@ -25,14 +28,18 @@ const stageOf = (site: SiteUpgrade): SiteUpgrade['stage'] | 'rollback' | undefin
 };
 
 /** The stored reason of an automatic rollback is raw evidence, which the table of steps already shows. */
-const rollbackReason = ({ rollback, steps }: SiteUpgrade, t: Translate): string | undefined => {
+const rollbackReason = (
+  { rollback, steps }: SiteUpgrade,
+  t: Translate,
+  titles: ReadonlyMap<string, string>,
+): string | undefined => {
   if (!rollback || rollback.cause === 'person') return rollback?.reason;
   if (rollback.cause === 'window') return t('upgradeSite.rolledBackByWindow');
   if (rollback.cause === 'rehearsed') return t('upgradeSite.rolledBackInRehearsal');
   const failed = steps.filter(
     ({ verdict, stage, accepted }) => verdict === 'failed' && stage !== 'rollback' && !accepted,
   );
-  const checks = [...new Set(failed.map(({ id }) => id))].join(', ');
+  const checks = [...new Set(failed.map(({ id }) => titles.get(id) ?? id))].join(', ');
   return checks === ''
     ? t('upgradeSite.rolledBackUnattended')
     : t('upgradeSite.rolledBackByCheck', { checks });
@@ -49,7 +56,8 @@ const HeldUp = ({ site: { heldUp } }: { site: SiteUpgrade }) => {
 };
 
 /** The site's blocker or next window, if it is waiting. */
-const Waiting = ({ site: { state, blockers, window } }: { site: SiteUpgrade }) => {
+const Waiting = ({ site: { upgrade, state, blockers, window } }: { site: SiteUpgrade }) => {
+  const explain = useExplain(useTitles(upgrade));
   const t = useT();
   const [blocker] = blockers;
   const isParked = state === 'waiting' || state === 'parked';
@@ -57,39 +65,9 @@ const Waiting = ({ site: { state, blockers, window } }: { site: SiteUpgrade }) =
   if (!blocker && opensAt === undefined) return null;
   return (
     <Text size="xs" span mt={4} lineClamp={3} style={{ overflowWrap: 'anywhere' }}>
-      {blocker ? blocker.reason : t('upgradeSite.windowOpens')}{' '}
+      {blocker ? explain(blocker.reason) : t('upgradeSite.windowOpens')}{' '}
       {opensAt === undefined ? null : <Instant at={opensAt} />}
     </Text>
-  );
-};
-
-const Steps = ({ site }: { site: SiteUpgrade }) => {
-  const t = useT();
-  if (site.steps.length === 0) return <Text size="sm">{t('upgradeSite.notStarted')}</Text>;
-  return (
-    <Table.ScrollContainer minWidth={420} scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}>
-      <Table fz="sm" verticalSpacing={4}>
-        <Table.Thead>
-          <Table.Tr>
-            {[t('upgradeSite.stage'), t('upgradeSite.check'), t('common.result'), t('common.evidence')].map(
-              (name) => (
-                <Table.Th key={name}>{name}</Table.Th>
-              ),
-            )}
-          </Table.Tr>
-        </Table.Thead>
-        <Table.Tbody>
-          {site.steps.map(({ id, stage, verdict, evidence, at }) => (
-            <Table.Tr key={`${stage} ${id} ${at}`}>
-              <Table.Td>{t(`siteStage.${stage}`)}</Table.Td>
-              <Table.Td translate="no">{id}</Table.Td>
-              <Table.Td>{t(`verdict.${verdict}`)}</Table.Td>
-              <Table.Td style={{ overflowWrap: 'anywhere' }}>{evidence}</Table.Td>
-            </Table.Tr>
-          ))}
-        </Table.Tbody>
-      </Table>
-    </Table.ScrollContainer>
   );
 };
 
@@ -97,6 +75,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
   const t = useT();
   const duration = useDuration();
   const { can } = useMe();
+  const titles = useTitles(no);
   const give = useSiteCommand(no, id);
   const { data: site, error, refetch } = useQuery(siteQuery(no, id));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
@@ -105,7 +84,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
   const forms = siteForms(t);
   return (
     <Stack>
-      <Blockers blockers={site.blockers} accept={(body, key) => give('accept', body, key)} />
+      <Blockers no={no} blockers={site.blockers} accept={(body, key) => give('accept', body, key)} />
       <Facts
         rows={[
           [t('common.version'), `${site.from} → ${site.to}`],
@@ -129,7 +108,7 @@ const Whole = ({ no, id }: { no: string; id: string }) => {
           ],
           [t('common.downtime'), site.downtimeMs > 0 ? duration(site.downtimeMs) : undefined],
           [t('upgradeSite.downSince'), site.downSince && <Instant at={site.downSince} />],
-          [t('upgradeSite.rollbackReason'), rollbackReason(site, t)],
+          [t('upgradeSite.rollbackReason'), rollbackReason(site, t, titles)],
         ]}
       />
       <Steps site={site} />
@@ -154,6 +133,7 @@ export const SiteCard = ({ site }: { site: SiteUpgrade }) => {
   const t = useT();
   const nameOf = useNameOf();
   const [open, setOpen] = useState(false);
+  const titles = useTitles(site.upgrade);
   const stage = stageOf(site);
   // A rollback is the expected end of a rehearsal.
   const isRehearsed = site.outcome === 'rolled-back' && site.rollback?.cause === 'rehearsed';
@@ -186,6 +166,11 @@ export const SiteCard = ({ site }: { site: SiteUpgrade }) => {
           ) : null}
           <HeldUp site={site} />
           <Waiting site={site} />
+          {site.rollback && !isRehearsed ? (
+            <Text size="xs" span mt={4} lineClamp={4}>
+              {rollbackReason(site, t, titles)}
+            </Text>
+          ) : null}
           {stage && stage !== 'rollback' ? (
             <Progress
               component="span"

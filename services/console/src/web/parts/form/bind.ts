@@ -8,6 +8,7 @@ import {
   type Form,
   instantOf,
   linesOf,
+  rowKey,
   rowsOf,
   shownOf,
   type Values,
@@ -37,9 +38,6 @@ const localTimeOf = (iso: string): string => {
   return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 };
 
-/** The index of the stored item that a row was made from. */
-const origin = '$origin';
-
 const codecOf = (field: Field, stored: unknown): Codec => {
   if (field.codec) return field.codec;
   switch (field.kind) {
@@ -57,12 +55,12 @@ const codecOf = (field: Field, stored: unknown): Codec => {
         read: (value) => {
           const rows = listOf(value).map((item, i) => ({
             ...valuesOf(field.columns, item),
-            [origin]: `${i}`,
+            [rowKey]: `${i}`,
           }));
           return rows.length === 0 ? '' : JSON.stringify(rows);
         },
         write: (text) =>
-          rowsOf(text).map((row) => applyValues(field.columns, listOf(stored)[Number(row[origin])], row)),
+          rowsOf(text).map((row) => applyValues(field.columns, listOf(stored)[Number(row[rowKey])], row)),
       };
     default:
       return { read: String, write: (text) => text.trim() };
@@ -85,9 +83,8 @@ const applyValues = (fields: readonly Field[], record: unknown, values: Values):
   let next = hidden.reduce((inner, { name }) => withValue(inner, name.split('.'), undefined), record);
   for (const field of shown) {
     const text = values[field.name] ?? '';
-    const isRewritten =
-      hidden.some(({ name }) => name === field.name) || (record === undefined && field.kind === 'flag');
-    if (text === before[field.name] && !isRewritten) continue;
+    // An unticked box of a new record is an explicit false.
+    if (text === before[field.name] && (record !== undefined || field.kind !== 'flag')) continue;
     const isEmpty = text.trim() === '' && field.kind !== 'flag';
     const value = isEmpty ? undefined : codecOf(field, valueAt(record, field.name)).write(text);
     next = withValue(next, field.name.split('.'), value);

@@ -18,18 +18,24 @@ type Common = {
   initially?: string | undefined;
   /** Shares its line with the next one, where there is room. */
   half?: true;
+  /** Shares its line with three others, or with one on a phone. */
+  quarter?: true;
   /** Shown only while this holds. */
   when?: (values: Values) => boolean;
 };
 export type Field = Common &
   (
     | { kind: 'line' | 'text' | 'instant' | 'date' | 'time' | 'email' | 'number' }
+    /** A file's text, in a monospace font. */
+    | { kind: 'source' }
     /** A checkbox; its value is `true` or empty. */
     | { kind: 'flag' }
     /** Starts a section, and has no value. */
     | { kind: 'heading' }
     /** Any content between the fields, such as suggestions for what has been typed. It has no value. */
     | { kind: 'slot'; render: (values: Values) => ReactNode }
+    /** Shows its label as a remark, and has no value. */
+    | { kind: 'note'; warns?: boolean }
     /** A list of small forms. `add` labels the button that appends one. */
     | { kind: 'rows'; columns: readonly Field[]; add: string }
     /** `code` is the six digits of an authenticator app. A `secret` is hidden, and not the user's own password. */
@@ -70,6 +76,9 @@ export const shownOf = (fields: readonly Field[], values: Values): Field[] =>
   fields.filter(({ when }) => when?.(values) ?? true);
 
 export const linesOf = (value = ''): string[] => value.split('\n').filter(Boolean);
+
+/** Identifies a row: the index of the stored item that it shows, or a UUID if it is new. */
+export const rowKey = '$key';
 
 export const rowsOf = (value: string): Values[] => (value === '' ? [] : JSON.parse(value));
 

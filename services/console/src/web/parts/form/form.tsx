@@ -3,7 +3,7 @@
 import { Alert, Box, Button, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { FieldError } from '@perennial/client/client';
 import { ApiError } from '@perennial/client/client';
-import { useMutation } from '@tanstack/react-query';
+import { useIsMutating, useMutation } from '@tanstack/react-query';
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { problemOf } from '../../api/client.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -22,6 +22,8 @@ type Props<B extends object, T> = {
   /** `key` is the idempotency key. */
   send: (body: B, key: string) => Promise<T>;
   onDone: (answer: T) => void;
+  /** Keeps the buttons in view below a long form. */
+  sticky?: boolean;
   /** Adds a Back button. */
   onBack?: () => void;
 };
@@ -34,7 +36,10 @@ const fieldOf = (fields: readonly Field[], { path }: FieldError): Field | undefi
     .sort((a, b) => placeOf(a) - placeOf(b) || b.name.length - a.name.length)[0];
 };
 
-const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly FieldError[] }) => {
+type RefusalProps = { error: Error; elsewhere?: readonly FieldError[] };
+
+/** `elsewhere`: the validation errors that no field shows. */
+export const Refusal = ({ error, elsewhere = problemOf(error)?.errors ?? [] }: RefusalProps) => {
   const t = useT();
   const missing = problemOf(error)?.missing;
   const needed = approvalsNeeded(error);
@@ -52,12 +57,28 @@ const Refusal = ({ error, elsewhere }: { error: Error; elsewhere: readonly Field
           : error.message
         : elsewhere.map(({ path, line, message }) => (
             <div key={`${path} ${message}`}>
-              {line === undefined ? message : t('form.lineError', { line, what: message })}
+              {/* A request that a form wrote is one line of JSON. */}
+              {line === undefined
+                ? message
+                : line === 1
+                  ? `${path} ${message}`
+                  : t('form.lineError', { line, what: message })}
             </div>
           ))}
       {missing ? <Text size="sm">{t('form.missing', { items: missing.join(', ') })}</Text> : null}
     </Alert>
   );
+};
+
+const stuck = {
+  ...({
+    pos: 'sticky',
+    bottom: 0,
+    py: 'sm',
+    bg: 'var(--mantine-color-body)',
+    'data-sticky-footer': true,
+  } as const),
+  style: { zIndex: 3, borderTop: '1px solid var(--hairline)' },
 };
 
 export const FieldsForm = <B extends object, T>({
@@ -67,12 +88,14 @@ export const FieldsForm = <B extends object, T>({
   send,
   onDone,
   onBack,
+  sticky,
 }: Props<B, T>) => {
   const t = useT();
   const [values, setValues] = useState(() => initialValues(fields));
   // A retry reuses the idempotency key. Any edit makes a new one.
   const [key, setKey] = useState(() => crypto.randomUUID());
   const { mutate, isPending, error } = useMutation({ mutationFn: () => send(bodyOf(values), key) });
+  const isUploading = useIsMutating({ mutationKey: ['form-upload'] }) > 0;
   const shown = shownOf(fields, values);
   const faults = problemOf(error)?.errors ?? [];
   const elsewhere = faults.filter((fault) => fieldOf(shown, fault) === undefined);
@@ -80,7 +103,7 @@ export const FieldsForm = <B extends object, T>({
   const element = useRef<HTMLFormElement>(null);
   useEffect(() => {
     // In a long form, the field that was refused may be out of view.
-    if (error) element.current?.querySelector('[aria-invalid=true]')?.scrollIntoView({ block: 'nearest' });
+    if (error) element.current?.querySelector('[aria-invalid=true]')?.scrollIntoView({ block: 'center' });
   }, [error]);
   const change = (name: string, value: string): void => {
     setValues((before) => ({ ...before, [name]: value }));
@@ -96,12 +119,12 @@ export const FieldsForm = <B extends object, T>({
     <form ref={element} onSubmit={submit}>
       <Stack>
         {intro}
-        <SimpleGrid cols={{ base: 1, sm: 2 }}>
+        <SimpleGrid cols={{ base: 2, sm: 4 }}>
           {shown.map((field) => (
             <Box
               key={field.name}
               className={classes.cell}
-              style={field.half ? undefined : { gridColumn: '1 / -1' }}
+              style={{ gridColumn: field.quarter ? undefined : field.half ? 'span 2' : '1 / -1' }}
             >
               {field.kind === 'slot' ? (
                 field.render(values)
@@ -118,19 +141,22 @@ export const FieldsForm = <B extends object, T>({
             </Box>
           ))}
         </SimpleGrid>
-        {error && (faults.length === 0 || elsewhere.length > 0) ? (
-          <Refusal error={error} elsewhere={elsewhere} />
-        ) : null}
-        <Group justify="flex-end">
-          {onBack ? (
-            <Button variant="default" onClick={onBack}>
-              {t('common.back')}
-            </Button>
+        <Stack {...(sticky ? stuck : {})}>
+          {' '}
+          {error && (faults.length === 0 || elsewhere.length > 0) ? (
+            <Refusal error={error} elsewhere={elsewhere} />
           ) : null}
-          <Button type="submit" loading={isPending}>
-            {button}
-          </Button>
-        </Group>
+          <Group justify="flex-end">
+            {onBack ? (
+              <Button variant="default" onClick={onBack}>
+                {t('common.back')}
+              </Button>
+            ) : null}
+            <Button type="submit" loading={isPending} disabled={isUploading}>
+              {button}
+            </Button>
+          </Group>
+        </Stack>{' '}
       </Stack>
     </form>
   );

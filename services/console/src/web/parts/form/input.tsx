@@ -1,4 +1,5 @@
 import {
+  Alert,
   Checkbox,
   FileInput,
   Input,
@@ -17,6 +18,7 @@ import {
 import { useMutation } from '@tanstack/react-query';
 import { type KeyboardEvent, useId } from 'react';
 import { type Kind, useEntries } from '../../api/directory.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { type Choice, linesOf, type InputProps as Props } from './fields.ts';
 import { RowsInput } from './rows-input.tsx';
 import { storeFile } from './upload.ts';
@@ -66,13 +68,16 @@ const EntryInput = ({ of, ...props }: Props & { of: Kind }) => (
 
 /** If one upload fails, no file is attached. */
 const FilesInput = ({ field, required, fault, onChange }: Props) => {
+  const t = useT();
   const { mutate, error, isPending } = useMutation({
+    mutationKey: ['form-upload'],
     mutationFn: (files: File[]) => Promise.all(files.map(storeFile)),
   });
   return (
     <FileInput
       multiple
       clearable
+      clearButtonProps={{ 'aria-label': t('form.clear', { field: field.label }) }}
       label={field.label}
       required={required}
       rightSection={isPending ? <Loader size="xs" /> : undefined}
@@ -95,7 +100,7 @@ const leaveTabToBrowser = (event: KeyboardEvent): void => {
 };
 
 export const FieldInput = (props: Props) => {
-  const id = useId();
+  const [t, id] = [useT(), useId()];
   const { field, required, value, fault, onChange } = props;
   if (field.kind === 'entry' || field.kind === 'entries') return <EntryInput {...props} of={field.of} />;
   if (field.kind === 'rows') return <RowsInput {...props} field={field} Cell={FieldInput} />;
@@ -111,6 +116,12 @@ export const FieldInput = (props: Props) => {
           </Text>
         )}
       </Stack>
+    );
+  if (field.kind === 'note')
+    return (
+      <Alert color={field.warns ? 'red' : 'gray'} role="note" py="xs">
+        {field.label}
+      </Alert>
     );
   if (field.kind === 'flag')
     return (
@@ -128,6 +139,7 @@ export const FieldInput = (props: Props) => {
     return (
       <FileInput
         clearable
+        clearButtonProps={{ 'aria-label': t('form.clear', { field: field.label }) }}
         accept={field.accept}
         label={field.label}
         required={required}
@@ -189,6 +201,16 @@ export const FieldInput = (props: Props) => {
     onChange: (event: { currentTarget: { value: string } }) => onChange(event.currentTarget.value),
   };
   if (field.kind === 'text') return <Textarea autosize minRows={3} maxRows={12} {...common} />;
+  if (field.kind === 'source')
+    return (
+      <Textarea
+        rows={18}
+        wrap="off"
+        spellCheck={false}
+        styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)' } }}
+        {...common}
+      />
+    );
   if (field.kind === 'password') return <PasswordInput autoComplete="current-password" {...common} />;
   if (field.kind === 'code')
     return (

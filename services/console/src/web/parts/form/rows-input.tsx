@@ -2,13 +2,14 @@
 import { ActionIcon, Box, Button, Group, Input, Stack } from '@mantine/core';
 import type { FieldError } from '@perennial/client/client';
 import { IconPlus, IconX } from '@tabler/icons-react';
-import type { ComponentType } from 'react';
+import { type ComponentType, useRef } from 'react';
 import { useT } from '../../i18n/hooks.ts';
 import {
   type Field,
   type InputProps,
   initialValues,
   isOptional,
+  rowKey,
   rowsOf,
   shownOf,
   type Values,
@@ -19,6 +20,9 @@ type Props = InputProps & { field: Extract<Field, { kind: 'rows' }>; Cell: Compo
 export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) => {
   const t = useT();
   const rows = rowsOf(value);
+  // An upload reports its result later, when other cells may have changed.
+  const latest = useRef(rows);
+  latest.current = rows;
   const set = (next: readonly Values[]): void => onChange(next.length === 0 ? '' : JSON.stringify(next));
   const isAt = ({ path }: FieldError, i: number, column: Field): boolean =>
     `${path}/`.includes(`/${[field.name, i, column.name].join('.').replaceAll('.', '/')}/`);
@@ -35,8 +39,7 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
       <Stack gap="xs" my={6} align="stretch">
         {rows.map((row, i) => (
           <Group
-            // biome-ignore lint/suspicious/noArrayIndexKey: rows have no identity, and their inputs no state
-            key={i}
+            key={row[rowKey]}
             role="group"
             aria-label={`${field.label} ${i + 1}`}
             gap="xs"
@@ -54,7 +57,13 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
                     required={!isOptional(column, row)}
                     value={row[column.name] ?? ''}
                     fault={faults.find((fault) => isAt(fault, i, column))?.message}
-                    onChange={(text) => set(rows.with(i, { ...row, [column.name]: text }))}
+                    onChange={(text) =>
+                      set(
+                        latest.current.map((one) =>
+                          one[rowKey] === row[rowKey] ? { ...one, [column.name]: text } : one,
+                        ),
+                      )
+                    }
                   />
                 </Box>
               ))}
@@ -74,7 +83,7 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
             size="xs"
             variant="default"
             leftSection={<IconPlus size={16} stroke={1.75} />}
-            onClick={() => set([...rows, initialValues(field.columns)])}
+            onClick={() => set([...rows, { ...initialValues(field.columns), [rowKey]: crypto.randomUUID() }])}
           >
             {field.add}
           </Button>

@@ -1,0 +1,60 @@
+/** The routes of contract forms, changes, releases, regulations and plan editors. */
+import { type AnyRootRoute, createRoute, lazyRouteComponent } from '@tanstack/react-router';
+import { textIn } from '../parts/search.ts';
+
+const contractForm = lazyRouteComponent(
+  () => import('../features/contract/edit/page.tsx'),
+  'ContractEditPage',
+);
+const releaseForm = lazyRouteComponent(() => import('../features/release/edit-page.tsx'), 'ReleaseEditPage');
+
+export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
+  const getParentRoute = () => root;
+  return [
+    createRoute({ getParentRoute, path: '/contracts/new', component: contractForm }),
+    createRoute({ getParentRoute, path: '/contracts/$id/amend', component: contractForm }),
+    createRoute({
+      getParentRoute,
+      path: '/changes',
+      validateSearch: ({ tab, state }: Record<string, unknown>) => textIn({ tab, state }),
+      component: lazyRouteComponent(() => import('../features/change/list-page.tsx'), 'ChangesPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/changes/new',
+      component: lazyRouteComponent(() => import('../features/change/new-page.tsx'), 'NewChangePage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/changes/$no',
+      component: lazyRouteComponent(() => import('../features/change/page.tsx'), 'ChangePage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/regulations/$id',
+      component: lazyRouteComponent(() => import('../features/regulation/page.tsx'), 'RegulationPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/releases',
+      component: lazyRouteComponent(() => import('../features/release/list-page.tsx'), 'ReleasesPage'),
+    }),
+    createRoute({ getParentRoute, path: '/releases/new', component: releaseForm }),
+    createRoute({ getParentRoute, path: '/releases/$id/edit', component: releaseForm }),
+    createRoute({
+      getParentRoute,
+      path: '/releases/$id',
+      component: lazyRouteComponent(() => import('../features/release/page.tsx'), 'ReleasePage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/migrations/new',
+      component: lazyRouteComponent(() => import('../features/launch/page.tsx'), 'NewMigrationPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/upgrades/new',
+      component: lazyRouteComponent(() => import('../features/launch/page.tsx'), 'NewUpgradePage'),
+    }),
+  ] as const;
+};

@@ -1,0 +1,187 @@
+/** What an approval signs: the risk class, reason and evidence of its change, upgrade, migration or fix. */
+
+import { Alert, Badge, Group, SimpleGrid, Stack, Text } from '@mantine/core';
+import type { UpgradeDetail } from '@perennial/client/client';
+import type { Action } from '@perennial/domain/access/matrix';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { ComponentType } from 'react';
+import { api } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useExplain } from '../../i18n/explain.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { useNumber } from '../../parts/number.ts';
+import { Passage } from '../../parts/passage.tsx';
+import { Section } from '../../parts/section.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { SubjectLink } from '../../parts/subject-link.tsx';
+import { ChangeContent, changeQuery, RiskBadge } from '../change/index.ts';
+import { AcceptedRisks, Checks, runQuery } from '../migration/index.ts';
+import {
+  PlanWarnings,
+  Steps,
+  UpgradeRisks,
+  upgradePlanQuery,
+  upgradeQuery,
+  waveQuery,
+} from '../upgrade/index.ts';
+import type { Approval } from './queries.ts';
+
+type Props = { approval: Approval };
+
+const Pending = ({ query: { error, refetch } }: { query: Pick<UseQueryResult, 'error' | 'refetch'> }) =>
+  error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
+
+const Superseded = () => (
+  <Alert color="orange" role="note">
+    {useDeliveryT()('basis.superseded')}
+  </Alert>
+);
+
+const OfChange = ({ approval: { subject } }: Props) => {
+  const query = useQuery(changeQuery(subject.id));
+  return query.data ? <ChangeContent change={query.data} /> : <Pending query={query} />;
+};
+
+const PlanOfUpgrade = ({ run }: { run: UpgradeDetail }) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const nameOf = useNameOf();
+  const [plan, rehearsal] = [useQuery(upgradePlanQuery(run.no)), useQuery(waveQuery(run.no, 0))];
+  if (!plan.data) return <Pending query={plan} />;
+  return (
+    <>
+      <Passage label={t('common.reason')}>{String(plan.data.plan.reason)}</Passage>
+      <Passage label={d('change.impact')}>{String(plan.data.plan.impact)}</Passage>
+      {rehearsal.error ? <Failed error={rehearsal.error} /> : null}
+      {rehearsal.data?.items.map((site) => (
+        <div key={site.site}>
+          <Text size="xs" c="dimmed" fw={500}>
+            {d('basis.rehearsalAt', { site: nameOf('sites', site.site) ?? site.site })}
+          </Text>
+          <Steps site={site} />
+        </div>
+      ))}
+    </>
+  );
+};
+
+const OfUpgrade = ({ approval: { no, subject } }: Props) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const query = useQuery(upgradeQuery(subject.id));
+  const run = query.data;
+  if (!run) return <Pending query={query} />;
+  const { risk, release, sites, approvals, planHash } = run;
+  return (
+    <>
+      {approvals.some((one) => one.no === no && one.planHash !== planHash) ? <Superseded /> : null}
+      <SimpleGrid cols={3} spacing="sm">
+        <Passage label={d('change.risk')}>
+          <RiskBadge risk={risk} />
+        </Passage>
+        <Passage label={t('upgradeList.release')}>
+          <SubjectLink type="release" id={`${release.product}@${release.version}`} />
+        </Passage>
+        <Passage label={t('register.sites')}>{sites.total}</Passage>
+      </SimpleGrid>
+      <PlanWarnings warnings={run.warnings} />
+      <PlanOfUpgrade run={run} />
+      <UpgradeRisks no={run.no} />
+    </>
+  );
+};
+
+const OfMigration = ({ approval: { no, subject, gate } }: Props) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const [nameOf, digits] = [useNameOf(), useNumber()];
+  const explain = useExplain();
+  const query = useQuery(runQuery(subject.id));
+  const run = query.data;
+  if (!run) return <Pending query={query} />;
+  const { site, tables, rehearsals, approvals, planHash, rollback, blockers } = run;
+  const sum = (count: 'written' | 'quarantined'): string =>
+    digits(tables.reduce((n, table) => n + table[count], 0));
+  return (
+    <>
+      {approvals.some((one) => one.no === no && one.planHash !== planHash) ? <Superseded /> : null}
+      <SimpleGrid cols={2} spacing="sm">
+        <Passage label={t('common.site')}>{nameOf('sites', site)}</Passage>
+        <Passage label={d('basis.rows')}>
+          {d('basis.rowCounts', {
+            tables: tables.length,
+            written: sum('written'),
+            quarantined: sum('quarantined'),
+          })}
+        </Passage>
+      </SimpleGrid>
+      {gate === 'rollback-late' && rollback ? (
+        <Passage label={t('common.reason')}>{rollback.reason}</Passage>
+      ) : null}
+      {blockers.length === 0 ? null : (
+        <Passage label={d('basis.blockers')}>
+          {blockers.map(({ reason }) => explain(reason)).join('\n')}
+        </Passage>
+      )}
+      <Passage label={d('basis.rehearsals')}>
+        {rehearsals.length === 0 ? d('basis.noRehearsal') : null}
+        {rehearsals.map(({ number, rows, verdict }) => (
+          <Group key={number} gap="xs">
+            {d('basis.rehearsal', { number, rows: digits(rows) })}
+            {verdict ? (
+              <Badge size="sm" variant="light" color={verdict === 'passed' ? 'teal' : 'red'}>
+                {t(`verdict.${verdict}`)}
+              </Badge>
+            ) : null}
+          </Group>
+        ))}
+      </Passage>
+      <AcceptedRisks run={run} />
+      {gate === 'load' ? null : <Checks no={run.no} />}
+    </>
+  );
+};
+
+const OfTicket = ({ approval: { subject, gate, record } }: Props) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const query = useQuery({
+    queryKey: ['approvals', 'ticket', subject.id],
+    queryFn: ({ signal }) => api.get('/v1/tickets/{no}', { params: { no: subject.id }, signal }),
+  });
+  if (!query.data) return <Pending query={query} />;
+  const { level, description, fix, class: category } = query.data;
+  if (gate === 'fix' && fix?.attempt !== record.version) return <Superseded />;
+  const { step, instructions = step } = fix?.rollback ?? {};
+  return (
+    <>
+      <Passage label={t('common.level')}>
+        {[level, category && t(`category.${category}`)].filter(Boolean).join(' · ')}
+      </Passage>
+      <Passage label={d('basis.problem')}>{description}</Passage>
+      {fix ? <Passage label={d('basis.fix')}>{fix.summary}</Passage> : null}
+      {fix ? (
+        <Passage label={d('change.rollbackPlan')}>{instructions ?? d('basis.noRollback')}</Passage>
+      ) : null}
+    </>
+  );
+};
+
+const kinds: Record<string, [needs: Action, content: ComponentType<Props>]> = {
+  change: ['change.read', OfChange],
+  upgrade: ['upgrade.read', OfUpgrade],
+  migration: ['migration.read', OfMigration],
+  ticket: ['ticket.read', OfTicket],
+};
+
+export const Basis = ({ approval }: Props) => {
+  const d = useDeliveryT();
+  const { can } = useMe();
+  const [needs, Content] = kinds[approval.subject.type] ?? [];
+  if (!needs || !Content || !can(needs)) return null;
+  return (
+    <Section title={d('basis.title')}>
+      <Stack gap="sm">
+        <Content approval={approval} />
+      </Stack>
+    </Section>
+  );
+};

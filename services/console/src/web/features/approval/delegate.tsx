@@ -1,0 +1,36 @@
+/** Lets a colleague sign in the user's place for a limited time. */
+import { useMe } from '../../api/me.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { type Approval, useApprovalCommand } from './queries.ts';
+
+export const Delegate = ({
+  approval: { no, state, waitsForMe, policy, missing },
+}: {
+  approval: Approval;
+}) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const me = useMe();
+  const { give } = useApprovalCommand(no);
+  const role = missing.find((seat) => me.roles.includes(seat.role))?.role;
+  // A customer's user cannot list people to choose from.
+  if (state !== 'pending' || !waitsForMe || !policy.delegation || !role || me.customer !== undefined)
+    return null;
+  return (
+    <DialogButton
+      label={d('delegate.do')}
+      form={bind(
+        [
+          { kind: 'entry', of: 'people', name: 'to', label: d('delegate.to'), half: true },
+          { kind: 'instant', name: 'until', label: d('delegate.until'), half: true },
+          { kind: 'line', name: 'reason', label: t('common.reason') },
+        ],
+        { role },
+      )}
+      send={(body, key) => give('delegate', body, key)}
+      changes={['approvals']}
+    />
+  );
+};

@@ -1,0 +1,117 @@
+/** The steps that a change can take now. The first one is the primary action. */
+import { Text } from '@mantine/core';
+import type { Change } from '@perennial/client/client';
+import { lastChecks } from '@perennial/domain/change/machine';
+import { rollbackResults } from '@perennial/domain/change/rules';
+import { checkKinds } from '@perennial/domain/ticket/rules';
+import { useNavigate } from '@tanstack/react-router';
+import { postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { type Field, type Form, given } from '../../parts/form/fields.ts';
+import { evidenceField } from './fields.ts';
+
+const steps = [
+  'approve',
+  'execute',
+  'close',
+  'verify',
+  'assess',
+  'announce',
+  'repeat',
+  'rollback',
+  'withdraw',
+] as const;
+type Step = (typeof steps)[number];
+
+const useForms = ({ sites }: Change): Record<Step, Form> => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const nameOf = useNameOf();
+  const form = (...fields: Field[]): Form => bind(fields, undefined);
+  const reason: Field = { kind: 'text', name: 'reason', label: t('common.reason') };
+  const results = choicesOf(['pass', 'fail'], (result) => t(`checkResult.${result}`));
+  return {
+    ...{ approve: form(), execute: form(), close: form(), announce: form(), withdraw: form(reason) },
+    verify: {
+      fields: checkKinds.flatMap((kind): Field[] => [
+        {
+          kind: 'pick',
+          name: kind,
+          label: t(`checkKind.${kind}`),
+          choices: results,
+          optional: true,
+          half: true,
+        },
+        { kind: 'line', name: `${kind}Note`, label: t('common.note'), optional: true, half: true },
+      ]),
+      bodyOf: (values) => ({
+        checks: checkKinds
+          .filter((kind) => values[kind])
+          .map((kind) => ({ kind, result: values[kind], note: given(values, `${kind}Note`)[`${kind}Note`] })),
+      }),
+    },
+    rollback: form(
+      {
+        kind: 'pick',
+        name: 'result',
+        label: t('common.result'),
+        choices: choicesOf(rollbackResults, (one) => t(`rollbackResult.${one}`)),
+      },
+      reason,
+    ),
+    assess: form(
+      {
+        kind: 'pick',
+        name: 'result',
+        label: t('common.result'),
+        choices: choicesOf(['effective', 'not-effective'], (one) => t(`effectiveness.${one}`)),
+      },
+      { kind: 'text', name: 'note', label: t('common.note') },
+    ),
+    repeat: form(
+      reason,
+      {
+        kind: 'many',
+        name: 'sites',
+        label: t('register.sites'),
+        choices: choicesOf(sites, (id) => nameOf('sites', id) ?? id),
+        initially: sites.join('\n'),
+      },
+      evidenceField(d),
+    ),
+  };
+};
+
+export const ChangeActions = ({ change, isAnnounced }: { change: Change; isAnnounced: boolean }) => {
+  const d = useDeliveryT();
+  const navigate = useNavigate();
+  const forms = useForms(change);
+  const { no, next, checks, effectiveness } = change;
+  const passed = lastChecks(checks).filter(({ result }) => result === 'pass').length === checkKinds.length;
+  const offered = steps.filter((step) => {
+    if (step === 'announce') return next.includes('withdraw') && !isAnnounced;
+    return next.includes(step) && (step !== 'close' || passed);
+  });
+  const primary = offered.find(
+    (step) => steps.indexOf(step) < steps.indexOf(effectiveness?.result ? 'assess' : 'repeat'),
+  );
+  return offered.toReversed().map((step) => (
+    <DialogButton
+      key={step}
+      label={d(`change.do.${step}`)}
+      variant={step === primary ? 'filled' : 'default'}
+      intro={<Text size="sm">{d(`change.about.${step}`)}</Text>}
+      form={forms[step]}
+      send={async (body, idempotencyKey) => {
+        const result = await postForm(`/v1/changes/{no}/${step}`, { params: { no }, body, idempotencyKey });
+        if ('no' in result && result.no !== no)
+          await navigate({ to: '/changes/$no', params: { no: result.no } });
+      }}
+      changes={[]}
+    />
+  ));
+};

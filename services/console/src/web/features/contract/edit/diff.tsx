@@ -1,0 +1,122 @@
+/** What an amendment changes, clause by clause. */
+import { Table } from '@mantine/core';
+import type { FieldChange } from '@perennial/client/client';
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { impacts, urgencies } from '@perennial/domain/ticket/rules';
+import { useClockName, useT } from '../../../i18n/hooks.ts';
+import { useSetupT } from '../../../i18n/setup.ts';
+import { useMoney } from '../../../parts/money.ts';
+
+const clauses = [
+  ...[
+    'title',
+    'titleZh',
+    'from',
+    'to',
+    'timeZone',
+    'annualFee',
+    'currency',
+    'matrix',
+    'levels',
+    'phases',
+    'target',
+    'hours',
+  ],
+  ...[
+    'kind',
+    'updateEvery',
+    'autoCloseAfter',
+    'reopenWithin',
+    'approval',
+    'classes',
+    'types',
+    'policy',
+    'services',
+    'included',
+  ],
+  ...[
+    'entitlement',
+    'atZero',
+    'rate',
+    'credits',
+    'caps',
+    'month',
+    'year',
+    'amount',
+    'counterparts',
+    'vendor',
+    'customer',
+  ],
+] as const;
+
+/** Path segments that add nothing to the label. */
+const silent = ['clocks', 'clauses', 'on'];
+
+const isMoney =
+  /^\/(annualFee\/amount|services\/[^/]+\/rate|credits\/caps\/\w+|credits\/clauses\/[^/]+\/amount)$/;
+
+/** The members of a new clock that the form does not set. */
+const isDetail = /\/clocks\/[^/]+\/(goal|pausesOn|startsOn|warnAtPct|steps)$/;
+
+/** A clause that was added or removed as a whole becomes one line per value. */
+const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
+  const whole = old ?? now;
+  if ((old ?? null) !== null && (now ?? null) !== null) return [{ path, old, new: now }];
+  if (typeof whole !== 'object' || whole === null || Array.isArray(whole)) return [{ path, old, new: now }];
+  return Object.entries(whole)
+    .flatMap(([key, value]) => leavesOf({ path: `${path}/${key}`, [old ? 'old' : 'new']: value }))
+    .filter((leaf) => !isDetail.test(leaf.path));
+};
+
+export const ContractDiff = ({ diff, currency }: { diff: readonly FieldChange[]; currency: string }) => {
+  const [t, s] = [useT(), useSetupT()];
+  const clockName = useClockName();
+  const money = useMoney();
+  const nameOf = (key: string, top: string | undefined): string => {
+    const among = <T extends string>(keys: readonly T[], parent = top): T | undefined =>
+      parent === top ? keys.find((one) => one === key) : undefined;
+    const [service, impact, urgency, clause] = [
+      among(serviceKeys, 'services'),
+      among(impacts, 'matrix'),
+      among(urgencies, 'matrix'),
+      among(clauses),
+    ];
+    if (service) return t(`service.${service}`);
+    if (impact) return t(`impact.${impact}`);
+    if (urgency) return t(`urgency.${urgency}`);
+    return clause ? s(`clause.${clause}`) : clockName(key);
+  };
+  const labelOf = (path: string): string => {
+    const keys = path
+      .split('/')
+      .slice(1)
+      .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
+    return keys
+      .filter((key, i) => !silent.includes(key) && (key !== 'levels' || i === 0 || i === keys.length - 1))
+      .map((key) => nameOf(key, keys[0]))
+      .join(' › ');
+  };
+  const textOf = (path: string, value: unknown): string => {
+    if (value === null || value === undefined) return '–';
+    if (typeof value === 'boolean') return s(value ? 'field.yes' : 'field.no');
+    if (value === 'unlimited') return t('entitlement.unlimited');
+    if (isMoney.test(path) && Number.isInteger(Number(value))) return money(Number(value), currency);
+    return typeof value === 'object'
+      ? Object.values(value)
+          .map((inner) => textOf('', inner))
+          .join(', ') || '–'
+      : String(value);
+  };
+  return (
+    <Table
+      fz="sm"
+      style={{ overflowWrap: 'anywhere' }}
+      data={{
+        head: [s('terms.clause'), t('registerImport.old'), t('registerImport.new')],
+        body: diff
+          .flatMap(leavesOf)
+          .map(({ path, old, new: now }) => [labelOf(path), textOf(path, old), textOf(path, now)]),
+      }}
+    />
+  );
+};

@@ -1,0 +1,281 @@
+/** The fields of the contract form, named by their path in the model. */
+import { policyIds } from '@perennial/domain/approval/rules';
+import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
+import { clockKinds } from '@perennial/domain/sla/policy/rules';
+import { faultClasses, impacts, levels, ticketTypes, urgencies } from '@perennial/domain/ticket/rules';
+import { choicesOf, timeZones } from '../../../parts/form/choices.ts';
+import type { Choice, Codec, Field, Values } from '../../../parts/form/fields.ts';
+import type { useRegisterContext } from '../../register/index.ts';
+import { type ContractFile, units } from './model.ts';
+
+type Context = ReturnType<typeof useRegisterContext> & {
+  hours: readonly Choice[];
+  modules: readonly Choice[];
+  clocks: readonly Choice[];
+};
+
+const optional = true;
+const half = true;
+
+const scaled = (factor: number): Codec => ({
+  read: (value) => String(Number(value) / factor),
+  write: (text) => Math.round(Number(text) * factor),
+});
+
+const clocksField = ({ t, s, hours, clocks }: Context, name: string, label: string): Field => ({
+  kind: 'rows',
+  name,
+  label,
+  add: s('terms.addTarget'),
+  columns: [
+    {
+      kind: 'pick',
+      name: 'name',
+      label: s('terms.target'),
+      choices: clocks,
+    },
+    { kind: 'number', name: 'target.amount', label: s('terms.within') },
+    {
+      kind: 'pick',
+      name: 'target.unit',
+      label: s('terms.unit'),
+      choices: choicesOf(units, (unit) => s(`terms.unit.${unit}`)),
+      initially: 'hours',
+    },
+    { kind: 'pick', name: 'hours', label: s('terms.hours'), choices: hours, initially: hours[0]?.value },
+    {
+      kind: 'pick',
+      name: 'kind',
+      label: s('terms.kind'),
+      choices: choicesOf(clockKinds, (kind) => t(`clockKind.${kind}`)),
+      initially: 'sla',
+    },
+  ],
+});
+
+const slaFields = (context: Context, { phases = [] }: ContractFile): Field[] => {
+  const { t, s, locale } = context;
+  return [
+    {
+      kind: 'heading',
+      name: 'sla',
+      label: t('contract.slaTargets'),
+      hint: phases.length > 0 ? s('terms.phasesHint') : undefined,
+    },
+    ...levels.map((level) => clocksField(context, `levels.${level}.clocks`, level)),
+    ...levels.map(
+      (level): Field => ({
+        kind: 'number',
+        name: `levels.${level}.updateEveryMs`,
+        label: s('terms.updateEvery', { level }),
+        codec: scaled(3_600_000),
+        optional,
+        quarter: true,
+      }),
+    ),
+    ...phases.flatMap(({ name, nameZh = name, levels: own }, i): Field[] => [
+      {
+        kind: 'heading',
+        name: `phase${i}`,
+        label: s('terms.phase', { name: locale === 'en' ? name : nameZh }),
+      },
+      { kind: 'date', name: `phases.${i}.from`, label: s('terms.from'), half },
+      { kind: 'date', name: `phases.${i}.to`, label: s('terms.to'), half },
+      ...levels
+        .filter((level) => own[level])
+        .map((level) => clocksField(context, `phases.${i}.levels.${level}.clocks`, level)),
+    ]),
+    { kind: 'heading', name: 'priority', label: s('terms.matrix'), hint: s('terms.matrixHint') },
+    ...impacts.flatMap((impact) =>
+      urgencies.map(
+        (urgency): Field => ({
+          kind: 'pick',
+          name: `matrix.${impact}.${urgency}`,
+          label: `${t(`impact.${impact}`)} · ${t(`urgency.${urgency}`)}`,
+          choices: choicesOf(levels),
+          quarter: true,
+        }),
+      ),
+    ),
+  ];
+};
+
+const moneyFields = ({ t, s, clocks }: Context): Field[] => {
+  const isLimited = (row: Values): boolean => row['entitlement.unit'] !== 'unlimited';
+  const isShare = ({ basis }: Values): boolean => basis === 'share';
+  const periodChoices = choicesOf(periods, (period) => s(`terms.period.${period}`));
+  return [
+    { kind: 'heading', name: 'entitlements', label: t('contract.entitlements') },
+    {
+      kind: 'rows',
+      name: 'services',
+      label: s('terms.services'),
+      hint: s('terms.servicesHint'),
+      add: s('terms.addService'),
+      columns: [
+        {
+          kind: 'pick',
+          name: 'key',
+          label: t('entitlement.service'),
+          choices: choicesOf(serviceKeys, (key) => t(`service.${key}`)),
+        },
+        {
+          kind: 'pick',
+          name: 'entitlement.unit',
+          label: s('terms.limit'),
+          choices: choicesOf(['unlimited', 'count', 'hours', 'days'], (unit) => s(`terms.limit.${unit}`)),
+          initially: 'unlimited',
+        },
+        { kind: 'number', name: 'entitlement.amount', label: s('terms.quantity'), when: isLimited },
+        {
+          kind: 'pick',
+          name: 'entitlement.per',
+          label: t('entitlement.period'),
+          choices: periodChoices,
+          when: isLimited,
+        },
+        {
+          kind: 'pick',
+          name: 'atZero',
+          label: s('terms.atZero'),
+          choices: choicesOf(zeroRules, (rule) => t(`zeroRule.${rule}`)),
+          initially: 'refuse',
+          when: isLimited,
+        },
+        {
+          kind: 'number',
+          name: 'rate',
+          label: s('terms.rate'),
+          when: (row) => isLimited(row) && row.atZero === 'bill',
+        },
+      ],
+    },
+    { kind: 'heading', name: 'breaches', label: t('contract.credits') },
+    {
+      kind: 'rows',
+      name: 'credits.clauses',
+      label: s('terms.clauses'),
+      hint: s('terms.clausesHint'),
+      add: s('terms.addClause'),
+      columns: [
+        { kind: 'line', name: 'id', label: t('common.id'), placeholder: 'p1-response' },
+        { kind: 'many', name: 'on.levels', label: t('common.level'), choices: choicesOf(levels), optional },
+        {
+          kind: 'many',
+          name: 'on.clocks',
+          label: s('terms.target'),
+          choices: clocks,
+          optional,
+        },
+        {
+          kind: 'pick',
+          name: 'basis',
+          label: s('terms.basis'),
+          choices: choicesOf(['fixed', 'share'], (basis) => s(`terms.basis.${basis}`)),
+          initially: 'fixed',
+        },
+        { kind: 'number', name: 'amount.fixed', label: s('terms.amount'), when: (row) => !isShare(row) },
+        {
+          kind: 'number',
+          name: 'amount.milliPct',
+          label: s('terms.percent'),
+          codec: scaled(1_000),
+          when: isShare,
+        },
+        {
+          kind: 'pick',
+          name: 'amount.period',
+          label: t('entitlement.period'),
+          choices: periodChoices,
+          when: isShare,
+        },
+      ],
+    },
+    ...(['month', 'year'] as const).map(
+      (period): Field => ({
+        kind: 'number',
+        name: `credits.caps.${period}`,
+        label: s(`terms.cap.${period}`),
+        optional,
+        half,
+        when: (values) => values['credits.clauses'] !== '',
+      }),
+    ),
+  ];
+};
+
+export const contractFields = (context: Context, file: ContractFile, isNew: boolean): Field[] => {
+  const { t, s, modules } = context;
+  const when = () => isNew;
+  return [
+    { kind: 'entry', of: 'customers', name: 'customer', label: t('common.customer'), half, when },
+    { kind: 'line', name: 'id', label: s('field.id'), hint: s('field.idHint'), optional, half, when },
+    { kind: 'line', name: 'title', label: s('field.nameEn'), optional, half },
+    { kind: 'line', name: 'titleZh', label: s('field.nameZh'), optional, half },
+    { kind: 'date', name: 'from', label: s('terms.from'), quarter: true },
+    { kind: 'date', name: 'to', label: s('terms.to'), quarter: true },
+    { kind: 'pick', name: 'timeZone', label: t('calendar.timeZone'), choices: timeZones(), half },
+    { kind: 'number', name: 'annualFee.amount', label: s('terms.fee'), optional, quarter: true },
+    {
+      kind: 'pick',
+      name: 'annualFee.currency',
+      label: s('terms.currency'),
+      choices: choicesOf(Intl.supportedValuesOf('currency')),
+      initially: 'CNY',
+      quarter: true,
+    },
+    ...slaFields(context, file),
+    { kind: 'heading', name: 'handling', label: s('terms.handling') },
+    {
+      kind: 'number',
+      name: 'autoCloseAfterMs',
+      label: s('terms.autoClose'),
+      codec: scaled(86_400_000),
+      half,
+    },
+    { kind: 'number', name: 'reopenWithinMs', label: s('terms.reopen'), codec: scaled(86_400_000), half },
+    {
+      kind: 'many',
+      name: 'approval.classes',
+      label: s('terms.approvalClasses'),
+      choices: choicesOf(faultClasses, (one) => t(`category.${one}`)),
+      optional,
+      half,
+    },
+    {
+      kind: 'many',
+      name: 'approval.types',
+      label: s('terms.approvalTypes'),
+      choices: choicesOf(ticketTypes, (one) => t(`ticketType.${one}`)),
+      optional,
+      half,
+    },
+    {
+      kind: 'pick',
+      name: 'approval.policy',
+      label: s('terms.approvalPolicy'),
+      hint: s('terms.approvalPolicyHint'),
+      choices: choicesOf(policyIds, (id) => t(`policy.${id}`)),
+      optional,
+    },
+    {
+      kind: 'rows',
+      name: 'counterparts',
+      label: s('terms.counterparts'),
+      add: s('field.addContact'),
+      columns: [
+        {
+          kind: 'pick',
+          name: 'module',
+          label: t('common.module'),
+          choices: [{ value: '*', label: s('terms.otherModules') }, ...modules],
+        },
+        { kind: 'entry', of: 'people', name: 'vendor.person', label: s('terms.vendorContact') },
+        { kind: 'line', name: 'customer.name', label: s('terms.customerContact') },
+        { kind: 'email', name: 'customer.email', label: t('common.email'), optional },
+        { kind: 'line', name: 'customer.phone', label: s('field.phone'), optional },
+      ],
+    },
+    ...moneyFields(context),
+  ];
+};

@@ -1,0 +1,151 @@
+/**
+ * Converts a contract file to the shape that the form edits, and back. The round trip is exact, and members that are
+ * not named here pass through.
+ */
+import type { Contract, LevelTerms } from '@perennial/client/client';
+import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { type Json, valueAt } from '../../../parts/form/bind.ts';
+
+type Terms = LevelTerms;
+type Clock = Terms['clocks'][number];
+type Service = NonNullable<NonNullable<Contract['services']>['desk']>;
+
+/** As `GET /v1/contracts/{id}/source` returns it. */
+export type ContractFile = Omit<Contract, 'version'>;
+
+const unitMs = { hours: 3_600_000, minutes: 60_000, seconds: 1_000 };
+export const units = ['hours', 'minutes', 'seconds', 'days', 'daysEnd'] as const;
+
+/** Equal hours have equal keys, whatever the order of their members. */
+export const hoursKey = (hours: object): string => JSON.stringify(hours, Object.keys(hours).sort());
+
+const minorUnits = (currency = 'CNY'): number =>
+  10 **
+  (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2);
+
+const mapValues = <A, B>(record: Partial<Record<string, A>>, map: (value: A) => B): Record<string, B> =>
+  Object.fromEntries(
+    Object.entries(record).flatMap(([key, value]) => (value === undefined ? [] : [[key, map(value)]])),
+  );
+
+const targetIn = ({ ms, workingDays, endOfDay }: Clock['target']) => {
+  if (ms === undefined) return { amount: workingDays, unit: endOfDay ? 'daysEnd' : 'days' };
+  const unit = (['hours', 'minutes'] as const).find((one) => ms % unitMs[one] === 0) ?? 'seconds';
+  return { amount: ms / unitMs[unit], unit };
+};
+
+const termsIn = ({ clocks, ...terms }: Terms) => ({
+  ...terms,
+  clocks: clocks.map(({ goal, target, hours, ...clock }) => ({
+    ...clock,
+    // The default, so that it follows a change of the name.
+    ...(goal === clock.name ? {} : { goal }),
+    target: targetIn(target),
+    hours: hoursKey(hours),
+  })),
+});
+
+const termsOut = ({ clocks = [], ...terms }: Partial<ReturnType<typeof termsIn>> = {}) => ({
+  ...terms,
+  clocks: clocks.map(({ target: { amount = 0, unit }, hours, ...clock }) => {
+    const ms = valueAt(unitMs, unit);
+    return {
+      ...clock,
+      hours: JSON.parse(hours),
+      target:
+        typeof ms === 'number'
+          ? { ms: Math.round(amount * ms) }
+          : { workingDays: amount, endOfDay: unit === 'daysEnd' },
+    };
+  }),
+});
+
+/** Applies `convert` to every amount of money. */
+const withMoney = <T extends Partial<Pick<ContractFile, 'annualFee' | 'credits' | 'services'>>>(
+  file: T,
+  convert: (amount: number) => number,
+): T => {
+  const { annualFee, credits, services } = file;
+  const fixed = <A extends { fixed?: number }>(amount: A): A =>
+    amount.fixed === undefined ? amount : { ...amount, fixed: convert(amount.fixed) };
+  return {
+    ...file,
+    ...(annualFee && { annualFee: { ...annualFee, amount: convert(annualFee.amount) } }),
+    ...(services && {
+      services: mapValues(services, (one) =>
+        one.rate === undefined ? one : { ...one, rate: convert(one.rate) },
+      ),
+    }),
+    ...(credits && {
+      credits: {
+        caps: mapValues(credits.caps, convert),
+        clauses: credits.clauses.map((clause) => ({ ...clause, amount: fixed(clause.amount) })),
+      },
+    }),
+  };
+};
+
+export const toModel = (given: ContractFile) => {
+  const scale = minorUnits(given.annualFee?.currency);
+  const { levels, phases, services, credits, ...file } = withMoney(given, (amount) => amount / scale);
+  return {
+    ...file,
+    levels: mapValues(levels, termsIn),
+    phases: phases?.map((phase) => ({ ...phase, levels: mapValues(phase.levels, termsIn) })),
+    services: Object.entries(services ?? {}).flatMap(([key, service]) =>
+      service.included ? [{ ...service, key }] : [],
+    ),
+    excluded:
+      services && Object.fromEntries(Object.entries(services).filter(([, { included }]) => !included)),
+    credits: credits && {
+      ...credits,
+      clauses: credits.clauses.map((clause) => ({
+        ...clause,
+        basis: clause.amount.fixed === undefined ? 'share' : 'fixed',
+      })),
+    },
+  };
+};
+
+type Model = ReturnType<typeof toModel>;
+
+const serviceOut = ({ key: _, entitlement, ...service }: Model['services'][number]): Service => {
+  const { factors: _factors, hours: _hours, ...counted } = entitlement;
+  return { ...service, included: true, entitlement: entitlement.unit === 'hours' ? entitlement : counted };
+};
+
+/** The form removes objects that it leaves empty, so those that a file requires are restored here. */
+export const toFile = (edited: Json): Json => {
+  const {
+    levels = {},
+    phases,
+    services = [],
+    excluded,
+    credits,
+    approval,
+    annualFee,
+    ...rest
+  } = edited as Partial<Model>;
+  const file = {
+    ...rest,
+    annualFee: annualFee?.amount === undefined ? undefined : annualFee,
+    levels: { P1: termsOut(levels.P1), P2: termsOut(levels.P2), P3: termsOut(levels.P3) },
+    phases: phases?.map((phase) => ({ ...phase, levels: mapValues(phase.levels ?? {}, termsOut) })),
+    approval: { classes: [], types: [], ...approval },
+    services:
+      excluded || services.length > 0
+        ? (Object.fromEntries(
+            serviceKeys.map((key) => {
+              const service = services.find((one) => one.key === key);
+              return [key, service ? serviceOut(service) : (excluded?.[key] ?? { included: false })];
+            }),
+          ) as ContractFile['services'])
+        : undefined,
+    credits: credits?.clauses && {
+      caps: credits.caps ?? {},
+      clauses: credits.clauses.map(({ basis: _, on = {}, ...clause }) => ({ ...clause, on })),
+    },
+  };
+  const scale = minorUnits(file.annualFee?.currency);
+  return withMoney(file, (amount) => Math.round(amount * scale));
+};

@@ -1,0 +1,180 @@
+/** Creates or amends a contract, by form or from a file. Nothing is saved before its impact has been shown. */
+import { Button, FileButton, Stack, Text } from '@mantine/core';
+import type { ContractResult, ContractSource } from '@perennial/client/client';
+import { clockGoals } from '@perennial/domain/sla/policy/rules';
+import { clockNames } from '@perennial/domain/sla/rules';
+import { IconDownload, IconUpload } from '@tabler/icons-react';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useParams } from '@tanstack/react-router';
+import { useState } from 'react';
+import { api } from '../../../api/client.ts';
+import { useEntries } from '../../../api/directory.ts';
+import { useClockName } from '../../../i18n/hooks.ts';
+import { Dialog } from '../../../parts/dialog.tsx';
+import { download } from '../../../parts/download.ts';
+import { bind, type Json } from '../../../parts/form/bind.ts';
+import { choicesOf } from '../../../parts/form/choices.ts';
+import { documentOf } from '../../../parts/form/document.ts';
+import { type Choice, rowsOf, type Values } from '../../../parts/form/fields.ts';
+import { FieldsForm, Refusal } from '../../../parts/form/form.tsx';
+import { PageTitle } from '../../../parts/page-title.tsx';
+import { Failed, Loading } from '../../../parts/state.tsx';
+import { calendarsQuery } from '../../calendar/index.ts';
+import { freeId, useRegisterContext } from '../../register/index.ts';
+import { type Contract, contractsQuery } from '../queries.ts';
+import { contractFields } from './fields.ts';
+import { type ContractFile, hoursKey, toFile, toModel } from './model.ts';
+import { type Application, applyContract, Review } from './review.tsx';
+
+/** Around the clock, each calendar, and whatever other hours the contract uses. */
+const useHours = ({ levels, phases = [] }: ContractFile): Choice[] => {
+  const { s, locale } = useRegisterContext();
+  const calendars = useQuery(calendarsQuery).data?.items ?? [];
+  const used = [levels, ...phases.map((phase) => phase.levels)].flatMap((terms) =>
+    Object.values(terms).flatMap(({ clocks }) => clocks.map(({ hours }): Json => hours)),
+  );
+  const labelOf = ({ kind, id, version, from, to }: Json): string => {
+    if (kind === '24x7') return '24×7';
+    if (kind === 'weekdays') return s('terms.weekdays', { from: String(from), to: String(to) });
+    const { name = String(id), nameZh = name } = calendars.find((one) => one.id === id) ?? {};
+    return `${locale === 'en' ? name : nameZh}${version === undefined ? '' : ` v${version}`}`;
+  };
+  const all: Json[] = [{ kind: '24x7' }, ...calendars.map(({ id }) => ({ kind: 'calendar', id })), ...used];
+  return [...new Map(all.map((hours) => [hoursKey(hours), labelOf(hours)]))].map(([value, label]) => ({
+    value,
+    label,
+  }));
+};
+
+const Editor = ({ source, others }: { source: ContractSource; others: readonly Contract[] }) => {
+  const context = useRegisterContext();
+  const { t, s, nameOf } = context;
+  const file = source.file as ContractFile;
+  const isNew = source.version === 0;
+  const [step, setStep] = useState<{ application: Application; preview: ContractResult }>();
+  const clocks = choicesOf(
+    clockGoals.filter((goal) => clockNames.some((name) => name === goal)),
+    useClockName(),
+  );
+  const modules = useEntries('modules').map(({ id, name }) => ({ value: id, label: name }));
+  const form = bind(
+    contractFields({ ...context, modules, clocks, hours: useHours(file) }, file, isNew),
+    toModel(file),
+  );
+  const preview = async (application: Application) => ({
+    application,
+    preview: await applyContract(application, true),
+  });
+  const upload = useMutation({
+    mutationFn: (chosen: File) => preview({ file: documentOf(chosen) }),
+    onSuccess: setStep,
+  });
+
+  const applicationOf = (values: Values): Application => {
+    const keys = rowsOf(values.services ?? '').map(({ key }) => key);
+    if (new Set(keys).size < keys.length) throw new Error(s('terms.serviceTwice'));
+    const edited = toFile(form.bodyOf(values));
+    const [customer, year] = [String(edited.customer), String(edited.from).slice(0, 4)];
+    const title =
+      (edited.title ?? edited.titleZh)
+        ? undefined
+        : `${nameOf('customers', customer)?.slice(0, 190)} ${year}`;
+    const named = isNew
+      ? { id: freeId(`${customer} ${year}`, 'contract', others), title, ...edited }
+      : edited;
+    return {
+      file: new Blob([JSON.stringify(named)], { type: 'application/json' }),
+      basedOn: source.version,
+      effectiveFrom: values.effectiveFrom || undefined,
+    };
+  };
+
+  return (
+    <Stack maw={940}>
+      <PageTitle
+        title={isNew ? t('contract.new') : s('terms.amendTitle', { id: file.id })}
+        actions={
+          <>
+            <Button
+              size="xs"
+              variant="default"
+              leftSection={<IconDownload size={16} stroke={1.75} />}
+              onClick={() =>
+                download(`${file.id ?? 'contract'}.json`, JSON.stringify(file, null, 2), 'application/json')
+              }
+            >
+              {s('terms.download')}
+            </Button>
+            <FileButton
+              key={upload.submittedAt}
+              accept=".yaml,.yml,.json"
+              onChange={(chosen) => chosen && upload.mutate(chosen)}
+            >
+              {(props) => (
+                <Button
+                  {...props}
+                  size="xs"
+                  variant="default"
+                  loading={upload.isPending}
+                  leftSection={<IconUpload size={16} stroke={1.75} />}
+                >
+                  {s('terms.upload')}
+                </Button>
+              )}
+            </FileButton>
+          </>
+        }
+      />
+      <Text size="sm" c="dimmed" mt={-8}>
+        {s(isNew ? 'terms.newHint' : 'terms.amendHint')}
+      </Text>
+      {upload.error ? <Refusal error={upload.error} /> : null}
+      <FieldsForm
+        sticky
+        form={{
+          fields: [
+            {
+              kind: 'date',
+              name: 'effectiveFrom',
+              label: s('terms.effectiveFrom'),
+              hint: s('terms.effectiveHint'),
+              optional: true,
+              when: () => !isNew,
+            },
+            ...form.fields,
+          ],
+          bodyOf: applicationOf,
+        }}
+        button={s('terms.review')}
+        send={preview}
+        onDone={setStep}
+      />
+      <Dialog
+        opened={step !== undefined}
+        onClose={() => setStep(undefined)}
+        title={s('terms.review')}
+        size="xl"
+      >
+        {step ? <Review {...step} others={others} onBack={() => setStep(undefined)} /> : null}
+      </Dialog>
+    </Stack>
+  );
+};
+
+export const ContractEditPage = () => {
+  const { id } = useParams({ strict: false });
+  const source = useQuery({
+    queryKey: ['contract-source', id],
+    queryFn: () =>
+      id === undefined
+        ? api.get('/v1/contract-template')
+        : api.get('/v1/contracts/{id}/source', { params: { id } }),
+    // The form's changes are relative to the version that it opened with.
+    staleTime: 'static',
+    gcTime: 0,
+  });
+  const others = useQuery(contractsQuery);
+  if (source.data && others.data) return <Editor key={id} source={source.data} others={others.data} />;
+  const error = source.error ?? others.error;
+  return error ? <Failed error={error} /> : <Loading />;
+};

@@ -1,0 +1,110 @@
+/** The second step of saving a contract: its changes and their impact, then the confirmation. */
+import { Alert, Stack, Text, Title } from '@mantine/core';
+import type { ContractResult } from '@perennial/client/client';
+import { useQueryClient } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { api, reasonHeader } from '../../../api/client.ts';
+import { Facts } from '../../../parts/facts.tsx';
+import { given } from '../../../parts/form/fields.ts';
+import { FieldsForm } from '../../../parts/form/form.tsx';
+import { useInstant } from '../../../parts/instant.tsx';
+import { useMoney } from '../../../parts/money.ts';
+import { todayIn } from '../../../parts/today.ts';
+import { ImpactTable } from '../../calendar/index.ts';
+import { useRegisterContext } from '../../register/index.ts';
+import type { Contract } from '../queries.ts';
+import { Stages } from '../sla-targets.tsx';
+import { ContractDiff } from './diff.tsx';
+
+export type Application = { file: Blob; basedOn?: number; effectiveFrom?: string };
+
+export const applyContract = ({ file, ...query }: Application, dryRun: boolean, reason?: string) =>
+  api.post('/v1/contracts', {
+    query: { ...query, dryRun: `${dryRun}` },
+    body: file,
+    headers: { 'Content-Type': file.type, ...reasonHeader(reason) },
+  });
+
+type Props = {
+  application: Application;
+  preview: ContractResult;
+  others: readonly Contract[];
+  onBack: () => void;
+};
+
+export const Review = ({ application, preview, others, onBack }: Props) => {
+  const { t, s, nameOf } = useRegisterContext();
+  const [instant, money, client, navigate] = [useInstant(), useMoney(), useQueryClient(), useNavigate()];
+  const { contract, diff } = preview;
+  const { id, customer, from, to, annualFee, version, timeZone } = contract;
+  const stored = others.find((one) => one.id === id);
+  if (stored?.version === version)
+    return (
+      <Text size="sm" role="status">
+        {s('terms.unchanged')}
+      </Text>
+    );
+  const overlapping = others.filter(
+    (one) => one.id !== id && one.customer === customer && one.from <= to && from <= one.to,
+  );
+  const today = todayIn(timeZone);
+  const isInForce = ({ from: first, to: last }: Pick<Contract, 'from' | 'to'>): boolean =>
+    first <= today && today <= last;
+  const heading = (text: string) => (
+    <Title order={3} size="h5">
+      {text}
+    </Title>
+  );
+  return (
+    <Stack>
+      {overlapping.length === 0 ? null : (
+        <Alert color="orange" role="note">
+          {s('terms.overlap', { ids: overlapping.map((one) => one.id).join(', ') })}
+        </Alert>
+      )}
+      {[contract, ...overlapping].some(isInForce) ||
+      others.some((one) => one.id !== id && one.customer === customer && isInForce(one)) ? null : (
+        <Alert color="orange" role="note">
+          {s('terms.notInForce')}
+        </Alert>
+      )}
+      {stored ? (
+        <>
+          <Text size="sm">{s('terms.nextVersion', { version, time: instant(contract.effectiveFrom) })}</Text>
+          <ContractDiff diff={diff} currency={annualFee?.currency ?? 'CNY'} />
+          {heading(s('terms.impact'))}
+          <ImpactTable impact={preview} />
+        </>
+      ) : (
+        <>
+          <Facts
+            rows={[
+              [t('common.id'), id],
+              [t('common.customer'), nameOf('customers', customer)],
+              [s('terms.term'), `${from} – ${to}`],
+              [s('terms.fee'), annualFee && money(annualFee.amount, annualFee.currency)],
+            ]}
+          />
+          <Stages contract={contract} today={today} />
+          <Text size="sm">{s('terms.noImpact')}</Text>
+        </>
+      )}
+      <FieldsForm
+        form={{
+          fields: stored
+            ? [{ kind: 'line', name: 'reason', label: t('common.reason'), hint: s('field.reasonHint') }]
+            : [],
+          bodyOf: (values) => given(values, 'reason'),
+        }}
+        button={s(stored ? 'terms.saveAmendment' : 'terms.create')}
+        // What was previewed is what is saved, or nothing.
+        send={({ reason }) => applyContract({ ...application, basedOn: version - 1 }, false, reason)}
+        onBack={onBack}
+        onDone={() => {
+          void client.invalidateQueries();
+          void navigate({ to: '/contracts/$id', params: { id } });
+        }}
+      />
+    </Stack>
+  );
+};

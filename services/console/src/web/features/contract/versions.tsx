@@ -1,0 +1,29 @@
+/** A contract's versions, newest first. */
+import { Stack, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { api } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { useInstant } from '../../parts/instant.tsx';
+import { Failed } from '../../parts/state.tsx';
+
+export const Versions = ({ id }: { id: string }) => {
+  const [t, nameOf, instant] = [useT(), useNameOf(), useInstant()];
+  const { data, error } = useQuery({
+    queryKey: ['contract', id, 'versions'],
+    queryFn: ({ signal }) => api.get('/v1/contracts/{id}/versions', { params: { id }, signal }),
+  });
+  if (error) return <Failed error={error} />;
+  return (
+    <Stack gap="xs">
+      {data?.items.toReversed().map(({ version, effectiveFrom, actor, reason }) => (
+        <div key={version}>
+          <Text size="sm">{t('contract.versionFrom', { version, time: instant(effectiveFrom) })}</Text>
+          <Text size="xs" c="dimmed">
+            {[nameOf('people', actor), reason].filter(Boolean).join(' · ')}
+          </Text>
+        </div>
+      ))}
+    </Stack>
+  );
+};

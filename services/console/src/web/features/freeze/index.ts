@@ -1,0 +1,1 @@
+export { Freezes } from './tab.tsx';

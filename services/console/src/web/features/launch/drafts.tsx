@@ -1,0 +1,197 @@
+/** The forms that draft a plan. */
+import type { ButtonProps } from '@mantine/core';
+import { riskClasses } from '@perennial/domain/change/rules';
+import { encodings } from '@perennial/domain/migration/plan/rules';
+import { releaseId } from '@perennial/domain/release/rules';
+import { useQuery } from '@tanstack/react-query';
+import { api, postForm } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { choicesOf, timeZones } from '../../parts/form/choices.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Codec, Field, Values } from '../../parts/form/fields.ts';
+import { idList } from '../change/index.ts';
+import { releasesQuery } from '../release/index.ts';
+import { secretsQuery } from '../secret/index.ts';
+import { upgradePlanOf } from './upgrade-plan.ts';
+import { yamlOf } from './yaml.ts';
+
+export type DraftProps = ButtonProps & { replaces: boolean; onDraft: (text: string) => void };
+
+const optional = true;
+const half = true;
+
+const secret: Codec = {
+  read: String,
+  write: (text) => (text.includes(':') ? text.trim() : `secret:${text.trim()}`),
+};
+
+const useWarning = (replaces: boolean): Field => ({
+  kind: 'note',
+  name: 'replaces',
+  label: useDeliveryT()('plan.replaces'),
+  warns: true,
+  when: () => replaces,
+});
+
+export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const { can, timeZone } = useMe();
+  const names = useQuery({ ...secretsQuery, enabled: can('secret.manage') }).data?.items.map(
+    ({ name }) => name,
+  );
+  const connection = (side: 'source' | 'target'): Field => ({
+    // An engineer may name a secret, but not list them.
+    ...(names ? { kind: 'pick', choices: choicesOf(names) } : { kind: 'line', placeholder: 'OLD_ERP' }),
+    ...{
+      name: `${side}.connection`,
+      label: d(`draft.${side}`),
+      hint: d('draft.secretHint'),
+      codec: secret,
+      half,
+    },
+  });
+  const fields: Field[] = [
+    useWarning(replaces),
+    { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), half },
+    { kind: 'line', name: 'name', label: t('common.name'), placeholder: 'migration', optional, half },
+    {
+      kind: 'choice',
+      name: 'source.kind',
+      label: d('draft.kind'),
+      choices: choicesOf(['postgres', 'mysql', 'files'], (kind) => d(`draft.kind.${kind}`)),
+      initially: 'postgres',
+    },
+    connection('source'),
+    connection('target'),
+    {
+      kind: 'line',
+      name: 'source.schema',
+      label: d('draft.sourceSchema'),
+      optional,
+      half,
+      when: (values) => values['source.kind'] !== 'files',
+    },
+    { kind: 'line', name: 'target.schema', label: d('draft.targetSchema'), optional, half },
+    {
+      kind: 'pick',
+      name: 'source.timeZone',
+      label: d('draft.timeZone'),
+      choices: timeZones(),
+      initially: timeZone,
+      half,
+    },
+    {
+      kind: 'pick',
+      name: 'source.encoding',
+      label: t('common.encoding'),
+      choices: choicesOf(encodings),
+      optional,
+      half,
+    },
+    {
+      kind: 'line',
+      name: 'include',
+      label: d('draft.include'),
+      hint: d('draft.patternHint'),
+      codec: idList,
+      optional,
+      half,
+    },
+    { kind: 'line', name: 'exclude', label: d('draft.exclude'), codec: idList, optional, half },
+    { kind: 'flag', name: 'createTarget', label: d('draft.createTarget') },
+    { kind: 'flag', name: 'loadOnly', label: t('cutover.loadOnly') },
+  ];
+  return (
+    <DialogButton
+      {...button}
+      label={d('plan.draft')}
+      form={bind(fields, { target: { kind: 'postgres' } })}
+      send={async (body) => onDraft((await postForm('/v1/migrations/draft', { body })).text)}
+      changes={['launch']}
+    />
+  );
+};
+
+export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const localized = useLocalized();
+  const releases = useQuery(releasesQuery).data?.items.filter(({ state }) => state === 'released');
+  const earlier =
+    useQuery({ queryKey: ['upgrades', 'earlier'], queryFn: () => api.get('/v1/upgrades') }).data?.items ?? [];
+  const command = (
+    name: 'backup' | 'restoreCheck' | 'install' | 'undo' | 'health',
+    placeholder: string,
+  ): Field => ({
+    ...{ kind: 'line', name, label: d(`draft.${name}`), placeholder, half },
+    when: (values: Values) => !values.earlier,
+  });
+  const fields: Field[] = [
+    useWarning(replaces),
+    {
+      kind: 'pick',
+      name: 'release',
+      label: t('upgradeList.release'),
+      hint: releases?.length === 0 ? d('draft.noRelease') : undefined,
+      choices: (releases ?? []).map((one) => ({
+        value: releaseId(one),
+        label: `${one.product} ${one.version} · ${localized(one.title)}`,
+      })),
+    },
+    {
+      kind: 'choice',
+      name: 'risk',
+      label: d('change.risk'),
+      choices: choicesOf(riskClasses, (risk) => t(`riskClass.${risk}`)),
+      initially: 'normal',
+    },
+    {
+      kind: 'note',
+      name: 'emergency',
+      label: d('draft.emergency'),
+      warns: true,
+      when: ({ risk }) => risk === 'emergency',
+    },
+    { kind: 'text', name: 'reason', label: t('common.reason'), half },
+    { kind: 'text', name: 'impact', label: d('change.impact'), half },
+    { kind: 'entries', of: 'sites', name: 'sites', label: t('register.sites'), half },
+    {
+      kind: 'entry',
+      of: 'sites',
+      name: 'rehearsal',
+      label: d('draft.rehearsal'),
+      hint: d('draft.rehearsalHint'),
+      half,
+    },
+    { kind: 'heading', name: 'steps', label: d('draft.steps'), hint: d('draft.stepsHint') },
+    {
+      kind: 'pick',
+      name: 'earlier',
+      label: d('draft.earlier'),
+      choices: earlier.map(({ no, title }) => ({ value: no, label: `${no} · ${title}` })),
+      optional,
+      when: () => earlier.length > 0,
+    },
+    command('backup', './erp backup'),
+    command('restoreCheck', './erp check-restore'),
+    command('install', './erp install "$PERENNIAL_TO"'),
+    command('undo', './erp install "$PERENNIAL_FROM"'),
+    command('health', '/health'),
+  ];
+  return (
+    <DialogButton
+      {...button}
+      label={d('plan.draft')}
+      form={{ fields, bodyOf: (values) => values }}
+      send={async (values) => {
+        const stored = values.earlier
+          ? await api.get('/v1/upgrades/{no}/plan', { params: { no: values.earlier } })
+          : undefined;
+        onDraft(yamlOf(upgradePlanOf(values, stored?.plan)));
+      }}
+      changes={['launch']}
+    />
+  );
+};

@@ -1,0 +1,94 @@
+/** The result of checking a plan: its findings, most severe first, and what it would do. */
+import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
+import type { MigrationCheck, UpgradeCheck } from '@perennial/client/client';
+import { useNameOf } from '../../api/directory.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { useDuration } from '../../parts/duration.ts';
+import { Facts } from '../../parts/facts.tsx';
+import { useInstant } from '../../parts/instant.tsx';
+import { useNumber } from '../../parts/number.ts';
+
+const colors = { error: 'red', warning: 'orange', info: 'gray' };
+
+export type Finding = {
+  level: keyof typeof colors;
+  path: string;
+  message: string;
+  remedy?: string;
+  line?: number;
+};
+
+const maxShown = 100;
+
+export const Findings = ({
+  findings,
+  onLine,
+}: {
+  findings: readonly Finding[];
+  onLine: (line: number) => void;
+}) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const rank = ({ level }: Finding): number => Object.keys(colors).indexOf(level);
+  return (
+    <Stack gap="sm" mah={420} tabIndex={0} style={{ overflowY: 'auto', overflowWrap: 'anywhere' }}>
+      {findings
+        .toSorted((a, b) => rank(a) - rank(b))
+        .slice(0, maxShown)
+        .map(({ level, path, message, remedy, line }) => (
+          <Stack key={`${path} ${message}`} gap={2}>
+            <Group gap="xs">
+              <Badge size="sm" variant="light" color={colors[level]}>
+                {d(`plan.level.${level}`)}
+              </Badge>
+              {line === undefined ? null : (
+                <Anchor component="button" type="button" size="xs" py={4} onClick={() => onLine(line)}>
+                  {d('plan.line', { line })}
+                </Anchor>
+              )}
+              <Text size="xs" c="dimmed" translate="no">
+                {path}
+              </Text>
+            </Group>
+            <Text size="sm">{message}</Text>
+            {remedy ? (
+              <Text size="sm" c="dimmed">
+                {remedy}
+              </Text>
+            ) : null}
+          </Stack>
+        ))}
+      {findings.length > maxShown ? (
+        <Text size="sm">{t('planWarnings.more', { count: findings.length - maxShown })}</Text>
+      ) : null}
+    </Stack>
+  );
+};
+
+export const Summary = ({ check }: { check: MigrationCheck | UpgradeCheck }) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const [nameOf, instant, duration, digits] = [useNameOf(), useInstant(), useDuration(), useNumber()];
+  if ('waves' in check)
+    return check.waves.map(({ number, name, sites, earliest }) => (
+      <div key={number}>
+        <Text size="sm" fw={500}>{`${t('wave.title', { n: number })} · ${name}`}</Text>
+        <Text size="sm">{sites.map((id) => nameOf('sites', id)).join(', ')}</Text>
+        {earliest ? (
+          <Text size="xs" c="dimmed">
+            {d('plan.earliest', { time: instant(earliest.firstAt) })}
+          </Text>
+        ) : null}
+      </div>
+    ));
+  const { tables, totalMs, downtime, unknown } = check.summary;
+  return (
+    <Facts
+      rows={[
+        [t('migration.tables'), digits(tables.length)],
+        [d('plan.rows'), digits(tables.reduce((sum, { rows = 0 }) => sum + rows, 0))],
+        [d('plan.loadTime'), unknown.length === 0 && duration(Math.max(totalMs, 1_000))],
+        [d('plan.downtime'), downtime?.unknown.length === 0 && duration(Math.max(downtime.ms, 1_000))],
+      ]}
+    />
+  );
+};

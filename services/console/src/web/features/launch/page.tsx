@@ -1,0 +1,222 @@
+/** Launches a migration or an upgrade: write the plan, check it, start it. */
+import { Alert, Button, FileButton, Grid, Group, Stack, Text, Textarea } from '@mantine/core';
+import { useSessionStorage } from '@mantine/hooks';
+import { ApiError } from '@perennial/client/client';
+import { IconDownload, IconUpload, IconWand } from '@tabler/icons-react';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { useRef } from 'react';
+import { postForm, problemOf } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { BackLink } from '../../parts/back-link.tsx';
+import { download } from '../../parts/download.ts';
+import { given } from '../../parts/form/fields.ts';
+import { FieldsForm, Refusal } from '../../parts/form/form.tsx';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Section } from '../../parts/section.tsx';
+import { Failed } from '../../parts/state.tsx';
+import { DraftMigration, DraftUpgrade } from './drafts.tsx';
+import { type Finding, Findings, Summary } from './findings.tsx';
+import { PlanSecrets } from './secrets.tsx';
+
+type Kind = 'migration' | 'upgrade';
+
+const icon = { size: 16, stroke: 1.75 };
+const lineHeight = 20;
+
+/** An invalid plan is refused with its errors, which are shown like findings. */
+const checkPlan = async (kind: Kind, plan: string) => {
+  try {
+    const check = await postForm(`/v1/${kind}s/check`, { body: { plan } });
+    return { plan, check, findings: check.findings satisfies Finding[] };
+  } catch (error) {
+    const errors = problemOf(error)?.errors;
+    if (!errors?.length) throw error;
+    return { plan, findings: errors.map((fault): Finding => ({ ...fault, level: 'error' })) };
+  }
+};
+
+const Launch = ({ kind }: { kind: Kind }) => {
+  const [t, d] = [useT(), useDeliveryT()];
+  const [me, client, navigate] = [useMe(), useQueryClient(), useNavigate()];
+  // A plan names its secrets but never contains them, so it may be kept across a reload.
+  const [plan, setPlan, discard] = useSessionStorage({
+    key: `plan/${me.tenant}/${me.id}/${kind}`,
+    defaultValue: '',
+    getInitialValueInEffect: false,
+  });
+  const editor = useRef<HTMLTextAreaElement>(null);
+  const checking = useMutation({ mutationFn: (text: string) => checkPlan(kind, text) });
+  const adopt = (text: string): void => {
+    setPlan(text);
+    checking.mutate(text);
+  };
+  const reading = useMutation({
+    mutationFn: async (file: File) => {
+      const bytes = await file.arrayBuffer();
+      try {
+        return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+      } catch (cause) {
+        throw new Error(d('plan.notUtf8', { name: file.name }), { cause });
+      }
+    },
+    onSuccess: adopt,
+  });
+  if (!me.can(`${kind}.plan`)) return <Failed error={new ApiError(403, undefined)} />;
+
+  const showLine = (line: number): void => {
+    const lines = editor.current?.value.split('\n') ?? [];
+    const start = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
+    editor.current?.focus();
+    editor.current?.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
+    editor.current?.scrollTo({ top: (line - 6) * lineHeight, left: 0 });
+  };
+  const result = checking.data;
+  const isCurrent = result?.plan === plan;
+  const errors = result?.findings.filter(({ level }) => level === 'error').length ?? 0;
+  const isReady = isCurrent && errors === 0;
+  const Draft = kind === 'migration' ? DraftMigration : DraftUpgrade;
+  const start = async (body: object, idempotencyKey: string): Promise<string> => {
+    // With the same key, a retry after a failed start finds the run that was already created.
+    const { no } = await postForm(`/v1/${kind}s`, { body: { ...body, plan }, idempotencyKey });
+    await postForm(`/v1/${kind}s/{no}/start`, { params: { no }, body: {}, idempotencyKey });
+    return no;
+  };
+
+  return (
+    <Stack>
+      <BackLink to={`/${kind}s`}>{t(`page.${kind}s`)}</BackLink>
+      <PageTitle title={t(`launch.${kind}`)} />
+      <Grid>
+        <Grid.Col span={{ base: 12, md: 7 }}>
+          <Section
+            title={d('plan.step1')}
+            actions={
+              <>
+                <Button
+                  size="xs"
+                  variant="default"
+                  disabled={plan === ''}
+                  leftSection={<IconDownload {...icon} />}
+                  onClick={() => download(`${kind}.yaml`, plan, 'application/yaml')}
+                >
+                  {d('plan.download')}
+                </Button>
+                <FileButton
+                  key={reading.submittedAt}
+                  accept=".yaml,.yml,.json"
+                  onChange={(file) => file && reading.mutate(file)}
+                >
+                  {(props) => (
+                    <Button {...props} size="xs" variant="default" leftSection={<IconUpload {...icon} />}>
+                      {d('plan.upload')}
+                    </Button>
+                  )}
+                </FileButton>
+                <Draft
+                  variant={plan === '' ? 'filled' : 'default'}
+                  leftSection={<IconWand {...icon} />}
+                  replaces={plan !== ''}
+                  onDraft={adopt}
+                />
+              </>
+            }
+          >
+            {reading.error ? <Refusal error={reading.error} /> : null}
+            <Textarea
+              ref={editor}
+              aria-label={t('migrationForm.plan')}
+              placeholder={d('plan.placeholder')}
+              rows={30}
+              wrap={plan === '' ? undefined : 'off'}
+              spellCheck={false}
+              styles={{
+                input: {
+                  fontFamily: 'var(--mantine-font-family-monospace)',
+                  fontSize: 12.5,
+                  lineHeight: `${lineHeight}px`,
+                },
+              }}
+              value={plan}
+              onChange={({ currentTarget }) => setPlan(currentTarget.value)}
+            />
+          </Section>
+        </Grid.Col>
+        <Grid.Col span={{ base: 12, md: 5 }}>
+          <Stack>
+            <PlanSecrets plan={plan} isExpected={kind === 'migration'} />
+            <Section
+              title={d('plan.step2')}
+              actions={
+                <Button
+                  size="xs"
+                  variant={isReady ? 'default' : 'filled'}
+                  disabled={plan.trim() === ''}
+                  loading={checking.isPending}
+                  onClick={() => checking.mutate(plan)}
+                >
+                  {d('plan.check')}
+                </Button>
+              }
+            >
+              {checking.error ? <Refusal error={checking.error} /> : null}
+              {result ? (
+                <Alert role="status" py="xs" color={isReady ? 'teal' : isCurrent ? 'red' : 'gray'}>
+                  {isCurrent
+                    ? d('plan.result', {
+                        errors,
+                        warnings: result.findings.filter(({ level }) => level === 'warning').length,
+                      })
+                    : d('plan.edited')}
+                </Alert>
+              ) : (
+                <Text size="sm" c="dimmed">
+                  {d(`plan.checkHint.${kind}`)}
+                </Text>
+              )}
+              {result?.findings.length ? <Findings findings={result.findings} onLine={showLine} /> : null}
+            </Section>
+            <Section title={d('plan.step3')}>
+              {isReady && result.check ? <Summary check={result.check} /> : null}
+              <Text size="sm" c="dimmed">
+                {d(`plan.startHint.${kind}`)}
+              </Text>
+              {isReady ? (
+                <FieldsForm
+                  key={plan}
+                  form={{
+                    fields: [
+                      {
+                        kind: 'line',
+                        name: 'ticket',
+                        label: d('plan.ticket'),
+                        hint: d('plan.ticketHint'),
+                        optional: true,
+                      },
+                    ],
+                    bodyOf: (values) => given(values, 'ticket'),
+                  }}
+                  button={d(`plan.start.${kind}`)}
+                  send={start}
+                  onDone={(no) => {
+                    void client.invalidateQueries({ queryKey: [`${kind}s`] });
+                    void navigate({ to: `/${kind}s/$no`, params: { no } }).then(discard);
+                  }}
+                />
+              ) : (
+                <Group justify="flex-end">
+                  <Button disabled>{d(`plan.start.${kind}`)}</Button>
+                </Group>
+              )}
+            </Section>
+          </Stack>
+        </Grid.Col>
+      </Grid>
+    </Stack>
+  );
+};
+
+export const NewMigrationPage = () => <Launch kind="migration" />;
+export const NewUpgradePage = () => <Launch kind="upgrade" />;

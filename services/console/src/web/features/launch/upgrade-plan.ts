@@ -1,0 +1,61 @@
+/** Turns the answers of the draft form into an upgrade plan. */
+import { given, linesOf, type Values } from '../../parts/form/fields.ts';
+
+const timeoutMs = '30m';
+
+const stepsOf = (values: Values) => {
+  const { backup, restoreCheck, install, undo, health } = given(
+    values,
+    'backup',
+    'restoreCheck',
+    'install',
+    'undo',
+    'health',
+  );
+  return {
+    recipe: {
+      backup: { id: 'backup', title: { zh: '备份', en: 'Backup' }, run: backup, timeoutMs },
+      restoreCheck: {
+        id: 'restore-check',
+        title: { zh: '验证备份可恢复', en: 'Restore test' },
+        run: restoreCheck,
+        timeoutMs,
+      },
+      apply: [
+        { id: 'install', title: { zh: '安装新版本', en: 'Installation' }, run: install, undo, timeoutMs },
+      ],
+      migrate: [],
+    },
+    checks: [
+      { id: 'health', title: { zh: '健康检查', en: 'Health check' }, probe: { kind: 'http', path: health } },
+    ],
+    regression: [],
+    invariants: [],
+  };
+};
+
+/** `earlier`: a plan whose steps and checks are reused. */
+export const upgradePlanOf = (values: Values, earlier?: Record<string, unknown>): object => {
+  const [product = '', version = ''] = (values.release ?? '').split('@');
+  const sites = linesOf(values.sites).filter((site) => site !== values.rehearsal);
+  const { recipe, checks, regression, invariants, preflight } = {
+    preflight: undefined,
+    ...(earlier ?? stepsOf(values)),
+  } as Record<string, unknown>;
+  return {
+    version: 1,
+    name: `${product}-${version}`
+      .toLowerCase()
+      .replaceAll(/[^a-z0-9._-]/g, '-')
+      .slice(0, 63),
+    release: { product, version },
+    ...given(values, 'risk', 'reason', 'impact'),
+    select: { sites },
+    rehearsal: { site: values.rehearsal },
+    waves: [
+      ...(sites.length > 1 ? [{ name: 'canary', take: { count: 1 } }] : []),
+      { name: 'general', take: { rest: true } },
+    ],
+    ...{ recipe, checks, regression, invariants, preflight },
+  };
+};

@@ -1,0 +1,3 @@
+export { Checks } from './checks.tsx';
+export { runQuery } from './queries.ts';
+export { AcceptedRisks } from './risks.tsx';

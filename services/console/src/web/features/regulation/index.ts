@@ -1,0 +1,1 @@
+export { Regulations } from './tab.tsx';
