@@ -63,7 +63,7 @@ export const workspaceJourneys = (its: Its): void => {
 
     expect(clicks).toBeLessThanOrEqual(12);
     expect(await its().ticket(no)).toMatchObject({ level: 'P3', state: 'closed', assignee: 'li-wei' });
-    const shown = await page.getByRole('region', { name: 'Timeline' }).innerText();
+    const shown = await page.getByRole('region', { name: 'Timeline' }).textContent();
     for (const text of [...response, ...fix, 'Regression']) expect(shown).toContain(text);
   });
 
@@ -123,7 +123,13 @@ export const workspaceJourneys = (its: Its): void => {
       await page.getByRole('button', { name: 'Acknowledge' }).click();
       await page.getByRole('button', { name: 'Saved replies' }).click();
       await page.getByRole('option', { name: 'Ask for the log' }).click();
-      await its().post(`/v1/tickets/${no}/updates`, { text: 'We have the log already' });
+      const { intake, keys } = its().stack.ready;
+      await fetch(`${intake}/v1/tickets/${no}/updates`, {
+        method: 'POST',
+        headers: { 'authorization': `Bearer ${keys?.lead}`, 'content-type': 'application/json' },
+        body: JSON.stringify({ text: 'We have the log already' }),
+      });
+      await page.getByText('wrote while you were typing').waitFor();
       await page.getByRole('button', { name: 'Send reply' }).click();
       await page.getByText('Somebody else has written').waitFor();
       const text = `王芳, the log of ${no}?`;
@@ -173,6 +179,8 @@ export const workspaceJourneys = (its: Its): void => {
     await its().visits.become('customer');
     await its().visits.open(`/tickets/${ours}`);
     await page.getByText('The gateway is back').waitFor();
-    expect(await page.locator('body').innerText()).not.toMatch(new RegExp(`${theirs}|Bohai|MI-|UDI gateway`));
+    expect(await page.locator('body').textContent()).not.toMatch(
+      new RegExp(`${theirs}|Bohai|MI-|UDI gateway`),
+    );
   });
 };

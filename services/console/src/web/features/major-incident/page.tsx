@@ -1,13 +1,13 @@
 /** One major incident: its tickets, each with its own clocks, and one update for all of them. */
-import { Button, Stack, Text } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import { majorIncident } from '@perennial/domain/major-incident/record';
 import { IconFlame } from '@tabler/icons-react';
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
-import { api, postForm } from '../../api/client.ts';
+import { api, fetchAllPages, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { queries } from '../../api/reporting.ts';
+import { queries, reporting } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { linesOf } from '../../parts/form/fields.ts';
@@ -51,17 +51,16 @@ export const MajorIncidentPage = () => {
     queryKey: ['major-incidents', 'one', no],
     queryFn: ({ signal }) => api.get('/v1/major-incidents/{no}', { params: { no }, signal }),
   });
-  const list = useInfiniteQuery({
-    ...queries.tickets.list.infiniteQueryOptions(
-      { majorIncident: no, limit: 200 },
-      { getNextPageParam: ({ nextCursor }) => nextCursor },
-    ),
+  const list = useQuery({
+    queryKey: [...queries.tickets.pathKey(), 'of-incident', no],
+    queryFn: () =>
+      fetchAllPages((page) => reporting.tickets.list.query({ majorIncident: no, limit: 200, ...page })),
     refetchInterval: clockMs,
   });
   useLiveTickets();
   const failure = error ?? list.error;
   if (!incident || !list.data) return failure ? <Failed error={failure} /> : <Loading />;
-  const tickets = list.data.pages.flatMap(({ items }) => items);
+  const tickets = list.data;
   const selected = picked.filter((one) => tickets.some((ticket) => ticket.no === one));
   return (
     <Stack>
@@ -116,11 +115,6 @@ export const MajorIncidentPage = () => {
           <TicketTable tickets={tickets} selection={mayWrite ? { selected, onChange } : undefined} />
         </>
       )}
-      {list.hasNextPage ? (
-        <Button variant="default" loading={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
-          {t('record.more')}
-        </Button>
-      ) : null}
       <BulkBar selected={selected} onChange={onChange} />
     </Stack>
   );

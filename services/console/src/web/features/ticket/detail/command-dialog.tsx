@@ -18,10 +18,10 @@ export type DialogCommand = FormCommand | 'major-incident';
 type Props = { ticket: TicketDetail; command: DialogCommand; onClose: () => void };
 
 /** The dialog focuses the element with this attribute, so that typing can begin at once. */
-const markFirstField = (element: HTMLElement | null): void =>
-  element
-    ?.querySelector('textarea, input:not([type=hidden], [role=combobox])')
-    ?.setAttribute('data-autofocus', '');
+const markFirstField = (element: HTMLElement | null): void => {
+  const first = element?.querySelector('textarea, input');
+  if (first?.matches('textarea, [type=text]:not([role=combobox])')) first.setAttribute('data-autofocus', '');
+};
 
 const CommandForm = ({ ticket, command, onClose }: Props) => {
   const t = useT();

@@ -64,11 +64,11 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
       </div>
       <div className={classes.main}>
         <Waits ticket={ticket} />
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which must work by keyboard */}
         <section
           ref={scroller}
           className={classes.conversation}
           aria-label={t('timeline.title')}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which must work by keyboard
           tabIndex={0}
         >
           <Conversation ticket={ticket} />
