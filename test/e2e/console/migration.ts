@@ -1,18 +1,37 @@
-/** A small migration between two real databases, started and approved in the console. */
+/** A small migration between two real databases, drafted, started and approved in the console. */
 
 import { expect, test } from 'vitest';
-import { openDialog, press, typeInto } from '../browser/keyboard.ts';
-import { createMigration } from './records.ts';
+import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { migrationPlan } from './records.ts';
+import { fillIn, submit } from './setup.ts';
 import { eventually, type Its } from './world.ts';
 
 export const migrationJourneys = (its: Its): void => {
   test('an approved migration loads its rows', async () => {
     const { visits, inDatabase, aside, scope, attributes } = its();
-    const no = await createMigration(its(), 'item');
-    const page = await visits.open(`/migrations/${no}`);
-    const start = { name: 'Start', exact: true };
-    const starting = await openDialog(page, page.getByRole('button', start));
-    await press(page, starting.getByRole('button', start));
+    const plan = await migrationPlan(its(), 'item');
+    await visits.become('engineer');
+    const page = await visits.open('/migrations/new');
+    const draft = await openDialog(page, page.getByRole('button', { name: 'Draft plan' }));
+    await choose(page, draft.getByRole('combobox', { name: 'Site' }), 'Acme 上海');
+    await fillIn(draft, {
+      'Source connection': 'env:JOURNEY_ITEM_OLD',
+      'Target connection': 'env:JOURNEY_ITEM_NEW',
+    });
+    await submit(draft);
+    await page.getByText(/^No errors/).waitFor();
+    const [editor, start] = [
+      page.getByLabel('Plan (YAML)'),
+      page.getByRole('button', { name: 'Start migration' }),
+    ];
+    expect(await editor.inputValue()).toContain('plainTables: [item]');
+    // An edited plan cannot start until it has been checked again.
+    await editor.fill(JSON.stringify(plan, null, 1));
+    expect(await start.isDisabled()).toBe(true);
+    await page.getByRole('button', { name: 'Check plan' }).click();
+    await start.click();
+    await page.waitForURL(/M-\d+/);
+    const no = page.url().split('/').at(-1) ?? '';
     const gate = page.getByRole('link', { name: `${no}.load.1` });
     await gate.waitFor();
 

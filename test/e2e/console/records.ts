@@ -79,17 +79,13 @@ export const postAs = async (
   return response.json();
 };
 
-/** Creates `table` with two rows in the old database and empty in the new one, and a migration between them. */
-export const createMigration = async (
-  world: World,
-  table: 'item' | 'lot',
-  rehearsals = 0,
-): Promise<string> => {
+/** Creates `table` with two rows in the old database and empty in the new one, and returns a plan to migrate it. */
+export const migrationPlan = async (world: World, table: 'item' | 'lot', rehearsals = 0): Promise<object> => {
   const create = `CREATE TABLE ${table} (id int PRIMARY KEY, name text NOT NULL)`;
   await world.inDatabase(`${table}_old`, create, `INSERT INTO ${table} VALUES (1, '导管'), (2, 'suture')`);
   await world.inDatabase(`${table}_new`, create);
   const columns = ['id', 'name'].map((column) => ({ to: column, value: { from: column } }));
-  const plan = {
+  return {
     version: 1,
     name: table,
     site: 'acme-shanghai',
@@ -105,7 +101,11 @@ export const createMigration = async (
       smoke: [{ id: 'rows', role: 'site', sql: `SELECT id FROM ${table} LIMIT 1` }],
     },
   };
-  return (await postAs(world, 'engineer', '/v1/migrations', { plan: JSON.stringify(plan) })).no;
+};
+
+export const createMigration = async (...given: Parameters<typeof migrationPlan>): Promise<string> => {
+  const plan = JSON.stringify(await migrationPlan(...given));
+  return (await postAs(given[0], 'engineer', '/v1/migrations', { plan })).no;
 };
 
 /** Registers a site and its staging copy for `product`, and creates an upgrade of them. */

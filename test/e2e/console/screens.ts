@@ -12,6 +12,18 @@ const pages = (...paths: string[]): Screen[] => paths.map((at) => ({ at }));
 /** A button of any language: by the command it stands for. */
 const above = (at: string, selector: string): Screen => ({ at, open: { button: selector } });
 
+const adding = (at: string): Screen => above(at, '#content button[data-variant=filled]');
+
+/** Master data, contract forms, changes and releases. `C-1001` is the demo's; `scales` is the upgraded product. */
+const adminScreens: Screen[] = [
+  ...pages('/admin?tab=sites', '/contracts/acme-service/amend', '/changes/C-1001', '/upgrades/new'),
+  ...pages('/admin?tab=people&person=li-wei', '/changes', '/releases/scales@1.1.0', '/changes/new'),
+  ...pages('/releases', '/releases/new', '/migrations/new'),
+  ...['/admin?tab=sites', '/admin?tab=people', '/changes?tab=freezes', '/changes?tab=regulations'].map(
+    adding,
+  ),
+];
+
 export type Records = { migration: string; upgrade: string; approval: string; improvement: string };
 
 /** The tickets and the contract are the demo's, and no test changes them. */
@@ -40,6 +52,7 @@ export const screensOf = ({
       { at: '/tickets', open: { keys: '?' } },
       { at: '/tickets', open: { keys: 'Control+k' } },
       ...pages('/knowledge', '/knowledge/K-1001', '/knowledge/K-1001/edit', '/knowledge/K-1004?tab=history'),
+      ...adminScreens,
       ...pages('/records', `/records/improvements/${improvement}`),
     ],
   ],
@@ -47,7 +60,9 @@ export const screensOf = ({
     'administrator',
     [
       ...pages(
-        ...['people', 'keys', 'webhooks', 'deliveries', 'audit', 'system'].map((tab) => `/admin?tab=${tab}`),
+        ...['people', 'keys', 'webhooks', 'deliveries', 'audit', 'system', 'start'].map(
+          (tab) => `/admin?tab=${tab}`,
+        ),
       ),
       above('/admin?tab=keys', '#content button[data-variant=filled]'),
     ],

@@ -2,18 +2,30 @@
 
 import { expect, test } from 'vitest';
 import { openDialog, press, typeInto } from '../browser/keyboard.ts';
-import { createUpgrade } from './records.ts';
+import { addSites } from './site.ts';
 import { readAsProjectManager } from './temporal-ui.ts';
 import { eventually, type Its } from './world.ts';
 
 export const upgradeJourneys = (its: Its): void => {
   test('QA rejects an upgrade with a reason, and its engineer aborts it', async () => {
     const { visits, aside, scope, attributes } = its();
-    const { no, site } = await createUpgrade(its(), 'labels');
-    const page = await visits.open(`/upgrades/${no}`);
-    const start = { name: 'Start', exact: true };
-    const starting = await openDialog(page, page.getByRole('button', start));
-    await press(page, starting.getByRole('button', start));
+    const site = await addSites(its(), 'labels');
+    await visits.become('engineer');
+    const page = await visits.open('/upgrades/new');
+    const upload = async (plan: object): Promise<void> => {
+      const buffer = Buffer.from(JSON.stringify(plan, null, 1));
+      await page
+        .locator('input[type=file]')
+        .setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+    };
+    const start = page.getByRole('button', { name: 'Start upgrade' });
+    await upload({ ...site.plan, risk: 'daring' });
+    await page.getByRole('button', { name: /^Line \d+$/ }).waitFor();
+    expect(await start.isDisabled()).toBe(true);
+    await upload(site.plan);
+    await start.click();
+    await page.waitForURL(/U-\d+/);
+    const no = page.url().split('/').at(-1) ?? '';
     const gate = page.getByRole('link', { name: `${no}.plan.1` });
     await gate.waitFor({ timeout: 90_000 });
     await readAsProjectManager(its(), no);
@@ -21,6 +33,7 @@ export const upgradeJourneys = (its: Its): void => {
     await visits.become('qa');
     await visits.open('/work');
     await press(page, gate);
+    await page.getByText('Evidence: rehearsal at Label line, staging').waitFor();
     await page.getByRole('radio', { name: 'Reject' }).press('Space');
     const why = 'The printer of line 2 is away for repair until Friday.';
     await typeInto(page, page.getByRole('textbox', { name: 'Reason' }), why);
