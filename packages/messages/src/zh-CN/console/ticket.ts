@@ -135,7 +135,7 @@ export const ticket = {
   'ticketCommand.major-incident': '归入重大事件',
   'ticketCommand.merge': '合并到其他工单',
   'ticketIntro.merge':
-    '本工单将结束，提单人改为接收目标工单的邮件，沟通记录可在目标工单中查看。已发生的超时仍会保留，目标工单的级别和时限不变。合并后不能撤销。',
+    '本工单将结束，报告人改为接收目标工单的邮件，沟通记录可在目标工单中查看。已发生的超时仍会保留，目标工单的级别和时限不变。合并后不能撤销。',
   'ticketIntro.major-incident':
     '重大事件用于归集同一原因引起的工单，便于统一发布进展。各工单单独计时，客户看不到重大事件，也看不到其他客户的工单。',
   'ticketAdd.tag': '添加标签',
@@ -147,7 +147,7 @@ export const ticket = {
   'ticketStep.respond': '首次响应',
   'ticketStep.work': '跟踪处理',
   'ticketStep.verify': '验证回归',
-  'ticketStep.close': '关闭归档',
+  'ticketStep.close': '关闭',
   'ticket.affectedData': '涉及数据',
   'ticket.merged': '已合并',
   'ticket.remove': '移除 {name}',
@@ -242,8 +242,8 @@ export const ticket = {
   'savedReply.variables': '可用变量：{variables}',
   'savedReply.unknownVariables': '无法识别的变量：{names}。请使用内容下方列出的变量。',
   'savedReply.empty': '还没有快捷回复',
-  'savedReply.emptyHint': '把常用的答复保存下来，服务台成员回复时即可插入，提单人姓名、工单号等会自动填入。',
-  'replyVariable.requester': '提单人',
+  'savedReply.emptyHint': '把常用的答复保存下来，服务台成员回复时即可插入，报告人姓名、工单号等会自动填入。',
+  'replyVariable.requester': '报告人',
   'replyVariable.agent': '您的姓名',
   'replyVariable.ticket': '工单号',
   'replyVariable.title': '工单标题',

@@ -25,7 +25,7 @@ export const ticket = {
   'ticket.addOrRemove': '请至少指定一项要添加或移除的内容。',
   'ticket.notStaff':
     '{id} 是客户 {customer} 的人员。只能提及服务商人员或将其设为关注人，客户人员请加入抄送。',
-  'ticket.requesterOnly': '只有工单 {no} 的提单人、所属客户或服务台人员可以执行此操作。',
+  'ticket.requesterOnly': '只有工单 {no} 的报告人、所属客户或服务台人员可以执行此操作。',
   'ticket.sameTicket': '请选择 {no} 以外的工单。',
   'ticket.mergeOtherCustomer': '{no} 属于其他客户，不能合并。请改为关联工单，或加入同一重大事件。',
   'ticket.mergeEnded': '{no} 已解决、关闭或取消。请先重新打开，或合并到其他工单。',

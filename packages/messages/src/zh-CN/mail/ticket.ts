@@ -84,7 +84,7 @@ export const ticket = {
   'ticket.major-incident-changed': '{actor} 修改了工单所属的重大事件。',
   'ticket.merged': '{actor} 将另一张工单合并到本工单。',
   'ticket.mergedInto': '工单 {no} 已合并到 {into}，后续进展请查看该工单。',
-  'ticket.requesterWrote': '提单人 {actor} 发来留言。',
+  'ticket.requesterWrote': '报告人 {actor} 发来留言。',
   'ticket.mentioned': '{actor} 提到了您。',
   'detail.added': '添加：{value}',
   'detail.removed': '移除：{value}',

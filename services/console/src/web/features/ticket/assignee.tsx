@@ -3,7 +3,7 @@ import { IconUserQuestion } from '@tabler/icons-react';
 import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Avatar } from './avatar.tsx';
-import { icon } from './icon.ts';
+import { icon } from './look.ts';
 
 const attention = 'light-dark(#9a4a00, var(--mantine-color-orange-3))';
 

@@ -12,7 +12,7 @@ import { useAuthorOf } from '../detail/names.ts';
 import { AttachButton, PendingFiles } from '../files/attach.tsx';
 import fileClasses from '../files/files.module.css';
 import { useUploads, withFile } from '../files/use-uploads.ts';
-import { icon } from '../icon.ts';
+import { icon, noticeBackground } from '../look.ts';
 import { type TicketDetail, type TimelineEvent, useTicketCommand } from '../queries.ts';
 import classes from './composer.module.css';
 import { mentionsIn } from './mentions.ts';
@@ -77,7 +77,7 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
   return (
     <section aria-label={t('composer.title')}>
       {isOvertaken ? (
-        <Alert color="orange" py={6} px="sm" mb="xs">
+        <Alert color="orange" bg={noticeBackground} py={6} px="sm" mb="xs">
           <Group justify="space-between" gap="xs">
             {t('composer.writtenMeanwhile', { names: [...new Set(unseen.map(authorOf))].join(', ') })}
             <Button size="compact-xs" variant="default" disabled={!isReady} onClick={() => send(lastSeq)}>

@@ -10,7 +10,7 @@ import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { errorText } from '../../../parts/state.tsx';
 import { savedRepliesQuery } from '../../saved-reply/index.ts';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
 
 const manage = 'manage';

@@ -16,6 +16,9 @@ import { LinkedText } from './linked-text.tsx';
 import { Details, Message } from './message.tsx';
 import { stepOf, textIn } from './step.tsx';
 
+/** What their emails add to the headline is on the page already. */
+const headlineOnly = ['resolved', 'approval-requested', 'clock-warning', 'escalated'];
+
 /** Loaded on request, because a merged ticket may itself have absorbed others. */
 const Merged = ({ no }: { no: string }) => {
   const t = useT();
@@ -49,7 +52,7 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
 
   const cardOf = (event: TimelineEvent): ReactNode => {
     const { kind, seq, at, visibility, actor } = event;
-    const isRequester = kind === 'message-received' || actor.kind === 'customer';
+    const isRequester = kind === 'message-received' || actor.role.startsWith('customer');
     const tone =
       visibility === 'internal' && isMessage(kind) ? 'internal' : isRequester ? 'requester' : 'staff';
     const head = { author: authorOf(event), at, tone } as const;
@@ -59,8 +62,13 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
         author: textIn(event, 'from') || requester.name,
         caption: t('timeline.recordedBy', { channel: t(`channel.${channel}`), name: head.author }),
       };
+      const { mentions } = event.data;
+      const names = Array.isArray(mentions)
+        ? mentions.flatMap((id) => nameOf('people', String(id)) ?? [])
+        : [];
+      const caption = names.length > 0 ? t('timeline.mentioned', { names: names.join(', ') }) : undefined;
       return (
-        <Message key={seq} {...head} {...recorded}>
+        <Message key={seq} {...head} caption={caption} {...recorded}>
           <LinkedText text={textIn(event, 'text')} />
           <Files no={no} files={attachmentsOf(event)} />
         </Message>
@@ -83,8 +91,15 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
       )
     );
   };
-  const textOf = (event: TimelineEvent): string =>
-    eventText({ ...event, actor: { ...event.actor, name: authorOf(event) } }, ticket, locale, nameOf);
+  const textOf = (event: TimelineEvent): string => {
+    const lines = eventText(
+      { ...event, actor: { ...event.actor, name: authorOf(event) } },
+      ticket,
+      locale,
+      nameOf,
+    ).split('\n');
+    return lines.slice(0, headlineOnly.includes(event.kind) ? 1 : undefined).join(' ');
+  };
 
   const items: ReactNode[] = [];
   let run: TimelineEvent[] = [];

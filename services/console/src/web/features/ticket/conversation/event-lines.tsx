@@ -7,9 +7,11 @@ import {
   IconCircleCheck,
   IconCircleX,
   IconDots,
-  IconGitMerge,
+  IconEye,
+  IconFlame,
   IconHandStop,
   IconLink,
+  IconMail,
   IconPlayerPause,
   IconPlayerPlay,
   IconPoint,
@@ -20,7 +22,7 @@ import {
 } from '@tabler/icons-react';
 import { useState } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import type { TimelineEvent } from '../queries.ts';
 import { When } from '../when.tsx';
 import classes from './conversation.module.css';
@@ -34,7 +36,9 @@ const icons: Partial<Record<EventKind, TablerIcon>> = {
   'resumed': IconPlayerPlay,
   'held': IconPlayerPause,
   'linked': IconLink,
-  'merged': IconGitMerge,
+  'watchers-changed': IconEye,
+  'cc-changed': IconMail,
+  'major-incident-changed': IconFlame,
   'clock-warning': IconAlarm,
   'clock-breached': IconAlertTriangle,
   'check-failed': IconAlertTriangle,
@@ -79,7 +83,7 @@ export const EventLines = ({ events, textOf }: Props) => {
               <Icon {...icon} size={14} />
             </span>
             <div className={classes.event}>
-              <span>{textOf(event).replace(/\n+/g, ' ')}</span>
+              <span>{textOf(event)}</span>
               <When at={event.at} />
             </div>
           </li>

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
 import type { Fact } from '../../../parts/facts.tsx';
 import { Avatar } from '../avatar.tsx';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import { When } from '../when.tsx';
 import classes from './conversation.module.css';
 

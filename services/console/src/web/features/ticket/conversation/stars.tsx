@@ -1,6 +1,6 @@
 import { Group } from '@mantine/core';
 import { IconStar, IconStarFilled } from '@tabler/icons-react';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 
 export const Stars = ({ rating }: { rating: number }) => (
   <Group gap={1} wrap="nowrap">

@@ -7,7 +7,7 @@ import { Fragment, useState } from 'react';
 import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { errorText } from '../../../parts/state.tsx';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
 import { CommandDialog, type DialogCommand } from './command-dialog.tsx';
 import { nextStepOf } from './progress.ts';

@@ -4,7 +4,7 @@ import { IconInfoCircle } from '@tabler/icons-react';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { colorOf } from '../clock-chip.tsx';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
 import { useTimeLeft } from '../time-left.ts';
 import { When } from '../when.tsx';

@@ -8,7 +8,7 @@ import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { TextLink } from '../../../parts/links.tsx';
 import { errorText } from '../../../parts/state.tsx';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import { type TicketDetail, ticketQuery, useTicketCommand } from '../queries.ts';
 import { StateBadge } from '../state-badge.tsx';
 import { Section } from './section.tsx';

@@ -6,7 +6,7 @@ import { problemOf } from '../../../api/client.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import type { Choice } from '../../../parts/form/fields.ts';
 import { errorText } from '../../../parts/state.tsx';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import { useTicketCommand } from '../queries.ts';
 import classes from './page.module.css';
 

@@ -18,9 +18,9 @@ export const useNamesOn = (no: string): NameOf => {
 export const useAuthorOf = (no: string): ((event: TimelineEvent) => string) => {
   const t = useT();
   const nameOf = useNamesOn(no);
-  return ({ actor: { id, kind, name } }) => {
+  return ({ actor: { id, kind, name, role } }) => {
     if (id === 'imported') return name ?? t('timeline.imported');
     if (kind === 'system') return t('role.system');
-    return name ?? nameOf('people', id) ?? t('timeline.api');
+    return name ?? nameOf('people', id) ?? (role === 'customer' ? t('role.customer') : t('timeline.api'));
   };
 };

@@ -7,6 +7,7 @@ import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { Instant } from '../../../parts/instant.tsx';
 import { TextLink } from '../../../parts/links.tsx';
+import { noticeBackground } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
 
 const ApprovalWait = ({ approval }: { approval: NonNullable<TicketDetail['pendingApproval']> }) => {
@@ -68,7 +69,7 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
     lines.push(['accept', t('ticketPending.pleaseAccept')]);
   if (lines.length === 0) return null;
   return (
-    <Alert color="orange" py={8} px="sm" flex="none" role="status">
+    <Alert color="orange" bg={noticeBackground} py={8} px="sm" flex="none" role="status">
       <Stack gap={4}>
         {lines.map(([key, line]) => (
           <div key={key}>{line}</div>

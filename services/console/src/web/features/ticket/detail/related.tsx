@@ -55,7 +55,7 @@ export const Surroundings = ({ ticket }: { ticket: TicketDetail }) => {
           [t('related.changes'), lastChange && <Changes key="changes" ticket={ticket} />],
           [
             t('related.openTickets'),
-            openTickets.length > 0 && <Group gap="4px 10px">{links('ticket', openTickets)}</Group>,
+            openTickets.length > 0 && <Group gap="xs">{links('ticket', openTickets)}</Group>,
           ],
           [
             t('related.runs'),

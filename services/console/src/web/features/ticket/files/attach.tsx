@@ -4,7 +4,7 @@ import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import { IconFile, IconPaperclip } from '@tabler/icons-react';
 import { useRef } from 'react';
 import { useT } from '../../../i18n/hooks.ts';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import classes from './files.module.css';
 import { FileLabel } from './files.tsx';
 import { localPreviews, type Uploads } from './use-uploads.ts';

@@ -6,7 +6,7 @@ import { useState } from 'react';
 import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
-import { icon } from '../icon.ts';
+import { icon } from '../look.ts';
 import classes from './files.module.css';
 import { isImage } from './use-uploads.ts';
 
