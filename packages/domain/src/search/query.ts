@@ -5,7 +5,7 @@ export type Clause = {
   /** A document matches if it has all of these index terms. */
   terms: string[];
   weight: number;
-  /** Single characters of a longer Chinese word affect the ranking, but do not make a document a result. */
+  /** Single characters of a longer Chinese word affect the ranking, but make a document a result only of a question. */
   rankOnly?: true;
   /** Another way to match the word of the preceding clause. */
   variant?: true;
@@ -67,6 +67,11 @@ const latinClauses = (original: string[], alone: boolean): Clause[] => {
     ...(alone ? inCodes.map((clause) => ({ ...clause, weight: 0.3 })) : []),
   ];
 };
+
+/** A question is in the asker's own words, so a text that shares only single characters with it may still answer it. */
+export const isQuestion = (text: string): boolean =>
+  text.length >= 8 &&
+  /[?？吗呢]\s*$|怎么|怎样|如何|为什么|为何|什么|哪|能不能|是否/.test(text.slice(0, maxCharacters));
 
 export const clausesOf = (text: string): Clause[] => {
   const tokens = tokensOf(text.slice(0, maxCharacters));

@@ -9,6 +9,7 @@ type Hit = Range & { clause: number };
 const snippetLength = 120;
 const lead = 24;
 const maxHitsPerClause = 40;
+const maxSnippetClauses = 24;
 
 /** Normalises the characters that keep their length, so that offsets are those of the original. */
 const foldInPlace = (text: string): string =>
@@ -19,7 +20,7 @@ const foldInPlace = (text: string): string =>
 
 export type Matcher = {
   /** Whether the text really has a match. The index can only tell that it has the hashes of a match's terms. */
-  test: (text: string) => boolean;
+  test: (text: string, byCharacter: boolean) => boolean;
   /** The matched ranges, sorted and merged. */
   ranges: (text: string) => Range[];
   /** The passage with the most of the query in it, on one line; without any match, the start of the first text. */
@@ -43,11 +44,19 @@ const excerpt = (text: string, hitAt: number, hitEnd: number): string => {
   return `${from > 0 ? '…' : ''}${line}${to < text.length ? '…' : ''}`;
 };
 
-/** `weights`: the importance of each clause, which decides between passages. */
+/** `weights`: the importance of each clause, which decides between passages; 0 for one that no document has. */
 export const matcherOf = (clauses: readonly Clause[], weights: readonly number[] = []): Matcher => {
-  const patterns = clauses.flatMap(({ pattern, rankOnly }, clause) =>
-    rankOnly ? [] : [{ clause, expression: new RegExp(pattern, 'giu') }],
-  );
+  const all = clauses
+    .map(({ pattern, rankOnly }, clause) => ({
+      clause,
+      rankOnly,
+      weight: weights[clause] ?? 1,
+      expression: new RegExp(pattern, 'giu'),
+    }))
+    .filter(({ weight }) => weight > 0)
+    .sort((a, b) => b.weight - a.weight);
+  const words = all.filter(({ rankOnly }) => !rankOnly);
+  const patterns = weights.length === 0 ? words : words.slice(0, maxSnippetClauses);
   const hitsIn = (text: string): Hit[] => {
     const folded = foldInPlace(text);
     const hits: Hit[] = [];
@@ -64,9 +73,9 @@ export const matcherOf = (clauses: readonly Clause[], weights: readonly number[]
     return hits.sort((a, b) => a.from - b.from);
   };
   return {
-    test: (text) => {
+    test: (text, byCharacter) => {
       const normal = normalize(text);
-      return patterns.some(({ expression }) => normal.search(expression) >= 0);
+      return (byCharacter ? all : words).some(({ expression }) => normal.search(expression) >= 0);
     },
     ranges: (text) => {
       const merged: Range[] = [];

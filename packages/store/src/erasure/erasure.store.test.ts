@@ -106,6 +106,24 @@ test('nothing tells who it was in any collection but what stays by law, and ever
   expect(done.counts).toMatchObject(counts);
 });
 
+test('search finds nothing of the person, and the index keeps no older version of the ticket', async () => {
+  const indexAll = async (): Promise<void> => {
+    while (await store.search.index());
+  };
+  const found = async (q: string) =>
+    (await store.search.query(adm, { q, kind: 'ticket', limit: 5 })).map(({ no }) => no);
+  await indexAll();
+  expect([await found('Quirina'), await found('alone')]).toEqual([['T-1001'], ['T-1001']]);
+  const indexes = collectionsOf(client.db()).searchIndexes;
+  const [before] = (await indexes.findOne({ _id: tenant }))?.segments ?? [];
+  await confirmed();
+  await take();
+  expect([await found('Quirina'), await found('alone')]).toEqual([[], []]);
+  await indexAll();
+  expect((await indexes.findOne({ _id: tenant }))?.segments).not.toContainEqual(before);
+  expect(await found('picking')).toEqual(['T-1001']);
+});
+
 test('the id stays under a pseudonym; rota and group go on without; nobody signs in', async () => {
   await confirmed();
   await take();

@@ -20,7 +20,7 @@ export type Access = {
 
 export type SearchDocument = DocumentRef & Access & { title: string; numbers: string[]; passages: Passage[] };
 
-/** Of a longer ticket, the newest messages are searched. Public and internal text have a budget each. */
+/** Of a longer ticket, the newest messages are searched. The limit applies to public and internal text separately. */
 export const maxDocumentLength = 300_000;
 
 export const keyOf = ({ kind, no }: DocumentRef): string => `${kind.charAt(0)}${no}`;
@@ -48,11 +48,13 @@ const eventFields = {
   'event.actor.kind': 1,
 };
 
+/** A ticket is undefined if the budget was used up before it. */
 const readTickets = async (
   rows: Collections,
   tenant: string,
   numbers: string[],
-): Promise<SearchDocument[]> => {
+  budget: number,
+): Promise<[string, SearchDocument | undefined][]> => {
   if (numbers.length === 0) return [];
   const ids = numbers.map((no) => ticketKey(tenant, no));
   const read = (from: Collections['tickets'], wanted: string[]): Promise<Projected[]> =>
@@ -89,16 +91,28 @@ const readTickets = async (
     .sort({ no: -1, seq: -1 })
     .project<{ no: string; event: SearchedEvent }>(eventFields)
     .batchSize(2_000);
+  let length = 0;
+  let current: string | undefined;
+  let unreadFrom = '';
   for await (const { no, event } of events) {
+    if (no !== current && length > budget) {
+      unreadFrom = no;
+      break;
+    }
+    current = no;
     const ticket = documents.get(no);
     for (const passage of passagesOfEvent(event)) {
-      const budget = passage.internal ? 'internal' : 'public';
-      if (!ticket || ticket.used[budget] >= maxDocumentLength) continue;
-      ticket.used[budget] += passage.text.length;
+      const audience = passage.internal ? 'internal' : 'public';
+      if (!ticket || ticket.used[audience] >= maxDocumentLength) continue;
+      ticket.used[audience] += passage.text.length;
+      length += passage.text.length;
       ticket.document.passages.push(passage);
     }
   }
-  return [...documents.values()].map(({ document }) => document);
+  return [...documents].map(([no, { document }]) => [
+    keyOf(document),
+    no > unreadFrom ? document : undefined,
+  ]);
 };
 
 const readArticles = async (
@@ -116,31 +130,34 @@ const readArticles = async (
   }));
 };
 
-/** One document for each distinct reference, in their order. */
+const removed = (ref: DocumentRef): SearchDocument => ({
+  ...{ kind: ref.kind, no: ref.no, state: 'removed', customer: '', openedAt: 0 },
+  ...{ title: '', numbers: [], passages: [] },
+});
+
+/**
+ * One document for each distinct reference, in their order. Once they have `budget` characters, the others are left out;
+ * at least one is returned.
+ */
 export const readDocuments = async (
   rows: Collections,
   tenant: string,
   refs: readonly DocumentRef[],
+  budget = Number.POSITIVE_INFINITY,
 ): Promise<SearchDocument[]> => {
   const unique = [...new Map(refs.map((ref) => [keyOf(ref), ref])).values()];
   const numbers = (kind: DocumentRef['kind']): string[] =>
     unique.filter((ref) => ref.kind === kind).map(({ no }) => no);
-  const found = await Promise.all([
-    readTickets(rows, tenant, numbers('ticket')),
+  const [tickets, articles] = await Promise.all([
+    readTickets(rows, tenant, numbers('ticket'), budget),
     readArticles(rows, tenant, numbers('article')),
   ]);
-  const byKey = new Map(found.flat().map((document) => [keyOf(document), document]));
-  return unique.map(
-    ({ kind, no }) =>
-      byKey.get(keyOf({ kind, no })) ?? {
-        kind,
-        no,
-        state: 'removed',
-        customer: '',
-        openedAt: 0,
-        title: '',
-        numbers: [],
-        passages: [],
-      },
-  );
+  const byKey = new Map([...tickets, ...articles.map((article) => [keyOf(article), article] as const)]);
+  let length = 0;
+  return unique.flatMap((ref) => {
+    const document = byKey.has(keyOf(ref)) ? byKey.get(keyOf(ref)) : removed(ref);
+    if (!document || length > budget) return [];
+    for (const { text } of document.passages) length += text.length;
+    return [document];
+  });
 };

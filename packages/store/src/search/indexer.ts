@@ -2,18 +2,21 @@
 import { randomBytes } from 'node:crypto';
 import type { StoreContext } from '../core/context.ts';
 import { counterOf, newestNumbers, ticketNo } from '../ticket/number.ts';
-import { readDocuments } from './documents.ts';
+import { keyOf, readDocuments } from './documents.ts';
 import { mergeSegments, type Run, runToMerge, type Writer } from './merge.ts';
-import { bitsFor, encodeBuckets, estimateBytes } from './postings.ts';
+import { bytesIn } from './postings.ts';
+import { queueForIndex } from './queue.ts';
 import { type DocumentRef, layout, type SearchIndexRow, type SegmentRef } from './row.ts';
 import type { SegmentRows } from './segments.ts';
-import { invert, outdatedIn } from './table.ts';
+import { invert, outdatedIn, positionIn } from './table.ts';
 
 const batchSize = 400;
+/** In characters. It bounds the memory of a step, and how long the step keeps other requests waiting. */
+const batchLength = 500_000;
 const leaseMs = 15_000;
 
-/** What a step changes in the index row, and the queue rows that it has dealt with. */
-type Step = { set: Partial<SearchIndexRow>; done?: string[] };
+/** What a step changes in the index row, the queue rows that it has dealt with, and the documents that it queues. */
+type Step = { set: Partial<SearchIndexRow>; done?: string[]; queue?: DocumentRef[]; isLast?: boolean };
 
 const needsWork = ({ segments, backfillBelow, purge, untidy }: SearchIndexRow): boolean =>
   backfillBelow > 0 || purge || untidy || runToMerge(segments) !== undefined;
@@ -38,18 +41,26 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
     });
   };
 
+  /** `postponed`: the documents that did not fit into this segment. */
   const add = async (
     { tenant, segment }: Writer,
-    index: SearchIndexRow,
+    { segments }: SearchIndexRow,
     refs: DocumentRef[],
-  ): Promise<SegmentRef[]> => {
-    if (refs.length === 0) return index.segments;
-    const { table, postings } = invert(await readDocuments(rows, tenant, refs));
-    const bytes = estimateBytes(postings);
-    const bits = bitsFor(bytes);
-    await stored.write(tenant, segment, 0, encodeBuckets(postings, bits));
+  ): Promise<{ segments: SegmentRef[]; postponed: DocumentRef[] }> => {
+    if (refs.length === 0) return { segments, postponed: [] };
+    const { table, buckets } = invert(await readDocuments(rows, tenant, refs, batchLength));
+    await stored.write(tenant, segment, 0, buckets);
     await stored.writeTable(tenant, segment, table);
-    return [...index.segments, { ...segment, documents: table.keys.length, bytes, bits }];
+    const added = {
+      ...segment,
+      documents: table.keys.length,
+      bytes: bytesIn(buckets),
+      bits: Math.log2(buckets.length),
+    };
+    return {
+      segments: [...segments, added],
+      postponed: refs.filter((ref) => positionIn(table, keyOf(ref)) === undefined),
+    };
   };
 
   const merge = async (writer: Writer, { segments }: SearchIndexRow, run: Run): Promise<Step> => {
@@ -86,7 +97,8 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
     if (backfillBelow === 0)
       for await (const { no } of rows.searchArticles.find({ tenant }, { projection: { no: 1 } }))
         refs.push({ kind: 'article', no });
-    return { set: { segments: await add(writer, index, refs), backfillBelow } };
+    const { segments, postponed } = await add(writer, index, refs);
+    return { set: { segments, backfillBelow }, queue: postponed };
   };
 
   const work = async (writer: Writer, index: SearchIndexRow): Promise<Step> => {
@@ -102,11 +114,13 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
       if (index.purge) return purge(writer, index);
       if (index.backfillBelow > 0) return backfill(writer, index);
     }
-    const set = {
-      segments: await add(writer, index, queued),
-      purge: index.purge || queued.some((row) => row.purge),
+    const { segments, postponed } = await add(writer, index, queued);
+    const done = queued.filter((row) => !postponed.includes(row));
+    return {
+      set: { segments, purge: index.purge || done.some((row) => row.purge) },
+      done: done.map(({ _id }) => _id),
+      isLast: queued.length < batchSize && postponed.length === 0,
     };
-    return { set, done: queued.map(({ _id }) => _id) };
   };
 
   /** Returns whether it did a step that may have left more to do. */
@@ -122,15 +136,21 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
       await rows.searchIndexes.updateOne(leased, { $set: { leasedUntil: Date.now() + leaseMs } });
     };
     const segment = { id: randomBytes(9).toString('base64url'), rev: index.rev };
-    const { set, done } = await work({ tenant, segment, renewLease }, index);
+    const { set, done = [], queue = [], isLast } = await work({ tenant, segment, renewLease }, index);
     const committed = await transact(async (session) => {
       const { matchedCount } = await rows.searchIndexes.updateOne(
         leased,
         { $set: { ...set, leasedUntil: 0 } },
         { session },
       );
-      if (matchedCount > 0 && done) await rows.searchQueue.deleteMany({ _id: { $in: done } }, { session });
-      return matchedCount > 0;
+      if (matchedCount === 0) return false;
+      if (done.length > 0) await rows.searchQueue.deleteMany({ _id: { $in: done } }, { session });
+      await queueForIndex(
+        rows,
+        session,
+        queue.map((ref) => ({ ...ref, tenant, at: 0 })),
+      );
+      return true;
     });
     // Deletes merged segments, and those of a writer that crashed or lost its lease.
     const listed = (set.segments ?? index.segments).map(({ rev }) => rev);
@@ -140,7 +160,7 @@ export const indexer = ({ rows, transact }: StoreContext, stored: SegmentRows): 
     });
     await rows.searchIndexes.updateOne(leased, { $set: { untidy: false } });
     // After a small batch of changes the caller pauses, so that the next ones share a segment.
-    return done === undefined || done.length === batchSize || needsWork({ ...index, ...set, untidy: false });
+    return !isLast || needsWork({ ...index, ...set, untidy: false });
   };
 
   return async () => {

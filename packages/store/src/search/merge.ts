@@ -1,13 +1,5 @@
 /** Chooses neighbouring segments and rewrites them as one, without their outdated documents. */
-import {
-  addPosting,
-  bitsFor,
-  bucketOf,
-  decodeList,
-  encodeBuckets,
-  forEachList,
-  type Postings,
-} from './postings.ts';
+import { bitsFor, bucketOf, bucketWriter, bytesIn, decodeList, forEachList } from './postings.ts';
 import type { SegmentRef } from './row.ts';
 import { bucketId, type SegmentRows } from './segments.ts';
 import { joinTables, outdatedIn } from './table.ts';
@@ -34,6 +26,9 @@ export const runToMerge = (segments: readonly Pick<SegmentRef, 'documents'>[]): 
   return run;
 };
 
+/** One term's postings in one input. `positions` maps its documents to those of the output. */
+type List = { hash: number; bucket: Buffer; start: number; end: number; positions: Int32Array };
+
 export type Writer = {
   tenant: string;
   segment: Pick<SegmentRef, 'id' | 'rev'>;
@@ -54,27 +49,33 @@ export const mergeSegments = async (
   const decoded = new Int32Array(Math.max(...inputs.map((input) => input.documents)));
   let bytes = 0;
   for (let pass = 0; pass < 2 ** passBits; pass += 1) {
-    const postings: Postings = new Map();
+    const lists: List[] = [];
     for (const [i, input] of inputs.entries()) {
       const share = 2 ** (input.bits - passBits);
       const ids = Array.from({ length: Math.ceil(share) }, (_, n) =>
         bucketId(tenant, input, Math.floor(pass * share) + n),
       );
-      const positions = moved[i] ?? [];
+      const positions = moved[i] ?? new Int32Array();
       for (const bucket of (await stored.read(ids)).values())
         forEachList(bucket, (hash, start, end) => {
-          if (bucketOf(hash, passBits) !== pass) return;
-          const count = decodeList(bucket, start, end, decoded);
-          for (let n = 0; n < count; n += 1) {
-            const posting = decoded[n] ?? 0;
-            const position = positions[posting >> 8] ?? -1;
-            if (position >= 0) addPosting(postings, hash, (position << 8) | (posting & 255));
-          }
+          if (bucketOf(hash, passBits) === pass) lists.push({ hash, bucket, start, end, positions });
         });
     }
     const count = 2 ** (bits - passBits);
-    const buckets = encodeBuckets(postings, bits, pass * count, count);
-    bytes += buckets.reduce((sum, bucket) => sum + bucket.length, 0);
+    const writer = bucketWriter(bits, pass * count, count);
+    // The sort is stable, so a term's lists stay in the order of their segments.
+    for (const { hash, bucket, start, end, positions } of lists.sort(
+      (a, b) => (a.hash >>> 0) - (b.hash >>> 0),
+    )) {
+      const found = decodeList(bucket, start, end, decoded);
+      for (let n = 0; n < found; n += 1) {
+        const posting = decoded[n] ?? 0;
+        const position = positions[posting >> 8] ?? -1;
+        if (position >= 0) writer.add(hash, (position << 8) | (posting & 255));
+      }
+    }
+    const buckets = writer.finish();
+    bytes += bytesIn(buckets);
     await stored.write(tenant, segment, pass * count, buckets);
     if (pass % 8 === 7) await renewLease();
   }

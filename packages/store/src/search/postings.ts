@@ -4,9 +4,6 @@
  * text, and in the text that customers may read.
  */
 
-/** Posting lists by term hash. A posting is `document * 256 + frequencies`; documents ascend. */
-export type Postings = Map<number, number[]>;
-
 export const maxFrequency = 15;
 const headerBytes = 8;
 
@@ -23,47 +20,105 @@ export const hashOf = (term: string): number => {
 
 export const bucketOf = (hash: number, bits: number): number => (bits === 0 ? 0 : hash >>> (32 - bits));
 
-/** Aims at rows of 2 to 4 kB. */
-export const bitsFor = (bytes: number): number => Math.max(0, Math.ceil(Math.log2(bytes / 4_096)));
+/** Aims at rows of about 4 kB. */
+export const bitsFor = (bytes: number): number => Math.max(0, Math.ceil(Math.log2(bytes / 8_192)));
 
-export const addPosting = (postings: Postings, hash: number, posting: number): void => {
-  const list = postings.get(hash);
-  if (list) list.push(posting);
-  else postings.set(hash, [posting]);
-};
-
-export const estimateBytes = (postings: Postings): number => {
-  let bytes = 0;
-  for (const list of postings.values()) bytes += headerBytes + 2 * list.length;
-  return bytes;
-};
-
-const encodeBucket = (terms: [number, number[]][]): Buffer => {
-  const bytes = Buffer.allocUnsafe(terms.reduce((sum, [, list]) => sum + headerBytes + 4 * list.length, 0));
+/** Encodes postings that arrive in the order of their unsigned hash, and within a hash by document. */
+export const bucketWriter = (bits: number, first = 0, count = 2 ** bits) => {
+  let bytes = Buffer.allocUnsafe(65_536);
   let at = 0;
-  for (const [hash, list] of terms) {
-    const start = at;
-    at += headerBytes;
-    let previous = 0;
-    for (const posting of list) {
-      let gap = (posting >> 8) - previous;
-      previous = posting >> 8;
+  /** Where each bucket starts. */
+  const starts: number[] = [];
+  let header = -1;
+  let term = 0;
+  let previous = 0;
+  const endList = (): void => {
+    if (header >= 0) bytes.writeUInt32LE(at - header - headerBytes, header + 4);
+  };
+  return {
+    /** A posting is `document * 256 + frequencies`. Those of one document are added up. */
+    add(hash: number, posting: number): void {
+      if (at + 2 * headerBytes > bytes.length) bytes = Buffer.concat([bytes], 2 * bytes.length);
+      const document = posting >> 8;
+      if (header < 0 || hash !== term) {
+        endList();
+        while (starts.length <= bucketOf(hash, bits) - first) starts.push(at);
+        header = at;
+        at = bytes.writeInt32LE(hash, at) + 4;
+        term = hash;
+        previous = 0;
+      } else if (document === previous) {
+        const both = bytes[at - 1] ?? 0;
+        const all = Math.min(maxFrequency, (both >> 4) + ((posting >> 4) & 15));
+        bytes[at - 1] = (all << 4) | Math.min(maxFrequency, (both & 15) + (posting & 15));
+        return;
+      }
+      let gap = document - previous;
+      previous = document;
       for (; gap > 127; gap >>= 7) bytes[at++] = (gap & 127) | 128;
       bytes[at++] = gap;
       bytes[at++] = posting & 255;
-    }
-    bytes.writeInt32LE(hash, start);
-    bytes.writeUInt32LE(at - start - headerBytes, start + 4);
-  }
-  return bytes.subarray(0, at);
+    },
+    /** The `count` buckets from `first` on, empty ones included. */
+    finish(): Buffer[] {
+      endList();
+      return Array.from({ length: count }, (_, i) => bytes.subarray(starts[i] ?? at, starts[i + 1] ?? at));
+    },
+  };
 };
 
-/** The `count` buckets from `first` on, empty ones included. */
-export const encodeBuckets = (postings: Postings, bits: number, first = 0, count = 2 ** bits): Buffer[] => {
-  const buckets = Array.from({ length: count }, (): [number, number[]][] => []);
-  for (const term of postings) buckets[bucketOf(term[0], bits) - first]?.push(term);
-  return buckets.map(encodeBucket);
+const radixBits = 11;
+const radixMask = 2 ** radixBits - 1;
+
+/** One pass of a radix sort of pairs by their first number. It is stable, so each term's documents stay in their order. */
+const sortByDigit = (from: Int32Array, to: Int32Array, length: number, shift: number): void => {
+  const offsets = new Int32Array(radixMask + 2);
+  for (let i = 0; i < length; i += 2) {
+    const next = (((from[i] ?? 0) >>> shift) & radixMask) + 1;
+    offsets[next] = (offsets[next] ?? 0) + 2;
+  }
+  for (let digit = 1; digit < offsets.length; digit += 1)
+    offsets[digit] = (offsets[digit] ?? 0) + (offsets[digit - 1] ?? 0);
+  for (let i = 0; i < length; i += 2) {
+    const hash = from[i] ?? 0;
+    const digit = (hash >>> shift) & radixMask;
+    const at = offsets[digit] ?? 0;
+    offsets[digit] = at + 2;
+    to[at] = hash;
+    to[at + 1] = from[i + 1] ?? 0;
+  }
 };
+
+/** Collects the occurrences of terms as pairs of hash and posting. Typed arrays keep a batch from filling the heap. */
+export const occurrenceList = () => {
+  let pairs = new Int32Array(4_096);
+  let length = 0;
+
+  return {
+    add(hash: number, posting: number): void {
+      if (length === pairs.length) {
+        const old = pairs;
+        pairs = new Int32Array(2 * length);
+        pairs.set(old);
+      }
+      pairs[length++] = hash;
+      pairs[length++] = posting;
+    },
+    /** `bits`: by default as many as suit the size. */
+    encode(bits = bitsFor(length)): Buffer[] {
+      const sorted = new Int32Array(length);
+      sortByDigit(pairs, sorted, length, 0);
+      sortByDigit(sorted, pairs, length, radixBits);
+      sortByDigit(pairs, sorted, length, 2 * radixBits);
+      const writer = bucketWriter(bits);
+      for (let i = 0; i < length; i += 2) writer.add(sorted[i] ?? 0, sorted[i + 1] ?? 0);
+      return writer.finish();
+    },
+  };
+};
+
+export const bytesIn = (buckets: readonly Buffer[]): number =>
+  buckets.reduce((sum, { length }) => sum + length, 0);
 
 /** Calls `visit` with each term's hash and the offsets of its postings. */
 export const forEachList = (

@@ -1,19 +1,20 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { type Clause, clausesOf } from '@perennial/domain/search/query';
+import { type Clause, clausesOf, isQuestion } from '@perennial/domain/search/query';
 import { matcherOf } from '@perennial/domain/search/snippet';
 import type { Collections } from '../core/collections.ts';
 import { reach } from '../core/reach.ts';
 import { type Access, keyOf, readDocuments, refOf } from './documents.ts';
 import type { SearchHit, SearchQuery, SearchRepository } from './port.ts';
-import { bucketOf, encodeBuckets, hashOf } from './postings.ts';
+import { bucketOf, hashOf } from './postings.ts';
 import { type Ranking, rank, type Searched } from './rank.ts';
 import { layout } from './row.ts';
 import { bucketId, SegmentGone, type SegmentRows } from './segments.ts';
 import { invert, outdatedIn, positionIn, type Table } from './table.ts';
 
-/** A query itself tokenises this many of the newest changes that the indexer has not reached. */
+/** A query itself tokenises this many of the newest changes that the indexer has not reached, up to that many characters. */
 const maxUnindexed = 50;
+const maxUnindexedLength = 200_000;
 /** Candidates are verified against their text this many times at most, in case some fail. */
 const maxRounds = 3;
 
@@ -63,10 +64,11 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
       .toArray();
     const [index, changed] = await Promise.all([
       rows.searchIndexes.findOne({ _id: tenant, layout }),
-      readDocuments(rows, tenant, queued),
+      readDocuments(rows, tenant, queued, maxUnindexedLength),
     ]);
     const segments = index?.segments ?? [];
-    const unindexed = invert(changed);
+    const hashes = clauses.flatMap(({ terms }) => terms.map(hashOf));
+    const unindexed = invert(changed, new Set(hashes));
     const tables = [...(await stored.tables(tenant, segments)), unindexed.table];
     const outdated = outdatedIn(tables);
     const { exclude } = query;
@@ -80,16 +82,12 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
         return { table, segment: segments[i], lengths: visibleLengths(table, hidden, admits, publicOnly) };
       })
       .filter(({ lengths }) => lengths.some((length) => length > 0));
-    const hashes = clauses.flatMap(({ terms }) => terms.map(hashOf));
     const buckets = await stored.cached(
       visible.flatMap(({ segment }) =>
         segment ? hashes.map((hash) => bucketId(tenant, segment, bucketOf(hash, segment.bits))) : [],
       ),
     );
-    const [inMemory = Buffer.alloc(0)] = encodeBuckets(
-      new Map(hashes.map((hash) => [hash, unindexed.postings.get(hash) ?? []])),
-      0,
-    );
+    const [inMemory = Buffer.alloc(0)] = unindexed.buckets;
     const searched = visible.map(
       ({ table, segment, lengths }): Searched => ({
         ...{ table, lengths },
@@ -99,6 +97,7 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     );
     return rank(searched, clauses, {
       publicOnly,
+      isQuestion: isQuestion(query.q),
       limit: query.limit * maxRounds,
       minCoverage: query.minCoverage ?? 0,
     });
@@ -132,7 +131,8 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
         const texts = passages
           .filter(({ internal }) => !internal || scope.customer === undefined)
           .map(({ text }) => text);
-        if (!admits(state, customer, openedAt) || ![title, ...numbers, ...texts].some(matcher.test)) continue;
+        const isMatch = [title, ...numbers, ...texts].some((text) => matcher.test(text, isQuestion(query.q)));
+        if (!admits(state, customer, openedAt) || !isMatch) continue;
         hits.push({
           kind,
           no,

@@ -5,6 +5,8 @@ import type { Table } from './table.ts';
 
 const k1 = 1.2;
 const b = 0.75;
+/** The share of a question's single characters, by weight, that makes a document a result. */
+const minCharacters = 0.15;
 
 export type Searched = {
   table: Table;
@@ -16,11 +18,11 @@ export type Searched = {
 export type Ranking = {
   /** Keys of the best documents, best first. */
   keys: string[];
-  /** The weight of each clause. */
+  /** The weight of each clause; 0 if no visible document has it. */
   weights: number[];
 };
 
-type Options = { publicOnly: boolean; limit: number; minCoverage: number };
+type Options = { publicOnly: boolean; isQuestion: boolean; limit: number; minCoverage: number };
 
 /** Keeps the first `count` postings of `list` that `other` has too, with the lower frequency. Returns their number. */
 const intersect = (list: Int32Array, count: number, other: Int32Array, otherCount: number): number => {
@@ -45,7 +47,9 @@ const tallyOf = (segment: Searched) => {
     scores: new Float32Array(size),
     /** The weight of the words and bigrams that each document has. */
     covered: new Float32Array(size),
-    /** The last word that was added to `covered`, from 1; 0 if the document is no result. */
+    /** The same for single characters. */
+    characters: new Float32Array(size),
+    /** The last word that was added to `covered`, from 1. */
     lastWord: new Uint16Array(size),
   };
 };
@@ -66,7 +70,7 @@ const readTerm = ({ bucket, lengths }: Tally, hash: number, shift: number, into:
 type Scoring = { weight: number; averageLength: number; word: number; wordWeight: number };
 
 const addScores = (
-  { matches, count, lengths, scores, covered, lastWord }: Tally,
+  { matches, count, lengths, scores, covered, characters, lastWord }: Tally,
   { weight, averageLength, word, wordWeight }: Scoring,
 ): void => {
   const perLength = (k1 * b) / averageLength;
@@ -76,6 +80,7 @@ const addScores = (
     const frequency = posting & 255;
     const saturation = frequency + k1 * (1 - b) + perLength * (lengths[document] ?? 0);
     scores[document] = (scores[document] ?? 0) + (weight * frequency * (k1 + 1)) / saturation;
+    if (word === 0) characters[document] = (characters[document] ?? 0) + weight;
     if (word === 0 || lastWord[document] === word) continue;
     lastWord[document] = word;
     covered[document] = (covered[document] ?? 0) + wordWeight;
@@ -88,13 +93,21 @@ type Candidate = { key: string; score: number; openedAt: number };
 const compare = (one: Candidate, other: Candidate): number =>
   other.score - one.score || other.openedAt - one.openedAt || (one.key < other.key ? 1 : -1);
 
-const bestOf = (tallies: Tally[], totalWeight: number, { limit, minCoverage }: Options): string[] => {
+/** The weight of the query's words and bigrams, and of its single characters. */
+type Totals = { totalWeight: number; characterWeight: number };
+
+const bestOf = (
+  tallies: Tally[],
+  { totalWeight, characterWeight }: Totals,
+  { limit, minCoverage, isQuestion }: Options,
+): string[] => {
   let best: Candidate[] = [];
   let threshold = 0;
+  const enoughCharacters = isQuestion ? minCharacters * characterWeight : Number.POSITIVE_INFINITY;
   // Newest first, so that of many equal scores the early ones stay.
-  for (const { table, scores, covered, lastWord } of tallies.toReversed())
+  for (const { table, scores, covered, characters, lastWord } of tallies.toReversed())
     for (let document = scores.length - 1; document >= 0; document -= 1) {
-      if (lastWord[document] === 0) continue;
+      if (lastWord[document] === 0 && (characters[document] ?? 0) <= enoughCharacters) continue;
       const coverage = (covered[document] ?? 0) / totalWeight;
       // A long ticket with the whole query beats a short one that repeats a part of it.
       const score = (scores[document] ?? 0) * (1 + 2 * coverage ** 2);
@@ -125,7 +138,7 @@ export const rank = (
     }
   const spare = new Int32Array(Math.max(0, ...segments.map(({ lengths }) => lengths.length)));
   const shift = options.publicOnly ? 0 : 4;
-  const words = { word: 0, wordWeight: 0, totalWeight: 0 };
+  const words = { word: 0, wordWeight: 0, totalWeight: 0, characterWeight: 0 };
   const weights = clauses.map((clause) => {
     const [first = 0, ...rest] = clause.terms.map(hashOf);
     let found = 0;
@@ -140,6 +153,7 @@ export const rank = (
     if (!clause.rankOnly && (!clause.variant || words.word === 0))
       Object.assign(words, { word: words.word + 1, wordWeight: idf, totalWeight: words.totalWeight + idf });
     const weight = clause.weight * idf;
+    if (clause.rankOnly) words.characterWeight += weight;
     const scoring = {
       weight,
       averageLength: totalLength / documents,
@@ -147,7 +161,7 @@ export const rank = (
       wordWeight: words.wordWeight,
     };
     for (const tally of tallies) addScores(tally, scoring);
-    return weight;
+    return found === 0 ? 0 : weight;
   });
-  return { keys: bestOf(tallies, words.totalWeight, options), weights };
+  return { keys: bestOf(tallies, words, options), weights };
 };

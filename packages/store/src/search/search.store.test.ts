@@ -117,6 +117,8 @@ describe.each([
     ['物化视图', ['K-1001', 'T-1001']],
     ['为什么效期的预警邮件一直没有发送？', ['T-1003']],
     ['金发', []],
+    ['警告没送达吗', []],
+    ['预计的警告为什么没送？', ['T-1003']],
     ['.* $where {"$ne":1} \\', []],
   ])('%s finds %j', async (q, expected) => {
     expect(await find(q)).toEqual(expected);
@@ -202,6 +204,27 @@ test('a store without an index gets one, and a crashed indexer’s lease expires
   await indexAll();
   expect(await store.search.isIndexing(tenant)).toBe(false);
   expect(await find('盘点')).toHaveLength(3);
+});
+
+test('long tickets are indexed a few at a time, by their newest text', async () => {
+  const { tenant, open, post, find } = vendor();
+  const filler = '日志'.repeat(160_000);
+  for (const code of ['aa11', 'bb22', 'cc33']) {
+    const no = await open('接口超时');
+    await post(no, `old${code}`, 'internal');
+    await post(no, `${filler} ${code}`, 'internal');
+  }
+  await rows.searchQueue.deleteMany({ tenant });
+  await indexAll();
+  expect(await Promise.all(['aa11', 'bb22', 'cc33', 'oldaa11'].map((q) => find(q)))).toEqual([
+    ['T-1001'],
+    ['T-1002'],
+    ['T-1003'],
+    [],
+  ]);
+  expect(
+    (await rows.searchIndexes.findOne({ _id: tenant }))?.segments.map(({ documents }) => documents),
+  ).toEqual([2, 1]);
 });
 
 test('the terms of erased text are deleted from every segment', async () => {

@@ -1,7 +1,7 @@
 /** A segment's documents, in columns. A posting refers to a document by its position. */
 import { forEachTerm, numberTerm } from '@perennial/domain/search/terms';
 import { type Access, keyOf, type SearchDocument } from './documents.ts';
-import { addPosting, hashOf, maxFrequency, type Postings } from './postings.ts';
+import { hashOf, maxFrequency, occurrenceList } from './postings.ts';
 
 export type Table = {
   keys: string[];
@@ -15,8 +15,11 @@ export type Table = {
 
 const titleWeight = 3;
 
-/** Tokenises the documents. */
-export const invert = (documents: readonly SearchDocument[]): { table: Table; postings: Postings } => {
+/** Tokenises the documents into a segment. With `only`, it has the postings of just those terms, in one bucket. */
+export const invert = (
+  documents: readonly SearchDocument[],
+  only?: ReadonlySet<number>,
+): { table: Table; buckets: Buffer[] } => {
   const table: Table = {
     keys: documents.map(keyOf),
     states: documents.map(({ state }) => state),
@@ -25,14 +28,12 @@ export const invert = (documents: readonly SearchDocument[]): { table: Table; po
     lengths: [],
     publicLengths: [],
   };
-  const postings: Postings = new Map();
+  const occurrences = occurrenceList();
   documents.forEach(({ title, numbers, passages }, position) => {
-    const frequencies = new Map<number, number>();
     const counter = (weight: number, internal: boolean) => (term: string) => {
       const hash = hashOf(term);
-      const both = frequencies.get(hash) ?? 0;
-      const all = Math.min(maxFrequency, (both >> 4) + weight);
-      frequencies.set(hash, (all << 4) | Math.min(maxFrequency, (both & 15) + (internal ? 0 : weight)));
+      if (!only || only.has(hash))
+        occurrences.add(hash, (position << 8) | (weight << 4) | (internal ? 0 : weight));
     };
     for (const no of numbers) {
       forEachTerm(no, counter(1, false));
@@ -43,9 +44,8 @@ export const invert = (documents: readonly SearchDocument[]): { table: Table; po
       lengths[internal ? 'internal' : 'public'] += forEachTerm(text, counter(1, internal));
     table.lengths.push(lengths.public + lengths.internal);
     table.publicLengths.push(lengths.public);
-    for (const [hash, both] of frequencies) addPosting(postings, hash, (position << 8) | both);
   });
-  return { table, postings };
+  return { table, buckets: occurrences.encode(only && 0) };
 };
 
 const positionsOf = new WeakMap<Table, Map<string, number>>();

@@ -3,7 +3,7 @@ import { indexArchived } from '../archive-index/write.ts';
 import { appendAudit } from '../audit/append.ts';
 import { type Entry, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
-import { hashOf } from '../core/hash.ts';
+import { hashOf, sha256 } from '../core/hash.ts';
 import { queueForIndex } from '../search/queue.ts';
 import { entriesOf } from '../ticket/audit-entry.ts';
 import { positionAt } from '../ticket/position.ts';
@@ -19,14 +19,16 @@ export const importKey = (tenant: string, { source, id }: SourceKey): string =>
 const maxPromptlyIndexed = 25;
 
 /**
- * The trail says who imported the ticket, not that its authors acted here. History gets one event, whose hash covers the
+ * The trail says who imported the ticket, not that its authors acted here. History gets one event, with a hash of the
  * messages. An open ticket needs one per event, because its workflow continues their numbering.
  */
 const auditOf = (scope: Scope, { record, events, source, id, start }: ImportWrite, at: number): Entry[] => {
   const { no, customer, rev } = record;
-  const changes = [{ path: '/imported', old: null, new: { source, id, events: events.length } }];
+  const changes = [
+    { path: '/imported', old: null, new: { source, id, events: sha256(JSON.stringify(events)) } },
+  ];
   const noted = { type: 'ticket', id: no, customer, rev, action: 'ticket.imported', at, changes };
-  const imported = { ...entryOf(scope, { ...noted, record: { record, events } }), seq: 1 };
+  const imported = { ...entryOf(scope, { ...noted, record }), seq: 1 };
   if (start === undefined) return [imported];
   const { actor, at: now, cause } = imported;
   return [

@@ -2,6 +2,7 @@
 import tickets`: streams the file to the API in batches. */
 import { open } from 'node:fs/promises';
 import { dirname, extname, resolve } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { isTimeZone } from '@perennial/domain/calendar/zone';
 import { maxTicketBytes } from '@perennial/domain/ticket-import/schema';
 import { msg } from '@perennial/messages/message';
@@ -86,6 +87,8 @@ const entriesOf = async (
 type Queued = Pick<Entry, 'line' | 'progress' | 'errors'> & Sendable;
 
 export const importTickets = async (cli: Cli, file: string, options: Options): Promise<void> => {
+  // V8 would grow the young generation to 200 MB for garbage that lives as long as one batch.
+  setFlagsFromString('--semi-space-growth-factor=1');
   const dryRun = options.dryRun === true;
   const map = await readColumnMap(cli, options.map);
   const {
