@@ -8,6 +8,7 @@ import { openTextFile, type TextFile } from '@perennial/tabular/stream/text-file
 import { valueMapper } from './column-map.ts';
 import { type Entry, isObject, objectsIn } from './entry.ts';
 import { readTime, type TimeOptions } from './times.ts';
+import { known, readRating } from './values.ts';
 
 /** Room for one attachment of the largest size in base64. */
 const maxLineLength = 40_000_000;
@@ -35,10 +36,10 @@ async function* linesOf(file: TextFile): AsyncGenerator<{ text: string | undefin
   yield { text: start, bytes };
 }
 
-/** Other tools write null or "" for a missing value, and may cut a character in half. */
+/** Other tools write null or "" for a missing value, pad text with NUL, and may cut a character in half. */
 const tidy = (_key: string, value: unknown): unknown => {
   if (value === null || value === '') return undefined;
-  return typeof value === 'string' ? value.toWellFormed() : value;
+  return typeof value === 'string' ? value.toWellFormed().replaceAll('\0', '') : value;
 };
 
 type Options = { map: ColumnMap; encoding?: string | undefined; times: TimeOptions };
@@ -66,7 +67,11 @@ export async function* readNdjsonTickets(
       'module',
       'assignee',
     ] as const)
-      if (typeof ticket[field] === 'string') ticket[field] = mapValue(field, ticket[field]);
+      if (typeof ticket[field] === 'string') {
+        const value = mapValue(field, ticket[field]);
+        ticket[field] = known(field, value) ?? value;
+      }
+    if (typeof ticket.rating === 'string') ticket.rating = readRating(ticket.rating) ?? ticket.rating;
     const time = (owner: Record<string, unknown>, field: string, path: string): void => {
       const given = owner[field];
       if (typeof given !== 'string' || withOffset.test(given)) return;

@@ -124,6 +124,19 @@ test('a state is never guessed, nor the level of an open ticket', async () => {
   expect(tickets[2]).toMatchObject({ state: 'closed', level: undefined });
 });
 
+test('serial dates, full-width ratings and other systems’ words are read', async () => {
+  const { tickets } = await table([
+    'id,title,state,priority,rating,created',
+    '1,a,ＤＯＮＥ,P2 - High,４分,45720.3958333',
+  ]);
+  expect(tickets).toMatchObject([
+    { state: 'closed', level: 'P2', rating: 4, openedAt: '2025-03-04T09:30:00' },
+  ]);
+  const path = await saved(['{"state":"Resolved","level":"p1","rating":"5","title":"a\\u0000"}']);
+  const [entry] = await Array.fromAsync(readNdjsonTickets(path, { map: noMap, times: noOrder }));
+  expect(entry?.ticket).toEqual({ state: 'closed', level: 'P1', rating: 5, title: 'a' });
+});
+
 test('a bad line of NDJSON fails alone, and a JSON document is refused', async () => {
   const read = async (lines: string[]) =>
     Array.fromAsync(readNdjsonTickets(await saved(lines), { map: noMap, times: noOrder }));

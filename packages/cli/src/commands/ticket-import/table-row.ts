@@ -2,13 +2,13 @@
 
 import type { FieldFault } from '@perennial/domain/errors';
 import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
-import { type Field, isBlank, listOf, synonyms } from '@perennial/domain/ticket-import/vocabulary';
+import { type Field, isBlank, synonyms } from '@perennial/domain/ticket-import/vocabulary';
 import { type Message, msg } from '@perennial/messages/message';
-import { headingKey } from '@perennial/tabular/read-table';
 import type { FileRow } from '@perennial/tabular/stream/table-file';
 import { type Columns, valueMapper } from './column-map.ts';
 import type { Entry, Warn } from './entry.ts';
 import { readTime, type TimeOptions } from './times.ts';
+import { type Choice, known, readRating } from './values.ts';
 
 export type TableContext = {
   header: readonly string[];
@@ -20,19 +20,6 @@ export type TableContext = {
   hasFiles: boolean;
   warn: Warn;
 };
-
-type Choice = keyof typeof synonyms;
-
-const choices = new Map(
-  Object.entries(synonyms).map(([field, values]) => [
-    field,
-    new Map(
-      Object.entries(values).flatMap(([value, words]) =>
-        [value, ...listOf(words)].map((word) => [headingKey(word), value]),
-      ),
-    ),
-  ]),
-);
 
 /** Jira's comments and attachments start with `date;author;`. */
 export const stamped = /^(?<at>\s*\d[^;\r\n]{5,40});(?<author>[^;\r\n]{0,254});(?<rest>.*)$/s;
@@ -61,8 +48,6 @@ export const rowReader = ({
       // The server applies the default customer, site and module, which depend on each other.
       return cell ?? (['customer', 'site', 'module'].includes(field) ? undefined : map.defaults[field]);
     };
-    const known = (field: Choice, cell: string | undefined): string | undefined =>
-      choices.get(field)?.get(headingKey(cell ?? ''));
     const unknown = (field: Choice, cell: string) => ({
       field,
       value: cell,
@@ -129,7 +114,7 @@ export const rowReader = ({
         return { ...message, text: name === undefined ? url : `${name}\n${url}` };
       });
     const ratingCell = value('rating');
-    const rating = /^[1-5](\.0+)?$/.test(ratingCell ?? '') ? Number(ratingCell) : undefined;
+    const rating = readRating(ratingCell ?? '');
     if (ratingCell !== undefined && rating === undefined)
       warn(
         msg('ticketImport.valueIgnored', {

@@ -2,6 +2,7 @@
 import { halfWidth } from '@perennial/domain/input/half-width';
 import { type Message, msg } from '@perennial/messages/message';
 import { type DateOrder, instantText, parseDateTime } from '@perennial/tabular/dates';
+import { roundedDateText } from '@perennial/tabular/workbook/cell';
 
 const chineseMonths = ['一', '二', '三', '四', '五', '六', '七', '八', '九', '十', '十一', '十二'];
 
@@ -35,6 +36,9 @@ export const readTime = (
   { order, stated, timeZone }: TimeOptions,
 ): string | (Message & { code: string }) => {
   let text = fromJira(halfWidth(cell).replaceAll(/\s+/g, ' ').trim());
+  // Excel shows a date as its serial number once the cell has lost its format.
+  if (/^[34]\d{4}(\.\d+)?$/.test(text))
+    text = roundedDateText({ kind: 'date', value: text, since1904: false });
   if (shortYear.test(text)) {
     // In 26/01/05 the year may come first, so the file's other dates prove nothing.
     if (!stated) return { code: 'shortYear', ...msg('ticketImport.shortYear', { text: cell }) };
