@@ -53,7 +53,7 @@ export const screensOf = ({
       { at: '/tickets', open: { keys: 'Control+k' } },
       ...pages('/knowledge', '/knowledge/K-1001', '/knowledge/K-1001/edit', '/knowledge/K-1004?tab=history'),
       ...adminScreens,
-      ...pages('/records', `/records/improvements/${improvement}`),
+      ...pages('/search?q=inventory', '/records', `/records/improvements/${improvement}`),
     ],
   ],
   [

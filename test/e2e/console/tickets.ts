@@ -164,6 +164,37 @@ export const ticketJourneys = (its: Its): void => {
     await page.waitForURL(/\/tickets\/T-1003/);
   });
 
+  test('a word from a message is found by keyboard, in the palette and on the results page', async () => {
+    const { visits } = its();
+    await visits.become('lead');
+    const page = await visits.open('/tickets');
+    const messages = [{ text: '已重新校准冷库的温湿度探头 <b>' }];
+    const old = {
+      id: 'OLD-77',
+      title: '冷库记录中断',
+      state: 'closed',
+      site: 'acme-shanghai',
+      openedAt: '2020-01-06T09:00:00Z',
+      messages,
+    };
+    const { origin } = new URL(page.url());
+    await page.request.post(`${origin}/v1/tickets/import`, {
+      data: { tickets: [old] },
+      headers: { Origin: origin },
+      failOnStatusCode: true,
+    });
+    await page.getByRole('link', { name: /^T-/ }).first().waitFor();
+    await page.keyboard.press('Control+k');
+    await page.getByPlaceholder('Search tickets').fill('湿度探头');
+    const selected = page.locator('[data-action][data-selected]');
+    await selected.locator('mark', { hasText: '湿度探头' }).waitFor();
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Enter');
+    await page.waitForURL(/\/search\?q=/);
+    await press(page, page.getByRole('link', { name: /冷库记录中断.*探头 <b>/ }));
+    await page.getByRole('heading', { name: '冷库记录中断', level: 1 }).waitFor();
+  });
+
   test('a lead finds the fix that waits for a decision, and decides', async () => {
     const { visits, ticket } = its();
     await visits.become('lead');

@@ -7,7 +7,8 @@ export type Range = { from: number; to: number };
 type Hit = Range & { clause: number };
 
 const snippetLength = 120;
-const lead = 24;
+/** Characters before the match. Few, so that the match is visible where only one line fits. */
+const lead = 14;
 const maxHitsPerClause = 40;
 const maxSnippetClauses = 24;
 
@@ -30,7 +31,7 @@ export type Matcher = {
 const isLowSurrogate = (text: string, at: number): boolean => (text.charCodeAt(at) & 0xfc00) === 0xdc00;
 
 const excerpt = (text: string, hitAt: number, hitEnd: number): string => {
-  let from = Math.max(0, Math.min(hitAt - lead, text.length - snippetLength));
+  let from = hitAt < 2 * lead ? 0 : hitAt - lead;
   // Starts after a space rather than inside a word.
   const space = from === 0 ? -1 : text.slice(from, Math.min(hitAt, from + 12)).indexOf(' ');
   from += space + 1;

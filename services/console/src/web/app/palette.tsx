@@ -2,11 +2,11 @@
 import '@mantine/spotlight/styles.css';
 import { Loader } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
-import { Spotlight, spotlight } from '@mantine/spotlight';
+import { createSpotlight, Spotlight } from '@mantine/spotlight';
 import { IconArrowRight, IconListSearch, IconPlus, IconSearch, type TablerIcon } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useMe } from '../api/me.ts';
 import { Hit } from '../features/search/hit.tsx';
 import { pathOfHit, searchQuery } from '../features/search/query.ts';
@@ -25,7 +25,9 @@ const numbered = [
   [/^[TMUC]-\d+\.[a-z0-9-]+\.\d+$/i, '/approvals/'],
 ] as const;
 
-const shownHits = 7;
+const [store, spotlight] = createSpotlight();
+
+const shownHits = 6;
 const typingPauseMs = 150;
 
 const Command = ({ icon: Icon, label, run }: { icon: TablerIcon; label: string; run: () => void }) => (
@@ -61,8 +63,31 @@ export const Palette = ({ asked }: { asked: number }) => {
     ...(me.can('ticket.open') ? [{ label: t('page.newTicket'), to: '/tickets/new', icon: IconPlus }] : []),
   ].filter(({ label }) => label.toLowerCase().includes(typed.toLowerCase()));
 
+  // Spotlight selects the first action when the query changes, but the results arrive later. Until then, Enter must not
+  // open a result of the previous query, so the last action, which shows all results, is selected.
+  const list = useRef<HTMLDivElement>(null);
+  const selectsLast = !isCurrent && !opensNumber && pages.length === 0;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the actions change with the query and the results
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      const actions = [...(list.current?.querySelectorAll('[data-action]') ?? [])];
+      const selected = selectsLast ? actions.length - 1 : 0;
+      for (const [i, action] of actions.entries()) action.toggleAttribute('data-selected', i === selected);
+      store.updateState((state) => ({ ...state, selected }));
+    });
+    return () => clearTimeout(timer);
+  }, [query, data, selectsLast, opensNumber]);
+
   return (
-    <Spotlight.Root query={query} onQueryChange={setQuery} shortcut={null} size={680} scrollable={false}>
+    <Spotlight.Root
+      store={store}
+      overlayProps={{ backgroundOpacity: 0.35 }}
+      query={query}
+      onQueryChange={setQuery}
+      shortcut={null}
+      size={680}
+      scrollable={false}
+    >
       <Spotlight.Search
         placeholder={t('search.palette')}
         aria-label={t('search.palette')}
@@ -70,7 +95,7 @@ export const Palette = ({ asked }: { asked: number }) => {
         leftSection={<IconSearch size={18} stroke={1.75} aria-hidden />}
         rightSection={isCurrent ? null : <Loader size={16} aria-hidden />}
       />
-      <Spotlight.ActionsList mah="70vh">
+      <Spotlight.ActionsList ref={list} mah="70vh">
         {opensNumber ? (
           <Command icon={IconArrowRight} label={t('palette.goTo', { no })} run={go(`${target}${no}`)} />
         ) : null}
