@@ -1,7 +1,7 @@
 /** What an erasure does to each collection: a new one does not compile before somebody has said what holds there. */
 
 import { erasedText, type RetainedKind } from '@perennial/domain/erasure/rules';
-import { scrub } from '@perennial/domain/erasure/scrub';
+import { holds, scrub } from '@perennial/domain/erasure/scrub';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import { perRecordType } from '@perennial/domain/record/types';
 import { registers } from '@perennial/domain/register/schema';
@@ -138,7 +138,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   revisions: texts,
   articleVotes: ids,
   searchMisses: {
-    sweep: (row, { person, terms }) => (row.by === person || terms.isIn(row.query) ? undefined : row),
+    sweep: (row, { person, terms }) => (row.by === person || holds(row, terms) ? undefined : row),
   },
   releases: texts,
   changeRecords: texts,

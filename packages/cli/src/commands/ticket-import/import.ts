@@ -1,9 +1,9 @@
-/** `perennial import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
-import tickets`: streams the file to the API in batches. */
+/** `perennial import tickets`: streams the file to the API in batches. */
 import { open } from 'node:fs/promises';
 import { dirname, extname, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { isTimeZone } from '@perennial/domain/calendar/zone';
+import type { ColumnMap } from '@perennial/domain/ticket-import/column-map';
 import { maxTicketBytes } from '@perennial/domain/ticket-import/schema';
 import { msg } from '@perennial/messages/message';
 import type { DateOrder } from '@perennial/tabular/dates';
