@@ -16,6 +16,7 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
   heldUp: ['reason', 'what'],
   tables: ['reason'],
   rejections: ['message'],
+  reasons: ['message'],
   results: ['summary'],
   checks: ['summary'],
   findings: ['message', 'remedy'],

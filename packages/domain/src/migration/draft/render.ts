@@ -24,15 +24,15 @@ const heads: Partial<Record<keyof Plan | 'plainTables', string>> = {
   sequences: 'sequences that no column uses: the target continues where the source stops',
   exclude: 'not migrated; signers see each reason',
   verify: 'L0 counts, L1 compares checksums, L2 names the rows and columns that differ',
-  irreversible: 'what of the source is not kept in full',
+  irreversible: 'columns that lose information',
   rehearsals: 'on a copy, before anything is approved',
   approvals: 'placeholders: the policies by which each gate is signed',
-  phases: 'planned durations: whoever is late is warned',
+  phases: 'planned durations; a phase that overruns sends a warning',
   cutover:
-    'users have countdownMs to finish; the old system stands still for freezeMs at the most; smoke looks at the new one before its users do: add checks, and their roles',
+    'countdownMs: notice to users; freezeMs: longest freeze of the old system; smoke: checks before go-live (add your own)',
   createTarget:
     'DDL that the run applies to a scratch copy for the rehearsal, and to the target once the plan is approved',
-  rollback: 'what becomes of later writes when it is taken back',
+  rollback: 'how a rollback handles post-cutover writes',
 };
 
 const asComment = (lines: readonly string[]): string =>

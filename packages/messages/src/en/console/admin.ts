@@ -148,4 +148,7 @@ export const admin = {
   'page.changes': 'Changes',
   'page.releases': 'Releases',
   'form.clear': 'Clear {field}',
+  'form.example': 'e.g. {text}',
+  'delivery.invitation': 'Invitation',
+  'delivery.reset': 'Password reset',
 } as const;

@@ -24,7 +24,6 @@ export const contract = {
   'contract.allModules': 'all modules',
   'contract.workingDays': '{n, plural, one {# working day} other {# working days}}',
   'contract.emptyHint': 'A customer needs a contract in force to open tickets.',
-  'contract.annualFee': '{sum} per year',
 
   'creditBasis.breach': '{clock} breached by {over}. Due:',
   'creditBasis.withdrawn': 'Breach withdrawn:',
@@ -54,4 +53,9 @@ export const contract = {
   'contract.amend': 'Amend',
   'contract.versions': 'Versions',
   'contract.versionFrom': 'Version {version}, from {time}',
+  'contract.term': 'Term',
+  'contract.fee': 'Annual fee',
+  'contract.upcoming': 'Upcoming',
+  'contract.current': 'In force',
+  'contract.ended': 'Ended',
 } as const;

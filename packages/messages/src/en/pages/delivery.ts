@@ -192,7 +192,7 @@ export const delivery = {
 
   'emergency.title': 'Emergency approval',
   'emergency.about':
-    'Only for work that cannot wait for the missing signatures. Your signature alone lets it proceed. This is reported as a security event, and somebody else must review it within {time}.',
+    'Only for work that cannot wait for the missing signatures. Your signature alone lets it proceed. This is reported as a security event, and somebody else must review it within {hours} hours.',
   'emergency.use': 'Use the emergency path',
   'emergency.continue': 'Continue with emergency approval',
   'emergency.used': 'Approved through the emergency path',
@@ -302,4 +302,9 @@ export const delivery = {
   'sqlState.other': 'Rejected by the target database ({code})',
   'release.modules': 'Changed modules',
   'release.modulesHint': 'Publishing flags their knowledge base articles for review.',
+  'explain.checksumRecorded': 'A checksum of the data was recorded.',
+  'explain.done': 'Completed',
+  'explain.quarantineTab': 'the Quarantine tab',
+  'explain.editPlan': '“Edit plan”',
+  'explain.secrets': 'Administration > Secrets',
 } as const;

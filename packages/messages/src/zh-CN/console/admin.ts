@@ -149,4 +149,7 @@ export const admin = {
   'page.changes': '变更',
   'page.releases': '版本发布',
   'form.clear': '清除{field}',
+  'form.example': '例如 {text}',
+  'delivery.invitation': '邀请',
+  'delivery.reset': '重置密码',
 } satisfies Translation<typeof en>;

@@ -27,7 +27,6 @@ export const contract = {
   'contract.allModules': '全部模块',
   'contract.workingDays': '{n} 个工作日',
   'contract.emptyHint': '客户须有生效中的合同才能提交工单。',
-  'contract.annualFee': '年费 {sum}',
 
   'creditBasis.breach': '{clock}超时 {over}，截止时间：',
   'creditBasis.withdrawn': '超时记录撤销时间：',
@@ -56,4 +55,9 @@ export const contract = {
   'contract.amend': '修订',
   'contract.versions': '版本记录',
   'contract.versionFrom': '第 {version} 版，{time} 起生效',
+  'contract.term': '合同期限',
+  'contract.fee': '年费',
+  'contract.upcoming': '未生效',
+  'contract.current': '生效中',
+  'contract.ended': '已到期',
 } satisfies Translation<typeof en>;

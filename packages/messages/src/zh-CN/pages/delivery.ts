@@ -185,7 +185,7 @@ export const delivery = {
 
   'emergency.title': '紧急批准',
   'emergency.about':
-    '仅限无法等待其余签名的紧急情况。凭您一人的签名即可执行，但会记为安全事件，且须在 {time}内由他人复核。',
+    '仅限无法等待其余签名的紧急情况。凭您一人的签名即可执行，但会记为安全事件，且须在 {hours} 小时内由他人复核。',
   'emergency.use': '使用紧急通道',
   'emergency.continue': '继续紧急批准',
   'emergency.used': '已通过紧急通道批准',
@@ -290,4 +290,9 @@ export const delivery = {
   'sqlState.other': '被目标库拒绝（{code}）',
   'release.modules': '涉及模块',
   'release.modulesHint': '发布后，这些模块的知识库文章会被标记为待复审。',
+  'explain.checksumRecorded': '已记录数据的校验值。',
+  'explain.done': '已完成',
+  'explain.quarantineTab': '“隔离区”标签页',
+  'explain.editPlan': '“修改方案”',
+  'explain.secrets': '“系统管理 > 凭据”',
 } satisfies Translation<typeof en>;

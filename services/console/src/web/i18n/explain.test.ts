@@ -1,4 +1,5 @@
 import { deliveryMessages } from '@perennial/messages/delivery';
+import { localizeFindings } from '@perennial/messages/findings';
 import { english } from '@perennial/messages/message';
 import { storedIn } from '@perennial/messages/stored/read';
 import { expect, test } from 'vitest';
@@ -30,17 +31,32 @@ test('a row that the target refused is explained without its rule id', () => {
   const rule = 'target.23503';
   const ofServer =
     'orders: insert or update on table "orders" violates foreign key constraint "fk": Key (customer_id)=(17) is not present in table "customers".';
-  const ofLoad = english('row.orphan', { columns: 'customer_id', value: '17', parent: 'customers' });
+  const ofLoad = `orders: ${english('row.orphan', { columns: 'customer_id', value: '17', parent: '"public_rehearsal_1"."customers"' })}`;
   for (const message of [ofServer, ofLoad])
     expect(explainRejection(en, { rule, message })).toBe(
       'Foreign key violation (23503): customer_id = 17 does not exist in customers.',
     );
-  for (const message of [ofServer, storedIn('zh-CN', ofLoad)])
-    expect(explainRejection(zh, { rule, message })).toMatch(/^违反外键约束（23503）：[^：]*customers[^：]*$/);
+  const { reasons } = localizeFindings(
+    { reasons: [ofServer, ofLoad].map((message) => ({ rule, message })) },
+    'zh-CN',
+  );
+  expect(reasons[1]?.message).toContain('中不存在');
+  for (const reason of reasons)
+    expect(explainRejection(zh, reason)).toBe(
+      '违反外键约束（23503）：customers 中不存在 customer_id = 17 的记录。',
+    );
   expect(explainRejection(en, { rule: 'target.2200H', message: 'item: 序列溢出' })).toBe(
     'Rejected by the target database (2200H): item: 序列溢出',
   );
   expect(explain(en, '3 by target.23505; see target.schema')).toBe(
     '3 by Duplicate key (23505); see target.schema',
   );
+});
+
+test('a remedy names the console’s buttons instead of commands', () => {
+  const remedy = english('quarantine.overall.remedy');
+  expect(explain(en, remedy)).toBe(
+    'See why with the Quarantine tab, then correct the mapping or raise quarantine.maxPercent with “Edit plan”.',
+  );
+  expect(explain(zh, storedIn('zh-CN', remedy))).toMatch(/^请用“隔离区”标签页查看原因，再用“修改方案”修正/);
 });

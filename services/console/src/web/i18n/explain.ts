@@ -23,7 +23,10 @@ const sqlStates = [
 const sqlStateName = (d: DeliveryTranslate, code: string): string =>
   d(`sqlState.${sqlStates.find((one) => one === code) ?? 'other'}`, { code });
 
-const hash = '[^"“”]*[0-9a-f]{16}[^"“”]*';
+const hash = '[^"“”;；。]*[0-9a-f]{16}[^"“”;；。]*';
+
+/** Chinese needs none of the spaces that surrounded a command. */
+const named = (name: string, space = ''): string => (/\p{sc=Han}/u.test(name) ? name : ` ${name}${space}`);
 
 type Rewording = readonly [pattern: RegExp, text: (d: DeliveryTranslate, ...groups: string[]) => string];
 
@@ -41,6 +44,21 @@ const rewordings: readonly Rewording[] = [
     (d) => d('explain.dataUnchanged'),
   ],
   [/\btarget\.(\d[0-9A-Z]{4}|P0\d{3})\b/g, (d, code = '') => sqlStateName(d, code)],
+  [
+    new RegExp(
+      `^(?:The command printed "${hash}"\\.|命令输出“${hash}”。|The query returned ${hash}\\.|查询结果为 ${hash}。)$`,
+      'g',
+    ),
+    (d) => d('explain.checksumRecorded'),
+  ],
+  [/^done$/g, (d) => d('explain.done')],
+  // Remedies name CLI commands, which the console has buttons for.
+  [/ ?`perennial migrate quarantine list`( ?)/g, (d, space) => named(d('explain.quarantineTab'), space)],
+  [
+    / ?`perennial (?:migrate edit-plan|upgrade replan)`( ?)/g,
+    (d, space) => named(d('explain.editPlan'), space),
+  ],
+  [/ ?`perennial secret put[^`]*`( ?)/g, (d, space) => named(d('explain.secrets'), space)],
   [/as the plan's own user: no row/g, (d) => d('explain.noRow')],
   [
     /the source has (\d+) rows(?: now)?, (\d+) were read/g,
@@ -62,20 +80,26 @@ export const explain = (
     )
     .replace(/(?<=^|[.;] |[。；])[a-z0-9-]+(?=: |：)/g, (id) => titles.get(id) ?? id);
 
-/** PostgreSQL's English messages, by SQLSTATE. */
-const serverMessages: Record<string, Rewording> = {
-  23503: [
-    /Key \((.+?)\)=\((.*)\) is not present in table "(.+)"/s,
-    (d, columns = '', value = '', parent = '') => d('explain.missingParent', { columns, value, parent }),
+/** A rehearsal loads into a scratch schema, whose name means nothing to the reader. */
+const missingParent = (d: DeliveryTranslate, columns = '', value = '', table = ''): string =>
+  d('explain.missingParent', { columns, value, parent: /"([^"]+)"$/.exec(table)?.[1] ?? table });
+
+/** PostgreSQL's English messages, and the load's own sentence for a missing parent in both languages. */
+const refusals: readonly Rewording[] = [
+  [/Key \((.+?)\)=\((.*)\) is not present in table (".+")/s, missingParent],
+  [/Foreign key violation: (.+?) = (.*) does not exist in (.+)\.$/s, missingParent],
+  [
+    /违反外键约束：(.+?) 中不存在 (.+?) = (.*)。$/s,
+    (d, table, columns, value) => missingParent(d, columns, value, table),
   ],
-  23505: [
+  [
     /Key \((.+?)\)=\((.*)\) already exists/s,
     (d, columns = '', value = '') => d('explain.duplicate', { columns, value }),
   ],
-  23502: [/null value in column "(.+?)"/, (d, column = '') => d('explain.notNull', { column })],
-  23514: [/violates check constraint "(.+?)"/, (d, name = '') => d('explain.check', { name })],
-  22001: [/value too long for type (.+)/, (d, type = '') => d('explain.tooLong', { type })],
-};
+  [/null value in column "(.+?)"/, (d, column = '') => d('explain.notNull', { column })],
+  [/violates check constraint "(.+?)"/, (d, name = '') => d('explain.check', { name })],
+  [/value too long for type (.+)/, (d, type = '') => d('explain.tooLong', { type })],
+];
 
 /** Why a row was quarantined. A message that is not recognised, such as one in the server's own language, is kept. */
 export const explainRejection = (
@@ -85,13 +109,10 @@ export const explainRejection = (
   const code = /^target\.(\w{5})$/.exec(rule)?.[1];
   const text = [column, message].filter(Boolean).join(': ');
   if (code === undefined) return d('explain.byRule', { text, rule });
-  const [pattern, reword] = serverMessages[code] ?? [];
-  const found = pattern?.exec(message);
-  // The load writes its own sentence for a missing parent, which already names the violation.
-  const detail =
-    found && reword
-      ? reword(d, ...found.slice(1))
-      : text.replace(/Foreign key violation: |违反外键约束：/, '');
+  const [detail = text] = refusals.flatMap(([pattern, reword]) => {
+    const found = pattern.exec(message);
+    return found ? reword(d, ...found.slice(1)) : [];
+  });
   return d('explain.refused', { violation: sqlStateName(d, code), detail });
 };
 

@@ -21,7 +21,7 @@ export const DataTable = <T,>({ query, keyOf, columns, none, how }: Props<T>) =>
   if (data.items.length === 0) return <Empty title={none}>{how}</Empty>;
   return (
     <Table.ScrollContainer
-      minWidth={columns.length > 4 ? 640 : 480}
+      minWidth={columns.length > 4 ? 640 : 560}
       scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}
     >
       <Table fz="sm" verticalSpacing={8} highlightOnHover>

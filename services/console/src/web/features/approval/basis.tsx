@@ -66,24 +66,38 @@ const PlanOfUpgrade = ({ run }: { run: UpgradeDetail }) => {
   );
 };
 
+const SitesOfUpgrade = ({ run: { no, sites } }: { run: UpgradeDetail }) => {
+  const [t, nameOf] = [useT(), useNameOf()];
+  const query = useQuery({
+    queryKey: ['upgrade', no, 'sites'],
+    queryFn: ({ signal }) =>
+      api.get('/v1/upgrades/{no}/sites', { params: { no }, query: { limit: 50 }, signal }),
+  });
+  if (!query.data) return <Pending query={query} />;
+  const names = query.data.items.filter(({ wave }) => wave > 0).map(({ site }) => nameOf('sites', site));
+  const more =
+    sites.total > names.length ? [t('planWarnings.more', { count: sites.total - names.length })] : [];
+  return <Passage label={t('register.sites')}>{[...names, ...more].join(', ')}</Passage>;
+};
+
 const OfUpgrade = ({ approval: { no, subject } }: Props) => {
   const [t, d] = [useT(), useDeliveryT()];
   const query = useQuery(upgradeQuery(subject.id));
   const run = query.data;
   if (!run) return <Pending query={query} />;
-  const { risk, release, sites, approvals, planHash } = run;
+  const { risk, release, approvals, planHash } = run;
   return (
     <>
       {approvals.some((one) => one.no === no && one.planHash !== planHash) ? <Superseded /> : null}
-      <SimpleGrid cols={3} spacing="sm">
+      <SimpleGrid cols={2} spacing="sm">
         <Passage label={d('change.risk')}>
           <RiskBadge risk={risk} />
         </Passage>
         <Passage label={t('upgradeList.release')}>
           <SubjectLink type="release" id={`${release.product}@${release.version}`} />
         </Passage>
-        <Passage label={t('register.sites')}>{sites.total}</Passage>
       </SimpleGrid>
+      <SitesOfUpgrade run={run} />
       <PlanWarnings warnings={run.warnings} />
       <PlanOfUpgrade run={run} />
       <UpgradeRisks no={run.no} />

@@ -23,6 +23,11 @@ const ApprovalCard = ({ approval }: { approval: Approval }) => {
         <Anchor component={Link} to={`/approvals/${no}`} fw={600} size="sm">
           {no}
         </Anchor>
+        {approval.policy.retrospective || approval.breakGlass ? (
+          <Badge size="sm" color="red" variant="light" mr="auto">
+            {t('riskClass.emergency')}
+          </Badge>
+        ) : null}
         {waitsForMe ? (
           <Badge size="sm" color="orange" variant="light" tt="none">
             {t('common.awaitingYourSignature')}
@@ -30,7 +35,7 @@ const ApprovalCard = ({ approval }: { approval: Approval }) => {
         ) : null}
       </Group>
       <Text size="sm" fw={500}>
-        {title}
+        {title.replace(`${approval.subject.id}: `, '')}
       </Text>
       <Text size="sm" lineClamp={2}>
         {statement[locale]}

@@ -83,7 +83,9 @@ export const SigningSheet = (props: Props) => {
           {t('signing.manifest')}
         </Text>
         <Spoiler maxHeight={72} showLabel={t('signing.showAll')} hideLabel={t('signing.showLess')}>
-          <Code block>{JSON.stringify(manifest, null, 2)}</Code>
+          <Code block style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+            {JSON.stringify(manifest, null, 2)}
+          </Code>
         </Spoiler>
       </div>
       {leftMs <= 0 ? (

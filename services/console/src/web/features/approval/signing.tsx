@@ -9,7 +9,6 @@ import { useMe } from '../../api/me.ts';
 import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
-import { useDuration } from '../../parts/duration.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Section } from '../../parts/section.tsx';
 import { type Way, waysFor, whyNot } from './capacities.ts';
@@ -20,16 +19,15 @@ import { SigningSheet } from './sheet.tsx';
 
 export const Signing = ({ approval }: { approval: Approval }) => {
   const [t, d] = [useT(), useDeliveryT()];
-  const [me, duration] = [useMe(), useDuration()];
+  const me = useMe();
   const isPhone = useMediaQuery('(max-width: 36em)');
   const { refresh } = useApprovalCommand(approval.no);
   const { data: passkeys } = useQuery(passkeysQuery);
   const [challenge, setChallenge] = useState<Challenge>();
   const [isEmergency, setEmergency] = useState(false);
   const all = waysFor(approval, me, Date.now());
-  const [ways, emergency] = [false, true].map((is) =>
-    all.filter(({ purpose }) => (purpose === 'break-glass') === is),
-  );
+  const ways = all.filter(({ purpose }) => purpose !== 'break-glass');
+  const emergency = all.filter(({ purpose }) => purpose === 'break-glass');
   const close = (): void => setChallenge(undefined);
   const formOf = (chosen: Way[], button: string, onBack?: () => void) =>
     passkeys && (
@@ -47,23 +45,23 @@ export const Signing = ({ approval }: { approval: Approval }) => {
     );
   return (
     <>
-      {isEmergency && emergency?.length ? null : (
+      {isEmergency && emergency.length > 0 ? null : (
         <Section
           title={t(
-            ways?.every(({ purpose }) => purpose === 'review') && ways.length > 0
+            ways.every(({ purpose }) => purpose === 'review') && ways.length > 0
               ? 'decision.review'
               : 'decision.title',
           )}
           actions={<Delegate approval={approval} />}
         >
-          {ways?.length ? (
+          {ways.length > 0 ? (
             formOf(ways, t('decision.continue'))
           ) : (
             <Text size="sm">{t(`decision.${whyNot(approval, me)}`)}</Text>
           )}
         </Section>
       )}
-      {emergency?.length ? (
+      {emergency.length > 0 ? (
         <Alert
           color="red"
           variant="outline"
@@ -74,7 +72,7 @@ export const Signing = ({ approval }: { approval: Approval }) => {
         >
           <Stack gap="sm">
             <Text size="sm">
-              {d('emergency.about', { time: duration(approval.policy.breakGlass?.reviewWithinMs ?? 0) })}
+              {d('emergency.about', { hours: (approval.policy.breakGlass?.reviewWithinMs ?? 0) / 3_600_000 })}
             </Text>
             {isEmergency ? (
               formOf(emergency, d('emergency.continue'), () => setEmergency(false))

@@ -1,61 +1,78 @@
 /** The list of contracts. */
-
-import { Anchor, Card, Group, SimpleGrid, Stack, Text } from '@mantine/core';
+import { Badge, Stack } from '@mantine/core';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
-import { ButtonLink } from '../../parts/links.tsx';
+import { FilteredTable } from '../../parts/filtered-table.tsx';
+import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
-import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { contractsQuery } from './queries.ts';
+import { todayIn } from '../../parts/today.ts';
+import { type Contract, contractsQuery } from './queries.ts';
+
+const colors = { upcoming: 'blue', current: 'teal', ended: 'gray' };
+
+const stateOf = ({ from, to, timeZone }: Contract): keyof typeof colors => {
+  const today = todayIn(timeZone);
+  return today < from ? 'upcoming' : today <= to ? 'current' : 'ended';
+};
 
 export const ContractsPage = () => {
-  const t = useT();
-  const locale = useLocale();
-  const nameOf = useNameOf();
+  const [t, locale, nameOf, money] = [useT(), useLocale(), useNameOf(), useMoney()];
   const { can } = useMe();
-  const money = useMoney();
-  const { data, error, refetch } = useQuery(contractsQuery);
+  const titleOf = ({ id, title, titleZh }: Contract): string =>
+    (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id;
   return (
     <Stack>
-      <PageTitle
-        title={t('page.contracts')}
+      <PageTitle title={t('page.contracts')} />
+      <FilteredTable
+        query={useQuery({ ...contractsQuery, select: (items) => ({ items }) })}
+        keyOf={({ id }) => id}
+        textOf={(one) => [one.id, one.title, one.titleZh, nameOf('customers', one.customer)]}
+        none={t('common.noContracts')}
+        how={t('contract.emptyHint')}
         actions={
           can('contract.write') ? (
             <ButtonLink to="/contracts/new" size="xs" leftSection={<IconPlus size={16} stroke={1.75} />}>
               {t('contract.new')}
             </ButtonLink>
-          ) : undefined
+          ) : null
         }
+        columns={[
+          [
+            t('common.name'),
+            (one) => (
+              <TextLink to="/contracts/$id" params={{ id: one.id }} size="sm" fw={500} data-row>
+                {titleOf(one)}
+              </TextLink>
+            ),
+          ],
+          [t('common.customer'), ({ customer }) => nameOf('customers', customer)],
+          [
+            t('common.state'),
+            (one) => (
+              <Badge variant="light" color={colors[stateOf(one)]}>
+                {t(`contract.${stateOf(one)}`)}
+              </Badge>
+            ),
+          ],
+          [
+            t('contract.term'),
+            ({ from, to }) => (
+              <span data-whole>
+                {from} – {to}
+              </span>
+            ),
+          ],
+          [
+            t('contract.fee'),
+            ({ annualFee }) =>
+              annualFee && <span data-whole>{money(annualFee.amount, annualFee.currency)}</span>,
+          ],
+        ]}
       />
-      {error ? <Failed error={error} retry={() => void refetch()} /> : null}
-      {!data && !error ? <Loading /> : null}
-      {data?.length === 0 ? <Empty title={t('common.noContracts')}>{t('contract.emptyHint')}</Empty> : null}
-      <SimpleGrid cols={{ base: 1, sm: 2, xl: 3 }}>
-        {data?.map(({ id, customer, title, titleZh, from, to, annualFee, version }) => (
-          <Card key={id} withBorder component="article" aria-label={id}>
-            <Group justify="space-between" wrap="nowrap">
-              <Anchor component={Link} to={`/contracts/${id}`} fw={600} data-row>
-                {(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id}
-              </Anchor>
-              <Text size="xs" c="dimmed">
-                v{version}
-              </Text>
-            </Group>
-            <Text size="sm">{nameOf('customers', customer)}</Text>
-            <Text size="sm" c="dimmed">
-              {from} – {to}
-              {annualFee
-                ? ` · ${t('contract.annualFee', { sum: money(annualFee.amount, annualFee.currency) })}`
-                : ''}
-            </Text>
-          </Card>
-        ))}
-      </SimpleGrid>
     </Stack>
   );
 };

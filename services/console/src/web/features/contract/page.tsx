@@ -6,6 +6,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
+import { BackLink } from '../../parts/back-link.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -34,6 +35,7 @@ export const ContractPage = () => {
   const today = todayIn(timeZone);
   return (
     <Stack>
+      <BackLink to="/contracts">{t('page.contracts')}</BackLink>
       <PageTitle
         own
         title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id}

@@ -1,11 +1,12 @@
 /** The list of deliveries. Failed ones can be resent. */
 
-import { Badge, Group, Select, Stack, TextInput } from '@mantine/core';
+import { Badge, Group, Select, Stack, Text, TextInput } from '@mantine/core';
 import type { Delivery, Query } from '@perennial/client/client';
 import { labelOrId } from '@perennial/messages/labels';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
@@ -50,6 +51,7 @@ const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
 export const Deliveries = () => {
   const locale = useLocale();
   const eventName = (event: string): string => labelOrId(locale, 'ticketEvent', event);
+  const nameOf = useNameOf();
   const t = useT();
   const { can } = useMe();
   const search = useSearch();
@@ -119,11 +121,34 @@ export const Deliveries = () => {
         keyOf={({ id }) => id}
         none={t('delivery.empty')}
         columns={[
-          [t('common.time'), ({ createdAt }) => <Instant at={createdAt} />],
-          [t('delivery.event'), ({ ticket, event }) => `${ticket} · ${eventName(event)}`],
+          [
+            t('common.time'),
+            ({ createdAt }) => (
+              <span data-whole>
+                <Instant at={createdAt} />
+              </span>
+            ),
+          ],
+          [
+            t('delivery.event'), // An invitation or reset is about a link, whose UUID tells the reader nothing.
+            ({ ticket, event }) =>
+              event === 'invitation' || event === 'reset'
+                ? t(`delivery.${event}`)
+                : `${ticket} · ${eventName(event)}`,
+          ],
           [
             t('delivery.recipient'),
-            ({ recipient, address }) => (recipient === address ? address : `${recipient} · ${address}`),
+            ({ recipient, address }) =>
+              recipient === address ? (
+                address
+              ) : (
+                <>
+                  {nameOf('people', recipient)}
+                  <Text size="xs" c="dimmed">
+                    {address}
+                  </Text>
+                </>
+              ),
           ],
           [t('common.channel'), ({ channel }) => (channel === 'email' ? t('channel.email') : channel)],
           [

@@ -42,7 +42,7 @@ export const Keys = () => {
   const query = useQuery(keysQuery);
   return (
     <Stack>
-      <Group>
+      <Group justify="flex-end">
         <DialogButton
           label={t('apiKey.create')}
           variant="filled"

@@ -1,8 +1,10 @@
 /** The result of checking a plan: its findings, most severe first, and what it would do. */
+
 import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import type { MigrationCheck, UpgradeCheck } from '@perennial/client/client';
 import { useNameOf } from '../../api/directory.ts';
 import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
@@ -29,6 +31,7 @@ export const Findings = ({
   onLine: (line: number) => void;
 }) => {
   const [t, d] = [useT(), useDeliveryT()];
+  const explain = useExplain();
   const rank = ({ level }: Finding): number => Object.keys(colors).indexOf(level);
   return (
     <Stack gap="sm" mah={420} tabIndex={0} style={{ overflowY: 'auto', overflowWrap: 'anywhere' }}>
@@ -50,10 +53,10 @@ export const Findings = ({
                 {path}
               </Text>
             </Group>
-            <Text size="sm">{message}</Text>
+            <Text size="sm">{explain(message)}</Text>
             {remedy ? (
               <Text size="sm" c="dimmed">
-                {remedy}
+                {explain(remedy)}
               </Text>
             ) : null}
           </Stack>

@@ -134,7 +134,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
               spellCheck={false}
               styles={{
                 input: {
-                  fontFamily: 'var(--mantine-font-family-monospace)',
+                  fontFamily: 'var(--mantine-font-family-monospace), var(--font-text)',
                   fontSize: 12.5,
                   lineHeight: `${lineHeight}px`,
                 },

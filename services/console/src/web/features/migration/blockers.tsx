@@ -40,9 +40,10 @@ const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   });
   return (
     <Stack gap={4} align="flex-start">
-      <Text size="sm">
-        <b>{[stepName(step), table, finding].filter(Boolean).join(' · ')}</b> {explain(reason)}
+      <Text size="sm" fw={600}>
+        {[stepName(step), table, finding?.includes('.') ? undefined : finding].filter(Boolean).join(' · ')}
       </Text>
+      <Text size="sm">{explain(reason)}</Text>
       <Group gap="xs">
         {run.next.includes('retry') ? (
           <Button

@@ -26,9 +26,10 @@ export const Blockers = ({ no, blockers, accept }: Props) => {
       <Stack gap="xs" align="flex-start">
         {blockers.map(({ step, finding, reason, waivable }) => (
           <Stack key={`${step} ${finding}`} gap={4} align="flex-start">
-            <Text size="sm">
-              <b>{titles.get(finding ?? step) ?? finding}</b> {explain(reason)}
+            <Text size="sm" fw={600}>
+              {titles.get(finding ?? step) ?? finding}
             </Text>
+            <Text size="sm">{explain(reason)}</Text>
             {waivable && can('upgrade.accept') && finding !== undefined ? (
               <DialogButton
                 label={t('upgradeCommand.accept')}

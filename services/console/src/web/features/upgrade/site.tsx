@@ -156,6 +156,8 @@ export const SiteCard = ({ site }: { site: SiteUpgrade }) => {
             color={isRehearsed ? 'teal' : flowColors[site.state]}
             tt="none"
             component="span"
+            h="auto"
+            styles={{ label: { whiteSpace: 'normal' } }}
           >
             {isRehearsed ? t('upgradeSite.rehearsed') : t(`siteState.${site.state}`)}
           </Badge>

@@ -58,7 +58,7 @@ export const Webhooks = () => {
   return (
     <Stack>
       {can('register.write') ? (
-        <Group>
+        <Group justify="flex-end">
           <DialogButton
             label={t('webhook.add')}
             variant="filled"

@@ -12,6 +12,7 @@ type Common = {
   name: string;
   label: string;
   hint?: string | undefined;
+  /** An example of what to type. */
   placeholder?: string;
   codec?: Codec;
   optional?: boolean | ((values: Values) => boolean);

@@ -38,7 +38,7 @@ const PickInput = ({
   // A stored value that is no longer on offer, such as a deactivated person, stays visible.
   const others = chosen.filter((id) => !data.some((one) => one.value === id));
   const common = {
-    ...{ label: field.label, description: field.hint, placeholder: field.placeholder, error: fault },
+    ...{ label: field.label, description: field.hint, error: fault },
     ...{ searchable: true, limit: 200, inputWrapperOrder },
     data: [...data, ...others.map((id) => ({ value: id, label: id }))],
   };
@@ -193,7 +193,7 @@ export const FieldInput = (props: Props) => {
   const common = {
     label: field.label,
     description: field.hint,
-    placeholder: field.placeholder,
+    placeholder: field.placeholder && t('form.example', { text: field.placeholder }),
     inputWrapperOrder,
     value,
     required,
@@ -207,7 +207,7 @@ export const FieldInput = (props: Props) => {
         rows={18}
         wrap="off"
         spellCheck={false}
-        styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)' } }}
+        styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace), var(--font-text)' } }}
         {...common}
       />
     );
