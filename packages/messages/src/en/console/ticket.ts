@@ -259,4 +259,7 @@ export const ticket = {
   'majorIncident.reach':
     '{tickets, plural, one {# ticket} other {# tickets}} of {customers, plural, one {# customer} other {# customers}}',
   'portal.searchKnowledge': 'Search the knowledge base',
+  'timeline.mentioned': 'mentioned {names}',
+  'savedReply.search': 'Search saved replies',
+  'ticketList.moreFilters': 'More filters',
 } as const;

@@ -258,4 +258,7 @@ export const ticket = {
   'majorIncident.update': '向未结工单发布进展',
   'majorIncident.reach': '涉及 {customers} 家客户、{tickets} 张工单',
   'portal.searchKnowledge': '查找解决方案',
+  'timeline.mentioned': '提到了 {names}',
+  'savedReply.search': '搜索快捷回复',
+  'ticketList.moreFilters': '更多筛选',
 } satisfies Translation<typeof en>;

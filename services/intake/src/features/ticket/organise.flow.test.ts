@@ -1,10 +1,15 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { aContract } from '../../testing/tenant.ts';
 import { morning } from '../../testing/world.ts';
 import { type Desk, openDesk } from './testing/desk.ts';
 
 let desk: Desk;
 beforeAll(async () => {
   desk = await openDesk();
+  const credits = { clauses: [{ id: 'late', on: {}, amount: { fixed: 20_000 } }] };
+  await desk.world.store.contracts.put(desk.world.scopeOf('lead'), aContract('acme', { credits }), {
+    reason: 'as agreed',
+  });
 });
 afterAll(() => desk.world.close());
 beforeEach(() => {
@@ -30,6 +35,23 @@ test('tags filter lists for staff; customers neither see nor match them', async 
     { code: 'tooMany' },
   ]);
   expect((await li.post(`/tickets/${no}/tag`, { add: ['a,b'] })).status).toBe(422);
+});
+
+test('an archived ticket is still found by its tag', async () => {
+  const { li, world } = desk;
+  const no = await li.open();
+  await li.post(`/tickets/${no}/tag`, { add: ['old', 'older'] });
+  const found = await world.store.tickets.get(world.scopeOf('lead'), no);
+  if (!found) throw new Error(`${no} was not stored`);
+  await world.store.tickets.flush({
+    workflowId: `ticket/north/${no}`,
+    runId: 'run',
+    record: found.record,
+    events: [],
+    archive: true,
+  });
+  expect(numbers(await li.get('/tickets?tag=older'))).toEqual([no]);
+  expect((await li.post(`/tickets/${no}/tag`, { remove: ['old'] })).json.code).toBe('ticket.archived');
 });
 
 test('a link shows on both tickets, and to neither customer', async () => {
@@ -58,6 +80,9 @@ test('a merge keeps a breach that no timer has recorded yet, and hands over the 
     { name: 'response', state: 'breached', overrunMs: 30 * 60_000 },
   ]);
   expect(numbers(await li.get('/tickets?sla=breached'))).toContain(duplicate);
+  const { items: credits } = (await li.get('/credits')).json;
+  expect(credits).toMatchObject([{ state: 'proposed' }]);
+  expect(JSON.stringify(credits)).toContain(duplicate);
   expect((await li.post(`/tickets/${duplicate}/merge`, { into: target })).status).toBe(200);
   expect((await li.get(`/tickets/${target}`)).json).toMatchObject({
     mergedFrom: [duplicate],

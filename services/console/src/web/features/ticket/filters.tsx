@@ -3,6 +3,7 @@
 import { Button, Chip, Group, Select } from '@mantine/core';
 import { levels } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
 import { useEntries } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -30,6 +31,8 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
     assignee: people,
     tag: [...new Set([...tags, ...(filter.tag ? [filter.tag] : [])])].map((id) => ({ id, name: id })),
   };
+  // On a phone the lists would fill the screen, so those that are not in use are behind a button.
+  const [isOpen, setOpen] = useState(false);
   const isMine = filter.assignee === me.id;
   return (
     <Group gap="xs">
@@ -56,6 +59,7 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
             key={name}
             size="xs"
             w={132}
+            visibleFrom={isOpen || filter[name] ? undefined : 'sm'}
             aria-label={labelOf(name)}
             placeholder={labelOf(name)}
             searchable
@@ -75,6 +79,11 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
           {t('common.assignedToMe')}
         </Chip>
       ) : null}
+      {isOpen ? null : (
+        <Button size="compact-xs" variant="subtle" hiddenFrom="sm" onClick={() => setOpen(true)}>
+          {t('ticketList.moreFilters')}
+        </Button>
+      )}
       {Object.keys(filter).length > 0 ? (
         <Button size="compact-xs" variant="subtle" onClick={() => onChange({})}>
           {t('common.clearFilters')}

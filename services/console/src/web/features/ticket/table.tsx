@@ -1,4 +1,4 @@
-import { Anchor, Badge, Checkbox, Group, Table, Text } from '@mantine/core';
+import { Anchor, Badge, Box, Checkbox, Group, Table, Text } from '@mantine/core';
 import { maxBulkTickets } from '@perennial/domain/ticket/rules';
 import { Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
@@ -55,6 +55,9 @@ const Cell = ({ column, ticket }: { column: Column; ticket: Ticket }) => {
             {ticket.title}
           </Text>
           <Group gap={5}>
+            <Box hiddenFrom="sm" lh={1}>
+              <ClockChip ticket={ticket} />
+            </Box>
             <Text size="xs" c="dimmed">
               {nameOf('modules', ticket.module)}
             </Text>

@@ -30,21 +30,20 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
     ({ state, title, text }) =>
       state === 'active' && `${title} ${text}`.toLowerCase().includes(search.toLowerCase()),
   );
+  const values = {
+    requester: ticket.requester.name,
+    agent: me.name,
+    ticket: ticket.no,
+    title: ticket.title,
+    customer: nameOf('customers', ticket.customer) ?? '',
+    site: ticket.context.siteName,
+    module: nameOf('modules', ticket.module) ?? '',
+  };
   const submit = (no: string): void => {
     combobox.closeDropdown();
     const reply = replies.find((one) => one.no === no);
-    if (!reply) return void navigate({ to: '/saved-replies' });
-    onPick(
-      fillReply(reply.text, {
-        requester: ticket.requester.name,
-        agent: me.name,
-        ticket: ticket.no,
-        title: ticket.title,
-        customer: nameOf('customers', ticket.customer) ?? '',
-        site: ticket.context.siteName,
-        module: nameOf('modules', ticket.module) ?? '',
-      }),
-    );
+    if (reply) onPick(fillReply(reply.text, values));
+    else void navigate({ to: '/saved-replies' });
   };
   return (
     <Combobox
@@ -73,8 +72,8 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
       <Combobox.Dropdown>
         <Combobox.Search
           value={search}
-          aria-label={t('common.search')}
-          placeholder={t('common.search')}
+          aria-label={t('savedReply.search')}
+          placeholder={t('savedReply.search')}
           onKeyDown={({ key }) => key === 'Escape' && combobox.focusTarget()}
           onChange={({ currentTarget }) => {
             setSearch(currentTarget.value);
@@ -93,7 +92,7 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
                 {title}
               </Text>
               <Text size="xs" opacity={0.85} truncate>
-                {text}
+                {fillReply(text, values)}
               </Text>
             </Combobox.Option>
           ))}
