@@ -18,6 +18,9 @@ const waiting = (): Promise<Waiting | undefined> =>
   });
 
 const signOut = async (): Promise<void> => {
+  // The console, which shares this origin, keeps unsent messages under this prefix.
+  for (const key of Object.keys(localStorage))
+    if (key.startsWith('perennial-draft/')) localStorage.removeItem(key);
   await ask('POST', '/auth/sign-out');
   signInForm();
 };
