@@ -31,24 +31,29 @@ export const searchedFields = [
   'title',
   'description',
   'requester',
+  'levelReason',
   'changeRecord',
   'fix',
   'estimate',
   'tags',
   'imported',
 ] as const;
-export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]>;
+export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]> & {
+  context?: { dataScope?: string };
+};
 
 /** The description first. Apart from the title, everything else is in the ticket's events. */
 export const passagesOfRecord = ({
   description,
   requester,
+  levelReason = '',
+  context: { dataScope = '' } = {},
   changeRecord,
   fix,
   estimate,
   tags = [],
 }: SearchedRecord): Passage[] => [
-  ...[description, ...typedIn([changeRecord, requester])]
+  ...[description, dataScope, levelReason, ...typedIn([changeRecord, requester])]
     .filter((text) => text !== '')
     .map((text) => ({ text, internal: false })),
   ...[...typedIn([fix?.rollback, estimate]), ...tags].map((text) => ({ text, internal: true })),

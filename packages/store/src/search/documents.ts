@@ -34,9 +34,14 @@ type Projected = Pick<TicketRow, '_id' | 'customer' | 'state' | 'openedAt'> & {
 };
 
 const ticketFields = Object.fromEntries(
-  ['customer', 'state', 'openedAt', 'record.no', ...searchedFields.map((name) => `record.${name}`)].map(
-    (name) => [name, 1],
-  ),
+  [
+    'customer',
+    'state',
+    'openedAt',
+    'record.no',
+    'record.context.dataScope',
+    ...searchedFields.map((name) => `record.${name}`),
+  ].map((name) => [name, 1]),
 );
 const eventFields = {
   '_id': 0,

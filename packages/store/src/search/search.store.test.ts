@@ -31,7 +31,8 @@ const vendor = () => {
   const records = new Map<string, TicketRecord>();
   const open = async (title: string, description = '', customer = 'acme'): Promise<string> => {
     const ticket = aTicket({ tenant, number: await store.tickets.nextNumber(tenant), openedAt: 1_000 });
-    const record = { ...ticket.record, title, description, customer };
+    const context = { ...ticket.record.context, dataScope: `单据 RK${ticket.record.number}Q` };
+    const record = { ...ticket.record, title, description, customer, context };
     const start = { workflowId: `ticket/${tenant}/${record.no}`, input: {} };
     await store.tickets.open(as('agent'), { record, event: ticket.event, start });
     records.set(record.no, record);
@@ -111,6 +112,7 @@ describe.each([
     ['06901234567892', ['T-1002']],
     ['01069012345678921726123110B77X', ['T-1002']],
     ['(17)261231', ['T-1002']],
+    ['RK1002Q', ['T-1002']],
     ['battery', ['T-1002']],
     ['pointer', ['T-1002']],
     ['T-1001', ['T-1001', 'T-1003']],

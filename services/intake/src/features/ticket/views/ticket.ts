@@ -117,7 +117,9 @@ export const ticketView = (
   const iso = isoIn(record.context.timeZone);
   const staff = scope.customer === undefined;
   const self = `${urls.self}/v1/tickets/${record.no}`;
-  const temporal = staff ? temporalLink(urls, record.tenant, record.no) : undefined;
+  // Imported history never had a workflow.
+  const temporal =
+    staff && record.contract.id !== '' ? temporalLink(urls, record.tenant, record.no) : undefined;
   const { plan, fix, hold, workaround, pendingApproval, pendingRollback } = record;
   return {
     no: record.no,
