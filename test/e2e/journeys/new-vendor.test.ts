@@ -1,4 +1,5 @@
 /** Runs the commands of docs/getting-started.md and the first example of docs/tickets.md as they are printed. */
+
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,6 +10,7 @@ import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { openDesk } from '../browser/open.ts';
 
 const password = 'correct horse battery';
@@ -60,14 +62,7 @@ test('the manual takes a new vendor from an empty machine to a closed ticket', a
 
   const { page, faults, close } = await openDesk('zh-CN');
   onTestFinished(close);
-  await page.goto(invitation);
-  for (const name of ['password', 'again']) await page.locator(`[name=${name}]`).fill(password);
-  await page.getByRole('button', { name: '继续' }).click();
-  const secret = ((await page.locator('dd').textContent()) ?? '').replaceAll(' ', '');
-  await page.locator('[name=code]').fill(totpCode(secret, Date.now()));
-  await page.getByRole('button', { name: '确认' }).click();
-  await page.getByRole('button', { name: '以后再说' }).click();
-  await page.getByRole('link', { name: '进入控制台' }).click();
+  const secret = await acceptInvitation(page, invitation, password);
   await page.getByText('无法出库').waitFor();
   expect(await page.getByRole('banner').textContent()).toMatch(/华信医疗软件.*张敏/s);
   expect(faults).toEqual([]);

@@ -1,0 +1,139 @@
+/** A new vendor's first day. After `perennial init`, everything happens in the browser, in Chinese. */
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { rootOf } from '@perennial/devstack/here';
+import { startStack } from '@perennial/testkit/stack/start';
+import { expect, onTestFinished, test } from 'vitest';
+import { acceptInvitation } from '../browser/accept-invitation.ts';
+import { choose } from '../browser/keyboard.ts';
+import { openDesk } from '../browser/open.ts';
+import { pasteScreenshot } from '../browser/paste.ts';
+
+const title = '灭菌批次无法放行';
+
+test('a ticket goes from the portal to closure, becomes an article, and both are found by a word in a message', async () => {
+  const stack = await startStack({ services: true, disposable: true });
+  onTestFinished(stack.stop);
+  const init =
+    'init --vendor huaxin --name 华信医疗软件 --admin-name 张敏 --admin-email zhang.min@huaxin.example';
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    [join(rootOf(), 'packages/cli/src/main.ts'), ...init.split(' ')],
+    {
+      env: {
+        MONGODB_URI: stack.ready.mongodb,
+        INTAKE_URL: stack.ready.intake,
+        PERENNIAL_MASTER_KEY: Buffer.from(stack.masterKey).toString('base64'),
+      },
+    },
+  );
+  const { page, faults, close } = await openDesk('zh-CN');
+  onTestFinished(close);
+  const context = page.context();
+  const dialog = page.getByRole('dialog');
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const fillIn = async (name: string, values: Record<string, string>): Promise<void> => {
+    await click(name);
+    for (const [label, value] of Object.entries(values))
+      await dialog.getByRole('textbox', { name: label }).first().fill(value);
+    await dialog.getByRole('button', { name, exact: true }).click();
+  };
+  const invite = async (name: string, values: Record<string, string>): Promise<string> => {
+    await fillIn(name, values);
+    const link = await dialog.getByLabel('邀请链接').inputValue();
+    await click('完成');
+    return link;
+  };
+  /** Returns a function that opens a page as this person. */
+  const signUp = async (link: string) => {
+    await page.goto('about:blank');
+    await context.clearCookies();
+    await acceptInvitation(page, link, 'correct horse battery');
+    const cookies = await context.cookies();
+    return async (path: string): Promise<void> => {
+      await page.goto('about:blank');
+      await context.addCookies(cookies);
+      await page.goto(`${stack.ready.console}${path}`);
+    };
+  };
+
+  const asAdministrator = await signUp(/http:\S+\/accept\S+/.exec(stdout)?.[0] ?? expect.fail(stdout));
+  await fillIn('新增客户', { 客户名称: '康达医疗' });
+  await dialog.waitFor({ state: 'detached' });
+  const agentLink = await invite('新增客服', { 姓名: '李伟', 邮箱: 'li.wei@huaxin.example' });
+  const customerLink = await invite('新增客户用户', { 姓名: '王芳', 邮箱: 'wang.fang@kangda.example' });
+  const asAgent = await signUp(agentLink);
+
+  const asCustomer = await signUp(customerLink);
+  await page.getByRole('link', { name: '提交工单' }).first().click();
+  await page.getByRole('textbox', { name: '标题' }).fill(title);
+  const description = page.getByRole('textbox', { name: '问题描述' });
+  await description.fill('点击放行后提示 QM-3017，请联系王芳 13812345678。');
+  await pasteScreenshot(description);
+  await choose(page, page.getByRole('combobox', { name: '模块' }), '质量');
+  await click('提交');
+  await page.getByRole('heading', { name: title }).waitFor();
+
+  await asAgent('/');
+  await page.getByRole('article', { name: 'T-1001' }).click();
+  await click('确认接单');
+  await click('分类定级');
+  await page.getByRole('menuitem', { name: '数据' }).click();
+  await fillIn('给出初步方案', {
+    初步方案: '核对该批次的检验记录是否齐全',
+    措施说明: '不改动数据，无需回退',
+    后续步骤: '查询检验记录',
+  });
+  await dialog.waitFor({ state: 'detached' });
+  await page
+    .getByRole('textbox', { name: '回复客户' })
+    .fill('这个批次缺少生物指示剂的培养结果，补录后即可放行。');
+  await click('发送回复');
+  await page.getByRole('article').filter({ hasText: '生物指示剂' }).waitFor();
+  await fillIn('提出修复方案', {
+    修复内容: '补录培养结果',
+    回退方案: '删除补录的记录',
+    变更内容: '新增一条检验记录',
+    影响: '仅此批次',
+    预防措施: '灭菌完工时提醒录入',
+  });
+  await click('登记验证结果');
+  await page.getByRole('menuitem', { name: /均已通过/ }).click();
+  await page.getByRole('link', { name: '转为文章' }).waitFor();
+
+  await asCustomer('/tickets/T-1001');
+  await fillIn('确认解决方案', { 评价: '很快' });
+  await page.getByText('已关闭', { exact: true }).first().waitFor();
+
+  await asAgent('/tickets/T-1001');
+  await page.getByRole('link', { name: '转为文章' }).click();
+  await click('全部隐去');
+  await page.getByRole('radio', { name: '客户可见' }).check();
+  await click('保存草稿');
+  await click('提交审核');
+  await page.getByText('等待审核').waitFor();
+  await asAdministrator('/knowledge/K-1001');
+  await fillIn('发布', {});
+  await page.getByText('等待审核').waitFor({ state: 'detached' });
+
+  for (const open of [asAgent, asCustomer]) {
+    await open('/tickets');
+    await page.getByRole('heading', { level: 1 }).waitFor();
+    await page.keyboard.press('Control+k');
+    await dialog.getByRole('textbox').fill('指示剂');
+    await dialog.getByRole('button', { name: /T-1001.*指示剂/ }).waitFor();
+    await dialog.getByRole('button', { name: /K-1001.*指示剂/ }).click();
+    await page.getByText('请联系××× ×××').first().waitFor();
+    const screenshot = page.locator('#content img');
+    await expect
+      .poll(() => screenshot.evaluate((one) => Reflect.get(one, 'naturalWidth')), { timeout: 20_000 })
+      .toBeGreaterThan(0);
+  }
+  await asCustomer('/tickets/new');
+  await page.getByRole('textbox', { name: '标题' }).fill('灭菌后不能放行');
+  await click(title);
+  await click('解决了我的问题');
+  await page.getByText('感谢反馈').waitFor();
+  expect(faults).toEqual([]);
+}, 300_000);
