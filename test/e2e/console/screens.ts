@@ -14,7 +14,7 @@ const above = (at: string, selector: string): Screen => ({ at, open: { button: s
 
 const adding = (at: string): Screen => above(at, '#content button[data-variant=filled]');
 
-/** Master data, contract forms, changes and releases. `C-1001` is the demo's; `scales` is the upgraded product. */
+/** Master data, contract forms, changes and releases. The upgrade of `scales` provides a release and a change. */
 const adminScreens: Screen[] = [
   ...pages('/admin?tab=sites', '/contracts/acme-service/amend', '/changes/C-1001', '/upgrades/new'),
   ...pages('/admin?tab=people&person=li-wei', '/changes', '/releases/scales@1.1.0', '/changes/new'),

@@ -307,7 +307,7 @@ export const setup = {
   'terms.vendorContact': 'Vendor contact',
   'terms.customerContact': 'Customer contact',
   'terms.services': 'Included services',
-  'terms.servicesHint': 'A service that is not listed is not included.',
+  'terms.servicesHint': 'Once any service is listed, those that are not listed are excluded.',
   'terms.addService': 'Add service',
   'terms.serviceTwice': 'A service is listed twice. Remove one of its rows.',
   'terms.limit': 'Limit',

@@ -303,7 +303,7 @@ export const setup = {
   'terms.vendorContact': '我方对口人',
   'terms.customerContact': '客户对口人',
   'terms.services': '包含的服务',
-  'terms.servicesHint': '未列出的服务不包含在合同内。',
+  'terms.servicesHint': '列出任何一项服务后，未列出的服务即不包含在合同内。',
   'terms.addService': '添加服务',
   'terms.serviceTwice': '同一项服务出现了两次，请删除其中一行。',
   'terms.limit': '额度',

@@ -27,7 +27,7 @@ export const Blockers = ({ no, blockers, accept }: Props) => {
         {blockers.map(({ step, finding, reason, waivable }) => (
           <Stack key={`${step} ${finding}`} gap={4} align="flex-start">
             <Text size="sm" fw={600}>
-              {titles.get(finding ?? step) ?? finding}
+              {titles.get(finding ?? step) ?? (waivable ? finding : undefined)}
             </Text>
             <Text size="sm">{explain(reason)}</Text>
             {waivable && can('upgrade.accept') && finding !== undefined ? (

@@ -1,7 +1,7 @@
 /** What an amendment changes, clause by clause. */
 import { Table } from '@mantine/core';
 import type { FieldChange } from '@perennial/client/client';
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
 import { impacts, urgencies } from '@perennial/domain/ticket/rules';
 import { useClockName, useT } from '../../../i18n/hooks.ts';
 import { useSetupT } from '../../../i18n/setup.ts';
@@ -63,7 +63,8 @@ const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
   const whole = old ?? now;
   if ((old ?? null) !== null && (now ?? null) !== null) return [{ path, old, new: now }];
   if (typeof whole !== 'object' || whole === null || Array.isArray(whole)) return [{ path, old, new: now }];
-  return Object.entries(whole)
+  // An excluded service is stored with default limits, which do not apply.
+  return Object.entries('included' in whole && !whole.included ? { included: false } : whole)
     .flatMap(([key, value]) => leavesOf({ path: `${path}/${key}`, [old ? 'old' : 'new']: value }))
     .filter((leaf) => !isDetail.test(leaf.path));
 };
@@ -99,6 +100,15 @@ export const ContractDiff = ({ diff, currency }: { diff: readonly FieldChange[];
   const textOf = (path: string, value: unknown): string => {
     if (value === null || value === undefined) return '–';
     if (typeof value === 'boolean') return s(value ? 'field.yes' : 'field.no');
+    const rule = path.endsWith('/atZero') && zeroRules.find((one) => one === value);
+    if (rule) return t(`zeroRule.${rule}`);
+    const [, days, endOfDay] = /^(\d+) working days(, end of day)?$/.exec(String(value)) ?? [];
+    if (days) return `${days} · ${s(endOfDay ? 'terms.unit.daysEnd' : 'terms.unit.days')}`;
+    const [, amount, unit, per] =
+      /^(\d+) (count|days|hours) a (month|quarter|year)$/.exec(String(value)) ?? [];
+    const period = periods.find((one) => one === per);
+    if (period && (unit === 'count' || unit === 'days' || unit === 'hours'))
+      return `${t(`amount.${unit}`, { n: Number(amount) })} · ${s(`terms.period.${period}`)}`;
     if (value === 'unlimited') return t('entitlement.unlimited');
     if (isMoney.test(path) && Number.isInteger(Number(value))) return money(Number(value), currency);
     return typeof value === 'object'
