@@ -114,7 +114,9 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
   await click('提交审核');
   await page.getByText('等待审核').waitFor();
   await asAdministrator('/knowledge/K-1001');
-  await fillIn('发布', {});
+  await click('发布');
+  await dialog.getByRole('checkbox', { name: '我已核对' }).check();
+  await dialog.getByRole('button', { name: '发布' }).click();
   await page.getByText('等待审核').waitFor({ state: 'detached' });
 
   for (const open of [asAgent, asCustomer]) {

@@ -60,7 +60,7 @@ export const article = {
   'article.discardHint': 'Do not publish this revision. It stays in the history.',
 
   'article.findings': 'Check for personal details',
-  'article.acceptFindings': 'I have checked the flagged details. Every customer may read them.',
+  'article.acceptFindings': 'I have checked the flagged details and the images. Every customer may see them.',
   'article.checkImages': 'Images are not checked. Look for names and business data in them.',
   'article.remove': 'Remove',
   'article.removeAll': 'Remove all',

@@ -6,7 +6,7 @@ export const article = {
   'article.reviewInPast': 'The review date must be after today.',
   'article.ticketNotSolved': 'Ticket {no} is not solved yet. Resolve it before you make an article of it.',
   'article.personalDetails':
-    'Every customer could read {count, plural, one {# personal detail} other {# personal details}} in this article. Remove them, or publish with acceptFindings.',
+    'Every customer could see {count, plural, one {# personal detail or ticket screenshot} other {# personal details or ticket screenshots}} in this article. Remove them, or check them and publish with acceptFindings.',
   'problem.article.personalDetails': 'The article contains personal details',
 
   'revision.illegalStep':

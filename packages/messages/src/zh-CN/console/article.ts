@@ -62,7 +62,7 @@ export const article = {
   'article.discardHint': '不再发布此版本，其内容仍保留在修订记录中。',
 
   'article.findings': '请检查个人和客户信息',
-  'article.acceptFindings': '我已核对标出的内容，可以向所有客户公开。',
+  'article.acceptFindings': '我已核对标出的内容和图片，可以向所有客户公开。',
   'article.checkImages': '系统不检查图片，请确认其中没有姓名和业务数据。',
   'article.remove': '隐去',
   'article.removeAll': '全部隐去',

@@ -9,7 +9,7 @@ export const article = {
   'article.reviewInPast': '复审日期必须晚于今天。',
   'article.ticketNotSolved': '工单 {no} 尚未解决，解决后才能转为文章。',
   'article.personalDetails':
-    '文章中有 {count} 处疑似个人或客户信息，发布后所有客户可见。请先删除，或确认无误后再发布（acceptFindings）。',
+    '文章中有 {count} 处疑似个人信息、客户信息或工单截图，发布后所有客户可见。请先删除，或确认无误后再发布（acceptFindings）。',
   'problem.article.personalDetails': '文章含有个人或客户信息',
 
   'revision.illegalStep': '第 {number} 版的状态为“{revisionState}”，不能执行“{revisionStep}”。',

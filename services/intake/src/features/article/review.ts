@@ -1,5 +1,5 @@
 /** The steps that take an article through its review. */
-import type { Article } from '@perennial/domain/article/rules';
+import { type Article, imagesOf } from '@perennial/domain/article/rules';
 import { type ArticleStep, stepBodies } from '@perennial/domain/article/schema';
 import { requireRev, takeArticleStep } from '@perennial/domain/article/steps';
 import { DomainError } from '@perennial/domain/errors';
@@ -65,7 +65,9 @@ export const reviewRoutes: Routes = (app, deps) => {
         const { rev, reason, reviewOn, acceptFindings }: Body = await readBody(c, stepBodies[step]);
         requireRev(found, rev);
         const goesPublic = step === 'publish' && found.latest.content.visibility === 'public';
-        const findings = goesPublic ? await findingsOf(store, scope, found) : [];
+        // A customer's screenshot may show anything, and cannot be checked.
+        const screenshots = found.ticket === undefined ? [] : imagesOf(found.latest.content.body);
+        const findings = goesPublic ? [...(await findingsOf(store, scope, found)), ...screenshots] : [];
         const to = await recipientsOf(store, scope, step, found);
         const article = await store.articles.update(scope, found.no, (old) => {
           requireRev(old, rev);

@@ -134,6 +134,10 @@ test('a customer gets an image only while the published revision shows it', asyn
   expect([await status('acme'), await status('agent')]).toEqual([404, 200]);
   await release(no);
   expect(await status('acme')).toBe(200);
+  const ticket = (await post('acme', '/v1/tickets', aBody())).json.no;
+  expect((await published({ body: `![](attachment:${image})`, ticket })).code).toBe(
+    'article.personalDetails',
+  );
 });
 
 test('lists filter by module, version, role and language, and page', async () => {

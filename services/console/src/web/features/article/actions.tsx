@@ -1,5 +1,7 @@
 /** The buttons that take an article through its review. */
+
 import { Button, Text } from '@mantine/core';
+import { imagesOf } from '@perennial/domain/article/rules';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -58,7 +60,8 @@ export const Actions = (props: Props) => {
   const t = useT();
   const me = useMe();
   const client = useQueryClient();
-  const { allowed, latest, findings } = props.editorial;
+  const { allowed, latest, findings, ticket } = props.editorial;
+  const isFlagged = findings.length > 0 || (ticket !== undefined && imagesOf(latest.content.body).length > 0);
   const submit = useMutation({
     mutationFn: () => send(props, 'submit'),
     onSettled: () => client.invalidateQueries({ queryKey: articlesKey }),
@@ -103,7 +106,7 @@ export const Actions = (props: Props) => {
       {offer('return', reasonForm(t('article.whatToChange')), reviews)}
       {offer(
         'publish',
-        reviewForm(t, latest.content.visibility === 'public' && findings.length > 0),
+        reviewForm(t, latest.content.visibility === 'public' && isFlagged),
         reviews && latest.edited.by !== me.id,
       )}
       {allowed.includes('submit') && writes ? (
