@@ -110,7 +110,7 @@ const majorIncidents = createRoute({
   getParentRoute: () => root,
   path: '/major-incidents',
   component: lazyRouteComponent(
-    () => import('../features/major-incident/list-page.tsx'),
+    () => import('../features/ticket/major-incident/list-page.tsx'),
     'MajorIncidentsPage',
   ),
 });
@@ -118,7 +118,10 @@ const majorIncidents = createRoute({
 const majorIncident = createRoute({
   getParentRoute: () => root,
   path: '/major-incidents/$no',
-  component: lazyRouteComponent(() => import('../features/major-incident/page.tsx'), 'MajorIncidentPage'),
+  component: lazyRouteComponent(
+    () => import('../features/ticket/major-incident/page.tsx'),
+    'MajorIncidentPage',
+  ),
 });
 
 const savedReplies = createRoute({

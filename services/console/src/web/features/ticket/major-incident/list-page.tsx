@@ -2,15 +2,15 @@ import { Stack } from '@mantine/core';
 import { majorIncident } from '@perennial/domain/major-incident/record';
 import { IconFlame } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
-import { api, fetchAllPages } from '../../api/client.ts';
-import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { DataTable } from '../../parts/data-table.tsx';
-import { Instant } from '../../parts/instant.tsx';
-import { TextLink } from '../../parts/links.tsx';
-import { PageTitle } from '../../parts/page-title.tsx';
-import { Empty } from '../../parts/state.tsx';
-import { AddRecord, StateBadge } from '../record/index.ts';
+import { api, fetchAllPages } from '../../../api/client.ts';
+import { useMe } from '../../../api/me.ts';
+import { useT } from '../../../i18n/hooks.ts';
+import { DataTable } from '../../../parts/data-table.tsx';
+import { Instant } from '../../../parts/instant.tsx';
+import { TextLink } from '../../../parts/links.tsx';
+import { PageTitle } from '../../../parts/page-title.tsx';
+import { Empty } from '../../../parts/state.tsx';
+import { AddRecord, StateBadge } from '../../record/index.ts';
 
 export const MajorIncidentsPage = () => {
   const t = useT();
