@@ -17,7 +17,12 @@ export const copyArgs: readonly string[] = ['--max-semi-space-size=4'];
 
 /** In the order of starting. */
 export const services: NodeProcess[] = [
-  { name: 'intake', main: 'services/intake/src/main.ts' },
+  // With V8's defaults, the garbage of a large ticket import doubles its memory.
+  {
+    name: 'intake',
+    main: 'services/intake/src/main.ts',
+    nodeArgs: ['--max-semi-space-size=16', '--heap-growing-percent=40'],
+  },
   { name: 'notification', main: 'services/notification/src/main.ts' },
   { name: 'reporting', main: 'services/reporting/src/main.ts' },
   { name: 'console', main: 'services/console/src/main.ts' },

@@ -87,8 +87,8 @@ const entriesOf = async (
 type Queued = Pick<Entry, 'line' | 'progress' | 'errors'> & Sendable;
 
 export const importTickets = async (cli: Cli, file: string, options: Options): Promise<void> => {
-  // V8 would grow the young generation to 200 MB for garbage that lives as long as one batch.
-  setFlagsFromString('--semi-space-growth-factor=1');
+  // On a machine with much memory, V8 would let the garbage of past batches grow to several times the live data.
+  for (const flag of ['--semi-space-growth-factor=1', '--heap-growing-percent=15']) setFlagsFromString(flag);
   const dryRun = options.dryRun === true;
   const map = await readColumnMap(cli, options.map);
   const {
