@@ -111,10 +111,19 @@ test('search finds nothing of the person, and the index keeps no older version o
     while (await store.search.index());
   };
   const found = async (q: string) =>
-    (await store.search.query(adm, { q, kind: 'ticket', limit: 5 })).map(({ no }) => no);
+    (await store.search.query(adm, { q, limit: 5 })).map(({ no }) => no).sort();
+  const { searchArticles, searchIndexes: indexes } = collectionsOf(client.db());
+  await searchArticles.deleteMany({});
+  const article = {
+    tenant,
+    no: 'K-1',
+    title: 'Contacts',
+    text: 'Ask Quirina Zwick',
+    visibility: 'public',
+  } as const;
+  await searchArticles.insertOne({ _id: `${tenant}/K-1`, ...article });
   await indexAll();
-  expect([await found('Quirina'), await found('alone')]).toEqual([['T-1001'], ['T-1001']]);
-  const indexes = collectionsOf(client.db()).searchIndexes;
+  expect([await found('Quirina'), await found('alone')]).toEqual([['K-1', 'T-1001'], ['T-1001']]);
   const [before] = (await indexes.findOne({ _id: tenant }))?.segments ?? [];
   await confirmed();
   await take();
