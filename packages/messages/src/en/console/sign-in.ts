@@ -85,6 +85,7 @@ export const signIn = {
   'switchLanguage': 'Switch language',
 
   // By error code. The API's own messages address programmers, and hide why a signer's authentication failed.
+  'error.deactivated': 'Your account is deactivated. Contact your administrator.',
   'error.offline': 'Cannot reach the service. Check your connection and try again.',
   'error.internal':
     'An unexpected error occurred. Try again later. If it persists, give the request ID to an administrator.',

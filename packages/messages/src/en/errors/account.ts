@@ -14,6 +14,7 @@ export const account = {
   'account.unknownSession': 'The session is unknown. Sign in again.',
   'account.alreadyVerified': 'This session has already passed its second factor.',
   'account.noLogin': 'This account has no login. Ask an administrator.',
+  'account.deactivated': 'Your account is deactivated. Contact your administrator.',
   'account.deviceName': 'Give a name for the device.',
   'account.locked': 'Locked after too many failed attempts. Try again in 15 minutes.',
   'account.confirmationRequired':

@@ -85,6 +85,7 @@ export const signIn = {
   'reviewing': '复核紧急批准',
   'switchLanguage': '切换语言',
 
+  'error.deactivated': '您的账号已停用，请联系管理员。',
   'error.offline': '无法连接服务。请检查网络后重试。',
   'error.internal': '服务出现错误。请稍后重试，并告知管理员请求编号。',
   'error.limit.rate': '请求过于频繁。请一分钟后重试。',

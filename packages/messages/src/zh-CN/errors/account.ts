@@ -16,6 +16,7 @@ export const account = {
   'account.unknownSession': '会话不存在，请重新登录。',
   'account.alreadyVerified': '当前会话已通过双因素认证。',
   'account.noLogin': '该账号未开通登录，请联系管理员。',
+  'account.deactivated': '您的账号已停用，请联系管理员。',
   'account.deviceName': '请填写设备名称。',
   'account.locked': '失败次数过多，账号已锁定，请在 15 分钟后重试。',
   'account.confirmationRequired': '须先由安全管理员确认您的身份，才能添加通行密钥。',

@@ -68,6 +68,10 @@ test('deactivation ends every kind of access, and reactivation restores none of 
 
   expect((await post('leaver/deactivate')).status).toBe(200);
   expect(await statuses()).toEqual([401, 401]);
+  const signIn = await world.ask('POST', '/auth/sign-in/email', {
+    body: { email: 'leaver@vendor.example', password },
+  });
+  expect(signIn).toMatchObject({ status: 403, json: { errors: [{ code: 'deactivated' }] } });
   expect(await accept(link)).toBe(401);
   expect(await overviewOf('leaver')).toMatchObject({ status: 'deactivated', roles: [] });
   expect((await grant()).json.detail).toBe('leaver is deactivated. Reactivate them first.');

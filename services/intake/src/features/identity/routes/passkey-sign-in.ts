@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { answerWith, forward, openedToken } from '../forward.ts';
 import { assertionShape, clientDataOf } from '../passkeys/assertion.ts';
 import { provePasskey } from '../passkeys/prove.ts';
+import { refuseDeactivated } from '../refuse-deactivated.ts';
 import { refuseLocked } from '../refuse-locked.ts';
 import { passkeyChallengeSchema, sessionTokenSchema } from '../responses.ts';
 import type { AuthRoutes } from './auth-routes.ts';
@@ -65,6 +66,7 @@ export const passkeySignInRoutes: AuthRoutes = (app, deps) => {
           if (failed) refuseLocked(failed, now());
           throw wrong();
         }
+        await refuseDeactivated(store, login);
         const response = await forward(c, auth, 'nothing', { account: login.account });
         const token = openedToken(response);
         if (!response.ok || token === undefined) throw wrong();

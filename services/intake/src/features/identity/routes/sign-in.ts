@@ -6,6 +6,7 @@ import { readBody } from '@perennial/service-kit/body';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import { forward } from '../forward.ts';
+import { refuseDeactivated } from '../refuse-deactivated.ts';
 import { refuseLocked } from '../refuse-locked.ts';
 import { signInSchema } from '../responses.ts';
 import type { AuthRoutes } from './auth-routes.ts';
@@ -33,6 +34,7 @@ export const signInRoute: AuthRoutes = (app, { store, now, identity: { auth, ser
         if (login) refuseLocked(login, now());
         // Also for an unknown address: it must take as long as a known one.
         const response = await forward(c, auth, 'nothing', given);
+        if (response.ok && login) await refuseDeactivated(store, login);
         if (response.ok) return response;
         if (response.status !== 401) throw new DomainError('auth.forbidden', msg('account.signInRefused'));
         const failed = login && (await logins.failed(login.account, 'wrong-password', c.get('requestId')));
