@@ -6,18 +6,19 @@ import { signIn } from '../browser/sign-in.ts';
 import { shoot } from './shoot.ts';
 
 export const desk = {
-  viewport: { width: 1360, height: 860 },
+  viewport: { width: 1440, height: 900 },
   locale: 'en-GB',
   timezoneId: 'Asia/Shanghai',
 } as const;
 
-/** A ticket somebody works on: the stack numbers it after those of the demo's past. */
-const atWork = async ({ intake, keys }: Ready): Promise<string> => {
-  const path = '/v1/tickets?customer=bohai&state=in-progress&limit=1';
-  const answer = await fetch(`${intake}${path}`, { headers: { Authorization: `Bearer ${keys?.agent}` } });
+/** The number of a demo ticket depends on the date, because the tickets of past quarters come first. */
+const ticketWith = async ({ intake, keys }: Ready, filter: string): Promise<string> => {
+  const answer = await fetch(`${intake}/v1/tickets?${filter}`, {
+    headers: { Authorization: `Bearer ${keys?.agent}` },
+  });
   const { items }: { items: { no: string }[] } = JSON.parse(await answer.text());
   const [first] = items;
-  if (!first) throw new Error('nobody works on a ticket of the demo');
+  if (!first) throw new Error(`the demo has no ticket with ${filter}`);
   return first.no;
 };
 
@@ -27,11 +28,15 @@ export const shootStack = async (browser: Browser): Promise<void> => {
   const context = await browser.newContext(desk);
   // Temporal UI shows payloads in clear to the vendor's staff alone.
   await signIn(context, ready.intake, ready.people.agent);
-  const no = await atWork(ready);
+  const no = await ticketWith(ready, 'customer=bohai&state=in-progress');
+  const waiting = await ticketWith(ready, 'customer=acme&state=waiting');
   const run = encodeURIComponent(`ticket/demo-vendor/${no}`);
   await shoot(context, [
-    { name: 'console', url: `${ready.console}/?lang=en`, shows: 'Inventory' },
-    { name: 'ticket', url: `${ready.console}/tickets/${no}?lang=en`, shows: '平台组' },
+    { name: 'console', url: `${ready.console}/?lang=en`, shows: 'Unassigned' },
+    { name: 'ticket', url: `${ready.console}/tickets/${no}?lang=en`, shows: 'travellers' },
+    { name: 'ticket-zh', url: `${ready.console}/tickets/${waiting}?lang=zh-CN`, shows: '四位小数' },
+    { name: 'search', url: `${ready.console}/search?q=拣货任务为空&lang=zh-CN`, shows: 'K-1001' },
+    { name: 'report', url: `${ready.console}/reports?lang=en`, shows: 'Better' },
     { name: 'api', url: `${ready.intake}/docs` },
     {
       name: 'temporal',

@@ -87,19 +87,60 @@ export const demoStories = (now: number): Story[] => {
         'module',
         'critical',
         'Work orders cannot be released',
+        {
+          description:
+            'Since 08:00, Release fails with PRD-1107 for every catheter work order. Two lines are waiting.',
+        },
       ),
       steps: [
         step('acknowledge'),
-        ...started,
+        triage('configuration'),
+        step('respond', {
+          plan: 'We will compare yesterday’s routing revision with the open work orders.',
+          replacement: 'Release through the batch screen, which skips the routing check.',
+          nextSteps: [{ what: 'Compare both routings', owner: 'li-wei', by: soon(now, 1) }],
+        }),
+        step('start'),
+        step('tag', { add: ['routing'] }),
+        step('updates', {
+          visibility: 'internal',
+          text: 'Revision C dropped the work centre of operation 30. 41 orders still point to revision B.',
+        }),
         step('workaround', {
           what: 'Release through the batch screen until the fix is in',
           confirmedBy: 'Sun Lei',
         }),
+        step(
+          'messages',
+          { text: 'Both lines are running again. Do we need to reprint the travellers?' },
+          'customerBohai',
+        ),
+        step('updates', { text: 'No, they are unaffected. We will refresh the 41 orders this afternoon.' }),
       ],
     },
     {
-      open: open('customer', 'acme-shanghai', 'finance', 'department', 'normal', '月结报表金额与明细差 0.01'),
-      steps: [...started, step('hold', { on: 'customer', reason: '等待客户提供十月明细' })],
+      open: open(
+        'customer',
+        'acme-shanghai',
+        'finance',
+        'department',
+        'normal',
+        '月结报表金额与明细差 0.01',
+        { description: '十月的成本汇总表比明细表合计多 0.01 元，无法通过月结检查。' },
+      ),
+      steps: [
+        triage('data'),
+        step('respond', {
+          plan: '先核对汇总表与明细表的舍入方式，再逐笔比对十月的成本凭证。',
+          none: '只做查询，不改动数据。',
+          nextSteps: [{ what: '核对舍入参数', owner: 'li-wei', by: soon(now, 2) }],
+        }),
+        step('start'),
+        step('updates', { visibility: 'internal', text: '汇总表先求和再舍入，明细表逐行舍入，多半是尾差。' }),
+        step('messages', { text: '九月没有出现过这个问题，需要我们提供什么资料？' }, 'customer'),
+        step('updates', { text: '请导出十月的成本明细（保留四位小数），我们核对后今天答复。' }),
+        step('hold', { on: 'customer', reason: '等待客户提供十月明细' }),
+      ],
     },
     {
       open: open('customer', 'acme-shanghai', 'inventory', 'module', 'high', '序列号校验规则有误'),
