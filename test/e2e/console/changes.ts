@@ -7,7 +7,7 @@ import { eventually, type Its } from './world.ts';
 
 export const changeJourneys = (its: Its): void => {
   test('the signers of a change see its risk class, reason and evidence, and sign on a phone', async () => {
-    const { visits, aside, scope } = its();
+    const { visits, aside, scope, stack } = its();
     await visits.become('engineer');
     const page = await visits.open('/changes/new');
     await page.getByRole('radio', { name: 'Major' }).press('Space');
@@ -35,11 +35,14 @@ export const changeJourneys = (its: Its): void => {
     await page.setViewportSize({ width: 390, height: 844 });
     for (const role of ['qa', 'customer-owner'] as const) {
       await visits.become(role);
-      await visits.open(`/approvals/${approval}`);
-      const basis = page.getByRole('region', { name: 'What you are signing' });
-      for (const text of ['Major', '近效期批次积压', 'All in order']) await basis.getByText(text).waitFor();
-      const href = await basis.getByRole('link', { name: 'File 1' }).getAttribute('href');
-      expect(await (await page.request.get(new URL(href ?? '', page.url()).href)).text()).toBe('200 ok');
+      const { intake, console: origin } = stack.ready;
+      for (const url of [`${intake}/auth/step-up/${approval}`, `${origin}/approvals/${approval}`]) {
+        await page.goto(url);
+        const basis = page.getByRole('region', { name: 'What you are signing' });
+        for (const text of ['Major', '近效期批次积压', 'All in order']) await basis.getByText(text).waitFor();
+        const href = await basis.getByRole('link', { name: 'File 1' }).getAttribute('href');
+        expect(await (await page.request.get(new URL(href ?? '', page.url()).href)).text()).toBe('200 ok');
+      }
       // The emergency path is a separate, labelled choice, and only for the roles that have it.
       expect(await page.getByRole('button', { name: 'Use the emergency path' }).count()).toBe(
         role === 'qa' ? 1 : 0,

@@ -201,6 +201,24 @@ test('show', async () => {
   expect(out).toContain('同意切换。');
 });
 
+test('approve and show print the risk class, reason and evidence, without control characters', async () => {
+  const files = [{ name: 'File 1', path: '/v1/changes/C-1/attachments/ab' }];
+  const en = [
+    { label: 'Risk class', lines: ['Major'] },
+    { label: 'Evidence', lines: ['200 lists\nRisk class\u0007'], files },
+  ];
+  const basis = { en, 'zh-CN': [{ label: '风险等级', lines: ['重大'] }] };
+  api.reply({ body: { ...challenge, basis } });
+  // Without a prompt the command stops where it would ask for the password.
+  const { err } = await terminal()('--intake', api.url, '--key', 'pk_test', 'approve', 'C-1.change.1');
+  expect(err).toContain(
+    `Risk class\n  Major\nEvidence\n  200 lists\n  Risk class\n  File 1 ${files[0]?.path}\n`,
+  );
+  api.reply({ body: { ...approval, basis } });
+  const { out } = await perennial('approvals', 'show', 'C-1.change.1', '--lang', 'zh-CN');
+  expect(out).toContain('风险等级\n  重大');
+});
+
 test('delegate and revoke post exactly what they were told', async () => {
   api.reply({ body: approval });
   const seat = ['--to', 'lei', '--role', 'qa', '--until', '+2d', '--reason', 'on leave'];

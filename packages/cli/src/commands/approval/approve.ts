@@ -25,10 +25,10 @@ const signInBrowser = async (cli: Cli, no: string, choices: Choices): Promise<vo
 };
 
 const signAtTerminal = async (cli: Cli, no: string, choices: Choices): Promise<void> => {
-  const { challenge, manifest } = (
+  const { challenge, manifest, basis } = (
     await cli.intake.post('/v1/approvals/{no}/challenge', { no, body: choices })
   ).body;
-  cli.err(`${statementText(manifest)}\n`);
+  cli.err(`${statementText(manifest, basis)}\n`);
   if (!cli.secret) throw usage(t('approval.noPrompt'));
   const body = {
     challenge,

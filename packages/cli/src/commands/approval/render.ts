@@ -1,5 +1,7 @@
-import type { Approval, SignatureManifest } from '@perennial/client/client';
+import type { Approval, ApprovalDetail, SignatureManifest } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
 import { locale, named, t } from '../../language.ts';
+import { pageColumns, wrap } from '../../output/fit.ts';
 import { formatTime, paragraphs, shortHash, versioned } from '../../output/format.ts';
 import { dueText } from '../../output/live.ts';
 import { facts, table } from '../../output/table.ts';
@@ -22,10 +24,23 @@ export const approvalsTable = (approvals: Approval[]): string =>
     })),
   );
 
+/** The risk class, reason and evidence. Users' text is indented, so that it cannot pass for a heading. */
+const basisText = (basis?: ApprovalDetail['basis']): string | undefined =>
+  basis?.[locale()]
+    .flatMap(({ label, lines, files = [] }) => [
+      oneLine(label),
+      ...[
+        ...lines.flatMap((text) => text.split('\n')).flatMap((line) => wrap(oneLine(line), pageColumns - 2)),
+        ...files.map(({ name, path }) => oneLine(`${name} ${path}`)),
+      ].map((line) => `  ${line}`),
+    ])
+    .join('\n');
+
 /** What the signer is about to sign. */
-export const statementText = (manifest: SignatureManifest): string =>
+export const statementText = (manifest: SignatureManifest, basis?: ApprovalDetail['basis']): string =>
   paragraphs(
     manifest.statement[locale()],
+    basisText(basis),
     facts({
       signer: `${manifest.signer.name} (${named('role', manifest.signer.role)})`,
       onBehalfOf: manifest.onBehalfOf?.name,
@@ -35,7 +50,7 @@ export const statementText = (manifest: SignatureManifest): string =>
     }),
   );
 
-export const approvalSheet = (approval: Approval): string => {
+export const approvalSheet = (approval: ApprovalDetail): string => {
   const emergency = approval.breakGlass ?? approval.retrospective;
   return paragraphs(
     facts({
@@ -52,6 +67,7 @@ export const approvalSheet = (approval: Approval): string => {
       breakGlass: approval.breakGlass?.reason,
       review: emergency?.review?.by.name ?? dueText(emergency?.reviewDueAt),
     }),
+    basisText(approval.basis),
     table(
       approval.signatures.map(({ at, by, onBehalfOf, role, meaning, id, void: voided }) => ({
         time: formatTime(at),

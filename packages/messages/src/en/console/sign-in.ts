@@ -46,6 +46,8 @@ export const signIn = {
   'stepUp': 'Sign an approval',
   'approval': 'Approval',
   'reviewAndSign': 'Review and sign',
+  'basis': 'What you are signing',
+  'details': 'Approval details',
   'statement': 'Statement',
   'record': 'Record',
   'hash': 'Record hash',

@@ -309,6 +309,9 @@ export const setup = {
   'terms.services': 'Included services',
   'terms.servicesHint': 'Once any service is listed, those that are not listed are excluded.',
   'terms.addService': 'Add service',
+  'terms.otherContract':
+    'This file is for contract {found}, not {id}. Nothing was saved. Upload it on the page of that contract.',
+  'terms.exists': 'Contract {found} already exists. Change the id in the file, or amend that contract.',
   'terms.serviceTwice': 'A service is listed twice. Remove one of its rows.',
   'terms.limit': 'Limit',
   'terms.limit.unlimited': 'Unlimited',

@@ -47,6 +47,8 @@ export const signIn = {
   'stepUp': '签署审批',
   'approval': '审批',
   'reviewAndSign': '确认并签署',
+  'basis': '签署依据',
+  'details': '审批信息',
   'statement': '声明',
   'record': '记录',
   'hash': '记录哈希',

@@ -145,12 +145,12 @@ export const setup = {
   'account.locked': '因多次登录失败被锁定，{time} 自动解锁。',
   'account.suspended': '安全管理员核实身份之前，不能签署审批。',
   'account.reset.password': '重置密码',
-  'account.reset.totp': '重置第二因素',
+  'account.reset.totp': '重置两步验证',
   'account.resetHint.password': '该人员将退出登录，重置链接只会发送到其登录邮箱，不在此显示。',
   'account.resetHint.totp':
     '该人员将退出登录，下次登录时重新绑定身份验证器。安全管理员核实身份之前，不能签署审批。',
   'account.resetDone.password': '重置邮件已加入发送队列。',
-  'account.resetDone.totp': '第二因素已重置。',
+  'account.resetDone.totp': '两步验证已重置。',
   'account.confirm': '确认身份',
   'account.confirmHint': '请先向本人核实新的身份验证器由其亲自绑定。确认后即可恢复签署权限。',
 
@@ -305,6 +305,8 @@ export const setup = {
   'terms.services': '包含的服务',
   'terms.servicesHint': '列出任何一项服务后，未列出的服务即不包含在合同内。',
   'terms.addService': '添加服务',
+  'terms.otherContract': '该文件属于合同 {found}，而不是 {id}，未作保存。请到对应合同的页面上传。',
+  'terms.exists': '合同 {found} 已存在。请修改文件中的 id，或到该合同的页面修订。',
   'terms.serviceTwice': '同一项服务出现了两次，请删除其中一行。',
   'terms.limit': '额度',
   'terms.limit.unlimited': '不限',

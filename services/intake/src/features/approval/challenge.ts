@@ -9,6 +9,7 @@ import { route } from '@perennial/service-kit/route';
 import { nameOf } from '@perennial/use-cases/people/name-of';
 import type { Routes } from '../../deps.ts';
 import { chinaTime } from '../../http/to-response.ts';
+import { readBasis } from './basis/read.ts';
 import { findApproval, requirePerson, ruleError, tag } from './find.ts';
 import { asSigned, manifestOf } from './manifest.ts';
 import { passkeyFor } from './passkey.ts';
@@ -56,6 +57,7 @@ export const challengeRoute: Routes = (app, { store, now, identity }) => {
       return c.json({
         manifest,
         statement: record.statement,
+        basis: await readBasis(store, scope, record),
         hash,
         challenge: hash,
         expiresAt: chinaTime(expiresAt),

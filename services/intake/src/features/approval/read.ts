@@ -5,8 +5,9 @@ import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
+import { readBasis } from './basis/read.ts';
 import { findApproval, tag } from './find.ts';
-import { approvalSchema } from './responses.ts';
+import { approvalDetailSchema, approvalSchema } from './responses.ts';
 import { approvalView } from './view.ts';
 
 export const readRoutes: Routes = (app, { store, now, urls }) => {
@@ -45,11 +46,14 @@ export const readRoutes: Routes = (app, { store, now, urls }) => {
     permission: 'approval.read',
     summary: 'Get an approval with its given and missing signatures',
     tag,
-    response: approvalSchema,
+    response: approvalDetailSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findApproval(store, scope, c.req.param('no'));
-      return c.json(approvalView(record, scope, urls, now()));
+      return c.json({
+        ...approvalView(record, scope, urls, now()),
+        basis: await readBasis(store, scope, record),
+      });
     },
   });
 };

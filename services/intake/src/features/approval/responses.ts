@@ -36,7 +36,19 @@ export const signatureManifestSchema = model('SignatureManifest', {
   nonce: z.string(),
 });
 
+const factSchema = model('ApprovalFact', {
+  label: z.string(),
+  lines: z.array(z.string()),
+  files: z.array(z.object({ name: z.string(), path: z.string() })).optional(),
+});
+
+const basis = z
+  .object({ 'zh-CN': z.array(factSchema), 'en': z.array(factSchema) })
+  .optional()
+  .describe('The risk class, reason and evidence of the subject as text, if the caller may read the subject');
+
 export const challengeSchema = model('Challenge', {
+  basis,
   passkey: z
     .object({
       allowCredentials: z.array(
@@ -156,6 +168,8 @@ export const approvalSchema = model('Approval', {
   rev: z.number(),
   links: z.object({ self: z.string() }),
 });
+
+export const approvalDetailSchema = model('ApprovalDetail', { ...approvalSchema.shape, basis });
 
 export const signedApprovalSchema = model('SignedApproval', {
   ...approvalSchema.shape,

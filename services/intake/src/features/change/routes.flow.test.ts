@@ -40,6 +40,19 @@ const approved = async (over?: object, by: readonly Name[] = ['qiu', 'owen']): P
 };
 const checks = checkKinds.map((kind) => ({ kind, result: 'pass' }));
 
+test('an approval and its challenge describe the change in both languages', async () => {
+  const no = await opened({ risk: 'major', evidence: [{ what: '200 lists', result: 'in order' }] });
+  await post('ann', `/${no}/approve`);
+  await t.begin(`${no}.change.1`);
+  const { basis } = (await t.say('owen', 'GET', `/v1/approvals/${no}.change.1`)).json;
+  expect(basis['zh-CN']).toContainEqual({ label: '风险等级', lines: ['重大'] });
+  expect(basis.en).toContainEqual({ label: 'Reason', lines: ['lots expire on the shelf'] });
+  expect(basis.en.at(-1)).toMatchObject({ lines: ['200 lists', 'in order'] });
+  expect((await t.say('owen', 'POST', `/v1/approvals/${no}.change.1/challenge`, {})).json.basis).toEqual(
+    basis,
+  );
+});
+
 test('a change is opened, signed, carried out by a third, verified by another, closed, and seen by tickets', async () => {
   const no = await approved();
   expect(await post('ann', `/${no}/execute`)).toMatchObject({
@@ -220,10 +233,12 @@ test('the change of an upgraded site takes its steps from the upgrade; what came
 
 test('a customer downloads the evidence of its change, and no other file', async () => {
   const upload = async (raw: string): Promise<string> =>
-    JSON.parse((await t.world.as('agent', 'POST', '/v1/attachments', { raw, type: 'text/plain' })).text).sha256;
+    JSON.parse((await t.world.as('agent', 'POST', '/v1/attachments', { raw, type: 'text/plain' })).text)
+      .sha256;
   const [log, other] = [await upload('42 picks in order'), await upload('internal')];
   const no = await opened({ evidence: [{ what: 'picking', result: 'passed', attachments: [log] }] });
-  const get = (as: 'acme' | 'bohai', file: string) => t.world.as(as, 'GET', `/v1/changes/${no}/attachments/${file}`);
+  const get = (as: 'acme' | 'bohai', file: string) =>
+    t.world.as(as, 'GET', `/v1/changes/${no}/attachments/${file}`);
   expect((await get('acme', log)).text).toBe('42 picks in order');
   expect([(await get('acme', other)).status, (await get('bohai', log)).status]).toEqual([404, 404]);
 });

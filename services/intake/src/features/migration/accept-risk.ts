@@ -1,6 +1,7 @@
 import { riskRecord } from '@perennial/domain/migration/run/risk';
 import type { Blocker, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { statementOf } from '@perennial/messages/statement';
+import { storedIn } from '@perennial/messages/stored/read';
 import { readBody } from '@perennial/service-kit/body';
 import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
@@ -33,7 +34,9 @@ const toSign = ({ no, planHash }: MigrationRecord, blocker: Blocker | undefined)
     what: 'risk',
     record: riskRecord({ no, planHash, table, finding, evidence }),
     title: `${no}: accept ${what}`,
-    statement: statementOf((t) => t('migration.risk', { no, what, evidence })),
+    statement: statementOf((t, locale) =>
+      t('migration.risk', { no, what, evidence: storedIn(locale, evidence) }),
+    ),
   };
 };
 

@@ -1,6 +1,9 @@
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import { instant, list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { findUpgrade, tag } from './find.ts';
@@ -14,6 +17,21 @@ const riskSchema = model('UpgradeRisk', {
   reason: z.string(),
 });
 
+/** Those of the whole upgrade and of its sites, oldest first. */
+export const acceptedRisks = async (
+  store: Store,
+  record: UpgradeRecord,
+  sites: readonly SiteUpgrade[],
+): Promise<z.input<typeof riskSchema>[]> => {
+  const own = await store.upgrades.accepted(record);
+  const atSites = sites.flatMap(({ site, steps }) =>
+    steps.flatMap(({ id: finding, evidence, accepted }) =>
+      accepted ? { site, finding, evidence, ...accepted, at: new Date(accepted.at).toISOString() } : [],
+    ),
+  );
+  return [...own, ...atSites].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
+};
+
 export const risksRoute: Routes = (app, { store }) => {
   route(app, {
     method: 'get',
@@ -26,14 +44,8 @@ export const risksRoute: Routes = (app, { store }) => {
     handle: async (c) => {
       const { scope } = c.var;
       const record = await findUpgrade(store, scope, c.req.param('no'));
-      const own = await store.upgrades.accepted(record);
       const sites = await everyItem((page) => store.siteUpgrades.list(scope, record.no, page));
-      const atSites = sites.flatMap(({ site, steps }) =>
-        steps.flatMap(({ id: finding, evidence, accepted }) =>
-          accepted ? { site, finding, evidence, ...accepted, at: new Date(accepted.at).toISOString() } : [],
-        ),
-      );
-      return c.json({ items: [...own, ...atSites].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)) });
+      return c.json({ items: await acceptedRisks(store, record, sites) });
     },
   });
 };

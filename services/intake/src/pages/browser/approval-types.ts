@@ -11,9 +11,12 @@ export type Approval = {
   policy: { id: string; version: number };
   author: { id: string; name: string };
   deadline?: string;
+  basis?: Record<'zh-CN' | 'en', readonly Fact[]>;
   missing: readonly { role: string; count: number }[];
   signatures: readonly { by: { name: string }; role: string; at: string; void?: object }[];
 };
+
+type Fact = { label: string; lines: readonly string[]; files?: readonly { name: string; path: string }[] };
 
 export type Manifest = Pick<Approval, 'statement' | 'record' | 'policy'> & {
   signer: { id: string; name: string; role: string };

@@ -20,6 +20,9 @@ const recordRows = ({ record, policy }: Pick<Approval, 'record' | 'policy'>): [s
   [t('policy'), `${policy.id} v${policy.version}`],
 ];
 
+/** In the zone of the API's offset, e.g. `2026-12-29 18:29 (UTC+08:00)`. */
+const timeText = (iso: string): string => iso.replace(/T(\d\d:\d\d)[\d:.]*([+-].*)/, ' $1 (UTC$2)');
+
 export const overview = (approval: Approval): HTMLElement =>
   facts([
     [t('approval'), `${approval.no} · ${approval.title}`],
@@ -31,11 +34,11 @@ export const overview = (approval: Approval): HTMLElement =>
       t('signatures'),
       approval.signatures
         .filter((one) => one.void === undefined)
-        .map(({ by, role, at }) => `${by.name} (${label('role', role)}) ${at}`)
+        .map(({ by, role, at }) => `${by.name} (${label('role', role)}) ${timeText(at)}`)
         .join('; '),
     ],
     [t('missing'), approval.missing.map(({ role, count }) => `${count} × ${label('role', role)}`).join(', ')],
-    [t('deadline'), approval.deadline],
+    [t('deadline'), approval.deadline && timeText(approval.deadline)],
   ]);
 
 export const manifestFacts = (

@@ -3,8 +3,9 @@ import type { Approval, Challenge, Passkey } from './approval-types.ts';
 import { el, facts } from './dom.ts';
 import { action, codeField, form, passwordField } from './form.ts';
 import { ask } from './http.ts';
-import { goTo, show, t } from './page.ts';
+import { goTo, label, show, t } from './page.ts';
 import { startWith } from './start.ts';
+import { basisOf } from './step-up-basis.ts';
 import { manifestFacts, overview, statementOf } from './step-up-facts.ts';
 import { askPasskey, hasPasskeys } from './webauthn.ts';
 
@@ -23,7 +24,7 @@ const signed = ({ state, signature, signatures }: Outcome): void =>
     body: [
       signatures.some(({ id }) => id === signature) ? undefined : el('p', {}, t('signedLater')),
       facts([
-        [t('state'), state],
+        [t('state'), label('approvalState', state)],
         [t('signature'), signature],
       ]),
       el('p', {}, el('a', { href: '/sign-in' }, t('waiting'))),
@@ -57,8 +58,8 @@ const confirm = (approval: Approval, passkeys: readonly Passkey[], shown: Challe
     ],
   }));
 
-const radio = (name: string, value: string, label: string, checked: boolean): HTMLElement =>
-  el('label', { class: 'choice' }, el('input', { type: 'radio', name, value, checked }), label);
+const radio = (name: string, value: string, text: string, checked: boolean): HTMLElement =>
+  el('label', { class: 'choice' }, el('input', { type: 'radio', name, value, checked }), text);
 
 const group = (legend: string, ...choices: HTMLElement[]): HTMLElement =>
   el('fieldset', {}, el('legend', {}, legend), ...choices);
@@ -89,6 +90,8 @@ const choose = (approval: Approval, passkeys: readonly Passkey[]): void =>
         ? undefined
         : el('p', { class: 'note' }, t(purpose === 'review' ? 'reviewing' : 'emergency')),
       statementOf(approval),
+      basisOf(approval),
+      el('h2', {}, t('details')),
       overview(approval),
       approval.waitsForMe || purpose !== 'approve' ? undefined : el('p', { class: 'note' }, t('notNeeded')),
       form({

@@ -2,13 +2,13 @@
 
 import { Badge, Button, Card, Group, Select, Stack, Table, Text } from '@mantine/core';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
+import { explainRejection } from '@perennial/messages/explain';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useDeliveryT } from '../../i18n/delivery.ts';
-import { explainRejection } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';

@@ -1,9 +1,9 @@
-import { deliveryMessages } from '@perennial/messages/delivery';
-import { localizeFindings } from '@perennial/messages/findings';
-import { english } from '@perennial/messages/message';
-import { storedIn } from '@perennial/messages/stored/read';
 import { expect, test } from 'vitest';
+import { deliveryMessages } from './delivery.ts';
 import { explain, explainRejection } from './explain.ts';
+import { localizeFindings } from './findings.ts';
+import { english } from './message.ts';
+import { storedIn } from './stored/read.ts';
 
 const [en, zh] = [deliveryMessages('en'), deliveryMessages('zh-CN')];
 const [value, before] = ['3b6c'.repeat(8), `12 340.5 ${'f84a'.repeat(8)}`];

@@ -1,0 +1,32 @@
+/** What an approval signs, as text for the standalone signing page and the CLI. The console shows the same facts. */
+
+import { may } from '@perennial/domain/access/policy';
+import type { Procedure } from '@perennial/domain/access/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
+import type { Locale } from '@perennial/messages/translate';
+import { describeChange } from './change.ts';
+import type { Describe, Fact } from './facts.ts';
+import { describeMigration } from './migration.ts';
+import { describeTicket } from './ticket.ts';
+import { describeUpgrade } from './upgrade.ts';
+
+const subjects: Record<string, [needs: Procedure, describe: Describe]> = {
+  change: ['change.read', describeChange],
+  upgrade: ['upgrade.read', describeUpgrade],
+  migration: ['migration.read', describeMigration],
+  ticket: ['ticket.read', describeTicket],
+};
+
+/** Undefined if the subject has no details, or if the caller may not read it. */
+export const readBasis = async (
+  ...[store, scope, approval]: Parameters<Describe>
+): Promise<Record<Locale, Fact[]> | undefined> => {
+  const [needs, describe] = subjects[approval.subject.type] ?? [];
+  const factsIn = needs && may(scope, needs) ? await describe?.(store, scope, approval) : undefined;
+  return (
+    factsIn && {
+      'zh-CN': factsIn(deliveryMessages('zh-CN'), 'zh-CN'),
+      'en': factsIn(deliveryMessages('en'), 'en'),
+    }
+  );
+};

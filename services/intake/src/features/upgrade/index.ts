@@ -1,0 +1,1 @@
+export { acceptedRisks } from './risks.ts';
