@@ -94,7 +94,9 @@ export const setupJourneys = (its: Its): void => {
     const dialog = await openDialog(page, page.getByRole('button', { name: 'Add customer' }));
     await fillIn(dialog, { 'Company name': 'Kangda' });
     await dialog.getByRole('checkbox', { name: 'standard contract' }).uncheck();
-    await submit(dialog);
+    // A double click: the second submit must neither be sent nor keep the dialog open.
+    await dialog.locator('button[type=submit]').dblclick();
+    await dialog.waitFor({ state: 'detached' });
     await visits.open('/contracts/new');
     await choose(page, page.getByRole('combobox', { name: 'Customer' }), 'Kangda');
     await fillIn(page, { ID: 'kangda-care' });
@@ -104,6 +106,12 @@ export const setupJourneys = (its: Its): void => {
     const first = await aside.store.contracts.get(scope, 'kangda-care');
 
     await page.getByRole('link', { name: 'Amend' }).click();
+    const other = await page.request.get(new URL('/v1/contracts/acme-service/source', page.url()).href);
+    const buffer = Buffer.from(JSON.stringify((await other.json()).file));
+    await page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'acme.json', mimeType: 'application/json', buffer });
+    await page.getByText('This file is for contract acme-service, not kangda-care.').waitFor();
     await fillIn(page.getByRole('group', { name: 'P3 1' }), { Within: '30' });
     await page.getByRole('button', { name: 'Review' }).click();
     await dialog.getByRole('row', { name: 'Levels › P3 › Resolution › Within 24h 30h' }).waitFor();

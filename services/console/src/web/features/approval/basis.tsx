@@ -17,7 +17,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { ChangeContent, changeQuery, RiskBadge } from '../change/index.ts';
-import { AcceptedRisks, Checks, runQuery } from '../migration/index.ts';
+import { AcceptedRisks, Checks, runQuery, useFindingTitle } from '../migration/index.ts';
 import {
   PlanWarnings,
   Steps,
@@ -109,6 +109,7 @@ const OfMigration = ({ approval: { no, subject, gate } }: Props) => {
   const [t, d] = [useT(), useDeliveryT()];
   const [nameOf, digits] = [useNameOf(), useNumber()];
   const explain = useExplain();
+  const titleOf = useFindingTitle(subject.id);
   const query = useQuery(runQuery(subject.id));
   const run = query.data;
   if (!run) return <Pending query={query} />;
@@ -133,14 +134,20 @@ const OfMigration = ({ approval: { no, subject, gate } }: Props) => {
       ) : null}
       {blockers.length === 0 ? null : (
         <Passage label={d('basis.blockers')}>
-          {blockers.map(({ reason }) => explain(reason)).join('\n')}
+          {blockers
+            .map(({ table, finding, reason }) =>
+              [table, titleOf(finding), explain(reason)].filter(Boolean).join(' · '),
+            )
+            .join('\n')}
         </Passage>
       )}
       <Passage label={d('basis.rehearsals')}>
         {rehearsals.length === 0 ? d('basis.noRehearsal') : null}
         {rehearsals.map(({ number, rows, verdict }) => (
           <Group key={number} gap="xs">
-            {d('basis.rehearsal', { number, rows: digits(rows) })}
+            {verdict
+              ? d('basis.rehearsal', { number, rows: digits(rows) })
+              : d('basis.rehearsalUnfinished', { number })}
             {verdict ? (
               <Badge size="sm" variant="light" color={verdict === 'passed' ? 'teal' : 'red'}>
                 {t(`verdict.${verdict}`)}

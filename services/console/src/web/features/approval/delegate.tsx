@@ -1,9 +1,11 @@
 /** Lets a colleague sign in the user's place for a limited time. */
+import { Text } from '@mantine/core';
 import { useMe } from '../../api/me.ts';
 import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { useInstant } from '../../parts/instant.tsx';
 import { type Approval, useApprovalCommand } from './queries.ts';
 
 export const Delegate = ({
@@ -33,4 +35,19 @@ export const Delegate = ({
       changes={['approvals']}
     />
   );
+};
+
+export const Delegations = ({ approval: { delegations } }: { approval: Approval }) => {
+  const [t, d, instant] = [useT(), useDeliveryT(), useInstant()];
+  return delegations.map(({ from, to, role, since, until, reason }) => (
+    <Text key={`${from.id} ${to.id} ${since}`} size="sm" style={{ overflowWrap: 'anywhere' }}>
+      {d('delegate.given', {
+        from: from.name,
+        to: to.name,
+        role: t(`role.${role}`),
+        time: instant(until),
+        reason,
+      })}
+    </Text>
+  ));
 };

@@ -14,6 +14,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { Basis } from './basis.tsx';
+import { Delegations } from './delegate.tsx';
 import { approvalColors, History } from './history.tsx';
 import { type Approval, approvalQuery } from './queries.ts';
 import { Seats } from './signatures.tsx';
@@ -98,6 +99,7 @@ export const ApprovalPage = () => {
           <Stack>
             <Section title={t('approval.signatures')}>
               <Seats approval={approval} />
+              <Delegations approval={approval} />
             </Section>
             <Section title={t('approval.details')}>
               <About approval={approval} />

@@ -1,6 +1,7 @@
 /** The content of a change, which is what its approval signs. */
 import { Anchor, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import { type Change, pathOf } from '@perennial/client/client';
+import { explain } from '@perennial/messages/explain';
 import { IconPaperclip } from '@tabler/icons-react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -15,6 +16,7 @@ export const ChangeContent = ({ change }: { change: Change }) => {
   const mayDownload = useMe().can('attachment.read');
   const { no, kind, risk, reason, impact, rollbackPlan, evidence, sites, modules, items, repeatable } =
     change;
+  const inWords = (text: string): string => (kind === 'upgrade' ? explain(d, text) : text);
   return (
     <Stack gap="sm">
       <SimpleGrid cols={2} spacing="sm">
@@ -32,7 +34,7 @@ export const ChangeContent = ({ change }: { change: Change }) => {
       </SimpleGrid>
       <Passage label={t('common.reason')}>{reason}</Passage>
       <Passage label={d('change.impact')}>{impact}</Passage>
-      <Passage label={d('change.rollbackPlan')}>{rollbackPlan}</Passage>
+      <Passage label={d('change.rollbackPlan')}>{inWords(rollbackPlan)}</Passage>
       <Passage label={d('change.evidence')}>
         <Stack gap="xs">
           {evidence.length === 0
@@ -42,9 +44,9 @@ export const ChangeContent = ({ change }: { change: Change }) => {
             // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes
             <Stack key={i} gap={2} p="xs" bg="var(--surface)" bdrs="md">
               <Text size="sm" fw={500}>
-                {what}
+                {inWords(what)}
               </Text>
-              <Text size="sm">{result}</Text>
+              <Text size="sm">{inWords(result)}</Text>
               <Group gap="sm">
                 {attachments.map((sha256, j) => (
                   <Group key={sha256} gap={4}>

@@ -8,6 +8,7 @@ import { api, fetchAllPages } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -49,6 +50,7 @@ const Signatures = ({ no, state }: { no: string; state: string }) => {
 };
 
 const Outcome = ({ change: { checks, rollback, effectiveness } }: { change: Change }) => {
+  const explain = useExplain();
   const [t, d] = [useT(), useDeliveryT()];
   const [nameOf, instant] = [useNameOf(), useInstant()];
   if (checks.length === 0 && !rollback && !effectiveness) return null;
@@ -73,7 +75,7 @@ const Outcome = ({ change: { checks, rollback, effectiveness } }: { change: Chan
         <Passage
           label={`${t('changeState.rolled-back')} · ${t(`rollbackResult.${rollback.result}`)} · ${signed(rollback.by, rollback.at)}`}
         >
-          {rollback.reason}
+          {explain(rollback.reason)}
         </Passage>
       ) : null}
       {effectiveness?.result ? (

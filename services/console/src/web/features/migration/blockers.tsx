@@ -6,6 +6,7 @@ import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../../parts/approval-needed.tsx';
 import { Failed } from '../../parts/state.tsx';
+import { useFindingTitle } from './finding-title.ts';
 import { type MigrationDetail, useMigrationCommand } from './queries.ts';
 import { useStepName } from './step-name.ts';
 
@@ -33,7 +34,7 @@ const Accept = ({ run, blocker: { table, finding } }: { run: MigrationDetail; bl
 const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   const t = useT();
   const give = useMigrationCommand(run.no);
-  const [explain, stepName] = [useExplain(), useStepName()];
+  const [explain, stepName, titleOf] = [useExplain(), useStepName(), useFindingTitle(run.no)];
   const { table, finding, step, reason, waivable } = blocker;
   const retry = useMutation({
     mutationFn: (key: string) => give('retry', table === undefined ? {} : { table }, key),
@@ -41,7 +42,9 @@ const One = ({ run, blocker }: { run: MigrationDetail; blocker: Blocker }) => {
   return (
     <Stack gap={4} align="flex-start">
       <Text size="sm" fw={600}>
-        {[stepName(step), table, finding?.includes('.') ? undefined : finding].filter(Boolean).join(' · ')}
+        {[stepName(step), table, titleOf(finding) ?? (finding?.includes('.') ? undefined : finding)]
+          .filter(Boolean)
+          .join(' · ')}
       </Text>
       <Text size="sm">{explain(reason)}</Text>
       <Group gap="xs">

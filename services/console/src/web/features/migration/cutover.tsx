@@ -3,6 +3,7 @@
 import { Alert, Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
+import { useExplain } from '../../i18n/explain.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
@@ -31,6 +32,7 @@ const Countdown = ({ cutover }: { cutover: NonNullable<MigrationDetail['cutover'
 };
 
 export const CutoverCard = ({ run }: { run: MigrationDetail }) => {
+  const explain = useExplain();
   const t = useT();
   const duration = useDuration();
   const digits = useNumber();
@@ -82,7 +84,7 @@ export const CutoverCard = ({ run }: { run: MigrationDetail }) => {
             t('common.downtime'),
             cutover?.downtimeMs === undefined ? undefined : duration(cutover.downtimeMs),
           ],
-          [t('cutover.backedOut'), cutover?.backOut?.reason],
+          [t('cutover.backedOut'), cutover?.backOut && explain(cutover.backOut.reason)],
           [t('cutover.rollbackUntil'), reverse && <Instant key="until" at={reverse.until} />],
           [t('cutover.replicatedRows'), reverse && digits(reverse.carried)],
         ]}

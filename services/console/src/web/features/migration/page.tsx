@@ -5,6 +5,7 @@ import { phases } from '@perennial/domain/migration/plan/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
+import { useExplain } from '../../i18n/explain.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { useDuration } from '../../parts/duration.ts';
@@ -55,6 +56,7 @@ const Files = ({ no, temporal }: { no: string; temporal: string | undefined }) =
 };
 
 export const MigrationPage = () => {
+  const explain = useExplain();
   const { no } = useParams();
   const { tab = 'tables' } = useSearch();
   const navigate = useNavigate();
@@ -109,7 +111,7 @@ export const MigrationPage = () => {
             ) : null}
             {progress.heldUp.map(({ table, reason }) => (
               <Text key={`${table} ${reason}`} size="sm" c="orange" role="status">
-                {[t('common.stalled'), table, reason].filter(Boolean).join(' · ')}
+                {[t('common.stalled'), table, explain(reason)].filter(Boolean).join(' · ')}
               </Text>
             ))}
             <Tabs

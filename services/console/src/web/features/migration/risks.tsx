@@ -11,11 +11,14 @@ import { useInstant } from '../../parts/instant.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
+import { useFindingTitle } from './finding-title.ts';
 import type { MigrationDetail } from './queries.ts';
 
 const Risk = ({
+  title,
   risk: { table, finding, evidence, signedBy: no, by, at },
 }: {
+  title?: string;
   risk: MigrationDetail['risks'][number];
 }) => {
   const [t, d] = [useT(), useDeliveryT()];
@@ -28,7 +31,7 @@ const Risk = ({
   return (
     <Stack gap={2} style={{ overflowWrap: 'anywhere' }}>
       <Text size="sm" fw={500} translate="no">
-        {[table, finding].filter(Boolean).join(' · ')}
+        {[table, title ?? finding].filter(Boolean).join(' · ')}
       </Text>
       <Text size="sm">{explain(evidence)}</Text>
       <Text size="xs" c="dimmed">
@@ -54,13 +57,14 @@ const Risk = ({
   );
 };
 
-export const AcceptedRisks = ({ run: { risks } }: { run: MigrationDetail }) => {
+export const AcceptedRisks = ({ run: { no, risks } }: { run: MigrationDetail }) => {
   const d = useDeliveryT();
+  const titleOf = useFindingTitle(no);
   if (risks.length === 0) return null;
   return (
     <Section title={d('risk.title')}>
       {risks.map((risk) => (
-        <Risk key={`${risk.table} ${risk.finding} ${risk.at}`} risk={risk} />
+        <Risk key={`${risk.table} ${risk.finding} ${risk.at}`} risk={risk} title={titleOf(risk.finding)} />
       ))}
     </Section>
   );

@@ -28,6 +28,15 @@ type Props<N extends RegisterName> = {
 const textsIn = (value: unknown): string[] =>
   typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [String(value)];
 
+/** Keeps short values, such as a version, on one line when a long name squeezes their column. */
+const unbroken = <Row,>([heading, cell]: Column<Row>): Column<Row> => [
+  heading,
+  (row) => {
+    const value = cell(row);
+    return typeof value === 'string' && value.length <= 12 ? <span data-whole>{value}</span> : value;
+  },
+];
+
 export const RegisterList = <N extends RegisterName>({ page, add, actionsOf }: Props<N>) => {
   const t = useT();
   const mayWrite = useMe().can('register.write');
@@ -63,7 +72,7 @@ export const RegisterList = <N extends RegisterName>({ page, add, actionsOf }: P
         ...textsIn(row),
         ...columns.map(([, cell]) => cell(row)).filter((cell) => typeof cell === 'string'),
       ]}
-      columns={[name, ...columns, ...(mayWrite ? [actions] : [])]}
+      columns={[name, ...columns.map(unbroken), ...(mayWrite ? [actions] : [])]}
       actions={
         <>
           <Transfer register={register} />

@@ -32,6 +32,7 @@ const Upload = () => {
             kind: 'file',
             name: 'upload',
             label: d('release.file'),
+            hint: d('release.uploadHint'),
             accept: '.yaml,.yml,.json',
             onFile: setFile,
           },

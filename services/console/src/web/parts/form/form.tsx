@@ -94,7 +94,14 @@ export const FieldsForm = <B extends object, T>({
   const [values, setValues] = useState(() => initialValues(fields));
   // A retry reuses the idempotency key. Any edit makes a new one.
   const [key, setKey] = useState(() => crypto.randomUUID());
-  const { mutate, isPending, error } = useMutation({ mutationFn: () => send(bodyOf(values), key) });
+  // `isPending` disables the button only at the next render, which a double click can beat.
+  const isSending = useRef(false);
+  const { mutate, isPending, error } = useMutation({
+    mutationFn: () => send(bodyOf(values), key),
+    onSettled: () => {
+      isSending.current = false;
+    },
+  });
   const isUploading = useIsMutating({ mutationKey: ['form-upload'] }) > 0;
   const shown = shownOf(fields, values);
   const faults = problemOf(error)?.errors ?? [];
@@ -113,6 +120,8 @@ export const FieldsForm = <B extends object, T>({
     event.preventDefault();
     // React passes the event of a dialog's form on to a form that contains the dialog's button.
     event.stopPropagation();
+    if (isSending.current) return;
+    isSending.current = true;
     mutate(undefined, { onSuccess: onDone });
   };
   return (

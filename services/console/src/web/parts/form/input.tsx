@@ -142,6 +142,7 @@ export const FieldInput = (props: Props) => {
         clearButtonProps={{ 'aria-label': t('form.clear', { field: field.label }) }}
         accept={field.accept}
         label={field.label}
+        description={field.hint}
         required={required}
         error={fault}
         onChange={(file) => {

@@ -66,7 +66,15 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
     preview: await applyContract(application, true),
   });
   const upload = useMutation({
-    mutationFn: (chosen: File) => preview({ file: documentOf(chosen) }),
+    mutationFn: async (chosen: File) => {
+      const next = await preview({ file: documentOf(chosen) });
+      // The file's id decides which contract is saved, whichever page it was uploaded on.
+      const found = next.preview.contract.id;
+      if (!isNew && found !== file.id)
+        throw new Error(s('terms.otherContract', { found, id: String(file.id) }));
+      if (isNew && others.some(({ id }) => id === found)) throw new Error(s('terms.exists', { found }));
+      return next;
+    },
     onSuccess: setStep,
   });
 
