@@ -6,6 +6,9 @@
 export const ticketTypes = ['incident', 'request', 'question', 'change', 'alert'] as const;
 export type TicketType = (typeof ticketTypes)[number];
 
+/** As an `assignee` filter, selects the open tickets that have none. No person's id starts with a hyphen. */
+export const nobody = '-';
+
 /** Somebody still has to find what helps. */
 export const unresolvedStates = [
   'new',

@@ -1,4 +1,5 @@
 /** What HTTP accepts for tickets. Unknown fields are refused; instants are ISO-8601 with an offset. */
+
 import { z } from 'zod';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
@@ -13,6 +14,7 @@ import {
   levels,
   listLimits,
   messageChannels,
+  nobody,
   type PostedCommand,
   requestKinds,
   ticketChannels,
@@ -35,6 +37,10 @@ export const tag = z
   .trim()
   .toLowerCase()
   .regex(/^[^,\p{C}\p{Zl}\p{Zp}]{1,40}$/u, rule('ticket.tagFormat'));
+
+export const assigneeFilter = registerId
+  .or(z.literal(nobody))
+  .describe('A person’s id, or `-` for open tickets without an assignee');
 
 export const openTicket = z
   .strictObject({

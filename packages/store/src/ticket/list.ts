@@ -1,6 +1,6 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { isEnded } from '@perennial/domain/ticket/rules';
+import { isEnded, nobody } from '@perennial/domain/ticket/rules';
 import { among, equal, isWithin, meets, type Opened, placesOf, type Test } from '../archive-index/find.ts';
 import {
   type ArchiveIndexRow,
@@ -77,7 +77,11 @@ const openIn = async (
     .project<Asked & Pick<TicketRow, 'number' | 'openedAt' | 'position'>>(asked)
     .toArray();
   return found
-    .filter((row) => isWithin(row.openedAt, opened) && meets(wordsOf(row), tests))
+    .filter(
+      (row) =>
+        isWithin(row.openedAt, opened) &&
+        meets({ ...(!isEnded(row.state) && { assignee: nobody }), ...wordsOf(row) }, tests),
+    )
     .map(({ number, position }) => ({ number, position }));
 };
 

@@ -1,4 +1,5 @@
 /** Inputs of the procedures. Unknown fields are refused; instants are ISO-8601 with an offset. */
+
 import { cuts } from '@perennial/domain/attainment/rules';
 import { periodName } from '@perennial/domain/attainment/schema';
 import { rule } from '@perennial/domain/input/rule';
@@ -6,7 +7,7 @@ import { registerId } from '@perennial/domain/register/schema';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { clockNames, clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
-import { tag } from '@perennial/domain/ticket/schema';
+import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { z } from 'zod';
 
@@ -20,7 +21,7 @@ const narrowing = {
   customer: registerId.optional(),
   site: registerId.optional(),
   module: registerId.optional(),
-  assignee: registerId.optional(),
+  assignee: assigneeFilter.optional(),
   tag: tag.optional(),
   majorIncident: z.string().min(1).max(40).optional(),
 };

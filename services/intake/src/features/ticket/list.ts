@@ -1,7 +1,7 @@
 import { registerId } from '@perennial/domain/register/schema';
 import { clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
-import { tag } from '@perennial/domain/ticket/schema';
+import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
 import { readQuery } from '@perennial/service-kit/body';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -24,7 +24,7 @@ const query = z.strictObject({
   customer: registerId.optional(),
   site: registerId.optional(),
   module: registerId.optional(),
-  assignee: registerId.optional(),
+  assignee: assigneeFilter.optional(),
   tag: tag.optional(),
   majorIncident: z.string().min(1).max(40).optional(),
   sla: z.enum(clockStates).optional(),

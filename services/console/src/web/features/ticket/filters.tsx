@@ -1,7 +1,7 @@
 /** The filters of the board and the list. They are stored in the URL. */
 
 import { Button, Chip, Group, Select } from '@mantine/core';
-import { levels } from '@perennial/domain/ticket/rules';
+import { levels, nobody } from '@perennial/domain/ticket/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useEntries } from '../../api/directory.ts';
@@ -28,7 +28,7 @@ export const TicketFilters = ({ filter, onChange }: Props) => {
   const choices: Record<Name, { id: string; name: string }[]> = {
     customer: customers.length > 1 ? customers : [],
     module: useEntries('modules'),
-    assignee: people,
+    assignee: people.length > 0 ? [{ id: nobody, name: t('ticket.unassigned') }, ...people] : [],
     tag: [...new Set([...tags, ...(filter.tag ? [filter.tag] : [])])].map((id) => ({ id, name: id })),
   };
   // On a phone the lists would fill the screen, so those that are not in use are behind a button.

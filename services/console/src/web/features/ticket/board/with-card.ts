@@ -1,4 +1,5 @@
 /** Updates the board for one changed ticket without refetching. */
+import { nobody } from '@perennial/domain/ticket/rules';
 import type { TicketFilter } from '../search.ts';
 import type { Column } from './lanes.ts';
 
@@ -10,7 +11,7 @@ const isWanted = (card: Card, { level, customer, site, module, assignee, tag }: 
   (site ?? card.site) === card.site &&
   (module ?? card.module) === card.module &&
   (tag === undefined || (card.tags ?? []).includes(tag)) &&
-  (assignee === undefined || assignee === card.assignee);
+  (assignee === undefined || assignee === (card.assignee ?? nobody));
 
 /** Tickets without a due time sort last. */
 const toBreach = ({ urgent }: Card): number => urgent?.toBreachMs ?? Number.POSITIVE_INFINITY;
