@@ -1,16 +1,15 @@
-import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { type Clause, clausesOf, isQuestion } from '@perennial/domain/search/query';
 import { matcherOf } from '@perennial/domain/search/snippet';
 import type { Collections } from '../core/collections.ts';
-import { reach } from '../core/reach.ts';
-import { type Access, keyOf, readDocuments, refOf } from './documents.ts';
+import { keyOf, readDocuments, refOf } from './documents.ts';
 import type { SearchHit, SearchQuery, SearchRepository } from './port.ts';
 import { bucketOf, hashOf } from './postings.ts';
 import { type Ranking, rank, type Searched } from './rank.ts';
+import { admits, type Reader, readerOf, visibleLengths } from './reader.ts';
 import { layout } from './row.ts';
 import { bucketId, SegmentGone, type SegmentRows } from './segments.ts';
-import { invert, outdatedIn, positionIn, type Table } from './table.ts';
+import { invert, outdatedIn, positionIn } from './table.ts';
 
 /** A query itself tokenises this many of the newest changes that the indexer has not reached, up to that many characters. */
 const maxUnindexed = 50;
@@ -18,44 +17,14 @@ const maxUnindexedLength = 200_000;
 /** Candidates are verified against their text this many times at most, in case some fail. */
 const maxRounds = 3;
 
-type Admits = (state: Access['state'] | undefined, customer: string | undefined, openedAt: number) => boolean;
-
-const admitsFor = (scope: Scope, { kind, solvedOnly }: SearchQuery): Admits => {
-  const tickets = kind === 'article' ? undefined : reach(scope, 'ticket.read');
-  const articles = kind === 'ticket' ? undefined : reach(scope, 'article.read');
-  return (state, customer, openedAt) => {
-    if (state === 'solved' || (state === 'open' && !solvedOnly))
-      return (
-        tickets !== undefined &&
-        (tickets.customer === undefined || tickets.customer === customer) &&
-        isWithinPeriod(scope, openedAt)
-      );
-    return (
-      articles !== undefined &&
-      (state === 'public' || (state === 'internal' && articles.customer === undefined))
-    );
-  };
-};
-
-const visibleLengths = (table: Table, hidden: number[], admits: Admits, publicOnly: boolean): Int32Array => {
-  const { states, customers, openedAt } = table;
-  const all = publicOnly ? table.publicLengths : table.lengths;
-  const lengths = new Int32Array(all.length);
-  for (let i = 0; i < all.length; i += 1)
-    if (admits(states[i], customers[i], openedAt[i] ?? 0)) lengths[i] = all[i] ?? 0;
-  for (const position of hidden) lengths[position] = 0;
-  return lengths;
-};
-
 export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepository['query'] => {
   const rankIndex = async (
     scope: Scope,
     query: SearchQuery,
     clauses: Clause[],
-    admits: Admits,
+    reader: Reader,
   ): Promise<Ranking> => {
     const { tenant } = scope;
-    const publicOnly = scope.customer !== undefined;
     // The queue is read first: a change that leaves it meanwhile is in the segments.
     const queued = await rows.searchQueue
       .find({ tenant, at: { $gt: 0 } })
@@ -79,7 +48,7 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
     const visible = tables
       .map((table, i) => {
         const hidden = [...(outdated[i] ?? []), ...excluded.flatMap((key) => positionIn(table, key) ?? [])];
-        return { table, segment: segments[i], lengths: visibleLengths(table, hidden, admits, publicOnly) };
+        return { table, segment: segments[i], lengths: visibleLengths(table, hidden, reader) };
       })
       .filter(({ lengths }) => lengths.some((length) => length > 0));
     const buckets = await stored.cached(
@@ -96,7 +65,7 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
       }),
     );
     return rank(searched, clauses, {
-      publicOnly,
+      publicOnly: reader.publicOnly,
       isQuestion: isQuestion(query.q),
       limit: query.limit * maxRounds,
       minCoverage: query.minCoverage ?? 0,
@@ -116,8 +85,8 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
   return async (scope, query) => {
     const clauses = clausesOf(query.q);
     if (clauses.length === 0) return [];
-    const admits = admitsFor(scope, query);
-    const { keys, weights } = await rankCurrent(scope, query, clauses, admits);
+    const reader = readerOf(scope, query);
+    const { keys, weights } = await rankCurrent(scope, query, clauses, reader);
     const matcher = matcherOf(clauses, weights);
     const hits: SearchHit[] = [];
     for (let from = 0; from < keys.length && hits.length < query.limit; from += query.limit) {
@@ -132,7 +101,7 @@ export const searchQuery = (rows: Collections, stored: SegmentRows): SearchRepos
           .filter(({ internal }) => !internal || scope.customer === undefined)
           .map(({ text }) => text);
         const isMatch = [title, ...numbers, ...texts].some((text) => matcher.test(text, isQuestion(query.q)));
-        if (!admits(state, customer, openedAt) || !isMatch) continue;
+        if (!admits(reader, state, customer, openedAt) || !isMatch) continue;
         hits.push({
           kind,
           no,

@@ -37,21 +37,27 @@ const intersect = (list: Int32Array, count: number, other: Int32Array, otherCoun
   return kept;
 };
 
-/** Working arrays for one segment. `matches` holds the current clause's postings. */
+/** `matches` holds the current clause's postings, and `spare` those of its further terms. */
+const arraysFor = (size: number) => ({
+  matches: new Int32Array(size),
+  spare: new Int32Array(size),
+  scores: new Float32Array(size),
+  /** The weight of the words and bigrams that each document has. */
+  covered: new Float32Array(size),
+  /** The same for single characters. */
+  characters: new Float32Array(size),
+  /** The last word that was added to `covered`, from 1. */
+  lastWord: new Uint16Array(size),
+});
+
+/** New arrays for each query would force a full garbage collection every few queries. Ranking is synchronous, so they can be shared. */
+const workingArrays = new WeakMap<Table, ReturnType<typeof arraysFor>>();
+
 const tallyOf = (segment: Searched) => {
-  const size = segment.lengths.length;
-  return {
-    ...segment,
-    matches: new Int32Array(size),
-    count: 0,
-    scores: new Float32Array(size),
-    /** The weight of the words and bigrams that each document has. */
-    covered: new Float32Array(size),
-    /** The same for single characters. */
-    characters: new Float32Array(size),
-    /** The last word that was added to `covered`, from 1. */
-    lastWord: new Uint16Array(size),
-  };
+  const arrays = workingArrays.get(segment.table) ?? arraysFor(segment.lengths.length);
+  workingArrays.set(segment.table, arrays);
+  for (const array of [arrays.scores, arrays.covered, arrays.characters, arrays.lastWord]) array.fill(0);
+  return { ...segment, ...arrays, count: 0 };
 };
 type Tally = ReturnType<typeof tallyOf>;
 
@@ -136,7 +142,6 @@ export const rank = (
       totalLength += lengths[i] ?? 0;
       if (lengths[i] !== 0) documents += 1;
     }
-  const spare = new Int32Array(Math.max(0, ...segments.map(({ lengths }) => lengths.length)));
   const shift = options.publicOnly ? 0 : 4;
   const words = { word: 0, wordWeight: 0, totalWeight: 0, characterWeight: 0 };
   const weights = clauses.map((clause) => {
@@ -146,7 +151,12 @@ export const rank = (
       tally.count = readTerm(tally, first, shift, tally.matches);
       for (const hash of rest)
         if (tally.count > 0)
-          tally.count = intersect(tally.matches, tally.count, spare, readTerm(tally, hash, shift, spare));
+          tally.count = intersect(
+            tally.matches,
+            tally.count,
+            tally.spare,
+            readTerm(tally, hash, shift, tally.spare),
+          );
       found += tally.count;
     }
     const idf = Math.log(1 + (documents - found + 0.5) / (found + 0.5));

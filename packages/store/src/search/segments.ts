@@ -8,7 +8,7 @@ import type { Table } from './table.ts';
 export class SegmentGone extends Error {}
 
 const tableBucket = -1;
-const cachedBucketBytes = 24 * 2 ** 20;
+const cachedBucketBytes = 64 * 2 ** 20;
 const cachedTenants = 32;
 
 type Named = Pick<SegmentRef, 'id' | 'rev'>;
