@@ -58,7 +58,7 @@ const ApprovalCard = ({ approval }: { approval: Approval }) => {
   );
 };
 
-export const Inbox = ({ all }: { all: boolean }) => {
+export const Inbox = ({ all, hideEmpty }: { all: boolean; hideEmpty?: boolean }) => {
   const t = useT();
   const { data, error, refetch } = useQuery({
     ...(all ? pendingQuery : waitingQuery),
@@ -66,7 +66,8 @@ export const Inbox = ({ all }: { all: boolean }) => {
   });
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
-  if (data.length === 0) return <Empty title={t('inbox.empty')}>{t('inbox.emptyHint')}</Empty>;
+  if (data.length === 0)
+    return hideEmpty ? null : <Empty title={t('inbox.empty')}>{t('inbox.emptyHint')}</Empty>;
   return (
     <Stack gap="sm">
       {data.toSorted(byDeadline).map((approval) => (

@@ -7,13 +7,14 @@ import { useT } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Inbox } from '../approval/index.ts';
 import { DueNext } from './due-next.tsx';
-import { ToDecide } from './to-decide.tsx';
+import { ToDecide, useToDecide } from './to-decide.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/work');
 
 export const WorkPage = () => {
   const t = useT();
   const { can } = useMe();
+  const toDecide = useToDecide();
   const { show } = useSearch();
   const navigate = useNavigate();
   return (
@@ -39,8 +40,8 @@ export const WorkPage = () => {
                 ]}
               />
             </Group>
-            <ToDecide />
-            <Inbox all={show === 'all'} />
+            <ToDecide tickets={toDecide} />
+            <Inbox all={show === 'all'} hideEmpty={toDecide.length > 0} />
           </Stack>
         </Grid.Col>
         {can('ticket.read') ? (
