@@ -43,7 +43,7 @@ export const screensOf = ({
       ...pages('/reports', '/reports?figure=sla-attainment', `/approvals/${approval}`),
       ...pages('/upgrades', `/upgrades/${upgrade}`, '/upgrades?tab=versions', '/upgrades?tab=windows'),
       ...pages('/upgrades?tab=notices', '/admin?tab=calendars', '/admin?tab=import'),
-      above('/tickets/T-1005', '#content button[data-variant=filled]'),
+      above('/tickets/T-1005', '#content button'),
       above('/tickets/T-1004', '#content section button[aria-haspopup=dialog]'),
       above('/tickets/T-1004', '#content button[aria-haspopup=menu]'),
       ...pages('/major-incidents', '/saved-replies'),

@@ -15,7 +15,7 @@ export const workspaceJourneys = (its: Its): void => {
 
   test('a routine P3 takes at most 12 clicks from the board to closed, and shows all that was entered', async () => {
     const no = await createTicket(its(), { type: 'incident', module: 'quality' });
-    const page = await openAsAgent('/');
+    const page = await openAsAgent('/?assignee=-');
     let clicks = 0;
     const click = (target: Locator): Promise<void> => {
       clicks += 1;
@@ -37,6 +37,7 @@ export const workspaceJourneys = (its: Its): void => {
 
     const card = page.getByRole('article', { name: no }).filter({ hasText: 'Unassigned' });
     await card.waitFor();
+    expect(await page.getByRole('article').filter({ hasNotText: 'Unassigned' }).count()).toBe(0);
     const lastLane = await page.getByRole('region', { name: 'Resolved' }).boundingBox();
     expect((lastLane?.x ?? Infinity) + (lastLane?.width ?? 0)).toBeLessThanOrEqual(
       page.viewportSize()?.width ?? 0,

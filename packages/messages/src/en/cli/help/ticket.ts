@@ -28,7 +28,7 @@ export const ticket = {
   'ticket list': 'list tickets',
   'ticket list --level': 'filter by level',
   'ticket list --module': 'filter by module',
-  'ticket list --assignee': 'filter by assignee',
+  'ticket list --assignee': 'filter by assignee; - for open tickets without one',
   'ticket list --sla': 'only tickets with a clock in this state',
   'ticket show': 'show a ticket with its clocks and next steps',
   'ticket timeline': 'list the events of a ticket',

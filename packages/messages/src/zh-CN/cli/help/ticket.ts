@@ -31,7 +31,7 @@ export const ticket = {
   'ticket list': '列出工单',
   'ticket list --level': '按级别筛选',
   'ticket list --module': '按模块筛选',
-  'ticket list --assignee': '按处理人筛选',
+  'ticket list --assignee': '按处理人筛选；- 表示未指派的未关闭工单',
   'ticket list --sla': '只列出有时钟处于该状态的工单',
   'ticket show': '查看工单及其时钟和可执行的步骤',
   'ticket timeline': '查看工单的处理记录',
