@@ -3,6 +3,7 @@
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
 import { useMutation, usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useDirectory } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Instant, useInstant } from '../../parts/instant.tsx';
@@ -46,8 +47,9 @@ const Report = ({ of }: { of: Of }) => {
   const formatInstant = useInstant();
   const { figure: open } = useSearch();
   const navigate = useNavigate();
-  // Requested later, the definitions would share a batch with the slower query of earlier periods.
+  // Requested later, the definitions and names would share a batch with the slower query of earlier periods.
   usePrefetchQuery(metricsQuery);
+  useDirectory();
   const { data, error, refetch } = useQuery(quarterlyQuery(of));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
