@@ -245,7 +245,9 @@ test('applied by two at once, one version is made', async () => {
 
 test('a contract’s source applies unchanged, and an edit of an outdated version is refused', async () => {
   await apply(contractYaml({ p2: '3h' }));
-  const { version, file } = JSON.parse((await world.as('lead', 'GET', '/v1/contracts/acme-2026/source')).text);
+  const { version, file } = JSON.parse(
+    (await world.as('lead', 'GET', '/v1/contracts/acme-2026/source')).text,
+  );
   const send = (title: string | undefined, basedOn: number) =>
     apply(JSON.stringify({ ...file, ...(title && { title }) }), `?basedOn=${basedOn}`, 'application/json');
   // It still follows its calendar; with a pinned version, it would differ.

@@ -8,8 +8,7 @@ type Asked = { q: string; kind?: SearchKind | undefined; limit: number };
 export const searchQuery = (query: Asked) =>
   queryOptions({
     queryKey: ['search', query],
-    queryFn: ({ signal }) =>
-      api.get('/v1/search', { query, signal }),
+    queryFn: ({ signal }) => api.get('/v1/search', { query, signal }),
     enabled: query.q !== '',
     placeholderData: keepPreviousData,
     staleTime: 0,
