@@ -85,7 +85,7 @@ export type Operations = {
   'get /v1/ticket-export': { query: { limit?: number; cursor?: string }; response: { items: ExchangeTicket[]; nextCursor?: string } };
   'get /v1/ticket-export/attachments/{sha256}': { response: Blob };
   'get /v1/ticket-tags': { response: { items: string[] } };
-  'get /v1/tickets': { query: { state?: string; level?: string; customer?: string; site?: string; module?: string; assignee?: string; tag?: string; majorIncident?: string; sla?: 'running' | 'paused' | 'met' | 'breached' | 'cancelled'; limit?: number; cursor?: string }; response: { items: Ticket[]; nextCursor?: string } };
+  'get /v1/tickets': { query: { state?: string; level?: string; customer?: string; site?: string; module?: string; assignee?: string | '-'; tag?: string; majorIncident?: string; sla?: 'running' | 'paused' | 'met' | 'breached' | 'cancelled'; limit?: number; cursor?: string }; response: { items: Ticket[]; nextCursor?: string } };
   'get /v1/tickets/{no}': { response: TicketDetail };
   'get /v1/tickets/{no}/article-draft': { response: ArticleDraft };
   'get /v1/tickets/{no}/attachments/{sha256}': { response: Blob };

@@ -1,7 +1,5 @@
 import { z } from 'zod';
-
-export const searchKinds = ['ticket', 'article'] as const;
-export type SearchKind = (typeof searchKinds)[number];
+import { searchKinds } from './rules.ts';
 
 export const maxQueryLength = 1_000;
 export const maxResults = 100;

@@ -1,5 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { SearchKind } from '@perennial/domain/search/schema';
+import type { SearchKind } from '@perennial/domain/search/rules';
 
 export type SearchQuery = {
   /** Any length. Only about the first 160 distinct terms count, so put a title before a description. */

@@ -1,4 +1,4 @@
-import { searchKinds } from '@perennial/domain/search/schema';
+import { searchKinds } from '@perennial/domain/search/rules';
 import type { AddCommands } from '../../cli.ts';
 import { t } from '../../language.ts';
 import { choice, integer } from '../../options/common.ts';

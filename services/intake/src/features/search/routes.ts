@@ -1,4 +1,5 @@
-import { searchKinds, searchQuerySchema } from '@perennial/domain/search/schema';
+import { searchKinds } from '@perennial/domain/search/rules';
+import { searchQuerySchema } from '@perennial/domain/search/schema';
 import { readQuery } from '@perennial/service-kit/body';
 import { list, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';

@@ -1,5 +1,5 @@
 import type { SearchHit } from '@perennial/client/client';
-import type { SearchKind } from '@perennial/domain/search/schema';
+import type { SearchKind } from '@perennial/domain/search/rules';
 import { keepPreviousData, queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 

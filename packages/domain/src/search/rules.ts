@@ -1,0 +1,2 @@
+export const searchKinds = ['ticket', 'article'] as const;
+export type SearchKind = (typeof searchKinds)[number];
