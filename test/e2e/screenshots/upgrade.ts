@@ -12,7 +12,8 @@ export const shootUpgrade = async (browser: Browser): Promise<void> => {
     const [, no] = /(U-\d+) is closed/.exec(said) ?? [];
     if (!ready.people || no === undefined) throw new Error(said);
     const staff = await browser.newContext(desk);
-    await signIn(staff, ready.console, ready.people.lead);
+    // Not the lead: the demo has just used that one-time code.
+    await signIn(staff, ready.console, ready.people.agent);
     await shoot(staff, [
       { name: 'upgrade', url: await detailsPage(ready, `upgrade/demo-vendor/${no}`), frames: 3 },
       { name: 'console-upgrade', url: `${ready.console}/upgrades/${no}?lang=en` },
