@@ -5,7 +5,7 @@ import type { CommandName } from '../ticket/rules.ts';
 const staff = ['agent', 'lead', 'engineer'] as const satisfies Role[];
 const anyone = ['agent', 'lead', 'engineer', 'customer'] as const satisfies Role[];
 
-/** Whoever may open a ticket. `ticket/access.ts` limits QA and project managers to their own afterwards. */
+/** The roles that may open a ticket. `ticket/access.ts` limits QA and project managers to their own afterwards. */
 const requesters = [...anyone, 'qa', 'project-manager', 'customer-owner'] as const satisfies Role[];
 
 /** Whoever follows the work: what they see is bounded by their scope. */

@@ -88,7 +88,7 @@ export const peopleRoutes: AuthRoutes = (app, { store, now, identity }) => {
       if (await store.identity.logins.byEmail(email))
         throw new DomainError('identity.conflict', msg('person.emailTaken', { email }));
       const { showLink = false, cancelEarlier = false } = given;
-      // Whoever has the link can act as the person, who may have signed records already.
+      // Anyone with the link can act as the person, who may have signed records already.
       if (showLink && (await store.identity.logins.ofPerson(scope.tenant, person.id)).length > 0)
         throw new DomainError('identity.conflict', msg('person.linkNotShown', { person: person.id }));
       const { link, secret } = await store.identity.links.create(
