@@ -22,7 +22,8 @@ type Props = {
 
 export const BodyField = ({ body, lang, no, error, onChange }: Props) => {
   const t = useT();
-  const uploads = useMe().can('attachment.write');
+  // Administrators cannot read attachments, so they preview only the images that the article already has.
+  const images = useMe().can('attachment.read') ? '/v1/attachments' : `/v1/articles/${no}/images`;
   const field = useRef<HTMLTextAreaElement>(null);
   const [mode, setMode] = useState('write');
   const upload = useMutation({
@@ -57,7 +58,6 @@ export const BodyField = ({ body, lang, no, error, onChange }: Props) => {
           {(button) => (
             <Button
               {...button}
-              disabled={!uploads}
               size="xs"
               variant="default"
               loading={upload.isPending}
@@ -86,11 +86,7 @@ export const BodyField = ({ body, lang, no, error, onChange }: Props) => {
         />
       ) : (
         <Paper withBorder p="lg" mih={320}>
-          <Markdown
-            text={body}
-            lang={lang}
-            images={uploads ? '/v1/attachments' : `/v1/articles/${no}/images`}
-          />
+          <Markdown text={body} lang={lang} images={images} />
         </Paper>
       )}
     </Stack>
