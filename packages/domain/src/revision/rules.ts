@@ -31,7 +31,7 @@ export type Revision<Content> = {
 /** `latest` has the highest number, and may be the published revision itself. */
 export type Revised<Content> = { latest: Revision<Content>; published?: Revision<Content> | undefined };
 
-export const isPending = ({ state }: { state: RevisionState }): boolean =>
+export const isPending = (state: RevisionState): state is 'draft' | 'in-review' =>
   state === 'draft' || state === 'in-review';
 
 export const allowedSteps = ({ latest, published }: Revised<unknown>): RevisionStep[] => {
@@ -39,7 +39,7 @@ export const allowedSteps = ({ latest, published }: Revised<unknown>): RevisionS
     submit: latest.state === 'draft',
     publish: latest.state === 'in-review',
     return: latest.state === 'in-review',
-    discard: isPending(latest),
+    discard: isPending(latest.state),
     withdraw: published !== undefined,
   };
   return revisionSteps.filter((step) => allowed[step]);

@@ -19,7 +19,7 @@ export const edit = <Content>(
   content: Content,
   edited: Stamp,
 ): Revised<Content> => {
-  const pending = old && isPending(old.latest) ? old.latest : undefined;
+  const pending = old && isPending(old.latest.state) ? old.latest : undefined;
   const number = pending?.number ?? (old?.latest.number ?? 0) + 1;
   return { published: old?.published, latest: { ...pending, number, state: 'draft', content, edited } };
 };

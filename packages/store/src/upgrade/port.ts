@@ -60,7 +60,7 @@ export interface UpgradeRepository extends RestoreHolds {
   noteWarnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>, warnings: PlanWarnings): Promise<void>;
   /** Of every plan the run has followed, in the order in which they were checked; for whoever may read the run. */
   warnings(of: Pick<UpgradeRecord, 'tenant' | 'no'>): Promise<PlanWarnings[]>;
-  /** The findings of the whole upgrade that were accepted as risks, oldest first; for whoever may read the run. */
+  /** The findings of the whole upgrade that were accepted as risks, oldest first. Needs read access to the run. */
   accepted(
     of: Pick<UpgradeRecord, 'tenant' | 'no'>,
   ): Promise<Record<'finding' | 'evidence' | 'by' | 'at' | 'reason', string>[]>;

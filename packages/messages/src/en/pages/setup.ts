@@ -134,7 +134,7 @@ export const setup = {
     'An invitation to {email} is queued. If you have no mail server yet, pass this link on yourself.',
   'invite.link': 'Invitation link',
   'invite.linkHint':
-    'Shown only now. It works once, until {time}. Whoever opens it sets the password, so give it to nobody else.',
+    'Shown only now. It works once, until {time}. Anyone who opens it can set the password, so give it to nobody else.',
   'invite.copy': 'Copy',
   'invite.copied': 'Copied',
   'invite.pending': 'Invited at {email}. The link is valid until {time}; inviting again cancels it.',

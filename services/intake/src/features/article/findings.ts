@@ -33,5 +33,5 @@ export const checkText = async (
 export const findingsOf = (
   store: Store,
   scope: Scope,
-  { latest: { content }, ticket }: Pick<Article, 'ticket'> & { latest: Pick<Article['latest'], 'content'> },
+  { latest: { content }, ticket }: Article,
 ): Promise<PersonalDetail[]> => checkText(store, scope, `${content.title}\n${content.body}`, ticket);

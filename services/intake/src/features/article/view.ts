@@ -28,7 +28,7 @@ export const summaryOf = (
   now: number,
 ): z.output<typeof summarySchema> => {
   const { no, latest, published, updatedAt, owner, reviewOn, releases } = article;
-  const pending = latest.state === 'draft' || latest.state === 'in-review' ? latest.state : undefined;
+  const pending = isPending(latest.state) ? latest.state : undefined;
   return {
     ...currentOf(article).content,
     ...{ no, state: stateOf(article), solved: votes.get(no) ?? 0, publishedAt: published?.reviewed?.at },
@@ -51,7 +51,7 @@ export const showArticle = async (
   const summary = summaryOf(article, scope, await store.articles.votes(scope, [article.no]), now());
   const { body } = currentOf(article).content;
   if (scope.customer !== undefined) return toResponse(articleSchema, { ...summary, body });
-  const findings = isPending(article.latest) ? await findingsOf(store, scope, article) : [];
+  const findings = isPending(article.latest.state) ? await findingsOf(store, scope, article) : [];
   return toResponse(articleSchema, {
     ...summary,
     body,
