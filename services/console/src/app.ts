@@ -28,7 +28,10 @@ const policyWith = (nonce: string): string =>
 const proxied = [
   ['notification', ['/v1/deliveries/*', '/v1/dead-letters/*']],
   ['reporting', ['/v1/live/*', '/trpc/*', '/exports/*']],
-  ['intake', ['/v1/*', '/auth/*', '/sign-in/*', '/accept/*', '/assets/*', '/docs/*', '/openapi.json/*']],
+  [
+    'intake',
+    ['/v1/*', '/hooks/*', '/auth/*', '/sign-in/*', '/accept/*', '/assets/*', '/docs/*', '/openapi.json/*'],
+  ],
 ] as const;
 
 export const createConsole = async ({ links, upstream, folder, proxySecret }: ConsoleDeps): Promise<Hono> => {

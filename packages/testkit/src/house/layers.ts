@@ -25,12 +25,20 @@ const above: Record<string, Layer> = {
   'definitions': { packages: ['domain', 'i18n'], types: ['activities'] },
   'worker': { packages: ['domain', ...shared, 'use-cases', 'activities', 'definitions', 'tabular'] },
   'intake': {
-    packages: ['domain', 'store', 'temporal', 'service-kit', 'use-cases', 'definitions', 'tabular', 'i18n'],
-    // Sends no notices; it asks identity providers, whose addresses others have named as well.
-    modules: ['channels/guarded-fetch'],
+    packages: [
+      'domain',
+      'store',
+      'temporal',
+      'channels',
+      'service-kit',
+      'use-cases',
+      'definitions',
+      'tabular',
+      'i18n',
+    ],
   },
   'notification': {
-    packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'channels', 'i18n'],
+    packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'channels', 'i18n', 'use-cases'],
   },
   // It renders documents, whose words are in i18n.
   'reporting': { packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'i18n'] },

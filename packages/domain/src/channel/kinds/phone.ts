@@ -1,0 +1,3 @@
+import { defineKind } from '../kind.ts';
+
+export const ctiKind = defineKind('cti', {}, {});

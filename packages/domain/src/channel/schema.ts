@@ -1,0 +1,38 @@
+/** A channel that an administrator has set up: a mailbox, a WeCom app, a phone system. */
+import type { z } from 'zod';
+import { imapKind } from './kinds/email.ts';
+import { ctiKind } from './kinds/phone.ts';
+import { wecomAppKind } from './kinds/wecom.ts';
+import { widgetKind } from './kinds/widget.ts';
+
+export const channelKinds = {
+  'imap': imapKind,
+  'wecom-app': wecomAppKind,
+  'cti': ctiKind,
+  'widget': widgetKind,
+};
+export type ChannelKind = keyof typeof channelKinds;
+
+export type SettingsOf<K extends ChannelKind> = z.infer<(typeof channelKinds)[K]['settings']>;
+export type CredentialsOf<K extends ChannelKind> = z.infer<(typeof channelKinds)[K]['credentials']>;
+
+export type ChannelHealth = { okAt?: number; failedAt?: number; error?: string };
+
+export type ChannelConfig<K extends ChannelKind = ChannelKind> = {
+  [Kind in K]: {
+    tenant: string;
+    id: string;
+    kind: Kind;
+    name: string;
+    enabled: boolean;
+    settings: SettingsOf<Kind>;
+    /** Grows with every change of settings or credentials, so that a listener knows when to reconnect. */
+    rev: number;
+    health: ChannelHealth;
+  };
+}[K];
+
+/** A channel with its credentials, for the process that uses them. No response may contain it. */
+export type OpenChannel<K extends ChannelKind = ChannelKind> = {
+  [Kind in K]: ChannelConfig<Kind> & { credentials: CredentialsOf<Kind> };
+}[K];

@@ -1,0 +1,117 @@
+/** The one form into which every adapter turns what arrives on its channel. */
+import type { NoticeChannel } from '../notice/rules.ts';
+import type { MessageAttachment } from '../ticket/message/rules.ts';
+import type { Impact, TicketChannel, Urgency } from '../ticket/rules.ts';
+
+export const inboundChannels = [
+  'email',
+  'wecom',
+  'phone',
+  'chatbot',
+  'self-diagnosis',
+] as const satisfies TicketChannel[];
+export type InboundChannel = (typeof inboundChannels)[number];
+
+/** Who a message says that it is from. */
+export type Claim = {
+  /** An email address, a phone number, or the channel's own user id. */
+  address: string;
+  name?: string;
+  /** Whether the channel proved that the message comes from this address. */
+  verified: boolean;
+  /** Set by a channel that authenticated the user itself, with a session or a signed token. The address is not looked up then. */
+  identity?: { customer: string; person?: string; email?: string; phone?: string; site?: string };
+};
+
+/** What is known about a new ticket. The rest comes from the customer's defaults, and the ticket is then marked for triage. */
+export type TicketFacts = { site?: string; module?: string; impact?: Impact; urgency?: Urgency };
+
+/** What a channel with a dialogue has already learned. Without one, the intent is read from the text. */
+export type Intent =
+  | ({ kind: 'open' } & TicketFacts)
+  | { kind: 'append'; ticket: string }
+  | { kind: 'status'; ticket?: string }
+  /** Needs a person, such as a missed call. */
+  | { kind: 'triage'; reason: TriageReason };
+
+export type InboundDraft = {
+  channel: InboundChannel;
+  /** The id of the configured channel that received it; absent for the portal and for an agent's API key. */
+  source?: string;
+  /** The channel's own id of the message. A second message with the same id is a repeat. */
+  externalId: string;
+  /** When it reached the vendor. SLA clocks start here. */
+  receivedAt: number;
+  from: Claim;
+  subject?: string;
+  /** The new part, as plain text. */
+  text: string;
+  /** Quoted text that was folded away. */
+  quoted?: string;
+  attachments: MessageAttachment[];
+  /** The message as it arrived. Only staff can download it. */
+  original?: MessageAttachment;
+  cc?: string[];
+  /** The ticket that a valid reply token or a reference to one of our own messages names. */
+  thread?: string;
+  /** The `externalId`s of earlier inbound messages that this one answers, the nearest first. */
+  references?: string[];
+  intent?: Intent;
+  /** Where answers go, if not to the sender's registered email address. */
+  replyTo?: { channel: NoticeChannel; address: string };
+  /** Sent by a program. It never opens a ticket, ends a hold or gets an answer. */
+  automatic?: 'auto-reply' | 'bulk' | 'loop';
+  /** A report that one of our deliveries did not arrive. A delay is not `final`. */
+  bounce?: { delivery?: string; recipient?: string; reason: string; final: boolean };
+  /** The adapter could not read it, so it waits for a person. */
+  fault?: 'tooLarge' | 'unreadable';
+};
+
+export const triageReasons = [
+  'unknownSender',
+  'severalCustomers',
+  'fromStaff',
+  'unclear',
+  'refused',
+  'flood',
+  'tooLarge',
+  'unreadable',
+  'failed',
+  'missedCall',
+  'wantsPerson',
+] as const;
+export type TriageReason = (typeof triageReasons)[number];
+
+/** `answered`: a status request or a turn of a chat. */
+export const inboundOutcomes = ['opened', 'appended', 'answered', 'triage', 'ignored', 'bounce'] as const;
+export type InboundOutcome = (typeof inboundOutcomes)[number];
+
+/** A customer's person, as the registers or the channel know them. */
+export type Sender = {
+  customer: string;
+  name: string;
+  person?: string;
+  /** Set for a contact of one site. */
+  site?: string;
+  email?: string;
+  phone?: string;
+};
+
+export type InboundMessage = InboundDraft & {
+  tenant: string;
+  id: string;
+  /** Absent until it is processed. */
+  outcome?: InboundOutcome;
+  sender?: Sender;
+  ticket?: string;
+  /** Set once it has waited in the triage inbox. */
+  triage?: {
+    reason: TriageReason;
+    /** Why the ticket or command was refused, or why processing failed. */
+    detail?: string;
+    dueAt: number;
+    handled?: { by: string; at: number; note?: string };
+  };
+  /** The text reports an outage. */
+  emergency?: true;
+};
