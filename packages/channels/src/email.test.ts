@@ -11,6 +11,7 @@ const message = (over: Partial<Message> = {}): Message => ({
   subject: '[T-1001] 拣货单为空',
   text: '正在处理',
   thread: 'v/T-1001',
+  tenant: 'v',
   ...over,
 });
 

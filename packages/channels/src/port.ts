@@ -1,8 +1,13 @@
-/** How a notice leaves the house. */
+/** Interface of outbound notification channels. */
 export type Message = {
   /** Same key, same message: whoever receives it twice can tell. */
   key: string;
-  /** An email address, or the id of a webhook. */
+  /** The vendor, whose settings and credentials the channel uses. */
+  tenant: string;
+  /** The number or id of the object that it is about. */
+  about?: string;
+  locale?: 'zh-CN' | 'en';
+  /** An email address, a phone number, a WeCom id, or the id of a webhook or robot. */
   to: string;
   subject: string;
   text: string;

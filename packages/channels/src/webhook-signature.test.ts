@@ -13,6 +13,7 @@ const message = {
   subject: 's',
   text: 't',
   thread: 'v/T-1001',
+  tenant: 'v',
   json: { type: 'ticket.opened', data: { title: '拣货单为空' } },
 };
 

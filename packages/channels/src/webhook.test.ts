@@ -11,6 +11,7 @@ const message = {
   subject: 's',
   text: 't',
   thread: 'v/T-1',
+  tenant: 'v',
   json: { type: 'ticket.opened' },
 };
 const closers: (() => void)[] = [];

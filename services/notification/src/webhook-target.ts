@@ -4,7 +4,5 @@ import type { Store } from '@perennial/store/ports';
 /** Looks a webhook up when it is sent: one that was switched off meanwhile gets nothing more. */
 export const webhookTarget =
   ({ webhooks }: Pick<Store, 'webhooks'>): WebhookOptions['target'] =>
-  ({ to, thread }) => {
-    const [tenant = ''] = thread.split('/');
-    return webhooks.target(tenant, to);
-  };
+  ({ tenant, to }) =>
+    webhooks.target(tenant, to);

@@ -1,25 +1,48 @@
-/** Chooses the channel on which a recipient is notified. Features never choose it themselves. */
-import { type NoticeChannel, noticeChannels } from './rules.ts';
+/** Chooses the channels on which a recipient is notified. Features never choose them themselves. */
+import type { NoticeChannel, PreferredChannel } from './rules.ts';
 
-/** A recipient's addresses by channel. A webhook's address is its id. */
-export type Addresses = { readonly [C in NoticeChannel]?: string | undefined };
+/** A recipient's addresses. A webhook's address is its id. */
+export type Addresses = {
+  readonly [K in 'email' | 'phone' | 'wecom' | 'webhook' | 'wecom-kf' | 'wecom-robot']?: string | undefined;
+};
 
 export type Route = { channel: NoticeChannel; address: string };
 
-/** Whether the channel reaches a person, so that its address and text are personal data. */
-export const isPersonalChannel = (channel: NoticeChannel): boolean => channel !== 'webhook';
-
-/**
- * The contract's channel if the recipient has an address on it, otherwise the first channel on which they have one.
- * Returns undefined if the recipient cannot be reached.
- */
-export const routeTo = (contacts: Addresses, byContract?: NoticeChannel): Route | undefined => {
-  for (const channel of byContract ? [byContract, ...noticeChannels] : noticeChannels) {
-    const address = contacts[channel];
-    if (address) return { channel, address };
-  }
-  return undefined;
+export type Addressee = {
+  contacts: Addresses;
+  preferredChannel?: PreferredChannel | undefined;
+  /** The conversation in which the recipient last wrote. It comes before every other channel. */
+  replyTo?: Route | undefined;
 };
 
-export const isReachable = (person: { contacts: Addresses; deactivatedAt?: string | undefined }): boolean =>
-  person.deactivatedAt === undefined && routeTo(person.contacts) !== undefined;
+/** Whether the channel reaches a person, so that its address and text are personal data. */
+export const isPersonalChannel = (channel: NoticeChannel): boolean =>
+  channel !== 'webhook' && channel !== 'wecom-robot';
+
+export const addressOn = (contacts: Addresses, channel: NoticeChannel): string | undefined =>
+  contacts[channel === 'sms' || channel === 'voice' ? 'phone' : channel];
+
+/** Used without being named. A phone number or a WeCom id alone does not mean that the vendor can send to it. */
+const defaultChannels = ['email', 'webhook', 'wecom-robot'] as const;
+
+/**
+ * The routes to try, in order: `replyTo`, the contract's channel, the recipient's preferred one, and the default.
+ * Contracts name email for nearly everything, so email comes after the preference. Empty if nothing reaches the recipient.
+ */
+export const routesTo = (
+  { contacts, preferredChannel, replyTo }: Addressee,
+  byContract?: NoticeChannel,
+): Route[] => {
+  const usual = defaultChannels.find((channel) => contacts[channel]);
+  const named = [byContract, preferredChannel].filter((channel) => channel !== 'email');
+  const routes = replyTo ? [replyTo] : [];
+  for (const channel of [...named, usual]) {
+    const address = channel && addressOn(contacts, channel);
+    if (channel && address && !routes.some((route) => route.channel === channel))
+      routes.push({ channel, address });
+  }
+  return routes;
+};
+
+export const isReachable = (person: Addressee & { deactivatedAt?: string | undefined }): boolean =>
+  person.deactivatedAt === undefined && routesTo(person).length > 0;

@@ -15,8 +15,23 @@ export const audiences = [
 ] as const;
 export type Audience = (typeof audiences)[number];
 
-export const noticeChannels = ['email', 'webhook'] as const;
+/** `wecom` is the staff's app, `wecom-kf` WeChat customer service, and `wecom-robot` a group robot. */
+export const noticeChannels = [
+  'email',
+  'webhook',
+  'wecom',
+  'wecom-kf',
+  'wecom-robot',
+  'sms',
+  'voice',
+] as const;
 export type NoticeChannel = (typeof noticeChannels)[number];
+
+export const preferredChannels = ['email', 'wecom', 'sms'] as const satisfies NoticeChannel[];
+export type PreferredChannel = (typeof preferredChannels)[number];
+
+/** What a contract may name. Voice is kept for paging, which needs the few calls that a number may get. */
+export const contractChannels = [...preferredChannels, 'webhook'] as const;
 
 export const eventKinds = [
   'opened',
@@ -127,6 +142,20 @@ export const noticeTable: NoticeTable = {
   'major-incident-changed': {},
   'merged': { assignee: 'email', webhook: 'webhook' },
 };
+
+/**
+ * WeChat customer service allows five messages after each message of the customer. They are spent on the events that
+ * answer the customer or need them to act; the others go by email.
+ */
+export const chatWorthy: ReadonlySet<EventKind> = new Set<EventKind>([
+  'opened',
+  'responded',
+  'workaround-applied',
+  'update-posted',
+  'held',
+  'resolved',
+  'cancelled',
+]);
 
 const watched: ReadonlySet<EventKind> = new Set<EventKind>([
   'responded',

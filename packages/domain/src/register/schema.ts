@@ -7,6 +7,7 @@ import { freezeRow } from '../freeze/schema.ts';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
 import { stepUrl, webUrl } from '../input/web-url.ts';
+import { preferredChannels } from '../notice/rules.ts';
 import { checkKinds, faultClasses, levels } from '../ticket/rules.ts';
 import { alertSeverityRow } from './alert-severity.ts';
 import { contactList } from './contact.ts';
@@ -134,6 +135,8 @@ export const personRow = closed({
   }).optional(),
   /** The daily digest of leads; absent: daily. */
   digest: z.enum(['daily', 'off']).optional(),
+  /** Where notifications go first; email is the fallback. Absent: email. */
+  preferredChannel: z.enum(preferredChannels).optional(),
   contacts: closed({
     email: z.email().optional(),
     phone: text(40).optional(),
@@ -149,6 +152,8 @@ export const rotaRow = closed({
   name: text(200),
   timeZone: text(64).default('Asia/Shanghai'),
   people: z.array(registerId).min(1).max(100),
+  /** It is paged for the P1 tickets of these groups. None: for those of the groups that no rota names. */
+  groups: z.array(registerId).max(50).optional(),
   /** The first person's first day. */
   startsOn: z.iso.date(),
   handover: wallTime.default('09:00'),

@@ -1,5 +1,6 @@
+import type { NoticeChannel } from '@perennial/domain/notice/rules';
 import { expect, test } from 'vitest';
-import { notify } from './notify.ts';
+import { notify, type Recipient } from './notify.ts';
 
 const reminder = (tenant: string, subject = 'Due') => ({
   ...{ id: `reminder/${tenant}/R-1`, tenant, event: 'reminder' as const, about: 'R-1', now: 5 },
@@ -30,6 +31,20 @@ test('each reachable recipient gets one delivery, in their language and with a s
       ...{ state: 'queued', attempts: 0, createdAt: 5, nextAttemptAt: 5 },
     },
   ]);
+});
+
+test('a phone number or a WeCom id is used only if the person or the contract names its channel', () => {
+  const contacts = { ...li.contacts, phone: '13800138000', wecom: 'li' };
+  const routes = (person: Partial<Recipient>, byContract: NoticeChannel = 'email') =>
+    notify({ ...reminder('t'), to: [{ ...li, contacts, ...person }], byContract }).flatMap((delivery) =>
+      [delivery, ...(delivery.fallbacks ?? [])].map(({ channel }) => channel),
+    );
+  expect(routes({})).toEqual(['email']);
+  expect(routes({ contacts: { phone: contacts.phone, wecom: 'li' } })).toEqual([]);
+  expect(routes({ preferredChannel: 'wecom' })).toEqual(['wecom', 'email']);
+  expect(routes({ preferredChannel: 'wecom', contacts: li.contacts })).toEqual(['email']);
+  expect(routes({ preferredChannel: 'wecom' }, 'sms')).toEqual(['sms', 'wecom', 'email']);
+  expect(routes({ replyTo: { channel: 'wecom-kf', address: 'wm1' } })).toEqual(['wecom-kf', 'email']);
 });
 
 test("the contract's channel is used only for recipients who have an address on it", () => {

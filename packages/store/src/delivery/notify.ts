@@ -1,13 +1,12 @@
-/** The one way to notify: a feature says who is notified of what, and `routeTo` chooses the channel. */
-import { type Addresses, routeTo } from '@perennial/domain/notice/channel';
+/** The one way to notify: a feature says who is notified of what, and `routesTo` chooses the channels. */
+import { type Addressee, routesTo } from '@perennial/domain/notice/channel';
 import type { NoticeChannel } from '@perennial/domain/notice/rules';
 import type { Delivery } from './port.ts';
 
 /** A person of the register is a recipient as it is. */
-export type Recipient = {
+export type Recipient = Addressee & {
   id: string;
   locale: Delivery['locale'];
-  contacts: Addresses;
   deactivatedAt?: string | undefined;
   /** Replaces `id` in the delivery id. */
   key?: string;
@@ -38,12 +37,15 @@ export type Notification<R extends Recipient> = Pick<Delivery, 'tenant' | 'event
 export const notify = <R extends Recipient>(notification: Notification<R>): Delivery[] => {
   const { id, tenant, customer = '', about, seq = 1, event, audience = 'person', now } = notification;
   return notification.to.flatMap((recipient): Delivery | [] => {
-    const route = routeTo(recipient.contacts, notification.byContract);
+    // A digest is too long for a chat message.
+    const addressee = event === 'digest' ? { contacts: recipient.contacts } : recipient;
+    const [route, ...fallbacks] = routesTo(addressee, notification.byContract);
     if (!route || recipient.deactivatedAt !== undefined) return [];
     return {
       id: `${id}/${recipient.key ?? recipient.id}/${route.channel}`,
       ...{ tenant, customer, ticket: about, seq, event, audience },
       ...{ ...route, recipient: recipient.id, locale: recipient.locale },
+      ...(fallbacks.length > 0 && { fallbacks }),
       ...('text' in notification
         ? { payload: notification.text(recipient, route.channel) }
         : { payload: { subject: '', text: '' }, letter: notification.letter }),

@@ -1,3 +1,4 @@
+import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Page } from '../core/page.ts';
@@ -17,13 +18,17 @@ export type Delivery = {
   customer: string;
   ticket: string;
   seq: number;
-  event: EventKind | Letter['kind'] | 'digest' | 'change-notice' | 'quarterly-report' | 'reminder';
+  event: EventKind | Letter['kind'] | 'digest' | 'change-notice' | 'quarterly-report' | 'reminder' | 'page';
   audience: Audience | 'person';
   channel: NoticeChannel;
   /** A person's or webhook's id, or `requester`. */
   recipient: string;
-  /** Where it goes: an email address or a webhook's id. */
+  /** Where it goes: an email address, a phone number, a WeCom id, or the id of a webhook or robot. */
   address: string;
+  /** Tried in order once `channel` has finally failed. The id keeps the name of the first channel. */
+  fallbacks?: Route[];
+  /** The channels that it has given up on. */
+  tried?: { channel: NoticeChannel; error: string; at: number }[];
   locale: 'zh-CN' | 'en';
   /** Rendered when queued, so that a replay sends the same words. */
   payload: { subject: string; text: string; html?: string; json?: unknown };
@@ -72,6 +77,14 @@ export interface DeliveryRepository {
   lease(now: number, leaseMs: number, limit: number): Promise<Delivery[]>;
   sent(id: string, now: number): Promise<void>;
   failed(id: string, failure: DeliveryFailure): Promise<void>;
+  /**
+   * Gives up on `channel`, also after it was sent there: queues the delivery on its next channel, or parks it if there
+   * is none. Returns the new state, or undefined if the delivery is no longer on that channel.
+   */
+  fallBack(
+    id: string,
+    failure: { channel: NoticeChannel; error: string; at: number },
+  ): Promise<DeliveryState | undefined>;
   /** Newest first. */
   list(scope: Scope, filter: DeliveryFilter): Promise<Page<Delivery>>;
   /** Queues a parked delivery again; undefined when absent or not parked. Writes an audit event. */

@@ -2,6 +2,7 @@ import { noticeChannels } from '@perennial/domain/notice/rules';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRows } from '../core/queue.ts';
 import type { DeliveryRepository } from '../ports.ts';
+import { fallBack } from './fall-back.ts';
 import { listDeliveries } from './list.ts';
 import { queueDeliveries } from './queue.ts';
 import { replays } from './replay.ts';
@@ -35,6 +36,7 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
         },
       );
     },
+    fallBack: fallBack(context),
     list: listDeliveries(context),
     ...replays(context),
   };

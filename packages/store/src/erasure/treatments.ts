@@ -44,8 +44,9 @@ const ofEvent = {
 /** Deletes unsent deliveries to the person. A sent one loses its address and text. */
 const ofDelivery = {
   sweep: (row: Rows['deliveries'], { person, terms, pseudonym }: Mine) => {
-    const { address, payload, letter, lastError, ...fact } = row;
-    const theirs = isPersonalChannel(row.channel) && (row.recipient === person || terms.isOne(address));
+    const { address, payload, letter, lastError, fallbacks = [], tried: _, ...fact } = row;
+    const isTheirs = [row, ...fallbacks].some((route) => terms.isOne(route.address));
+    const theirs = isPersonalChannel(row.channel) && (row.recipient === person || isTheirs);
     if (!theirs) return scrub(row, terms, pseudonym);
     if (row.state !== 'sent') return undefined;
     if (address === '' && payload.text === '') return row;

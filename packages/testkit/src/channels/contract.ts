@@ -65,6 +65,7 @@ export const channelContract = ({ name, open }: ChannelContract): void => {
       subject: 'T-1001',
       text: 'picking list empty',
       thread: 'v/T-1001',
+      tenant: 'v',
       ...over,
     });
     return { ...opened, message };

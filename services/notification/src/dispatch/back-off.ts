@@ -1,10 +1,13 @@
 import type { NoticeChannel } from '@perennial/domain/notice/rules';
 
+/** A delivery with a fallback moves on to it when its channel has failed for this long. */
+export const fallBackAfterMs = 300_000;
+
 /** A delivery is retried for this long after its first failure, then dead-lettered. */
 export const retryPeriodMs = 3 * 86_400_000;
 
-/** Email goes to the vendor's own server, so it is retried often: a breach mail must leave soon after an outage. */
-export const maxBackOffMs: Record<NoticeChannel, number> = { email: 120_000, webhook: 1_800_000 };
+/** What people read is retried often: a breach notice must leave soon after an outage. */
+export const maxBackOffMs = (channel: NoticeChannel): number => (channel === 'webhook' ? 1_800_000 : 120_000);
 
 /** Doubles from one second up to `maxMs`, with ±12.5% jitter so that retries do not all arrive at once. */
 export const backOffMs = (attempts: number, maxMs = 1_800_000): number =>

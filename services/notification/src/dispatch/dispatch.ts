@@ -1,18 +1,20 @@
 /** Turns events into deliveries and deliveries into letters. At least once: a repeat carries the same key. */
 
-import { type Channel, DeliveryFailed } from '@perennial/channels/port';
-import type { NoticeChannel } from '@perennial/domain/notice/rules';
+import { DeliveryFailed } from '@perennial/channels/port';
+import type { Channels } from '@perennial/channels/registry';
+import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import { letterText } from '@perennial/i18n/letter';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
+import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { Delivery, Store } from '@perennial/store/ports';
 import { type ExpandDeps, expandNotice } from '../expand/expand.ts';
-import { backOffMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
+import { backOffMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';
 
 export type DispatchDeps = ExpandDeps & {
   store: Pick<Store, 'notices' | 'deliveries'> & DisableStore;
-  channels: Record<NoticeChannel, Channel>;
+  channels: Channels;
   logger: Logger;
   onOutcome?: (delivery: Delivery, outcome: 'sent' | 'failed' | 'parked') => void;
 };
@@ -49,11 +51,23 @@ export type Pauses = Map<string, { until: number; error: string }>;
 /** The longest pause of a whole destination, unless its Retry-After asks for more. */
 const maxPauseMs = 60_000;
 
+/** All vendors share the mail server. Every other provider account is one vendor's. */
 const destinationOf = ({ channel, tenant, address }: Delivery): string =>
-  channel === 'webhook' ? `${tenant}/${address}` : channel;
+  channel === 'email' ? channel : `${channel}/${tenant}/${isPersonalChannel(channel) ? '' : address}`;
 
-const isOverdue = ({ failingSince }: Delivery, at: number): boolean =>
-  failingSince !== undefined && at - failingSince >= retryPeriodMs;
+const isOverdue = ({ failingSince, fallbacks }: Delivery, at: number): boolean =>
+  failingSince !== undefined && at - failingSince >= (fallbacks?.length ? fallBackAfterMs : retryPeriodMs);
+
+/** Schedules a retry. `park` ends the attempts on this channel: the delivery moves to its fallback if it has one. */
+const settle = async (deps: DispatchDeps, delivery: Delivery, failure: DeliveryFailure): Promise<void> => {
+  const { id, channel, fallbacks = [] } = delivery;
+  const { deliveries } = deps.store;
+  const movesOn = failure.park && fallbacks.length > 0;
+  if (movesOn) await deliveries.fallBack(id, { channel, error: failure.error, at: failure.at });
+  else await deliveries.failed(id, failure);
+  if (failure.park || failure.attempted)
+    deps.onOutcome?.(delivery, failure.park && !movesOn ? 'parked' : 'failed');
+};
 
 const recordFailure = async (
   deps: DispatchDeps,
@@ -61,10 +75,10 @@ const recordFailure = async (
   delivery: Delivery,
   e: unknown,
 ): Promise<void> => {
-  const { store, now, logger, onOutcome } = deps;
+  const { store, now, logger } = deps;
   const { retryable = true, retryAfterMs = 0, destination } = e instanceof DeliveryFailed ? e : {};
   const [at, error] = [now(), reasonOf(e)];
-  const backOff = backOffMs(delivery.attempts, maxBackOffMs[delivery.channel]);
+  const backOff = backOffMs(delivery.attempts, maxBackOffMs(delivery.channel));
   const park = !retryable || isOverdue(delivery, at);
   logger[park ? 'error' : 'warn']({ delivery: delivery.id, error, park }, 'delivery failed');
   if (destination === 'gone') await disableWebhook(store, delivery, at);
@@ -74,8 +88,7 @@ const recordFailure = async (
       error,
     });
   const retryAt = at + Math.max(retryAfterMs, backOff);
-  await store.deliveries.failed(delivery.id, { error, at, retryAt, park, attempted: true });
-  onOutcome?.(delivery, park ? 'parked' : 'failed');
+  await settle(deps, delivery, { error, at, retryAt, park, attempted: true });
 };
 
 const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): Promise<void> => {
@@ -84,20 +97,24 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): 
   const pause = pauses.get(destinationOf(delivery));
   if (pause && now() < pause.until) {
     const park = isOverdue(delivery, now());
-    await store.deliveries.failed(id, {
+    return settle(deps, delivery, {
       error: pause.error,
       at: now(),
       retryAt: pause.until,
       park,
       attempted: false,
     });
-    if (park) onOutcome?.(delivery, 'parked');
-    return;
   }
   const payload = letter ? letterText(locale, letter) : delivery.payload;
   try {
-    await channels[delivery.channel].deliver({
+    const channel = channels[delivery.channel];
+    if (!channel)
+      throw new DeliveryFailed(`The ${delivery.channel} channel is not set up`, { retryable: false });
+    await channel.deliver({
       key: id,
+      tenant,
+      about: ticket,
+      locale,
       to: address,
       thread: `${tenant}/${ticket}`,
       ...payload,

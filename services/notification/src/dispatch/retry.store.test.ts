@@ -102,6 +102,40 @@ test('a delivery is retried for three days from its first failure, and for three
   expect(await states()).toEqual({ event: 'sent' });
 });
 
+const thenEmail = [{ channel: 'email', address: 'lead@vendor.example' } as const];
+const only = async () => (await store.deliveries.list(scope, { limit: 1 })).items[0];
+
+test('a delivery on a channel that is not set up goes to its fallback at once', async () => {
+  await queue('event', { channel: 'wecom', address: 'lead', fallbacks: thenEmail });
+  await sendAfter(0);
+  await sendAfter(0);
+  expect(await only()).toMatchObject({
+    ...{ state: 'sent', channel: 'email', address: 'lead@vendor.example' },
+    tried: [{ channel: 'wecom', error: 'The wecom channel is not set up' }],
+  });
+});
+
+test('a delivery with a fallback waits five minutes for its channel, not three days', async () => {
+  http.answer('busy');
+  await queue('event', { ...toHook, fallbacks: thenEmail });
+  await sendAfter(0);
+  await sendAfter(4 * minute);
+  expect(await only()).toMatchObject({ state: 'queued', channel: 'webhook' });
+  await sendAfter(minute);
+  await sendAfter(0);
+  expect(await only()).toMatchObject({ state: 'sent', channel: 'email' });
+});
+
+test('a failure that is reported after sending moves the delivery on once, and parks it on its last channel', async () => {
+  await queue('event', { ...toHook, fallbacks: thenEmail });
+  await sendAfter(0);
+  const fail = (channel: 'webhook' | 'email') =>
+    store.deliveries.fallBack(`${scope.tenant}/event`, { channel, error: 'refused', at: now });
+  expect([await fail('webhook'), await fail('webhook')]).toEqual(['queued', undefined]);
+  await sendAfter(0);
+  expect(await fail('email')).toBe('parked');
+});
+
 test('Retry-After pauses every message to that endpoint, and no others', async () => {
   http.answer('busy');
   http.answerHeaders({ 'Retry-After': '600' });

@@ -57,7 +57,8 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   const json = webhookBody(row, `${deps.intakeUrl}/v1/tickets/${record.no}`);
   const table = withFollowers(event.kind, (await tableFor(deps, scope, row))[event.kind]);
   // By destination: a person in several audiences is notified once, as a member of the first.
-  const deliveries = new Map<string, Delivery>();
+  const deliveries: Delivery[] = [];
+  const taken = new Set<string>();
   for (const audience of audiences) {
     const byContract = table[audience];
     if (byContract === undefined) continue;
@@ -74,9 +75,12 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
         ...(channel === 'webhook' ? { json } : {}),
       }),
     })) {
-      const destination = `${delivery.channel}:${delivery.address.toLowerCase()}`;
-      if (!deliveries.has(destination)) deliveries.set(destination, delivery);
+      const routes = [delivery, ...(delivery.fallbacks ?? [])];
+      const destinations = routes.map(({ channel, address }) => `${channel}:${address.toLowerCase()}`);
+      if (destinations.some((destination) => taken.has(destination))) continue;
+      for (const destination of destinations) taken.add(destination);
+      deliveries.push(delivery);
     }
   }
-  return [...deliveries.values()];
+  return deliveries;
 };

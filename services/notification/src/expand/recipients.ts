@@ -1,8 +1,8 @@
 /** Resolves an audience to its recipients, for one event of one ticket. */
 
 import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { isReachable } from '@perennial/domain/notice/channel';
-import type { Audience } from '@perennial/domain/notice/rules';
+import { isReachable, type Route } from '@perennial/domain/notice/channel';
+import { type Audience, chatWorthy } from '@perennial/domain/notice/rules';
 import type { RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -43,6 +43,11 @@ const idIn = (event: TicketEvent, key: string): string | undefined => {
   return typeof value === 'string' ? value : undefined;
 };
 
+const replyRoute = (
+  { kind }: TicketEvent,
+  { replyTo }: TicketRecord & { replyTo?: Route },
+): Route | undefined => (replyTo?.channel === 'wecom-kf' && !chatWorthy.has(kind) ? undefined : replyTo);
+
 export const recipientsOf = async (
   store: Registers,
   scope: Scope,
@@ -54,7 +59,14 @@ export const recipientsOf = async (
   const locale = customer?.locale ?? 'zh-CN';
   switch (audience) {
     case 'requester':
-      return [{ id: 'requester', contacts: { email: record.requester.email }, locale }];
+      return [
+        {
+          id: 'requester',
+          contacts: { email: record.requester.email },
+          replyTo: replyRoute(event, record),
+          locale,
+        },
+      ];
     case 'customerContact':
       return (customer?.contacts ?? []).map((contacts, i) => ({ id: `contact-${i}`, contacts, locale }));
     case 'assignee': {

@@ -48,6 +48,7 @@ const deliverySchema = model('Delivery', {
   channel: z.enum(noticeChannels),
   recipient: z.string(),
   address: z.string(),
+  tried: z.array(z.object({ channel: z.enum(noticeChannels), error: z.string(), at: instant })).optional(),
   locale: z.enum(locales),
   payload: z.object({
     subject: z.string(),

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { timeZone } from '../../calendar/time-zone.ts';
 import { rule } from '../../input/rule.ts';
-import { audiences, eventKinds, noticeChannels } from '../../notice/rules.ts';
+import { audiences, contractChannels, eventKinds } from '../../notice/rules.ts';
 import { registerId } from '../../register/schema.ts';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '../../ticket/rules.ts';
 import { changeNoticeFile } from '../change-notice/schema.ts';
@@ -56,7 +56,7 @@ export const contractFile = z.strictObject({
   reopenWithin: duration.optional(),
   reopenWithinMs: positiveMs.optional(),
   notices: z
-    .partialRecord(z.enum(eventKinds), z.partialRecord(z.enum(audiences), z.enum(noticeChannels)))
+    .partialRecord(z.enum(eventKinds), z.partialRecord(z.enum(audiences), z.enum(contractChannels)))
     .optional(),
   services: servicesFile.optional(),
   credits: creditsFile.optional(),

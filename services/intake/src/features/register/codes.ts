@@ -22,7 +22,7 @@ const codedFields: Record<RegisterName, Record<string, Target>> = {
   'changes': { site: 'sites', module: 'modules' },
   'groups': { 'lead': 'people', 'members/*': 'people' },
   'people': { 'roles/*': 'roles', 'manager': 'people', 'groups/*': 'groups', 'customer': 'customers' },
-  'rotas': { 'people/*': 'people', 'swaps/*/person': 'people' },
+  'rotas': { 'people/*': 'people', 'groups/*': 'groups', 'swaps/*/person': 'people' },
   'webhooks': { customer: 'customers' },
   'freezes': { customer: 'customers', site: 'sites' },
   'alert-severities': {},

@@ -75,10 +75,12 @@ const specific: Record<RegisterName, Record<string, string>> = {
     'quietHours.from': '免打扰开始',
     'quietHours.to': '免打扰结束',
     'digest': '每日摘要',
+    'preferredChannel': '首选通知方式',
   },
   'rotas': {
     name: '值班名称',
     people: '人员 成员 值班人员 值班人 members',
+    groups: '维护组 负责的维护组 group',
     startsOn: '开始日期 起始日期 start-date',
     handover: '交接时间 交班时间',
     everyDays: '轮换天数 轮换周期',

@@ -1,4 +1,5 @@
 /** The forms and columns of people, groups and rotas. */
+import { preferredChannels } from '@perennial/domain/notice/rules';
 import { onCall } from '@perennial/domain/register/on-call';
 import { roles } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
@@ -40,6 +41,14 @@ export const personEditor = ({ t, s }: Context, isStaff: boolean): Editor<'peopl
           ...choicesOf(roles, (role) => t(`role.${role}`)),
           { value: 'manager', label: s('person.managerRole') },
         ],
+        optional,
+      },
+      {
+        kind: 'pick',
+        name: 'preferredChannel',
+        label: s('person.preferredChannel'),
+        hint: s('person.preferredChannelHint'),
+        choices: choicesOf(preferredChannels, (one) => s(`person.preferredChannel.${one}`)),
         optional,
       },
       { kind: 'entry', of: 'people', name: 'manager', label: s('person.manager'), optional, half, when },
@@ -111,6 +120,14 @@ export const rotas = (context: Context): Description<'rotas'> => {
         name: 'people',
         label: s('rotas.people'),
         hint: s('rotas.peopleHint'),
+      },
+      {
+        kind: 'entries',
+        of: 'groups',
+        name: 'groups',
+        label: s('rotas.groups'),
+        hint: s('rotas.groupsHint'),
+        optional,
       },
       { kind: 'date', name: 'startsOn', label: s('rotas.startsOn'), initially: todayIn(timeZone), half },
       { kind: 'number', name: 'everyDays', label: s('rotas.everyDays'), initially: '7', half },

@@ -1,0 +1,18 @@
+import type { StoreContext } from '../core/context.ts';
+import type { DeliveryRepository } from './port.ts';
+
+export const fallBack =
+  ({ rows, transact }: StoreContext): DeliveryRepository['fallBack'] =>
+  (id, { channel, at, error: fullError }) =>
+    transact(async (session) => {
+      const row = await rows.deliveries.findOne({ _id: id, channel }, { session });
+      if (!row) return undefined;
+      const error = fullError.slice(0, 2000);
+      const { fallbacks: [next, ...fallbacks] = [], sentAt: _, failingSince, lastError: __, ...rest } = row;
+      const tried = [...(row.tried ?? []), { channel, error, at }];
+      const changed = next
+        ? { ...rest, ...next, fallbacks, tried, state: 'queued' as const, attempts: 0, dueAt: at }
+        : { ...rest, state: 'parked' as const, lastError: error, failingSince: failingSince ?? at };
+      await rows.deliveries.replaceOne({ _id: id }, changed, { session });
+      return changed.state;
+    });
