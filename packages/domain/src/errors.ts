@@ -53,6 +53,10 @@ export const httpStatus = {
   /** Whoever worked on a ticket does not review it. */
   'oversight.involved': 409,
   'delivery.notParked': 409,
+  /** The message no longer waits in the triage inbox. */
+  'inbound.handled': 409,
+  /** The contract or the ticket does not take the message, which stays in the triage inbox. */
+  'inbound.refused': 409,
   'security.reviewed': 409,
   'audit.nothingLost': 409,
   'limit.rate': 429,

@@ -3,6 +3,7 @@
 import { account as accountEn } from './en/mail/account.ts';
 import { approval as approvalEn } from './en/mail/approval.ts';
 import { change as changeEn } from './en/mail/change.ts';
+import { inbound as inboundEn } from './en/mail/inbound.ts';
 import { report as reportEn } from './en/mail/report.ts';
 import { run as runEn } from './en/mail/run.ts';
 import { system as systemEn } from './en/mail/system.ts';
@@ -12,18 +13,30 @@ import { translator } from './translate.ts';
 import { account as accountZh } from './zh-CN/mail/account.ts';
 import { approval as approvalZh } from './zh-CN/mail/approval.ts';
 import { change as changeZh } from './zh-CN/mail/change.ts';
+import { inbound as inboundZh } from './zh-CN/mail/inbound.ts';
 import { report as reportZh } from './zh-CN/mail/report.ts';
 import { run as runZh } from './zh-CN/mail/run.ts';
 import { system as systemZh } from './zh-CN/mail/system.ts';
 import { ticket as ticketZh } from './zh-CN/mail/ticket.ts';
 
 export const mailMessages = translator(
-  { ...labels.en, ...accountEn, ...approvalEn, ...changeEn, ...reportEn, ...runEn, ...systemEn, ...ticketEn },
+  {
+    ...labels.en,
+    ...accountEn,
+    ...approvalEn,
+    ...changeEn,
+    ...inboundEn,
+    ...reportEn,
+    ...runEn,
+    ...systemEn,
+    ...ticketEn,
+  },
   {
     ...labels['zh-CN'],
     ...accountZh,
     ...approvalZh,
     ...changeZh,
+    ...inboundZh,
     ...reportZh,
     ...runZh,
     ...systemZh,

@@ -15,6 +15,7 @@ import { finishRestore } from './backup/swap.ts';
 import { calendarRepository } from './calendar/repository.ts';
 import { changeRepository } from './change/repository.ts';
 import { changeNoticeRepository } from './change-notice/repository.ts';
+import { channelRepository } from './channel/repository.ts';
 import { contractRepository } from './contract/repository.ts';
 import { openClient } from './core/client.ts';
 import { collectionsOf } from './core/collections.ts';
@@ -32,6 +33,8 @@ import { erasureRepository } from './erasure/repository.ts';
 import { exportLog } from './export/log.ts';
 import { holidayRepository } from './holiday/repository.ts';
 import { identityStore } from './identity/open.ts';
+import { inboundRepository } from './inbound/repository.ts';
+import { senderRepository } from './inbound/senders.ts';
 import { keyRepository } from './key/repository.ts';
 import { migrationRepository } from './migration/repository.ts';
 import { migrationIssueRepository } from './migration-issue/repository.ts';
@@ -161,6 +164,9 @@ export const openStore = (options: StoreOptions): Store => {
     decodes: guarded(decodeLog(context)),
     identity: identityStore(context),
     erasures: guarded(erasureRepository(context)),
+    channels: guarded(channelRepository(context, wrapping)),
+    inbound: guarded(inboundRepository(context)),
+    senders: guarded(senderRepository(context)),
     secrets: guarded(secretRepository(context, wrapping)),
     attachments: guarded(attachmentRepository(context)),
     exports: guarded(exportLog(context)),

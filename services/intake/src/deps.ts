@@ -8,7 +8,7 @@ import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { App } from '@perennial/service-kit/app';
 import type { Anchors } from '@perennial/store/audit/anchors';
 import type { QueueWorkers } from '@perennial/temporal/workers';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
+import type { InboundDeps } from '@perennial/use-cases/inbound/deps';
 import type { Identity } from './features/identity/identity.ts';
 import type { VerifyStepUp } from './features/identity/step-up.ts';
 
@@ -47,7 +47,7 @@ export type UpgradeDeps = {
 };
 
 /** What intake's routes need. */
-export type IntakeDeps = UseCaseDeps & {
+export type IntakeDeps = InboundDeps & {
   /** Without it nobody can sign. */
   approvals?: ApprovalDeps;
   /** Without it, migrations are read-only. */

@@ -24,6 +24,7 @@ import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { startJob } from '@perennial/temporal/start-job';
 import { listWorkers } from '@perennial/temporal/workers';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
+import { drainInbound } from '@perennial/use-cases/inbound/drain';
 import { createIntake, type IntakeOptions } from './app.ts';
 import type { IntakeDeps } from './deps.ts';
 import { readSettings } from './env.ts';
@@ -128,6 +129,11 @@ const deps: IntakeOptions = {
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };
 const app = createIntake(deps);
+const inbound = poll({
+  work: () => drainInbound(deps),
+  intervalMs: 250,
+  onError: (err) => logger.warn({ err }, 'failed to read the inbound queue; will retry'),
+});
 // Rows of an earlier release; what fails is tried again at the next start, and such rows are read meanwhile.
 store.webhooks.sealClear().then(
   (sealed) => sealed > 0 && logger.info({ sealed }, 'encrypted the plain-text secrets of webhooks'),
@@ -141,6 +147,7 @@ serve({
   logger,
   onStopping: () => stopping.abort(),
   closers: [
+    inbound.stop,
     relay.stop,
     jobRelay.stop,
     indexer.stop,

@@ -63,6 +63,7 @@ export const mayCommand: Record<CommandName, readonly Role[]> = {
   'major-incident': staff,
   'merge': staff,
   'absorb': [],
+  'delivery-failed': [],
 };
 
 export const procedures = [
@@ -100,6 +101,10 @@ export const procedures = [
   'approval.execute',
   'key.manage',
   'hook.alert',
+  'inbound.read',
+  'inbound.triage',
+  'channel.read',
+  'channel.manage',
   'delivery.read',
   'delivery.replay',
   'report.read',
@@ -200,6 +205,10 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'approval.execute': staff,
   'key.manage': ['administrator', 'security-administrator'],
   'hook.alert': staff,
+  'inbound.read': staff,
+  'inbound.triage': staff,
+  'channel.read': ['lead', 'administrator'],
+  'channel.manage': ['administrator'],
   'delivery.read': [...staff, 'administrator', 'auditor'],
   'delivery.replay': ['lead', 'administrator'],
   'report.read': [...readers, 'administrator', 'auditor'],

@@ -97,6 +97,33 @@ export type Sender = {
   phone?: string;
 };
 
+/** What an agent decided about a message from the triage inbox. */
+export type Adoption = {
+  sender: Sender;
+  intent: Extract<Intent, { kind: 'open' | 'append' }>;
+  title?: string;
+  /** Later messages from this address belong to the same sender. */
+  remember: boolean;
+};
+
+export const inboundLimits = {
+  /** The triage inbox's clock. Half of the shortest usual response target, which also counts from arrival. */
+  triageMs: 30 * 60_000,
+  /** Past any of these, a sender's messages wait in the triage inbox. */
+  floods: [
+    { outcome: 'opened', max: 30, withinMs: 10 * 60_000 },
+    { outcome: 'opened', max: 100, withinMs: 24 * 3_600_000 },
+    { outcome: 'appended', max: 100, withinMs: 10 * 60_000 },
+    { outcome: 'answered', max: 100, withinMs: 10 * 60_000 },
+  ],
+  /** Pages an hour for emergencies that could not be verified. */
+  pagesPerSender: 1,
+  pagesPerVendor: 3,
+  /** Of `text` and of `quoted`. The original has the rest. */
+  characters: 100_000,
+  keepDays: 400,
+} as const;
+
 export type InboundMessage = InboundDraft & {
   tenant: string;
   id: string;
@@ -111,7 +138,10 @@ export type InboundMessage = InboundDraft & {
     detail?: string;
     dueAt: number;
     handled?: { by: string; at: number; note?: string };
+    remindedAt?: number;
   };
   /** The text reports an outage. */
   emergency?: true;
+  pagedAt?: number;
+  adoption?: Adoption;
 };

@@ -82,6 +82,7 @@ export const eventKinds = [
   'unlinked',
   'major-incident-changed',
   'merged',
+  'delivery-failed',
 ] as const;
 export type EventKind = (typeof eventKinds)[number];
 
@@ -141,6 +142,7 @@ export const noticeTable: NoticeTable = {
   'unlinked': {},
   'major-incident-changed': {},
   'merged': { assignee: 'email', webhook: 'webhook' },
+  'delivery-failed': { assignee: 'email' },
 };
 
 /**

@@ -8,7 +8,7 @@ import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
 import { stepUrl, webUrl } from '../input/web-url.ts';
 import { preferredChannels } from '../notice/rules.ts';
-import { checkKinds, faultClasses, levels } from '../ticket/rules.ts';
+import { checkKinds, faultClasses, impacts, levels, urgencies } from '../ticket/rules.ts';
 import { alertSeverityRow } from './alert-severity.ts';
 import { contactList } from './contact.ts';
 import { registerId } from './id.ts';
@@ -28,6 +28,13 @@ export const customerRow = closed({
   tier: z.enum(['standard', 'premium']).default('standard'),
   locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
   contacts: contactList.default([]),
+  /** For a ticket from a message that names none of these. */
+  ticketDefaults: closed({
+    site: registerId.optional(),
+    module: registerId.optional(),
+    impact: z.enum(impacts).optional(),
+    urgency: z.enum(urgencies).optional(),
+  }).optional(),
 });
 
 export const automatedCheck = z.discriminatedUnion('how', [

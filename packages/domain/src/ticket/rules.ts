@@ -114,11 +114,12 @@ export const commandNames = [
   'major-incident',
   'merge',
   'absorb',
+  'delivery-failed',
 ] as const;
 export type CommandName = (typeof commandNames)[number];
 
 /** Given by the system itself, never over HTTP by name. */
-const internal = ['alert-ended', 'retarget', 'absorb'] as const satisfies CommandName[];
+const internal = ['alert-ended', 'retarget', 'absorb', 'delivery-failed'] as const satisfies CommandName[];
 export type PostedCommand = Exclude<CommandName, (typeof internal)[number]>;
 
 const isPosted = (name: CommandName): name is PostedCommand => !internal.some((i) => i === name);
@@ -138,6 +139,7 @@ const asides: ReadonlySet<CommandName> = new Set<CommandName>([
   'major-incident',
   'merge',
   'absorb',
+  'delivery-failed',
 ]);
 
 export const maxBulkTickets = 100;
@@ -182,6 +184,7 @@ export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
   'merge': unresolvedStates,
   // The target may have closed since the other ticket was merged into it.
   'absorb': ticketStates,
+  'delivery-failed': ticketStates,
 };
 
 /** The fields of a ticket that decide which commands it takes. */

@@ -10,6 +10,7 @@ const namesPerson = new Set([
   'email',
   'phone',
   'wecom',
+  'address',
   'text',
   'title',
   'description',

@@ -1,10 +1,9 @@
 import type { ChannelConfig, ChannelKind, OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 
-/** `credentials` holds those that change; the others keep their values. */
 export type ChannelDraft = Pick<ChannelConfig, 'id' | 'kind' | 'name' | 'enabled'> & {
   settings: object;
-  credentials: Record<string, string>;
+  credentials: object;
 };
 
 export type ChannelRef = Pick<ChannelConfig, 'tenant' | 'id'>;

@@ -19,6 +19,7 @@ import type { LogRow, SealKeyRow, TileRow } from '../audit/seal-row.ts';
 import type { AuditGrantRow } from '../audit-grant/row.ts';
 import type { ChangeRow } from '../change/row.ts';
 import type { ChangeNoticeRow } from '../change-notice/row.ts';
+import type { ChannelRow } from '../channel/row.ts';
 import type { Delivery, DeliveryState } from '../delivery/port.ts';
 import type { DriftRow } from '../drift/row.ts';
 import type { ErasureRow } from '../erasure/row.ts';
@@ -35,6 +36,7 @@ import type {
   TrainingRow,
   UsedAnswerRow,
 } from '../identity/rows.ts';
+import type { InboundRow, SenderLinkRow } from '../inbound/row.ts';
 import type { ApiKey } from '../key/port.ts';
 import type { MigrationRow } from '../migration/row.ts';
 import type { IssueRow } from '../migration-issue/row.ts';
@@ -202,6 +204,9 @@ export type Rows = Record<RecordCollection, RecordRow> &
     ceremonies: CeremonyRow;
     erasures: ErasureRow;
     /** `{tenant}/{name}`; the value is wrapped by the master key. */
+    channels: ChannelRow;
+    inbound: InboundRow;
+    senderLinks: SenderLinkRow;
     secrets: {
       _id: string;
       tenant: string;
@@ -372,6 +377,9 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   passkeys: db.collection('passkeys'),
   ceremonies: db.collection('ceremonies'),
   erasures: db.collection('erasures'),
+  channels: db.collection('channels'),
+  inbound: db.collection('inbound'),
+  senderLinks: db.collection('senderLinks'),
   secrets: db.collection('secrets'),
   attachments: db.collection('attachments'),
   chunks: db.collection('chunks'),

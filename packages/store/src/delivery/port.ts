@@ -18,7 +18,15 @@ export type Delivery = {
   customer: string;
   ticket: string;
   seq: number;
-  event: EventKind | Letter['kind'] | 'digest' | 'change-notice' | 'quarterly-report' | 'reminder' | 'page';
+  event:
+    | EventKind
+    | Letter['kind']
+    | 'digest'
+    | 'change-notice'
+    | 'quarterly-report'
+    | 'reminder'
+    | 'answer'
+    | 'page';
   audience: Audience | 'person';
   channel: NoticeChannel;
   /** A person's or webhook's id, or `requester`. */

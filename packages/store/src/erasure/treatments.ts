@@ -30,7 +30,7 @@ const withoutAuthor = (event: Event, person: string): Event => {
   if (actor.id !== person) return event;
   const wrote = event.kind === 'message-received' && event.data.text !== erasedText;
   if (name === undefined && !wrote) return event;
-  const { attachments: _, ...data } = event.data;
+  const { attachments: _, original: __, ...data } = event.data;
   return { ...event, actor, ...(wrote ? { data: { ...data, text: erasedText } } : {}) };
 };
 
@@ -51,6 +51,23 @@ const ofDelivery = {
     if (row.state !== 'sent') return undefined;
     if (address === '' && payload.text === '') return row;
     return { ...fact, address: '', payload: { subject: '', text: '' } };
+  },
+};
+
+/** The person's own messages keep only what recognises a repeat. */
+const ofInbound = {
+  sweep: (row: Rows['inbound'], { person, terms, pseudonym }: Mine) => {
+    const { tenant, id, channel, receivedAt, from, sender, ticket, outcome } = row.message;
+    const theirs = (sender?.person ?? from.identity?.person) === person || terms.isOne(from.address);
+    if (!theirs) return scrub(row, terms, pseudonym);
+    const emptied = {
+      externalId: '',
+      from: { address: '', verified: false },
+      text: erasedText,
+      attachments: [],
+    };
+    const end = { outcome: row.state === 'done' ? outcome : 'ignored', ...(ticket && { ticket }) };
+    return { ...row, state: 'done', message: { tenant, id, channel, receivedAt, ...emptied, ...end } };
   },
 };
 
@@ -168,6 +185,12 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   externalIdentities: { none: 'hashes; the person’s own are removed' },
   usedAnswers: { none: 'hashes, gone within minutes' },
   erasures: { none: 'its reasons are swept with its end; its terms are forgotten then' },
+  channels: { none: 'settings of the vendor’s systems' },
+  inbound: ofInbound,
+  senderLinks: {
+    sweep: (row, { person, terms }) =>
+      row.link.sender.person === person || holds(row, terms) ? undefined : row,
+  },
   secrets: { none: 'values are wrapped and never read here; names are not of persons' },
   attachments: texts,
   chunks: { none: 'bytes are not searched' },

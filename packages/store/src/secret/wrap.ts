@@ -11,6 +11,7 @@ export type Purpose =
   | 'webhook-secret'
   | 'migration-job'
   | 'agent-key'
+  | 'channel'
   | 'key-check';
 
 /** What a wrapped value is for: moved to another row or collection it no longer opens. `id` is unique in its tenant. */

@@ -1,14 +1,12 @@
 /**
  * Who may import whom. A workspace that is not listed here may import nothing of ours.
- * `types` may be imported as types only; `modules` are single ones of packages that are otherwise closed.
+ * `types` may be imported as types only.
  */
 export type Layer = {
   /** Our packages whose modules may be imported at run time. */
   packages: string[];
   /** Our packages of which only types may be taken. */
   types?: string[];
-  /** Of a package that is not listed: the one module that may be imported at run time. */
-  modules?: string[];
 };
 
 const shared = ['store', 'temporal', 'connectors', 'channels', 'service-kit', 'i18n'];

@@ -20,6 +20,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   starts: 'outbox: leases and attempts; the row goes in with the audited change it belongs to',
   notices: 'outbox, as starts',
   migrationIssues: 'outbox, as starts: it follows from the run, and each ticket has its own trail',
+  inbound: 'a queue: its ticket has its own trail, and what an agent decides is audited where it is done',
   alerts: 'remembers the ticket of each alert, which has its own trail',
   drifts: 'remembers that a ticket was opened, which has its own trail',
   agentTasks: 'a mailbox: what is run at a site is audited with its upgrade',
@@ -44,6 +45,10 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
   changeNotices: {
     fields: ['state', 'dueAt', 'attempts', 'error'],
     why: 'leases and attempts; what becomes of a notice is audited with it',
+  },
+  channels: {
+    fields: ['okAt', 'failedAt', 'error', 'cursor', 'holder', 'heldUntil'],
+    why: 'the health, position and lease of a listener',
   },
   agents: { fields: ['seenAt'], why: 'as sessions' },
   sessions: { fields: ['seenAt'], why: 'when somebody was last there decides nothing that is recorded' },

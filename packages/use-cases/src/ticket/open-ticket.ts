@@ -8,7 +8,7 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { firstClocks } from '@perennial/domain/sla/first-clocks';
 import { openRecord } from '@perennial/domain/ticket/open';
-import type { TicketRecord, TicketSnapshot } from '@perennial/domain/ticket/record/rules';
+import type { TicketOrigin, TicketRecord, TicketSnapshot } from '@perennial/domain/ticket/record/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
 import type { OpenTicket } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
@@ -59,8 +59,15 @@ export const checkAttachments = async (
   if (errors.length > 0) throw new DomainError('request.invalid', msg('attachment.someMissing'), { errors });
 };
 
-/** Only the product itself may set `fingerprint` and `run`. */
-export type OpenRequest = OpenTicket & { fingerprint?: string; run?: string };
+/** Only the product itself may set the fields beyond `OpenTicket`. */
+export type OpenRequest = OpenTicket &
+  TicketOrigin & {
+    fingerprint?: string;
+    run?: string;
+    cc?: string[];
+    /** An agent chose the impact and urgency of an unverified message. */
+    confirmed?: true;
+  };
 
 export const openTicket = async (
   deps: UseCaseDeps,
@@ -87,13 +94,17 @@ export const openTicket = async (
     const message = msg('contract.noneInForce', { customer });
     throw invalidField('/site', 'noContract', message);
   }
-  await checkAttachments(deps, scope, request.attachments);
+  // The files of an inbound message were stored for the vendor, before its customer was known.
+  if (request.inbound === undefined) await checkAttachments(deps, scope, request.attachments);
   const promised = await termsAt(deps, scope, contract, place.module.id, receivedAt);
   const terms = request.run === undefined ? promised : withoutPromises(promised);
-  const level = request.level ?? terms.matrix[request.impact][request.urgency];
+  const byMatrix = terms.matrix[request.impact][request.urgency];
+  // Anybody can forge a sender's address, so an unverified message never makes a P1.
+  const level =
+    request.level ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
   const number = await store.tickets.nextNumber(scope.tenant);
   const no = ticketNo(number);
-  const { dataScope, level: _, levelReason, requestKind, estimate, ...facts } = request;
+  const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = request;
   const [context, calendars] = await Promise.all([
     gatherContext(store, scope, place, dataScope),
     store.calendars.lookup(scope.tenant, hoursIn(terms)),

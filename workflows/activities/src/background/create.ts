@@ -6,6 +6,7 @@ import type { UseCaseDeps } from '@perennial/use-cases/deps';
 import { queueDigests } from '@perennial/use-cases/digest/queue-digests';
 import { erasePerson } from '@perennial/use-cases/erasure/erase';
 import { checkDrift } from '@perennial/use-cases/fleet/check-drift';
+import { remindOfTriage } from '@perennial/use-cases/inbound/answers';
 import { trackMigrationIssue } from '@perennial/use-cases/migration/track-issue';
 import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
 import { warnOfHolidayData } from '@perennial/use-cases/reminder/holiday-data';
@@ -53,6 +54,7 @@ export const backgroundActivities = (
     // The name is in recorded histories. It serves every record type, and articles.
     remindOfImprovements: activity(async () => {
       await remindOfOverdueRecords(deps);
+      await remindOfTriage(deps);
       await remindOfArticles(deps);
     }),
     warnOfHolidayData: activity(warnOfHolidayData),

@@ -199,6 +199,7 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
     case 'unlink':
     case 'major-incident':
     case 'absorb':
+    case 'delivery-failed':
     case 'retarget':
     case 'assign':
     case 'start':

@@ -7,7 +7,7 @@ import { handleCall } from './calls.ts';
 import { changesBetween } from './changes.ts';
 import { endClocks, syncClocks } from './clocks.ts';
 import { assign } from './commands/assign.ts';
-import { awaitReply } from './commands/messages.ts';
+import { awaitReply, customerMessage } from './commands/messages.ts';
 import { handle } from './commands/registry.ts';
 import type { TicketInput } from './contract.ts';
 import { fireDeadlines, nextDeadline } from './deadlines.ts';
@@ -72,7 +72,7 @@ const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void
   state.lastCommandAt = at;
   state.commandIds = [...state.commandIds, envelope.id].slice(-rememberedCommands);
   const written = state.events.length;
-  if (beforePatch && envelope.name === 'messages') awaitReply(draft, envelope.body, at);
+  if (beforePatch && envelope.name === 'messages') customerMessage(draft, envelope.body, at, awaitReply);
   else handle(draft, envelope, at);
   if (envelope.selfAssign && state.record.assignee === undefined)
     assign(draft, { assignee: envelope.actor.id }, at);

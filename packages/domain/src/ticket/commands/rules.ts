@@ -2,6 +2,8 @@
 
 import type { ContractTerms } from '../../contract/rules.ts';
 import type { Targeted } from '../../flow/identity/rules.ts';
+import type { InboundChannel } from '../../inbound/rules.ts';
+import type { NoticeChannel } from '../../notice/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
 import type { MessageAttachment } from '../message/rules.ts';
 import type {
@@ -21,6 +23,17 @@ export type ChangeRecord = { what: string; impact: string; prevention: string } 
 export type ListChange = { add?: string[]; remove?: string[] };
 
 type Message = { text: string; attachments?: MessageAttachment[] };
+
+/** Of a message that came in through the inbound port. */
+export type Inbound = {
+  id: string;
+  via: InboundChannel;
+  unverified?: true;
+  original?: MessageAttachment;
+  /** Addresses to add to the ticket's CC. */
+  cc: string[];
+  replyTo?: { channel: NoticeChannel; address: string };
+};
 
 /** The last event that the author has seen. The command is refused if somebody else has written since. */
 type Seen = { seenSeq?: number };
@@ -47,7 +60,7 @@ export type CommandBodies = {
   'start': Record<never, never>;
   'workaround': { what: string; confirmedBy: string };
   'updates': Message & Seen & { visibility: 'public' | 'internal'; mentions?: string[] };
-  'messages': Message;
+  'messages': Message & { inbound?: Inbound };
   'record-customer-message': Message & { channel: MessageChannel; from?: string };
   'mark-read': Record<never, never>;
   'hold': { on: HoldTarget; reason: string };
@@ -63,6 +76,8 @@ export type CommandBodies = {
   'reopen': { reason: string };
   'cancel': { reason: string };
   'alert-ended': { endedAt: number };
+  /** A notification about the ticket came back. */
+  'delivery-failed': { recipient: string; error: string };
   /** `since`: when what starts the period became known; default now. */
   'attach-clock': { clock: string; since?: number; reason: string };
   'stop-clock': { clock: string; note?: string };

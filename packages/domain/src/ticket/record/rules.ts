@@ -1,6 +1,8 @@
 /** A ticket's record: what intake takes in, what the workflow carries, what readers see. */
+
 import type { PolicyId } from '../../approval/rules.ts';
 import type { ContractTerms, Counterpart } from '../../contract/rules.ts';
+import type { NoticeChannel } from '../../notice/rules.ts';
 import type { Clock } from '../../sla/rules.ts';
 import type { ChangeRecord, Estimate, NextStep, Rollback } from '../commands/rules.ts';
 import type {
@@ -93,8 +95,21 @@ export type PendingApproval = {
   policy?: PolicyId;
 };
 
+/** Set on tickets that came in through the inbound port. */
+export type TicketOrigin = {
+  /** The id of the inbound message that opened it. */
+  inbound?: string;
+  /** The channel could not prove who sent that message. */
+  unverified?: true;
+  /** Its site, module or priority are the customer's defaults. Removed by triage. */
+  needsTriage?: true;
+  /** Where the customer last wrote from, if that was not email or the portal. */
+  replyTo?: { channel: NoticeChannel; address: string };
+};
+
 /** Everything fixed at opening. Later changes live in `TicketRecord`. */
-export type TicketSnapshot = {
+export type TicketSnapshot = TicketOrigin & {
+  cc?: string[];
   tenant: string;
   no: string;
   /** Position of the ticket in the tenant, for paging. */
@@ -136,7 +151,7 @@ export type Milestones = {
 };
 
 /** The read model of a ticket: what the workflow flushes and what lists, boards and `GET` show. */
-export type TicketRecord = {
+export type TicketRecord = TicketOrigin & {
   tenant: string;
   no: string;
   number: number;

@@ -20,6 +20,7 @@ import { erasure } from './erasure.ts';
 import { file } from './file.ts';
 import { freeze } from './freeze.ts';
 import { holidays } from './holidays.ts';
+import { inbound } from './inbound.ts';
 import { input } from './input.ts';
 import { key } from './key.ts';
 import { list } from './list.ts';
@@ -75,6 +76,7 @@ export const errors = {
   ...file,
   ...freeze,
   ...holidays,
+  ...inbound,
   ...input,
   ...key,
   ...list,

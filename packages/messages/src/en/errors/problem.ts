@@ -30,6 +30,8 @@ export const problem = {
   'problem.signature.stepUp': 'Signer verification failed',
   'problem.entitlement.exhausted': 'Entitlement used up',
   'problem.credit.illegalTransition': 'Not allowed in the current state of the service credit',
+  'problem.inbound.handled': 'Message already handled',
+  'problem.inbound.refused': 'Message not adopted',
   'problem.delivery.notParked': 'The delivery is not a dead letter',
   'problem.audit.nothingLost': 'No audit events are missing',
   'problem.security.reviewed': 'The event is already reviewed',

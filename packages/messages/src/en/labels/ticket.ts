@@ -112,6 +112,7 @@ export const ticket = {
   'ticketEvent.linked': 'Linked',
   'ticketEvent.unlinked': 'Unlinked',
   'ticketEvent.major-incident-changed': 'Major incident changed',
+  'ticketEvent.delivery-failed': 'Delivery failed',
   'ticketEvent.merged': 'Merged',
   'channel.chatbot': 'Chatbot',
   'channel.self-diagnosis': 'Self-diagnosis',

@@ -82,6 +82,7 @@ export const ticket = {
   'ticket.cc-changed': '{actor} changed the CC list.',
   'ticket.linked': '{actor} linked a ticket.',
   'ticket.unlinked': '{actor} removed a link.',
+  'ticket.delivery-failed': 'A notification could not be delivered to {recipient}.',
   'ticket.major-incident-changed': "{actor} changed the ticket's major incident.",
   'ticket.merged': '{actor} merged another ticket into this one.',
   'ticket.mergedInto': 'Ticket {no} was merged into {into}. Work continues there.',

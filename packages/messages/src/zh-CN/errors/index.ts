@@ -22,6 +22,7 @@ import { erasure } from './erasure.ts';
 import { file } from './file.ts';
 import { freeze } from './freeze.ts';
 import { holidays } from './holidays.ts';
+import { inbound } from './inbound.ts';
 import { input } from './input.ts';
 import { key } from './key.ts';
 import { list } from './list.ts';
@@ -77,6 +78,7 @@ export const errors = {
   ...file,
   ...freeze,
   ...holidays,
+  ...inbound,
   ...input,
   ...key,
   ...list,

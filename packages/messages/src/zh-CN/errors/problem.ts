@@ -33,6 +33,8 @@ export const problem = {
   'problem.signature.stepUp': '签署人身份验证失败',
   'problem.entitlement.exhausted': '服务额度不足',
   'problem.credit.illegalTransition': '服务抵扣的当前状态不允许此操作',
+  'problem.inbound.handled': '消息已处理',
+  'problem.inbound.refused': '无法转为工单',
   'problem.delivery.notParked': '该投递不是死信',
   'problem.audit.nothingLost': '审计日志没有缺失',
   'problem.security.reviewed': '该事件已复核',

@@ -5,7 +5,7 @@ import type { AppEnv } from '@perennial/service-kit/app-env';
 import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { route } from '@perennial/service-kit/route';
-import { fileTypeFromBuffer } from 'file-type';
+import { isProgram, mediaTypeOf } from '@perennial/use-cases/attachment/media-type';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
@@ -15,30 +15,6 @@ import { attachmentSchema } from './responses.ts';
 export const attachmentBytes = 25 * 1024 * 1024;
 
 const query = z.strictObject({ name: z.string().trim().min(1).max(200).optional() });
-
-const isText = (bytes: Uint8Array): boolean => {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return !bytes.includes(0);
-  } catch {
-    return false;
-  }
-};
-
-/** Programs have no business in a ticket. */
-const refused = new Set([
-  'application/x-msdownload',
-  'application/x-elf',
-  'application/x-mach-binary',
-  'application/vnd.microsoft.portable-executable',
-]);
-
-/** By its bytes, never by what the caller says of it. */
-const typeOf = async (bytes: Uint8Array): Promise<string> => {
-  const found = await fileTypeFromBuffer(bytes);
-  if (found) return found.mime;
-  return isText(bytes) ? 'text/plain; charset=utf-8' : 'application/octet-stream';
-};
 
 const missing = (): DomainError => notFound(msg('attachment.notFound'));
 
@@ -64,8 +40,8 @@ export const attachmentRoutes: Routes = (app, { store }) => {
       const { name } = readQuery(c, query);
       const bytes = new Uint8Array(await c.req.arrayBuffer());
       if (bytes.length === 0) throw invalid([{ path: '', code: 'empty', ...msg('attachment.empty') }]);
-      const type = await typeOf(bytes);
-      if (refused.has(type))
+      const type = await mediaTypeOf(bytes);
+      if (isProgram(type))
         throw new DomainError('request.unsupportedMedia', msg('attachment.executable', { type }));
       const meta = await store.attachments.put(c.var.scope, {
         bytes,

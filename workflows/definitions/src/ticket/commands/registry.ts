@@ -14,7 +14,7 @@ import { hold } from './hold.ts';
 import { cc, link, majorIncident, tag, unlink, watch } from './lists.ts';
 import { logWork } from './log-work.ts';
 import { absorb, merge } from './merge.ts';
-import { markRead, messages } from './messages.ts';
+import { customerMessage, deliveryFailed, markRead, messages } from './messages.ts';
 import { priority } from './priority.ts';
 import { proposeFix } from './propose-fix.ts';
 import { reopen } from './reopen.ts';
@@ -37,7 +37,7 @@ const handlers: { [N in CommandName]: Handler<N> } = {
   'start': start,
   'workaround': workaround,
   'updates': updates,
-  'messages': messages,
+  'messages': customerMessage,
   'record-customer-message': messages,
   'mark-read': markRead,
   'hold': hold,
@@ -64,6 +64,7 @@ const handlers: { [N in CommandName]: Handler<N> } = {
   'major-incident': majorIncident,
   'merge': merge,
   'absorb': absorb,
+  'delivery-failed': deliveryFailed,
 };
 
 export const handle = <N extends CommandName>(draft: Draft, envelope: Envelope<N>, at: number): void =>

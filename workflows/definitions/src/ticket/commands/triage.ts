@@ -9,6 +9,7 @@ export const triage: Handler<'triage'> = (draft, body, at) => {
   if (body.requestKind) record.requestKind = body.requestKind;
   if (body.estimate) record.estimate = body.estimate;
   record.milestones.triagedAt ??= at;
+  delete record.needsTriage;
   if (record.state === 'new') record.state = 'triaged';
   const byClass = record.class ? routing[record.class] : undefined;
   const group = body.group ?? (byClass ?? routing.default)?.id;

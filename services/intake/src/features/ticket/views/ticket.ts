@@ -142,7 +142,11 @@ export const ticketView = (
       watchers: record.watchers,
       linked: record.links,
       majorIncident: record.majorIncident,
+      inbound: record.inbound,
+      needsTriage: record.needsTriage,
+      replyChannel: record.replyTo?.channel,
     }),
+    unverified: record.unverified,
     cc: record.cc,
     mergedInto: record.merged?.into,
     mergedFrom: record.mergedFrom,
@@ -195,7 +199,13 @@ export const ticketView = (
 };
 
 /** A public event may carry changes of these fields, as when a merge brings tags along. */
-const staffFields: ReadonlySet<string> = new Set(['/tags', '/watchers', '/links', '/majorIncident']);
+const staffFields: ReadonlySet<string> = new Set([
+  '/tags',
+  '/watchers',
+  '/links',
+  '/majorIncident',
+  '/replyTo',
+]);
 
 /** `name`: of who did it, where it is a person somebody has entered. */
 export const eventView = (event: TicketEvent, scope: Scope, timeZone: string, name: string | undefined) => {

@@ -1,0 +1,19 @@
+export const inbound = {
+  'inbound.notFound': 'Message {id} does not exist.',
+  'inbound.handled': 'This message has already been handled.',
+  'inbound.handledAs': 'This message has already been handled, on ticket {no}.',
+  'inbound.refused': 'The message stays in the triage inbox: {detail}',
+  'inbound.noSite': 'Customer {customer} has no site. Add one first.',
+  'inbound.targetRequired': 'Give either a customer, to open a ticket, or a ticket to add the message to.',
+  'inbound.ticketEnded': 'Ticket {no} is closed. Reopen it, or open a new ticket.',
+  'inbound.unknownCustomer': 'Customer {customer} does not exist.',
+  'inbound.unknownPerson': '{person} is not an active user of customer {customer}.',
+  'inbound.senderNotFound': 'Linked sender {id} does not exist.',
+  'inbound.senderRemoved': 'Messages from this sender will wait in the triage inbox again',
+
+  'channel.notFound': 'Channel {id} does not exist.',
+  'channel.exists': 'Channel {id} already exists',
+  'channel.removed': 'Channel {id} will stop receiving and sending messages',
+  'channel.kindFixed': 'Channel {id} is of kind {kind}, which cannot be changed. Create another channel.',
+  'channel.tooMany': 'A vendor can have at most {max} channels.',
+} as const;

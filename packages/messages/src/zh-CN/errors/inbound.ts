@@ -1,0 +1,22 @@
+import type { inbound as en } from '../../en/errors/inbound.ts';
+import type { Translation } from '../../translate.ts';
+
+export const inbound = {
+  'inbound.notFound': '消息 {id} 不存在。',
+  'inbound.handled': '这条消息已处理。',
+  'inbound.handledAs': '这条消息已处理，见工单 {no}。',
+  'inbound.refused': '消息仍保留在待分拣列表中：{detail}',
+  'inbound.noSite': '客户 {customer} 还没有站点，请先新增站点。',
+  'inbound.targetRequired': '请指定客户（新建工单）或工单号（追加到已有工单），二者选其一。',
+  'inbound.ticketEnded': '工单 {no} 已关闭，请重新打开或新建工单。',
+  'inbound.unknownCustomer': '客户 {customer} 不存在。',
+  'inbound.unknownPerson': '{person} 不是客户 {customer} 的有效用户。',
+  'inbound.senderNotFound': '已关联的发件人 {id} 不存在。',
+  'inbound.senderRemoved': '该发件人的消息将重新进入待分拣列表',
+
+  'channel.notFound': '渠道 {id} 不存在。',
+  'channel.exists': '渠道 {id} 已存在',
+  'channel.removed': '渠道 {id} 将停止收发消息',
+  'channel.kindFixed': '渠道 {id} 的类型为 {kind}，不能修改，请新建渠道。',
+  'channel.tooMany': '每个服务商最多可配置 {max} 个渠道。',
+} satisfies Translation<typeof en>;

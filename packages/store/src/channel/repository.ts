@@ -1,0 +1,126 @@
+import type { ChannelRow, Stored } from './row.ts';
+import type {
+  ChannelConfig,
+  ChannelHealth,
+  ChannelKind,
+  OpenChannel,
+} from '@perennial/domain/channel/schema';
+import { requireReason } from '@perennial/domain/reason/wanted';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import { msg } from '@perennial/messages/message';
+import { appendAudit } from '../audit/append.ts';
+import { type Entry, entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import { changesOf } from '../register/changes-of.ts';
+import { masterKeyNeeded } from '../secret/key-ring.ts';
+import type { Binding, Wrapper } from '../secret/wrap.ts';
+import type { ChannelRef, ChannelRepository } from './port.ts';
+
+const rowId = ({ tenant, id }: ChannelRef): string => `${tenant}/${id}`;
+const bindingOf = ({ tenant, id }: ChannelRef): Binding => ({ purpose: 'channel', tenant, id });
+
+/** The settings were validated against their kind when they were stored. */
+const configOf = <K extends ChannelKind>({
+  channel,
+  okAt,
+  failedAt,
+  error,
+}: ChannelRow): ChannelConfig<K> => {
+  const health: ChannelHealth = {
+    ...(okAt && { okAt }),
+    ...(failedAt && { failedAt }),
+    ...(error && { error }),
+  };
+  return { ...channel, health } as ChannelConfig<K>;
+};
+
+export const channelRepository = (
+  { rows, transact, now }: StoreContext,
+  wrapper: Wrapper | undefined,
+): ChannelRepository => {
+  const credentialsOf = ({ channel, wrapped }: ChannelRow): object =>
+    JSON.parse(Buffer.from(masterKeyNeeded(wrapper).unwrap(bindingOf(channel), wrapped)).toString());
+  const audited = (
+    scope: Scope,
+    action: string,
+    { id, rev }: Stored,
+    old?: Stored,
+    next?: Stored,
+    reason?: string,
+  ): Entry =>
+    entryOf(scope, {
+      type: 'channel',
+      id,
+      rev,
+      action,
+      at: now(),
+      record: next ?? null,
+      changes: changesOf(old, next),
+      reason,
+    });
+  return {
+    put: (scope, { credentials, ...draft }, reason) =>
+      transact(async (session) => {
+        const { tenant } = scope;
+        const _id = rowId({ tenant, id: draft.id });
+        const old = await rows.channels.findOne({ _id }, { session });
+        if (old) requireReason(reason, msg('channel.exists', { id: draft.id }));
+        const channel = { ...draft, tenant, rev: (old?.channel.rev ?? 0) + 1 };
+        const secret = Buffer.from(JSON.stringify(credentials));
+        const wrapped = masterKeyNeeded(wrapper).wrap(bindingOf(channel), secret);
+        // The health was that of the old settings.
+        const row = {
+          _id,
+          tenant,
+          channel,
+          wrapped,
+          ...(old?.cursor !== undefined && { cursor: old.cursor }),
+        };
+        await rows.channels.replaceOne({ _id }, row, { session, upsert: true, ignoreUndefined: true });
+        const action = old ? 'channel.updated' : 'channel.created';
+        await appendAudit(rows, session, [audited(scope, action, channel, old?.channel, channel, reason)]);
+        return configOf(row);
+      }),
+    list: async ({ tenant }) =>
+      (await rows.channels.find({ tenant }).sort({ _id: 1 }).toArray()).map((row) => configOf(row)),
+    remove: (scope, id, reason) =>
+      transact(async (session) => {
+        const row = await rows.channels.findOneAndDelete(
+          { _id: rowId({ tenant: scope.tenant, id }) },
+          { session },
+        );
+        if (!row) return undefined;
+        await appendAudit(rows, session, [
+          audited(scope, 'channel.deleted', row.channel, row.channel, undefined, reason),
+        ]);
+        return configOf(row);
+      }),
+    async enabled<K extends ChannelKind>(kind: K, tenant?: string) {
+      const filter = {
+        ...(tenant !== undefined && { tenant }),
+        'channel.kind': kind,
+        'channel.enabled': true,
+      };
+      return (await rows.channels.find(filter).sort({ _id: 1 }).toArray()).map((row) => configOf<K>(row));
+    },
+    async open<K extends ChannelKind>(ref: ChannelRef, kind?: K) {
+      const row = await rows.channels.findOne({ _id: rowId(ref), tenant: ref.tenant });
+      if (!row || (kind !== undefined && row.channel.kind !== kind)) return undefined;
+      return { ...configOf<K>(row), credentials: credentialsOf(row) } as OpenChannel<K>;
+    },
+    async report(ref, error) {
+      const $set =
+        error === undefined ? { okAt: now(), error: '' } : { failedAt: now(), error: oneLine(error, 500) };
+      await rows.channels.updateOne({ _id: rowId(ref) }, { $set });
+    },
+    async lease(ref, holder, leaseMs) {
+      const { matchedCount } = await rows.channels.updateOne(
+        { _id: rowId(ref), $or: [{ holder }, { heldUntil: { $not: { $gt: now() } } }] },
+        { $set: { holder, heldUntil: now() + leaseMs } },
+      );
+      return matchedCount > 0;
+    },
+    cursor: async (ref) => (await rows.channels.findOne({ _id: rowId(ref) }))?.cursor,
+  };
+};

@@ -1,0 +1,113 @@
+/** The queue of inbound messages. */
+import { type InboundDraft, type InboundMessage, inboundLimits } from '@perennial/domain/inbound/rules';
+import type { StoreContext } from '../core/context.ts';
+import { leaseRows } from '../core/queue.ts';
+import type { Session } from '../core/transaction.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import { deliveryOf } from '../delivery/row.ts';
+import type { InboundRepository } from './port.ts';
+import { expiry, externalKeyOf, leaseMs, newRow, rowId, senderKeyOf } from './row.ts';
+import { triageInbox } from './triage.ts';
+
+const hourMs = 3_600_000;
+
+export const inboundRepository = (context: StoreContext): InboundRepository => {
+  const { rows, transact, now } = context;
+  const insert = async (
+    session: Session,
+    tenant: string,
+    draft: InboundDraft,
+    dueAt: number,
+  ): Promise<InboundMessage> => {
+    const row = newRow(tenant, draft, now(), dueAt);
+    const known = await rows.inbound.findOne({ _id: row._id }, { session });
+    if (!known) await rows.inbound.insertOne(row, { session, ignoreUndefined: true });
+    return (known ?? row).message;
+  };
+  return {
+    ...triageInbox(context),
+    accept: (tenant, drafts, cursor) =>
+      transact(async (session) => {
+        const messages: InboundMessage[] = [];
+        // Due within the last millisecond and in sequence, so that they are leased in this order.
+        for (const [i, draft] of drafts.entries())
+          messages.push(await insert(session, tenant, draft, now() - (drafts.length - i) / drafts.length));
+        if (cursor)
+          await rows.channels.updateOne(
+            { _id: `${tenant}/${cursor.source}` },
+            { $set: { cursor: cursor.value } },
+            { session },
+          );
+        return messages;
+      }),
+    acceptLeased: (tenant, draft) => transact((session) => insert(session, tenant, draft, now() + leaseMs)),
+    lease: (limit) => leaseRows(rows.inbound, transact, now(), leaseMs, limit),
+    async retry(message, dueAt) {
+      await rows.inbound.updateOne(
+        { _id: rowId(message), state: 'queued' },
+        { $set: { dueAt }, $inc: { attempts: 1 } },
+      );
+    },
+    finish: (message, result, answers = []) =>
+      transact(async (session) => {
+        const _id = rowId(message);
+        const done = { ...message, ...result };
+        const set =
+          result.outcome === 'triage'
+            ? ({ state: 'triage', dueAt: done.triage?.dueAt ?? now() } as const)
+            : ({ state: 'done', expiresAt: expiry() } as const);
+        const { matchedCount } = await rows.inbound.updateOne(
+          { _id, state: 'queued' },
+          { $set: { ...set, message: done } },
+          { session, ignoreUndefined: true },
+        );
+        if (matchedCount === 0) return (await rows.inbound.findOne({ _id }, { session }))?.message ?? done;
+        await queueDeliveries(rows, session, answers);
+        return done;
+      }),
+    async ticketOf({ tenant, channel }, externalIds) {
+      const keys = externalIds.map((id) => externalKeyOf(channel, id));
+      if (keys.length === 0) return undefined;
+      const filter = { tenant, 'externalKey': { $in: keys }, 'message.ticket': { $exists: true } };
+      const found = await rows.inbound.find(filter).limit(100).toArray();
+      return keys.flatMap((key) => found.filter((row) => row.externalKey === key))[0]?.message.ticket;
+    },
+    countRecent: (message, outcome, withinMs) =>
+      rows.inbound.countDocuments({
+        'tenant': message.tenant,
+        'senderKey': senderKeyOf(message),
+        'message.outcome': outcome,
+        'message.receivedAt': { $gt: message.receivedAt - withinMs, $lte: message.receivedAt },
+      }),
+    claimPage: (message) =>
+      transact(async (session) => {
+        const { tenant } = message;
+        // Concurrent claims conflict on this row, so that they cannot pass the limit together.
+        await rows.counters.updateOne(
+          { _id: `${tenant}/inbound-pages` },
+          { $inc: { value: 1 } },
+          { session, upsert: true },
+        );
+        const filter = { tenant, 'message.pagedAt': { $gt: now() - hourMs } };
+        const paged = await rows.inbound.find(filter, { session }).toArray();
+        if (paged.some(({ _id }) => _id === rowId(message))) return true;
+        const own = paged.filter(({ senderKey }) => senderKey === senderKeyOf(message));
+        if (paged.length >= inboundLimits.pagesPerVendor || own.length >= inboundLimits.pagesPerSender)
+          return false;
+        await rows.inbound.updateOne(
+          { _id: rowId(message) },
+          { $set: { 'message.pagedAt': now() } },
+          { session },
+        );
+        return true;
+      }),
+    async bounced(tenant, _id, error) {
+      const row = await rows.deliveries.findOneAndUpdate(
+        { _id, tenant },
+        { $set: { state: 'parked', lastError: error } },
+        { returnDocument: 'after' },
+      );
+      return row ? deliveryOf(row) : undefined;
+    },
+  };
+};

@@ -1,0 +1,133 @@
+/** Finds who has an address: in the registers, and among the addresses that agents have linked. */
+import { addressKey } from '@perennial/domain/inbound/address';
+import type { InboundChannel, Sender } from '@perennial/domain/inbound/rules';
+import type { Customer, Person, Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import { entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import { linkId, type SenderLink } from './row.ts';
+
+/** `senders` has at most one entry for each customer. */
+export type Known = { senders: Sender[]; isStaff: boolean };
+
+export interface SenderRepository {
+  find(tenant: string, channel: InboundChannel, address: string): Promise<Known>;
+  /** Later messages from the address are taken as this sender's. */
+  link(scope: Scope, channel: InboundChannel, address: string, sender: Sender): Promise<void>;
+  links(scope: Scope): Promise<SenderLink[]>;
+  unlink(scope: Scope, id: string, reason: string): Promise<SenderLink | undefined>;
+}
+
+type Contact = {
+  name: string;
+  email?: string | undefined;
+  phone?: string | undefined;
+  wecom?: string | undefined;
+};
+type Found =
+  | { register: 'people'; row: Person }
+  | { register: 'sites'; row: Site }
+  | { register: 'customers'; row: Customer };
+
+const senderOf = (customer: string, { name, email, phone }: Contact): Sender => ({
+  customer,
+  name,
+  ...(email && { email }),
+  ...(phone && { phone }),
+});
+
+/** Narrows the search in the database. Numbers are written with any separators. */
+const patternOf = (channel: InboundChannel, key: string): RegExp =>
+  channel === 'phone'
+    ? new RegExp([...key.slice(-7)].join('\\D*'))
+    : new RegExp(`^${key.replace(/\W/g, '\\$&')}$`, 'i');
+
+export const senderRepository = ({ rows, transact, now }: StoreContext): SenderRepository => {
+  const inRegisters = async (
+    tenant: string,
+    field: 'email' | 'phone' | 'wecom',
+    key: string,
+  ): Promise<Known> => {
+    const has = (contact: Omit<Contact, 'name'>): boolean => addressKey(field, contact[field] ?? '') === key;
+    const found = await rows.registers
+      .find<Found>({
+        tenant,
+        register: { $in: ['people', 'sites', 'customers'] },
+        [`row.contacts.${field}`]: patternOf(field, key),
+      })
+      .toArray();
+    const people = found.flatMap(({ register, row }) =>
+      register === 'people' && has(row.contacts) ? [row] : [],
+    );
+    const active = people.filter((person) => person.deactivatedAt === undefined);
+    const listed = found.flatMap(({ register, row }): Sender[] => {
+      if (register === 'people') return [];
+      if (register === 'customers') return row.contacts.filter(has).map((one) => senderOf(row.id, one));
+      return (row.contacts ?? [])
+        .filter(has)
+        .map((one) => ({ ...senderOf(row.customer, one), site: row.id }));
+    });
+    const all: Sender[] = [
+      ...active.flatMap(({ id, name, customer, contacts }) =>
+        customer === undefined ? [] : [{ ...senderOf(customer, { name, ...contacts }), person: id }],
+      ),
+      // Deactivating a person also ends the entries that list their address.
+      ...listed.filter(
+        ({ customer }) => !people.some((one) => one.customer === customer && !active.includes(one)),
+      ),
+    ];
+    const senders = [...Map.groupBy(all, (one) => one.customer).values()].flatMap(([first, ...others]) => {
+      if (!first) return [];
+      const { site: _, ...sender } = first;
+      const [site, ...more] = new Set([first, ...others].flatMap((one) => one.site ?? []));
+      return [site === undefined || more.length > 0 ? sender : { ...sender, site }];
+    });
+    return { senders, isStaff: active.some((person) => person.customer === undefined) };
+  };
+  const linked = async (tenant: string, id: string): Promise<Sender[]> => {
+    const sender = (await rows.senderLinks.findOne({ _id: `${tenant}/${id}` }))?.link.sender;
+    if (sender?.person === undefined) return sender ? [sender] : [];
+    const filter = { tenant, register: 'people', id: sender.person, customer: sender.customer };
+    return (await rows.registers.findOne({ ...filter, 'row.deactivatedAt': { $exists: false } }))
+      ? [sender]
+      : [];
+  };
+  const audited = (scope: Scope, action: string, link: SenderLink, reason?: string) =>
+    entryOf(scope, {
+      ...{ type: 'sender', id: link.id, action, at: now(), record: link, reason },
+      changes: [{ path: '/customer', old: null, new: link.sender.customer }],
+    });
+  return {
+    async find(tenant, channel, address) {
+      const key = addressKey(channel, address);
+      if (key === '' || channel === 'chatbot' || channel === 'self-diagnosis')
+        return { senders: [], isStaff: false };
+      const known = await inRegisters(tenant, channel, key);
+      return known.senders.length > 0
+        ? known
+        : { ...known, senders: await linked(tenant, linkId(channel, address)) };
+    },
+    link: (scope, channel, address, sender) =>
+      transact(async (session) => {
+        const { tenant } = scope;
+        const link = { id: linkId(channel, address), channel, address, sender, createdAt: now() };
+        await rows.senderLinks.replaceOne(
+          { _id: `${tenant}/${link.id}` },
+          { tenant, link },
+          { session, upsert: true },
+        );
+        await appendAudit(rows, session, [audited(scope, 'sender.linked', link)]);
+      }),
+    links: async ({ tenant }) =>
+      (await rows.senderLinks.find({ tenant }).sort({ 'link.createdAt': -1 }).toArray()).map(
+        (row) => row.link,
+      ),
+    unlink: (scope, id, reason) =>
+      transact(async (session) => {
+        const row = await rows.senderLinks.findOneAndDelete({ _id: `${scope.tenant}/${id}` }, { session });
+        if (row) await appendAudit(rows, session, [audited(scope, 'sender.unlinked', row.link, reason)]);
+        return row?.link;
+      }),
+  };
+};

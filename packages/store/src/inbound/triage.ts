@@ -1,0 +1,133 @@
+/** The triage inbox, and the log of all inbound messages. Both are for the vendor's staff only. */
+import { DomainError } from '@perennial/domain/errors';
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { appendAudit } from '../audit/append.ts';
+import { type Entry, entryOf } from '../audit/entry.ts';
+import type { StoreContext } from '../core/context.ts';
+import { pageOf, pairCursor } from '../core/cursor.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import type { InboundRepository } from './port.ts';
+import { expiry, leaseMs, rowId } from './row.ts';
+
+type TriageInbox = Pick<
+  InboundRepository,
+  'get' | 'list' | 'summary' | 'adopt' | 'dismiss' | 'overdue' | 'reminded'
+>;
+
+const maxDismissed = 1_000;
+
+const handledError = ({ ticket }: InboundMessage): DomainError =>
+  new DomainError(
+    'inbound.handled',
+    ticket ? msg('inbound.handledAs', { no: ticket }) : msg('inbound.handled'),
+  );
+
+export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox => {
+  const byId = ({ tenant, customer }: Scope, id: string) => ({
+    _id: customer === undefined ? `${tenant}/${id}` : '',
+  });
+  const audited = (scope: Scope, action: string, message: InboundMessage, reason?: string): Entry =>
+    entryOf(scope, { type: 'inbound', id: message.id, action, at: now(), record: message, reason });
+  const handled = ({ actor }: Scope, message: InboundMessage, note?: string): InboundMessage => {
+    const { triage } = message;
+    const by = { by: actor.name ?? actor.id, at: now(), ...(note && { note }) };
+    return triage ? { ...message, triage: { ...triage, handled: by } } : message;
+  };
+  return {
+    get: async (scope, id) => (await rows.inbound.findOne(byId(scope, id)))?.message,
+    async list({ tenant, customer }, { outcome, channel, ticket, limit, cursor }) {
+      if (customer !== undefined) return { items: [] };
+      const [order, beyond] = outcome === 'triage' ? ([1, '$gt'] as const) : ([-1, '$lt'] as const);
+      const after = pairCursor(cursor);
+      const found = await rows.inbound
+        .find({
+          tenant,
+          ...(outcome === 'triage' ? { state: outcome } : outcome && { 'message.outcome': outcome }),
+          ...(channel && { 'message.channel': channel }),
+          ...(ticket && { 'message.ticket': ticket }),
+          ...(after && {
+            $or: [
+              { 'message.receivedAt': { [beyond]: after[0] } },
+              { 'message.receivedAt': after[0], '_id': { [beyond]: after[1] } },
+            ],
+          }),
+        })
+        .sort({ 'message.receivedAt': order, '_id': order })
+        .limit(limit + 1)
+        .toArray();
+      return pageOf(
+        found,
+        limit,
+        (row) => row.message,
+        (row) => [row.message.receivedAt, row._id],
+      );
+    },
+    summary: async ({ tenant }) => ({
+      waiting: await rows.inbound.countDocuments({ state: 'triage', tenant }),
+      overdue: await rows.inbound.countDocuments({ state: 'triage', tenant, dueAt: { $lte: now() } }),
+    }),
+    adopt: (scope, id, adoption) =>
+      transact(async (session) => {
+        const row = await rows.inbound.findOne(byId(scope, id), { session });
+        if (!row) return undefined;
+        const { outcome, ...before } = row.message;
+        if (outcome !== 'triage' && outcome !== 'ignored') throw handledError(row.message);
+        const message = handled(scope, { ...before, adoption });
+        await rows.inbound.updateOne(
+          { _id: row._id },
+          {
+            $set: { state: 'queued', dueAt: now() + leaseMs, attempts: 0, message },
+            $unset: { expiresAt: '' },
+          },
+          { session, ignoreUndefined: true },
+        );
+        await appendAudit(rows, session, [audited(scope, 'inbound.adopted', message)]);
+        return message;
+      }),
+    dismiss: (scope, id, { reason, sameSender }) =>
+      transact(async (session) => {
+        const row = await rows.inbound.findOne(byId(scope, id), { session });
+        if (!row) return undefined;
+        if (row.state !== 'triage') throw handledError(row.message);
+        const { tenant, senderKey } = row;
+        const others = { tenant, senderKey, state: 'triage', _id: { $ne: row._id } } as const;
+        const more = sameSender
+          ? await rows.inbound.find(others, { session }).limit(maxDismissed).toArray()
+          : [];
+        const messages = [row, ...more].map(({ message }) =>
+          handled(scope, { ...message, outcome: 'ignored' }, reason),
+        );
+        await rows.inbound.bulkWrite(
+          messages.map((message) => ({
+            updateOne: {
+              filter: { _id: rowId(message) },
+              update: { $set: { state: 'done', expiresAt: expiry(), message } },
+            },
+          })),
+          { session },
+        );
+        await appendAudit(
+          rows,
+          session,
+          messages.map((one) => audited(scope, 'inbound.dismissed', one, reason)),
+        );
+        return messages.length;
+      }),
+    async overdue(limit) {
+      const filter = {
+        'state': 'triage',
+        'dueAt': { $lte: now() },
+        'message.triage.remindedAt': { $exists: false },
+      } as const;
+      return (await rows.inbound.find(filter).limit(limit).toArray()).map((row) => row.message);
+    },
+    reminded: (messages, reminders) =>
+      transact(async (session) => {
+        const filter = { _id: { $in: messages.map(rowId) } };
+        await rows.inbound.updateMany(filter, { $set: { 'message.triage.remindedAt': now() } }, { session });
+        await queueDeliveries(rows, session, reminders);
+      }),
+  };
+};

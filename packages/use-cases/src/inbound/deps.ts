@@ -1,0 +1,25 @@
+import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { UseCaseDeps } from '../deps.ts';
+
+export type InboundDeps = UseCaseDeps & {
+  /** One turn of the chat. Returns the texts to send back. Must return the same for a repeated message. */
+  converse?: (message: InboundMessage, sender: Sender) => Promise<string[]>;
+};
+
+/** Reads anything of the vendor. */
+export const vendorScope = ({ tenant, id }: Pick<InboundMessage, 'tenant' | 'id'>): Scope => ({
+  tenant,
+  actor: systemActor,
+  requestId: `inbound/${id}`,
+});
+
+/** Reads and writes as a user of the sender's customer, so that no channel reaches further than the portal. */
+export const senderScope = (
+  message: Pick<InboundMessage, 'tenant' | 'id'>,
+  { customer, person, name }: Sender,
+): Scope => ({
+  ...vendorScope(message),
+  customer,
+  actor: { id: person ?? 'contact', kind: 'customer', role: 'customer', name },
+});

@@ -1,0 +1,48 @@
+/** Processes the messages that listeners have stored, and those whose first attempt failed. */
+import { DomainError, httpStatus } from '@perennial/domain/errors';
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import type { InboundDeps } from './deps.ts';
+import { processInbound, toTriage } from './process.ts';
+
+type Leased = { message: InboundMessage; attempts: number };
+
+const batch = 32;
+const concurrency = 8;
+const maxAttempts = 3;
+
+const isOutage = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] === 503;
+
+/** An outage is waited out. After repeated errors of any other kind, the message goes to the triage inbox. */
+const attempt = async (deps: InboundDeps, { message, attempts }: Leased): Promise<void> => {
+  const { store, now, logger } = deps;
+  try {
+    await processInbound(deps, message);
+  } catch (err) {
+    logger.warn({ err, message: message.id, attempts }, 'failed to process an inbound message');
+    if (isOutage(err) || attempts + 1 < maxAttempts)
+      await store.inbound.retry(message, now() + Math.min(1_000 * 2 ** attempts, 30_000));
+    else await store.inbound.finish(message, toTriage(message, 'failed'));
+  }
+};
+
+/** Returns whether there was any. One sender's messages are processed in order, so that a reply finds its ticket. */
+export const drainInbound = async (deps: InboundDeps): Promise<boolean> => {
+  const leased = await deps.store.inbound.lease(batch);
+  const inOrder = leased.toSorted((a, b) => a.message.receivedAt - b.message.receivedAt);
+  const isReply = ({ message }: Leased): boolean => Boolean(message.references?.length);
+  const bySender = [
+    ...Map.groupBy(inOrder, ({ message }) => `${message.tenant}/${message.from.address}`).values(),
+  ];
+  // A reply may also answer another sender's message of this batch.
+  for (const queue of [
+    bySender.filter((one) => !one.some(isReply)),
+    bySender.filter((one) => one.some(isReply)),
+  ]) {
+    const work = async (): Promise<void> => {
+      for (let next = queue.shift(); next; next = queue.shift())
+        for (const one of next) await attempt(deps, one);
+    };
+    await Promise.all(Array.from({ length: concurrency }, work));
+  }
+  return leased.length > 0;
+};
