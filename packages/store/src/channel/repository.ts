@@ -1,4 +1,3 @@
-import type { ChannelRow, Stored } from './row.ts';
 import type {
   ChannelConfig,
   ChannelHealth,
@@ -16,6 +15,7 @@ import { changesOf } from '../register/changes-of.ts';
 import { masterKeyNeeded } from '../secret/key-ring.ts';
 import type { Binding, Wrapper } from '../secret/wrap.ts';
 import type { ChannelRef, ChannelRepository } from './port.ts';
+import type { ChannelRow, Stored } from './row.ts';
 
 const rowId = ({ tenant, id }: ChannelRef): string => `${tenant}/${id}`;
 const bindingOf = ({ tenant, id }: ChannelRef): Binding => ({ purpose: 'channel', tenant, id });

@@ -16,4 +16,3 @@ export type ChannelRow = {
   holder?: string;
   heldUntil?: number;
 };
-

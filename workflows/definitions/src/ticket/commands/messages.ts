@@ -25,7 +25,12 @@ export const messages = (draft: Draft, data: Emission['data'], at: number): void
 };
 
 /** Later answers go to where the customer last wrote from. */
-export const customerMessage = (draft: Draft, { inbound, ...message }: CommandBodies['messages'], at: number, receive = messages): void => {
+export const customerMessage = (
+  draft: Draft,
+  { inbound, ...message }: CommandBodies['messages'],
+  at: number,
+  receive = messages,
+): void => {
   const { record } = draft.state;
   const { id, cc = [], replyTo, ...facts } = inbound ?? {};
   if (replyTo) record.replyTo = replyTo;
