@@ -28,6 +28,7 @@ import { contractRoutes } from './features/contract/routes.ts';
 import { creditRoutes } from './features/credit/routes.ts';
 import { docsRoutes } from './features/docs/routes.ts';
 import { entitlementRoutes } from './features/entitlement/routes.ts';
+import { fieldWorkRoutes } from './features/field-work/routes.ts';
 import { fleetRoutes } from './features/fleet/routes.ts';
 import { siteWindowsRoute } from './features/fleet/site-windows.ts';
 import type { AuthRoutes } from './features/identity/routes/auth-routes.ts';
@@ -59,6 +60,7 @@ const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, pageRoutes]
 
 const routes: Routes[] = [
   ...ticketRoutes,
+  ...fieldWorkRoutes,
   searchRoutes,
   ticketImportRoutes,
   attachmentRoutes,

@@ -28,6 +28,7 @@ import { drainInbound } from '@perennial/use-cases/inbound/drain';
 import { createIntake, type IntakeOptions } from './app.ts';
 import type { IntakeDeps } from './deps.ts';
 import { readSettings } from './env.ts';
+import { resendFieldWork } from './features/field-work/send-commands.ts';
 import { createIdentity } from './features/identity/identity.ts';
 import { temporalCheck } from './flows/temporal-check.ts';
 import { runJobRelay } from './relay/jobs.ts';
@@ -129,6 +130,11 @@ const deps: IntakeOptions = {
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };
 const app = createIntake(deps);
+const fieldWorkRelay = poll({
+  work: () => resendFieldWork(deps),
+  intervalMs: 30_000,
+  onError: (err) => logger.warn({ err }, 'failed to read queued field work; will retry'),
+});
 const inbound = poll({
   work: () => drainInbound(deps),
   intervalMs: 250,
@@ -151,6 +157,7 @@ serve({
     relay.stop,
     jobRelay.stop,
     indexer.stop,
+    fieldWorkRelay.stop,
     async () => sealer?.stop(),
     () => connection.close(),
     database.close,

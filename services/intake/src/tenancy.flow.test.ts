@@ -5,6 +5,7 @@ import { postedCommands } from '@perennial/domain/ticket/rules';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Acme, seedAcme } from './testing/acme.ts';
 import { articleTenancyRows } from './testing/article-rows.ts';
+import { assistTenancyRows } from './testing/assist-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
@@ -104,6 +105,7 @@ const table: Row[] = [
   ...fleetRows,
   ...articleTenancyRows,
   ...searchRows,
+  ...assistTenancyRows,
   ...recordTenancyRows,
   ...upgradeRows,
   ...staffRows,

@@ -77,6 +77,13 @@ export const procedures = [
   'saved-reply.write',
   'major-incident.read',
   'major-incident.write',
+  /** Remote sessions and on-site visits. */
+  'field-work.read',
+  'field-work.write',
+  /** Consent to a remote session, and sign or dispute a visit's report. */
+  'field-work.confirm',
+  /** The chat and self-diagnosis. */
+  'self-service.use',
   'attachment.write',
   'attachment.read',
   'article.read',
@@ -175,6 +182,10 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'saved-reply.write': [...staff, 'administrator'],
   'major-incident.read': [...staff, 'qa', 'project-manager', 'administrator'],
   'major-incident.write': staff,
+  'field-work.read': [...readers, 'administrator'],
+  'field-work.write': staff,
+  'field-work.confirm': ['customer', 'customer-owner'],
+  'self-service.use': ['customer', 'customer-owner'],
   'ticket.import': ['lead', 'administrator'],
   'ticket.export': ['lead', 'administrator'],
   // An administrator uploads the attachments of imported tickets.

@@ -41,6 +41,8 @@ export type RecordType<R extends StoredRecord = StoredRecord> = {
   indexes?: readonly string[];
   /** Lists are in ascending order of this field. Default: `openedAt`. */
   sortBy?: string;
+  /** Reverses that order. */
+  newestFirst?: true;
   /** A list without `limit` returns every record, not the first 50. Only for routes that were released that way. */
   unpaged?: true;
   /** Where a record that belongs to several customers names them. Default: `customer`. */

@@ -1,3 +1,4 @@
+import { remoteSession, visit } from '../field-work/record.ts';
 import { improvement } from '../improvement/record.ts';
 import { majorIncident } from '../major-incident/record.ts';
 import { regulation } from '../regulation/record.ts';
@@ -10,6 +11,8 @@ export const recordTypes = {
   regulations: regulation,
   savedReplies: savedReply,
   majorIncidents: majorIncident,
+  visits: visit,
+  remoteSessions: remoteSession,
 };
 
 export type RecordTypes = typeof recordTypes;

@@ -22,6 +22,7 @@ export const clockNames = [
   'next-response',
   'update',
   'triage',
+  'arrival',
 ] as const;
 
 export const clockStates = ['running', 'paused', 'met', 'breached', 'cancelled'] as const;

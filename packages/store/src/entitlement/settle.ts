@@ -24,7 +24,8 @@ const kinds: ReadonlySet<string> = new Set([
 ] satisfies TicketEvent['kind'][]);
 
 /** Most flushes change nothing a contract counts; those are told by their events alone. */
-export const changesUse = (events: TicketEvent[]): boolean => events.some((e) => kinds.has(e.kind));
+export const changesUse = (events: TicketEvent[], { state }: Pick<TicketRecord, 'state'>): boolean =>
+  events.some(({ kind }) => kinds.has(kind) || (kind === 'work-logged' && state === 'closed'));
 
 export type Step = { record: TicketRecord; cause: Cause };
 

@@ -56,16 +56,22 @@ const sweepPage = async <Row extends Swept>(
 ): Promise<Done> => {
   if ('none' in treatment) return {};
   const { page, last } = await pageOf(name, collection, work);
-  const after = last === undefined ? {} : { after: last };
+  const isRetained = (row: Row): boolean => 'retain' in treatment && (treatment.only?.(row) ?? true);
+  const done: Done = last === undefined ? {} : { after: last };
   if ('retain' in treatment) {
-    const { retain: what, only = () => true } = treatment;
+    const { retain: what } = treatment;
     const { person, kept } = work.row;
     const theirs = (row: Row): boolean =>
       holds(row, work.terms) || ('person' in row && row.person === person);
-    const found = page.filter((row) => only(row) && theirs(row)).length;
-    return { ...after, set: { kept: { ...kept, [what]: (kept[what] ?? 0) + found } } };
+    const found = page.filter((row) => isRetained(row) && theirs(row)).length;
+    done.set = { kept: { ...kept, [what]: (kept[what] ?? 0) + found } };
   }
-  const changes = changesOf(page, treatment.sweep, work);
+  if (!('sweep' in treatment)) return done;
+  const changes = changesOf(
+    page.filter((row) => !isRetained(row)),
+    treatment.sweep,
+    work,
+  );
   const writes = changes.map(({ write }) => write);
   if (writes.length > 0) await collection.bulkWrite(writes, { session: work.session });
   await queueErased(
@@ -74,7 +80,7 @@ const sweepPage = async <Row extends Swept>(
     name,
     changes.map(({ row }) => row),
   );
-  return { ...after, counts: { [name]: writes.length } };
+  return { ...done, counts: { [name]: writes.length } };
 };
 
 /** The ones without a tenant of their own in the row are of no person either: see their treatments. */

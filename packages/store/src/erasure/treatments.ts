@@ -15,6 +15,8 @@ export type Treatment<Row> =
   | { sweep: (row: Row, mine: Mine) => unknown }
   /** Stays, and is counted where it holds the person. */
   | { retain: RetainedKind; only?: (row: Row) => boolean }
+  /** The rows that `only` selects stay, and the others are swept. */
+  | { retain: RetainedKind; only: (row: Row) => boolean; sweep: (row: Row, mine: Mine) => unknown }
   /** Not swept, and why. */
   | { none: string };
 
@@ -164,6 +166,8 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   drifts: ids,
   alerts: ids,
   ...perRecordType(() => texts),
+  // A signed report must keep its hash.
+  visits: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
   oversightReviews: texts,
   agents: ids,
   agentTasks: { none: 'scripts of a plan and what they printed, gone within a day' },

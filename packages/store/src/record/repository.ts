@@ -59,6 +59,7 @@ const recordRepository = <R extends StoredRecord>(
   const { name, prefix, indexes = [], customerPath = 'customer', unique } = type;
   const nextNumber = numberDrawer(context, name);
   const sortPath = sortPathOf(type);
+  const [order, beyond] = type.newestFirst ? ([-1, '$lt'] as const) : ([1, '$gt'] as const);
 
   const scoped = ({ tenant, customer }: Pick<Scope, 'tenant' | 'customer'>) => ({
     tenant,
@@ -114,11 +115,14 @@ const recordRepository = <R extends StoredRecord>(
         .find({
           ...equalTo(Object.entries(filter).filter(([, value]) => value !== undefined)),
           ...(after && {
-            $or: [{ [sortPath]: { $gt: after[0] } }, { [sortPath]: after[0], _id: { $gt: after[1] } }],
+            $or: [
+              { [sortPath]: { [beyond]: after[0] } },
+              { [sortPath]: after[0], _id: { [beyond]: after[1] } },
+            ],
           }),
           ...scoped(owner),
         })
-        .sort({ [sortPath]: 1, _id: 1 })
+        .sort({ [sortPath]: order, _id: order })
         .limit(limit === undefined ? 0 : limit + 1)
         .lean();
       return pageOf(found, limit ?? found.length, recordOf, (row) => [

@@ -105,7 +105,9 @@ const followContract = async (
   news: News[],
   deps: TicketDeps,
 ): Promise<Entry[]> => {
-  const steps = news.filter(({ missing }) => changesUse(missing)).map((one) => stepOf(one, store.now()));
+  const steps = news
+    .filter(({ missing, flush }) => changesUse(missing, flush.record))
+    .map((one) => stepOf(one, store.now()));
   return [
     ...(await followAll(store, session, steps, deps)),
     ...(await takeBreaches(store, session, news, deps.contractOf)),

@@ -6,6 +6,7 @@ import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { seedArticle } from './article-rows.ts';
+import { seedAssist } from './assist-rows.ts';
 import { noteBreach } from './breach.ts';
 import { contractYaml, officeYaml } from './files.ts';
 import { openUpgrade } from './open-upgrade.ts';
@@ -151,6 +152,6 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     change: opened.kind === 'conflict' ? 'none' : opened.record.no,
     notice,
     article: await seedArticle(world, word),
-    records: await seedRecords(world, word),
+    records: { ...(await seedRecords(world, word)), ...(await seedAssist(world, ticket.json.no, word)) },
   };
 };

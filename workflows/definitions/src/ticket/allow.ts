@@ -222,7 +222,10 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
       ...msg('ticket.archived'),
       details: { allowed: [] },
     };
-  if (!legalFrom[command.name].includes(record.state))
+  // The customer may accept the solution while the engineer is still on site.
+  const isLateWork =
+    command.name === 'log-work' && command.body.source !== undefined && record.state === 'closed';
+  if (!legalFrom[command.name].includes(record.state) && !isLateWork)
     return illegal(state, msg('ticket.notAllowedNow', { command: command.name, ticketState: record.state }));
   return ofCommand(state, command);
 };

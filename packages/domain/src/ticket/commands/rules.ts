@@ -80,8 +80,10 @@ export type CommandBodies = {
   'delivery-failed': { recipient: string; error: string };
   /** `since`: when what starts the period became known; default now. */
   'attach-clock': { clock: string; since?: number; reason: string };
-  'stop-clock': { clock: string; note?: string };
-  'log-work': { from: number; to: number; note?: string };
+  /** `cancel`: a clock that is not breached yet counts as cancelled, not as met. Only a visit sets it. */
+  'stop-clock': { clock: string; note?: string; cancel?: true };
+  /** `source`: the visit or remote session. Each is logged once, and also on a closed ticket. */
+  'log-work': { from: number; to: number; note?: string; source?: string };
   /** `source` names what was changed: `contract/acme-2026`, `calendar/cn-office`. */
   'retarget': { terms: ContractTerms; reason: 'contract-changed' | 'calendar-changed'; source: string };
   'tag': ListChange;

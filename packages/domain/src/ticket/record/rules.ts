@@ -207,7 +207,7 @@ export type TicketRecord = TicketOrigin & {
   /** How long automatic closing has been suspended since the ticket was resolved. */
   autoCloseSuspendedMs?: number;
   /** Hours spent, as they were logged. */
-  work?: { from: number; to: number; by: string; note?: string }[];
+  work?: { from: number; to: number; by: string; note?: string; source?: string }[];
   /** Of whoever accepted the solution; 1 (not at all content) to 5 (very much). */
   rating?: number;
   alertEndedAt?: number;

@@ -1,6 +1,7 @@
 export const contract = {
   'clock.acknowledge': 'Acknowledgement',
   'clock.response': 'First response',
+  'clock.arrival': 'Arrival on site',
   'clock.workaround': 'Fix or workaround',
   'clock.resolution': 'Resolution',
   'clock.next-response': 'Next response',

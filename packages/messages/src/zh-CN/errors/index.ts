@@ -5,6 +5,7 @@ import { agent } from './agent.ts';
 import { alert } from './alert.ts';
 import { approval } from './approval.ts';
 import { article } from './article.ts';
+import { assist } from './assist.ts';
 import { attachment } from './attachment.ts';
 import { audit } from './audit.ts';
 import { auditGrant } from './audit-grant.ts';
@@ -61,6 +62,7 @@ export const errors = {
   ...alert,
   ...approval,
   ...article,
+  ...assist,
   ...attachment,
   ...audit,
   ...auditGrant,

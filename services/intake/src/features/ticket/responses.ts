@@ -287,7 +287,15 @@ export const ticketSchema = model('Ticket', {
   escalation: z.object({ step: z.number(), to: z.string().optional() }).optional(),
   rating: z.number().optional(),
   work: z
-    .array(z.object({ from: z.string(), to: z.string(), by: z.string(), note: z.string().optional() }))
+    .array(
+      z.object({
+        from: z.string(),
+        to: z.string(),
+        by: z.string(),
+        note: z.string().optional(),
+        source: z.string().optional().describe('The visit or remote session'),
+      }),
+    )
     .optional(),
   milestones: z.record(z.string(), z.string()),
   clocks: z.array(clockSchema),

@@ -4,6 +4,7 @@ import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { articleReasons } from '../article-rows.ts';
+import { assistReasons } from '../assist-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
 import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
@@ -405,4 +406,5 @@ export const reasonTable: Record<string, Row> = {
   },
   ...fleetReasons,
   ...articleReasons,
+  ...assistReasons,
 };

@@ -1,9 +1,16 @@
 import type { Handler } from './handler.ts';
 
 /** Logged hours are drawn from the contract when the ticket closes. */
-export const logWork: Handler<'log-work'> = ({ state, actor, emit }, { from, to, note }, at) => {
+export const logWork: Handler<'log-work'> = ({ state, actor, emit }, { from, to, note, source }, at) => {
   const { record } = state;
-  const entry = { from, to, by: actor.id, ...(note === undefined ? {} : { note }) };
+  if (source !== undefined && record.work?.some((one) => one.source === source)) return;
+  const entry = {
+    from,
+    to,
+    by: actor.id,
+    ...(note === undefined ? {} : { note }),
+    ...(source && { source }),
+  };
   record.work = [...(record.work ?? []), entry];
   emit({ kind: 'work-logged', at, data: { from, to, note } });
 };

@@ -16,7 +16,7 @@ import { StateBadge, useLabel, useText } from './values.tsx';
 
 const route = getRouteApi('/records');
 
-const withOwnPages = ['major-incidents', 'saved-replies'];
+const withOwnPages = ['major-incidents', 'saved-replies', 'visits', 'remote-sessions'];
 
 const RecordList = ({ type }: { type: RecordType }) => {
   const t = useT();

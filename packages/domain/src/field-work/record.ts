@@ -1,0 +1,27 @@
+import { fieldWork as en } from '@perennial/messages/en/records/field-work';
+import { fieldWork as zhCN } from '@perennial/messages/zh-CN/records/field-work';
+import type { RecordType } from '../record/define.ts';
+import type { FieldWork, RemoteSession, Visit } from './rules.ts';
+
+const typeOf = <R extends FieldWork & { state: string }>(
+  name: 'visit' | 'remote-session',
+  finalStates: readonly R['state'][],
+): RecordType<R> => ({
+  name,
+  path: `${name}s`,
+  idField: 'id',
+  fields: {},
+  title: 'purpose',
+  permissions: { read: 'field-work.read', write: 'field-work.write' },
+  indexes: ['ticket', 'state', 'engineer'],
+  newestFirst: true,
+  labels: {
+    'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
+    'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
+  },
+  // The job that resends commands reads only open records.
+  isOpen: ({ state, outbox }) => outbox.length > 0 || !finalStates.includes(state),
+});
+
+export const visit = typeOf<Visit>('visit', ['signed', 'cancelled']);
+export const remoteSession = typeOf<RemoteSession>('remote-session', ['ended', 'declined', 'cancelled']);

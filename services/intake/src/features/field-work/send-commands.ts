@@ -1,0 +1,69 @@
+/** Sends the commands that remote sessions and visits have queued for their tickets. */
+import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { arrivalClock, type FieldWork, type QueuedCommand } from '@perennial/domain/field-work/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { RecordRepository } from '@perennial/store/record/repository';
+import type { UseCaseDeps } from '@perennial/use-cases/deps';
+import { envelopeOf } from '@perennial/use-cases/ticket/envelope';
+import { giveCommand } from '@perennial/use-cases/ticket/give-command';
+import { findTicket } from '../ticket/index.ts';
+
+type Deps = Pick<UseCaseDeps, 'store' | 'command' | 'now' | 'logger'>;
+
+/** Returns what the ticket's answer adds to the record. */
+const sendOne = async (
+  deps: Deps,
+  scope: Scope,
+  no: string,
+  { name, body, id, actor, at }: QueuedCommand,
+): Promise<{ timeLogged?: boolean; arrivalDueAt?: number }> => {
+  try {
+    const { record } = await findTicket(deps.store, scope, no);
+    const envelope = envelopeOf(name, { id, actor, receivedAt: at, requestId: scope.requestId }, body);
+    const { clocks } = await giveCommand(deps, record, envelope);
+    const dueAt = clocks.find((clock) => clock.name === arrivalClock)?.dueAt;
+    if (name === 'stop-clock' && dueAt) return { arrivalDueAt: dueAt };
+    return name === 'log-work' ? { timeLogged: true } : {};
+  } catch (err) {
+    if (!(err instanceof DomainError) || httpStatus[err.code] >= 500) throw err;
+    // Final, and often expected: the contract has no arrival clock, or the ticket has ended.
+    deps.logger.info({ id, command: name, code: err.code }, 'the ticket refused a command of field work');
+    return name === 'log-work' ? { timeLogged: false } : {};
+  }
+};
+
+/** Sends them in order and returns the record. What cannot be sent now stays queued. Safe to run twice at once. */
+export const sendCommands = async <R extends FieldWork>(
+  deps: Deps,
+  records: RecordRepository<R>,
+  record: R,
+): Promise<R> => {
+  const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: record.id };
+  const sent = new Set<string>();
+  const learned = {};
+  try {
+    for (const command of record.outbox) {
+      Object.assign(learned, await sendOne(deps, scope, record.ticket, command));
+      sent.add(command.id);
+    }
+  } catch (err) {
+    deps.logger.warn({ err, id: record.id }, 'failed to update the ticket of field work; will retry');
+  }
+  if (sent.size === 0) return record;
+  const updated = await records.update(scope, record.id, (old) => {
+    const outbox = old.outbox.filter(({ id }) => !sent.has(id));
+    if (outbox.length === old.outbox.length) return undefined;
+    return { record: { ...old, ...learned, outbox }, action: 'sent-to-ticket' };
+  });
+  return updated ?? record;
+};
+
+/** Sends what an outage or a crash left queued. */
+export const resendFieldWork = async (deps: Deps): Promise<false> => {
+  const resend = async <R extends FieldWork>(records: RecordRepository<R>): Promise<void> => {
+    for (const record of await records.allOpen()) await sendCommands(deps, records, record);
+  };
+  await resend(deps.store.visits);
+  await resend(deps.store.remoteSessions);
+  return false;
+};
