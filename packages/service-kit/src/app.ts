@@ -85,6 +85,12 @@ const callerIds = (c: Context<AppEnv>): { tenant?: string; actor?: string } => {
   return scope === undefined ? {} : { tenant: scope.tenant, actor: scope.actor.id };
 };
 
+/** Some URLs hold a secret, which must not reach the log. */
+const loggedPath = (c: Context): string => {
+  const pattern = routePath(c, -1);
+  return pattern.includes(':token') ? pattern : c.req.path;
+};
+
 export const createApp = (options: AppOptions): { app: App; metrics: Metrics } => {
   const {
     name,
@@ -113,7 +119,7 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
       took,
     );
     logger.debug(
-      { requestId, ...callerIds(c), method: c.req.method, path: c.req.path, status: c.res.status, took },
+      { requestId, ...callerIds(c), method: c.req.method, path: loggedPath(c), status: c.res.status, took },
       'request completed',
     );
   });

@@ -34,7 +34,7 @@ export type AskingSession = {
 export type AuthDeps = {
   findKey: (secret: string) => Promise<KnownKey | undefined>;
   /** Absent in a service that takes only API keys. */
-  findSession?: (token: string) => Promise<AskingSession | undefined>;
+  findSession?: (token: string, isBackground: boolean) => Promise<AskingSession | undefined>;
   /** The origins of our own pages, such as `https://console.example`. */
   origins?: readonly string[];
   now: () => number;
@@ -97,7 +97,9 @@ export const authenticate =
     requireOwnOrigin(c, credential, origins);
     // A key is never taken from a cookie.
     const asKey = credential.via === 'header' && (credential.text.startsWith(keyPrefix) || !findSession);
-    const session = asKey ? undefined : await findSession?.(credential.text);
+    const session = asKey
+      ? undefined
+      : await findSession?.(credential.text, c.req.header('X-Background') !== undefined);
     const found = session
       ? ofSession(session, now())
       : ofKey(credential.via === 'header' ? await findKey(credential.text) : undefined, now());

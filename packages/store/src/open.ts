@@ -13,6 +13,7 @@ import { sealRepository } from './audit/seal-repository.ts';
 import { auditGrantRepository } from './audit-grant/repository.ts';
 import { finishRestore } from './backup/swap.ts';
 import { calendarRepository } from './calendar/repository.ts';
+import { callRepository } from './call/repository.ts';
 import { changeRepository } from './change/repository.ts';
 import { changeNoticeRepository } from './change-notice/repository.ts';
 import { channelRepository } from './channel/repository.ts';
@@ -164,6 +165,7 @@ export const openStore = (options: StoreOptions): Store => {
     decodes: guarded(decodeLog(context)),
     identity: identityStore(context),
     erasures: guarded(erasureRepository(context)),
+    calls: guarded(callRepository(context)),
     channels: guarded(channelRepository(context, wrapping)),
     inbound: guarded(inboundRepository(context)),
     senders: guarded(senderRepository(context)),

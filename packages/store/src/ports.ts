@@ -14,6 +14,7 @@ import type { AttachmentRepository } from './attachment/port.ts';
 import type { SealRepository } from './audit/seal-port.ts';
 import type { AuditGrantRepository } from './audit-grant/port.ts';
 import type { CalendarRepository } from './calendar/port.ts';
+import type { CallRepository } from './call/repository.ts';
 import type { ChangeRepository } from './change/port.ts';
 import type { ChangeNoticeRepository } from './change-notice/port.ts';
 import type { ChannelRepository } from './channel/port.ts';
@@ -185,6 +186,7 @@ export interface Store extends RecordRepositories {
   identity: IdentityStore;
   erasures: ErasureRepository;
   secrets: SecretRepository;
+  calls: CallRepository;
   channels: ChannelRepository;
   inbound: InboundRepository;
   senders: SenderRepository;

@@ -48,9 +48,12 @@ const nobodys = new Set([
   'POST /v1/registers/:name/import',
   // Asked for without its reason: nobody is told whether it is there.
   'DELETE /v1/secrets/:name',
+  'DELETE /v1/senders/:id',
+  'DELETE /v1/channels/:id',
   'DELETE /v1/identity-providers/:name',
   // A body that does not do: nothing is looked up.
   'PUT /v1/identity-providers/:name',
+  'PUT /v1/channels/:id',
   'DELETE /v1/registers/:name/:id',
   'POST /v1/releases/:id/withdraw',
 ]);
@@ -99,6 +102,10 @@ afterAll(() => world.close());
 /** What stands for each parameter, by the path it is in. */
 const samples = (): Record<string, string> => ({
   '/v1/tickets/:no': acme.no,
+  '/v1/inbound/:id': acme.inbound.message,
+  '/v1/senders/:id': acme.inbound.sender,
+  '/v1/calls/:id': acme.inbound.call,
+  '/v1/channels/:id': acme.inbound.channel,
   '/v1/articles/:no': acme.article.no,
   [`/v1/articles/${acme.article.no}/images/:sha256`]: acme.article.image,
   '/v1/approvals/:no': acme.approval,
@@ -197,6 +204,14 @@ test('every procedure x role x tenant is answered as the policy says', async () 
 test('what is open to everybody says why, and is nothing under /v1', () => {
   const open = declaredIn(world.app).filter(({ permission }) => typeof permission !== 'string');
   expect(open.map(({ path }) => path).sort()).toEqual(
-    ['/agents/:tenant/:id/messages', '/docs', '/healthz', '/metrics', '/openapi.json', '/readyz'].sort(),
+    [
+      '/agents/:tenant/:id/messages',
+      '/hooks/cti/:tenant/:id/:token',
+      '/docs',
+      '/healthz',
+      '/metrics',
+      '/openapi.json',
+      '/readyz',
+    ].sort(),
   );
 });

@@ -20,8 +20,11 @@ import { auditRoutes } from './features/audit/routes.ts';
 import { addSealMetrics } from './features/audit/seal-metrics.ts';
 import { auditGrantRoutes } from './features/audit-grant/routes.ts';
 import { calendarRoutes } from './features/calendar/routes.ts';
+import { callRoutes } from './features/call/routes.ts';
+import { callWebhook } from './features/call/webhook.ts';
 import { changeRoutes } from './features/change/routes.ts';
 import { changeNoticeRoutes } from './features/change-notice/routes.ts';
+import { channelRoutes } from './features/channel/routes.ts';
 import { fromTemporalUi, temporalUiOrigins } from './features/codec/cors.ts';
 import { codecRoutes } from './features/codec/routes.ts';
 import { contractRoutes } from './features/contract/routes.ts';
@@ -33,6 +36,7 @@ import { fleetRoutes } from './features/fleet/routes.ts';
 import { siteWindowsRoute } from './features/fleet/site-windows.ts';
 import type { AuthRoutes } from './features/identity/routes/auth-routes.ts';
 import { identityRoutes, signInRoutes } from './features/identity/routes.ts';
+import { inboundRoutes } from './features/inbound/routes.ts';
 import { noticingBadKeys } from './features/key/refused-key.ts';
 import { keyRoutes } from './features/key/routes.ts';
 import { migrationRoutes } from './features/migration/routes.ts';
@@ -62,6 +66,10 @@ const routes: Routes[] = [
   ...ticketRoutes,
   ...fieldWorkRoutes,
   searchRoutes,
+  inboundRoutes,
+  channelRoutes,
+  callRoutes,
+  callWebhook,
   ticketImportRoutes,
   attachmentRoutes,
   ...articleRoutes,

@@ -8,6 +8,7 @@ import { articleTenancyRows } from './testing/article-rows.ts';
 import { assistTenancyRows } from './testing/assist-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
+import { inboundTenancyRows } from './testing/inbound-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
 import { recordTenancyRows } from './testing/record-rows.ts';
 import { searchRows } from './testing/search-rows.ts';
@@ -105,6 +106,7 @@ const table: Row[] = [
   ...fleetRows,
   ...articleTenancyRows,
   ...searchRows,
+  ...inboundTenancyRows,
   ...assistTenancyRows,
   ...recordTenancyRows,
   ...upgradeRows,
@@ -432,6 +434,7 @@ const table: Row[] = [
 const open = [
   ...['GET /healthz', 'GET /readyz', 'GET /metrics', 'GET /openapi.json', 'GET /docs'],
   'POST /agents/:tenant/:id/messages',
+  'POST /hooks/cti/:tenant/:id/:token',
 ];
 
 let world: World;

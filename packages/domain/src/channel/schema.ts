@@ -1,5 +1,6 @@
 /** A channel that an administrator has set up: a mailbox, a WeCom app, a phone system. */
-import type { z } from 'zod';
+import { z } from 'zod';
+import { reasonIfChanged } from '../reason/schema.ts';
 import { imapKind } from './kinds/email.ts';
 import { ctiKind } from './kinds/phone.ts';
 import { wecomAppKind } from './kinds/wecom.ts';
@@ -12,6 +13,23 @@ export const channelKinds = {
   'widget': widgetKind,
 };
 export type ChannelKind = keyof typeof channelKinds;
+
+export const channelKindNames = Object.keys(channelKinds) as [ChannelKind, ...ChannelKind[]];
+
+export const maxChannels = 200;
+
+const jsonRecord = z.record(z.string(), z.unknown());
+
+export const channelBody = z.strictObject({
+  kind: z.enum(channelKindNames),
+  name: z.string().trim().min(1).max(100),
+  enabled: z.boolean().default(true),
+  settings: jsonRecord.default({}).describe('They depend on the kind'),
+  credentials: jsonRecord
+    .default({})
+    .describe('Those that are left out keep their values, unless a host or URL changes'),
+  reason: reasonIfChanged,
+});
 
 export type SettingsOf<K extends ChannelKind> = z.infer<(typeof channelKinds)[K]['settings']>;
 export type CredentialsOf<K extends ChannelKind> = z.infer<(typeof channelKinds)[K]['credentials']>;

@@ -1,5 +1,7 @@
 /** The one form into which every adapter turns what arrives on its channel. */
+
 import type { NoticeChannel } from '../notice/rules.ts';
+import type { Actor } from '../scope/rules.ts';
 import type { MessageAttachment } from '../ticket/message/rules.ts';
 import type { Impact, TicketChannel, Urgency } from '../ticket/rules.ts';
 
@@ -65,6 +67,7 @@ export type InboundDraft = {
   bounce?: { delivery?: string; recipient?: string; reason: string; final: boolean };
   /** The adapter could not read it, so it waits for a person. */
   fault?: 'tooLarge' | 'unreadable';
+  adoption?: Adoption;
 };
 
 export const triageReasons = [
@@ -97,13 +100,14 @@ export type Sender = {
   phone?: string;
 };
 
-/** What an agent decided about a message from the triage inbox. */
+/** What an agent decided about a message from the triage inbox, or about a call. */
 export type Adoption = {
+  by: Actor;
   sender: Sender;
   intent: Extract<Intent, { kind: 'open' | 'append' }>;
   title?: string;
-  /** Later messages from this address belong to the same sender. */
-  remember: boolean;
+  /** Replaces the message's text, such as with the notes of a call. */
+  text?: string;
 };
 
 export const inboundLimits = {
@@ -143,5 +147,4 @@ export type InboundMessage = InboundDraft & {
   /** The text reports an outage. */
   emergency?: true;
   pagedAt?: number;
-  adoption?: Adoption;
 };

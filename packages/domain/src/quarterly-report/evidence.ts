@@ -61,7 +61,7 @@ const contentFrom = 4;
 const drawn = tickets(openedAt, ({ drawn: of }) => (of ? { service: of.service, ...worthOf(of) } : {}));
 
 const rows: Record<MetricId, RowsOf> = {
-  'tickets-opened': tickets(openedAt),
+  'tickets-opened': tickets(openedAt, ({ channel }) => (channel ? { channel } : {})),
   'tickets-resolved': tickets(resolvedAt),
   'backlog': (facts) => backlog(facts).map(({ amount: _, ...row }) => row),
   'backlog-age': backlog,

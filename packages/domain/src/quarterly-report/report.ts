@@ -20,6 +20,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
   const { feeAdjustment: formula, ...contract } = told;
   const { annualFee } = contract;
   const faults = evidenceOf(facts, 'faults-by-class');
+  const channels = evidenceOf(facts, 'tickets-opened').flatMap(({ channel }) => channel ?? []);
   const figures = figuresOf(facts);
   return {
     v: 1,
@@ -34,6 +35,7 @@ export const quarterlyReport = (facts: QuarterFacts): QuarterlyReport => {
       byClass: distribution(faults.map((fault) => fault.class ?? 'unclassified')),
       byModule: distribution(faults.map(({ module = '' }) => module)),
     },
+    ...(channels.length > 0 && { byChannel: distribution(channels) }),
     breaches: promises
       .filter(({ kind, outcome }) => kind === 'sla' && outcome === 'breached')
       .toSorted((a, b) => (a.dueAt ?? 0) - (b.dueAt ?? 0) || a.ticket.localeCompare(b.ticket)),

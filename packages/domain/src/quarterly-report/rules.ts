@@ -12,7 +12,7 @@ import type { MetricId, Share, Spread, Words } from '../metrics/rules.ts';
 import type { Money } from '../money/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
 import type { ClockKind } from '../sla/policy/rules.ts';
-import type { FaultClass, Level, TicketType } from '../ticket/rules.ts';
+import type { FaultClass, Level, TicketChannel, TicketType } from '../ticket/rules.ts';
 
 /** Instants are epoch ms, spans ms. */
 export type TicketFact = {
@@ -22,6 +22,7 @@ export type TicketFact = {
   level: Level;
   group?: string;
   class?: FaultClass;
+  channel?: TicketChannel;
   openedAt: number;
   respondedAt?: number;
   /** In their order; one that did not hold says when it was reopened. */
@@ -151,6 +152,7 @@ export type EvidenceRow = {
   module?: string;
   level?: Level;
   class?: FaultClass | 'unclassified';
+  channel?: TicketChannel;
   clock?: string;
   clause?: string;
   service?: ServiceKey;
@@ -176,6 +178,8 @@ export type QuarterlyReport = {
   /** Absent, as all that may be, from reports that were sealed before it was told. */
   kept?: Record<KeptBy, Kept[]>;
   faults: { byClass: Share<FaultClass | 'unclassified'>[]; byModule: Share[] };
+  /** The tickets opened in the period. Absent if there are none, and from reports of earlier releases. */
+  byChannel?: Share<TicketChannel>[];
   breaches: PromiseFact[];
   credits: CreditFact[];
   use: UseFact[];

@@ -2,7 +2,7 @@
 import type { TicketEvent } from '../audit/rules.ts';
 import type { MarkKind } from '../oversight/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
-import { faultClasses, levels } from '../ticket/rules.ts';
+import { faultClasses, levels, ticketChannels } from '../ticket/rules.ts';
 import type { TicketFact } from './rules.ts';
 
 /** All that a fact is made of. */
@@ -72,12 +72,14 @@ export const ticketFact = (ticket: Told, until: number): TicketFact | undefined 
   const { no, type, module, group, openedAt, events } = ticket;
   if (openedAt >= until) return undefined;
   const first = events.find((event) => event.kind === 'opened');
+  const channel = oneOf(ticketChannels, first?.data.channel);
   const fact: TicketFact = {
     no,
     type,
     module,
     level: oneOf(levels, first?.data.level) ?? ticket.level,
     ...(group === undefined ? {} : { group }),
+    ...(channel && { channel }),
     openedAt,
     solutions: [],
     waitedMs: 0,

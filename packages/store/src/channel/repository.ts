@@ -86,11 +86,9 @@ export const channelRepository = (
       (await rows.channels.find({ tenant }).sort({ _id: 1 }).toArray()).map((row) => configOf(row)),
     remove: (scope, id, reason) =>
       transact(async (session) => {
-        const row = await rows.channels.findOneAndDelete(
-          { _id: rowId({ tenant: scope.tenant, id }) },
-          { session },
-        );
+        const row = await rows.channels.findOne({ _id: rowId({ tenant: scope.tenant, id }) }, { session });
         if (!row) return undefined;
+        await rows.channels.deleteOne({ _id: row._id }, { session });
         await appendAudit(rows, session, [
           audited(scope, 'channel.deleted', row.channel, row.channel, undefined, reason),
         ]);

@@ -17,6 +17,7 @@ import type { ArticleRows } from '../article/row.ts';
 import type { Attachment } from '../attachment/port.ts';
 import type { LogRow, SealKeyRow, TileRow } from '../audit/seal-row.ts';
 import type { AuditGrantRow } from '../audit-grant/row.ts';
+import type { CallRow } from '../call/row.ts';
 import type { ChangeRow } from '../change/row.ts';
 import type { ChangeNoticeRow } from '../change-notice/row.ts';
 import type { ChannelRow } from '../channel/row.ts';
@@ -204,6 +205,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     ceremonies: CeremonyRow;
     erasures: ErasureRow;
     /** `{tenant}/{name}`; the value is wrapped by the master key. */
+    calls: CallRow;
     channels: ChannelRow;
     inbound: InboundRow;
     senderLinks: SenderLinkRow;
@@ -377,6 +379,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   passkeys: db.collection('passkeys'),
   ceremonies: db.collection('ceremonies'),
   erasures: db.collection('erasures'),
+  calls: db.collection('calls'),
   channels: db.collection('channels'),
   inbound: db.collection('inbound'),
   senderLinks: db.collection('senderLinks'),

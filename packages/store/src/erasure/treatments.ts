@@ -189,6 +189,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   externalIdentities: { none: 'hashes; the person’s own are removed' },
   usedAnswers: { none: 'hashes, gone within minutes' },
   erasures: { none: 'its reasons are swept with its end; its terms are forgotten then' },
+  calls: { sweep: (row, { terms }) => (holds(row, terms) ? undefined : row) },
   channels: { none: 'settings of the vendor’s systems' },
   inbound: ofInbound,
   senderLinks: {

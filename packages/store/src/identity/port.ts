@@ -74,8 +74,8 @@ export interface SessionRepository {
     cause: Cause,
     session: { token: string; person: string; account: string; enrolled: boolean; userAgent?: string },
   ): Promise<void>;
-  /** By token, whatever its tenant. That it has ended is the caller's to judge; one that has not is seen now. */
-  find(token: string): Promise<KnownSession | undefined>;
+  /** By token, whatever its tenant and even if it has ended. Counts as activity unless it is a background request. */
+  find(token: string, isBackground?: boolean): Promise<KnownSession | undefined>;
   /** The person's own that have not ended. */
   list(scope: Scope, person: string): Promise<Omit<KnownSession, 'roles'>[]>;
   revoke(cause: Cause, person: string, id: string, reason: string): Promise<boolean>;

@@ -61,7 +61,7 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
         });
       });
     },
-    async find(token) {
+    async find(token, isBackground = false) {
       const row = await rows.sessions.findOne({ _id: sha256(token) });
       if (!row) return undefined;
       const { tenant, person, account } = row;
@@ -72,7 +72,7 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
       ]);
       if (!login) return undefined;
       const at = now();
-      if (isLive(row) && at - row.seenAt >= seenEveryMs)
+      if (!isBackground && isLive(row) && at - row.seenAt >= seenEveryMs)
         await rows.sessions.updateOne({ _id: row._id }, { $set: { seenAt: at } });
       return {
         ...viewOf(row),

@@ -16,7 +16,6 @@ export type InboundResult = Pick<InboundMessage, 'sender' | 'ticket' | 'triage' 
 export type InboundFilter = {
   outcome?: InboundOutcome | undefined;
   channel?: InboundChannel | undefined;
-  ticket?: string | undefined;
   limit: number;
   cursor?: string | undefined;
 };
@@ -48,6 +47,8 @@ export interface InboundRepository {
   countRecent(message: InboundMessage, outcome: InboundOutcome, withinMs: number): Promise<number>;
   /** Reserves one of the hour's pages for unverified emergencies. Returns false if none is left. */
   claimPage(message: InboundMessage): Promise<boolean>;
+  /** The stored message of which this one would be a repeat. */
+  find(tenant: string, draft: InboundDraft): Promise<InboundMessage | undefined>;
   get(scope: Scope, id: string): Promise<InboundMessage | undefined>;
   /** The triage inbox oldest first, any other list newest first. */
   list(scope: Scope, filter: InboundFilter): Promise<Page<InboundMessage>>;
@@ -57,12 +58,8 @@ export interface InboundRepository {
    * @throws DomainError `inbound.handled` unless it waits in triage or was ignored.
    */
   adopt(scope: Scope, id: string, adoption: Adoption): Promise<InboundMessage | undefined>;
-  /** Takes it out of the triage inbox; with `sameSender`, also the sender's other waiting messages. Returns how many. */
-  dismiss(
-    scope: Scope,
-    id: string,
-    how: { reason: string; sameSender: boolean },
-  ): Promise<number | undefined>;
+  /** Takes it out of the triage inbox; with `sameSender`, also the sender's other waiting messages. Returns them. */
+  dismiss(scope: Scope, id: string, how: { reason: string; sameSender: boolean }): Promise<InboundMessage[]>;
   /** Overdue messages of every vendor that nobody was reminded of. */
   overdue(limit: number): Promise<InboundMessage[]>;
   reminded(messages: readonly InboundMessage[], reminders: readonly Delivery[]): Promise<void>;

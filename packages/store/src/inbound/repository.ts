@@ -41,6 +41,8 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
         return messages;
       }),
     acceptLeased: (tenant, draft) => transact((session) => insert(session, tenant, draft, now() + leaseMs)),
+    find: async (tenant, draft) =>
+      (await rows.inbound.findOne({ _id: newRow(tenant, draft, 0, 0)._id }))?.message,
     lease: (limit) => leaseRows(rows.inbound, transact, now(), leaseMs, limit),
     async retry(message, dueAt) {
       await rows.inbound.updateOne(

@@ -125,9 +125,11 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
       ),
     unlink: (scope, id, reason) =>
       transact(async (session) => {
-        const row = await rows.senderLinks.findOneAndDelete({ _id: `${scope.tenant}/${id}` }, { session });
-        if (row) await appendAudit(rows, session, [audited(scope, 'sender.unlinked', row.link, reason)]);
-        return row?.link;
+        const row = await rows.senderLinks.findOne({ _id: `${scope.tenant}/${id}` }, { session });
+        if (!row) return undefined;
+        await rows.senderLinks.deleteOne({ _id: row._id }, { session });
+        await appendAudit(rows, session, [audited(scope, 'sender.unlinked', row.link, reason)]);
+        return row.link;
       }),
   };
 };

@@ -37,7 +37,7 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
   };
   return {
     get: async (scope, id) => (await rows.inbound.findOne(byId(scope, id)))?.message,
-    async list({ tenant, customer }, { outcome, channel, ticket, limit, cursor }) {
+    async list({ tenant, customer }, { outcome, channel, limit, cursor }) {
       if (customer !== undefined) return { items: [] };
       const [order, beyond] = outcome === 'triage' ? ([1, '$gt'] as const) : ([-1, '$lt'] as const);
       const after = pairCursor(cursor);
@@ -46,7 +46,6 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
           tenant,
           ...(outcome === 'triage' ? { state: outcome } : outcome && { 'message.outcome': outcome }),
           ...(channel && { 'message.channel': channel }),
-          ...(ticket && { 'message.ticket': ticket }),
           ...(after && {
             $or: [
               { 'message.receivedAt': { [beyond]: after[0] } },
@@ -89,7 +88,7 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
     dismiss: (scope, id, { reason, sameSender }) =>
       transact(async (session) => {
         const row = await rows.inbound.findOne(byId(scope, id), { session });
-        if (!row) return undefined;
+        if (!row) return [];
         if (row.state !== 'triage') throw handledError(row.message);
         const { tenant, senderKey } = row;
         const others = { tenant, senderKey, state: 'triage', _id: { $ne: row._id } } as const;
@@ -113,7 +112,7 @@ export const triageInbox = ({ rows, transact, now }: StoreContext): TriageInbox 
           session,
           messages.map((one) => audited(scope, 'inbound.dismissed', one, reason)),
         );
-        return messages.length;
+        return messages;
       }),
     async overdue(limit) {
       const filter = {

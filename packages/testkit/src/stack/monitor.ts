@@ -20,6 +20,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   starts: 'outbox: leases and attempts; the row goes in with the audited change it belongs to',
   notices: 'outbox, as starts',
   migrationIssues: 'outbox, as starts: it follows from the run, and each ticket has its own trail',
+  calls: 'what the phone system reported; a logged call is audited with its ticket',
   inbound: 'a queue: its ticket has its own trail, and what an agent decides is audited where it is done',
   alerts: 'remembers the ticket of each alert, which has its own trail',
   drifts: 'remembers that a ticket was opened, which has its own trail',

@@ -25,13 +25,11 @@ export const answer = (
 ): Delivery[] => {
   const { sender, locale, no = 'inbound' } = to;
   const back = from.verified ? replyTo : undefined;
-  const contacts = back
-    ? { [back.channel]: back.address }
-    : { email: channel === 'email' ? sender?.email : undefined };
+  const contacts = { email: channel === 'email' ? sender?.email : undefined };
   return notify({
     ...{ id: `inbound/${tenant}/${key}`, tenant, customer: sender?.customer, about: no, now },
-    ...{ event: 'answer', audience: 'requester', ...(back && { byContract: back.channel }) },
-    to: [{ id: sender?.person ?? 'requester', locale, contacts }],
+    ...{ event: 'answer', audience: 'requester' },
+    to: [{ id: sender?.person ?? 'requester', locale, contacts, ...(back && { replyTo: back }) }],
     text: () => ({ subject: mailMessages(locale)('inbound.statusSubject'), text }),
   });
 };

@@ -1,5 +1,5 @@
 import type { InboundMessage, Sender } from '@perennial/domain/inbound/rules';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { UseCaseDeps } from '../deps.ts';
 
 export type InboundDeps = UseCaseDeps & {
@@ -14,12 +14,13 @@ export const vendorScope = ({ tenant, id }: Pick<InboundMessage, 'tenant' | 'id'
   requestId: `inbound/${id}`,
 });
 
+/** The text of a call is what an agent wrote down. */
+export const recorderOf = ({ channel, adoption }: InboundMessage): Actor | undefined =>
+  channel === 'phone' ? adoption?.by : undefined;
+
 /** Reads and writes as a user of the sender's customer, so that no channel reaches further than the portal. */
-export const senderScope = (
-  message: Pick<InboundMessage, 'tenant' | 'id'>,
-  { customer, person, name }: Sender,
-): Scope => ({
+export const senderScope = (message: InboundMessage, { customer, person, name }: Sender): Scope => ({
   ...vendorScope(message),
   customer,
-  actor: { id: person ?? 'contact', kind: 'customer', role: 'customer', name },
+  actor: recorderOf(message) ?? { id: person ?? 'contact', kind: 'customer', role: 'customer', name },
 });

@@ -96,11 +96,12 @@ export const processInbound = async (deps: InboundDeps, stored: InboundMessage):
     const ticket = await recordBounce(deps, stored);
     return inbound.finish(stored, { outcome: 'bounce', ...(ticket && { ticket }) });
   }
-  const { automatic, subject = '', text } = stored;
+  const { automatic, subject = '' } = stored;
+  const text = stored.adoption?.text ?? stored.text;
   // A reply repeats the old subject, which may describe an outage that is long over.
   const isReply = stored.thread !== undefined || Boolean(stored.references?.length);
   const emergency = !automatic && isEmergency(isReply ? text : `${subject}\n${text}`);
-  const message: InboundMessage = { ...stored, ...(emergency && { emergency }) };
+  const message: InboundMessage = { ...stored, text, ...(emergency && { emergency }) };
   const decision = await decide(deps, message);
   const { answers, ...result } = await carryOut(deps, message, decision).catch((e: unknown): Done => {
     if (!isRefusal(e)) throw e;

@@ -17,7 +17,7 @@ import { giveCommand } from '../ticket/give-command.ts';
 import { moduleOf } from '../ticket/module-of.ts';
 import { type OpenRequest, openTicket } from '../ticket/open-ticket.ts';
 import type { Decision } from './decide.ts';
-import { type InboundDeps, senderScope, vendorScope } from './deps.ts';
+import { type InboundDeps, recorderOf, senderScope, vendorScope } from './deps.ts';
 
 const maxText = 20_000;
 const replyPrefixes = /^(?:\s*(?:re|fwd?|回复|回覆|答复|转发)\s*[:：]|\s*\[T-\d+\])+/i;
@@ -43,8 +43,11 @@ const ccOf = (
   return [...new Set(others)].sort().slice(0, listLimits.cc);
 };
 
-const trustOf = ({ from, replyTo }: InboundMessage): Pick<Inbound, 'unverified' | 'replyTo'> =>
-  from.verified ? { ...(replyTo && { replyTo }) } : { unverified: true };
+/** An agent who has spoken to the caller vouches for them. */
+const trustOf = (message: InboundMessage): Pick<Inbound, 'unverified' | 'replyTo'> => {
+  const { from, replyTo } = message;
+  return from.verified || recorderOf(message) ? { ...(replyTo && { replyTo }) } : { unverified: true };
+};
 
 /** The only row that the text names. */
 const namedIn = <Row extends { id: string; name: string; nameZh?: string | undefined }>(
@@ -104,7 +107,7 @@ export const openFrom = async (
   const given = { ...(followUp && { site: followUp.site, module: followUp.module }), ...facts };
   const words = `${subject}\n${text.slice(0, 2_000)}`.toLowerCase();
   const place = await placeOf(store, vendorScope(message), words, customer, given, sender.site);
-  const isOutage = emergency && from.verified && facts.urgency === undefined;
+  const isOutage = emergency && (from.verified || adoption) && facts.urgency === undefined;
   const isComplete = facts.site && facts.module && facts.impact && facts.urgency;
   const title = adoption?.title ?? (subject.replace(replyPrefixes, '').trim() || text.trim().split('\n')[0]);
   // A ticket's first message keeps its quote, which is then a conversation that we have not seen.
@@ -154,13 +157,13 @@ export const appendTo = async (
   const cc = ccOf(message, ticket.requester.email, channel === 'email' ? sender.email : undefined);
   const inbound: Inbound = { id, via: channel, cc, ...(original && { original }), ...trustOf(message) };
   const body = { text, ...(attachments.length > 0 && { attachments }), inbound };
-  await giveCommand(deps, ticket, {
-    name: 'messages',
-    id: `inbound:${id}`,
-    actor,
-    receivedAt,
-    requestId,
-    body,
-  });
+  const head = { id: `inbound:${id}`, actor, receivedAt, requestId };
+  await giveCommand(
+    deps,
+    ticket,
+    recorderOf(message)
+      ? { ...head, name: 'record-customer-message', body: { text, channel: 'phone', from: sender.name } }
+      : { ...head, name: 'messages', body },
+  );
   return ticket.no;
 };

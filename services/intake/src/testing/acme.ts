@@ -9,6 +9,7 @@ import { seedArticle } from './article-rows.ts';
 import { seedAssist } from './assist-rows.ts';
 import { noteBreach } from './breach.ts';
 import { contractYaml, officeYaml } from './files.ts';
+import { seedInbound } from './inbound-rows.ts';
 import { openUpgrade } from './open-upgrade.ts';
 import { seedRecords } from './record-rows.ts';
 import { aBody, aContract } from './tenant.ts';
@@ -151,6 +152,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     upgrade,
     change: opened.kind === 'conflict' ? 'none' : opened.record.no,
     notice,
+    inbound: await seedInbound(world, word),
     article: await seedArticle(world, word),
     records: { ...(await seedRecords(world, word)), ...(await seedAssist(world, ticket.json.no, word)) },
   };

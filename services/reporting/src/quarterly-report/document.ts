@@ -4,7 +4,7 @@ import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../document/model.ts';
 import type { EarlierPeriod } from './earlier.ts';
-import { faultsSection } from './faults.ts';
+import { channelsSection, faultsSection } from './faults.ts';
 import { feeSection } from './fee.ts';
 import { actionsSection, oversightSection } from './followed.ts';
 import { type Formatter, formatter } from './format.ts';
@@ -24,21 +24,23 @@ const signOff = (_: QuarterlyReport, fmt: Formatter): Section => ({
   ],
 });
 
-const sections: readonly ((report: QuarterlyReport, fmt: Formatter, previous?: EarlierPeriod) => Section)[] =
-  [
-    measuresSection,
-    attainmentSection,
-    breachesSection,
-    faultsSection,
-    creditsSection,
-    useSection,
-    worthSection,
-    feeSection,
-    actionsSection,
-    oversightSection,
-    signOff,
-    dictionarySection,
-  ];
+type SectionOf = (report: QuarterlyReport, fmt: Formatter, previous?: EarlierPeriod) => Section | undefined;
+
+const sections: readonly SectionOf[] = [
+  measuresSection,
+  attainmentSection,
+  breachesSection,
+  faultsSection,
+  channelsSection,
+  creditsSection,
+  useSection,
+  worthSection,
+  feeSection,
+  actionsSection,
+  oversightSection,
+  signOff,
+  dictionarySection,
+];
 
 /** What everybody asks for first. */
 const first: readonly MetricId[] = [
@@ -96,7 +98,7 @@ export const quarterlyDocument = (
     figures: report.figures
       .filter(({ metric }) => first.includes(metric))
       .map((figure) => ({ value: textOf(figure, fmt), label: fmt.localized(metrics[figure.metric].name) })),
-    sections: sections.map((section) => section(report, fmt, previous)),
+    sections: sections.flatMap((section) => section(report, fmt, previous) ?? []),
     proof: {
       title: fmt.t('proof'),
       lead: fmt.t('proofLead'),

@@ -31,6 +31,7 @@ export const evidenceColumns = ({ contract }: QuarterlyReport, fmt: Formatter): 
     named('level', 8, ({ level }) => level),
     named('module', 18, ({ module }) => module && fmt.name('module', module)),
     named('faultClass', 14, (row) => row.class && fmt.t(`category.${row.class}`)),
+    named('channel', 14, ({ channel }) => channel && fmt.t(`channel.${channel}`)),
     named('slaTarget', 20, ({ clock }) => clock && fmt.clock(clock)),
     named('clause', 20, ({ clause }) => clause),
     named('service', 28, ({ service }) => service && fmt.t(`service.${service}`)),

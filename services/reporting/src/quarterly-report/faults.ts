@@ -1,4 +1,4 @@
-/** Where faults come from, the most frequent first. */
+/** Where faults and tickets come from, the most frequent first. */
 import type { Share } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import type { Block, Section } from '../document/model.ts';
@@ -18,6 +18,12 @@ const pareto = <K extends string>(
     values: [fmt.count(count), fmt.percent(pct), fmt.percent(upTo)],
   })),
 });
+
+export const channelsSection = ({ byChannel }: QuarterlyReport, fmt: Formatter): Section | undefined =>
+  byChannel && {
+    title: fmt.t('channels'),
+    blocks: [pareto(fmt.t('byChannel'), byChannel, (key) => fmt.t(`channel.${key}`), fmt)],
+  };
 
 export const faultsSection = ({ faults }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('faults'),

@@ -2,6 +2,7 @@ export const admin = {
   'adminTab.people': 'People',
   'adminTab.import': 'Import',
   'adminTab.keys': 'API keys',
+  'adminTab.channels': 'Channels',
   'adminTab.webhooks': 'Webhooks',
   'adminTab.deliveries': 'Deliveries',
   'adminTab.calendars': 'Calendars',

@@ -75,6 +75,7 @@ export const common = {
   'page.board': 'Service board',
   'page.tickets': 'Tickets',
   'page.newTicket': 'New ticket',
+  'page.triage': 'Triage inbox',
   'page.work': 'My work',
   'page.migrations': 'Migrations',
   'page.upgrades': 'Upgrades',

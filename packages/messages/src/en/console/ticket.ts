@@ -97,6 +97,10 @@ export const ticket = {
   'ticketForm.notChecked': 'Not checked yet',
   'ticketForm.clock': 'Clock name',
 
+  'inbound.unverified': 'Sender not verified',
+  'inbound.original': 'Original message',
+  'inbound.needsTriage': 'Site, module or priority were filled in automatically. Check them when you triage.',
+  'inbound.replyChannel': 'Answers go to the customer’s chat.',
   'timeline.internal': 'Internal',
   'timeline.title': 'Timeline',
   'timeline.api': 'API',

@@ -11,6 +11,12 @@ export const inbound = {
   'inbound.senderNotFound': 'Linked sender {id} does not exist.',
   'inbound.senderRemoved': 'Messages from this sender will wait in the triage inbox again',
 
+  'call.notFound': 'Call {id} does not exist.',
+  'call.badToken': 'The token in the URL is wrong, or the phone channel is switched off.',
+  'call.badForm': 'The form data could not be read.',
+  'call.tokenFormat': 'Use 24 to 128 letters, digits, hyphens or underscores.',
+  'call.wasAnswered': 'The call was answered',
+
   'channel.notFound': 'Channel {id} does not exist.',
   'channel.exists': 'Channel {id} already exists',
   'channel.removed': 'Channel {id} will stop receiving and sending messages',

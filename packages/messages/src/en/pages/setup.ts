@@ -15,6 +15,7 @@ export const setup = {
   'about.import': 'Add or update many rows from a file. You see the changes before they are saved.',
   'about.keys': 'Keys for scripts and integrations. Each has one role and an expiry date.',
   'about.secrets': 'Passwords and connection strings that sites and plans refer to as secret:NAME.',
+  'about.channels': 'How customers reach you, and how your staff are paged.',
   'about.webhooks': 'Send ticket events to other systems.',
   'about.deliveries': 'Every email and webhook call, with its result.',
   'about.audit': 'Who changed what, in a signed log.',
@@ -210,6 +211,8 @@ export const setup = {
   'customers.standard': 'Create a standard contract for one year',
   'customers.standardHint':
     'P1 response in 1 hour, P2 workaround in 4 hours, P3 resolution in 24 hours, 24×7. You can amend it later.',
+  'customers.defaults': 'Ticket defaults',
+  'customers.defaultsHint': 'For tickets from email and chat that name none of these.',
   'customers.tier': 'Tier',
   'tier.standard': 'Standard',
   'tier.premium': 'Premium',

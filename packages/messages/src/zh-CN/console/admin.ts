@@ -5,6 +5,7 @@ export const admin = {
   'adminTab.people': '人员',
   'adminTab.import': '数据导入',
   'adminTab.keys': 'API 密钥',
+  'adminTab.channels': '渠道',
   'adminTab.webhooks': 'Webhook',
   'adminTab.deliveries': '投递记录',
   'adminTab.calendars': '工作日历',

@@ -78,6 +78,7 @@ export const common = {
   'page.board': '服务看板',
   'page.tickets': '工单',
   'page.newTicket': '新建工单',
+  'page.triage': '待分拣',
   'page.work': '我的工作',
   'page.migrations': '数据迁移',
   'page.upgrades': '版本升级',

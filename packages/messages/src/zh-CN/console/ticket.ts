@@ -100,6 +100,10 @@ export const ticket = {
   'ticketForm.notChecked': '尚未检查',
   'ticketForm.clock': '时限名称',
 
+  'inbound.unverified': '发件人未验证',
+  'inbound.original': '原始邮件',
+  'inbound.needsTriage': '站点、模块或优先级由系统自动填写，请在分类时核对。',
+  'inbound.replyChannel': '回复将发送到客户的微信会话。',
   'timeline.internal': '内部',
   'timeline.title': '处理记录',
   'timeline.api': 'API',

@@ -14,6 +14,12 @@ export const inbound = {
   'inbound.senderNotFound': '已关联的发件人 {id} 不存在。',
   'inbound.senderRemoved': '该发件人的消息将重新进入待分拣列表',
 
+  'call.notFound': '通话 {id} 不存在。',
+  'call.badToken': 'URL 中的令牌有误，或该电话渠道已停用。',
+  'call.badForm': '无法解析表单数据。',
+  'call.tokenFormat': '请使用 24 至 128 位字母、数字、连字符或下划线。',
+  'call.wasAnswered': '该来电已接听',
+
   'channel.notFound': '渠道 {id} 不存在。',
   'channel.exists': '渠道 {id} 已存在',
   'channel.removed': '渠道 {id} 将停止收发消息',

@@ -18,6 +18,7 @@ export const setup = {
   'about.import': '从文件批量新增或更新数据，保存前可预览变更。',
   'about.keys': '供脚本和集成使用，每个密钥对应一个角色并设有有效期。',
   'about.secrets': '站点和方案通过 secret:名称 引用的密码、连接串。',
+  'about.channels': '客户的报障入口，以及呼叫值班人员的方式。',
   'about.webhooks': '将工单事件推送到其他系统。',
   'about.deliveries': '每封邮件和每次 Webhook 调用的发送结果。',
   'about.audit': '记录谁在何时做了什么，日志带有签名。',
@@ -205,6 +206,8 @@ export const setup = {
   'customers.standard': '同时创建为期一年的标准合同',
   'customers.standardHint':
     'P1 1 小时内响应，P2 4 小时内提供临时措施，P3 24 小时内解决，7×24 计时。之后可以修订。',
+  'customers.defaults': '工单默认值',
+  'customers.defaultsHint': '邮件或会话未说明时使用。',
   'customers.tier': '客户等级',
   'tier.standard': '标准',
   'tier.premium': '重点',

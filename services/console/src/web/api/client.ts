@@ -38,6 +38,9 @@ export const fetchAllPages = async <T>(
   return items;
 };
 
+/** For polls: they do not count as activity, so that an unattended session still ends. */
+export const background = { 'X-Background': '1' };
+
 export const problemOf = (error: unknown): ApiError['problem'] =>
   error instanceof ApiError ? error.problem : undefined;
 

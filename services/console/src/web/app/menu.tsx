@@ -1,7 +1,9 @@
 /** The main menu: the pages that the user may open, by section. */
+
 import { Link, useRouterState } from '@tanstack/react-router';
 import { Fragment } from 'react';
 import { useMe } from '../api/me.ts';
+import { TriageCount } from '../features/inbound/badge.tsx';
 import { useT } from '../i18n/hooks.ts';
 import { menuFor } from './pages.ts';
 import classes from './shell.module.css';
@@ -20,6 +22,7 @@ export const MainMenu = ({ onGo }: { onGo: () => void }) => {
       >
         <Icon size={17} stroke={1.75} aria-hidden />
         {t(`page.${name}`)}
+        {name === 'triage' ? <TriageCount /> : null}
       </Link>
     </Fragment>
   ));

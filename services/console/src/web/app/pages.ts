@@ -11,6 +11,7 @@ import {
   IconHome,
   IconInbox,
   IconLayoutKanban,
+  IconMailOpened,
   IconMessageBolt,
   IconPackage,
   IconRocket,
@@ -35,6 +36,7 @@ const sections = {
     { name: 'portal', to: '/', icon: IconHome, needs: 'ticket.read', key: 'b', for: 'customer' },
     { name: 'tickets', to: '/tickets', icon: IconTicket, needs: 'ticket.read', key: 't' },
     { name: 'work', to: '/work', icon: IconInbox, needs: 'approval.read', key: 'w', for: 'vendor' },
+    { name: 'triage', to: '/triage', icon: IconMailOpened, needs: 'inbound.read', key: 'e' },
     {
       name: 'majorIncidents',
       to: '/major-incidents',

@@ -47,6 +47,13 @@ const work = createRoute({
   component: lazyRouteComponent(() => import('../features/work/page.tsx'), 'WorkPage'),
 });
 
+const triage = createRoute({
+  getParentRoute: () => root,
+  path: '/triage',
+  validateSearch: ({ tab, message }: Record<string, unknown>) => textIn({ tab, message }),
+  component: lazyRouteComponent(() => import('../features/inbound/page.tsx'), 'TriagePage'),
+});
+
 const approval = createRoute({
   getParentRoute: () => root,
   path: '/approvals/$no',
@@ -180,6 +187,7 @@ export const router = createRouter({
     savedReplies,
     search,
     work,
+    triage,
     approval,
     migrations,
     migration,

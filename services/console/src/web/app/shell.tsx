@@ -25,6 +25,7 @@ import {
 import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState } from 'react';
 import { useMe } from '../api/me.ts';
+import { Phone } from '../features/inbound/phone.tsx';
 import { useLocale, useT } from '../i18n/hooks.ts';
 import { chooseLang } from '../i18n/lang.ts';
 import logo from '../icon.svg';
@@ -155,6 +156,7 @@ export const Shell = () => {
       <AppShell.Main id="content" tabIndex={-1}>
         {me.can('calendar.write') && !wall ? <HolidayWarning /> : null}
         <Outlet />
+        <Suspense>{me.can('inbound.read') && !wall ? <Phone /> : null}</Suspense>
         <Suspense>
           {asked > 0 ? <Palette asked={asked} /> : null}
           {helping ? <KeysHelp onClose={help.close} /> : null}

@@ -6,6 +6,7 @@ import { freshName } from '@perennial/testkit/stack/fresh';
 import { articleReasons } from '../article-rows.ts';
 import { assistReasons } from '../assist-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
+import { inboundReasons } from '../inbound-rows.ts';
 import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
 import { fleetReasons } from './fleet.ts';
@@ -406,5 +407,6 @@ export const reasonTable: Record<string, Row> = {
   },
   ...fleetReasons,
   ...articleReasons,
+  ...inboundReasons,
   ...assistReasons,
 };

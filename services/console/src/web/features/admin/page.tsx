@@ -16,6 +16,7 @@ import {
   IconLock,
   IconMailForward,
   IconMapPin,
+  IconPlugConnected,
   IconPuzzle,
   IconUser,
   IconUsersGroup,
@@ -32,6 +33,7 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { Audit } from '../audit/index.ts';
 import { Calendars } from '../calendar/index.ts';
+import { Channels } from '../channel/index.ts';
 import { Deliveries } from '../delivery/index.ts';
 import { FirstRun } from '../first-run/index.ts';
 import { Keys } from '../key/index.ts';
@@ -56,6 +58,7 @@ const parts: Record<AdminTab, Part> = {
   sites: ['customers', 'register.read', IconMapPin, Sites],
   modules: ['customers', 'register.read', IconPuzzle, Modules],
   interfaces: ['customers', 'register.read', IconArrowsExchange, Interfaces],
+  channels: ['integrations', 'channel.read', IconPlugConnected, Channels],
   import: ['integrations', 'register.write', IconFileImport, RegisterImport],
   keys: ['integrations', 'key.manage', IconKey, Keys],
   secrets: ['integrations', 'secret.manage', IconLock, Secrets],

@@ -3,7 +3,17 @@ import { textIn } from '../../parts/search.ts';
 
 export const adminTabs = [
   ...(['people', 'groups', 'rotas', 'calendars', 'customers', 'sites', 'modules', 'interfaces'] as const),
-  ...(['import', 'keys', 'secrets', 'webhooks', 'deliveries', 'audit', 'system', 'start'] as const),
+  ...([
+    'channels',
+    'import',
+    'keys',
+    'secrets',
+    'webhooks',
+    'deliveries',
+    'audit',
+    'system',
+    'start',
+  ] as const),
 ] as const;
 export type AdminTab = (typeof adminTabs)[number];
 

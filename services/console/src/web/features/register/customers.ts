@@ -1,5 +1,5 @@
 /** The forms and columns of customers, modules and interfaces. */
-import { faultClasses } from '@perennial/domain/ticket/rules';
+import { faultClasses, impacts, urgencies } from '@perennial/domain/ticket/rules';
 import { choicesOf, languages } from '../../parts/form/choices.ts';
 import type { Field } from '../../parts/form/fields.ts';
 import { type Context, type Description, someNames } from './description.ts';
@@ -36,6 +36,37 @@ export const customers = (context: Context): Description<'customers'> => {
       },
       { kind: 'pick', name: 'locale', label: s('field.language'), choices: languages, half },
       contactsField(context),
+      {
+        kind: 'heading',
+        name: 'defaults',
+        label: s('customers.defaults'),
+        hint: s('customers.defaultsHint'),
+      },
+      { kind: 'entry', of: 'sites', name: 'ticketDefaults.site', label: t('common.site'), optional, half },
+      {
+        kind: 'entry',
+        of: 'modules',
+        name: 'ticketDefaults.module',
+        label: t('common.module'),
+        optional,
+        half,
+      },
+      {
+        kind: 'pick',
+        name: 'ticketDefaults.impact',
+        label: t('ticket.impact'),
+        choices: choicesOf(impacts, (one) => t(`impact.${one}`)),
+        optional,
+        half,
+      },
+      {
+        kind: 'pick',
+        name: 'ticketDefaults.urgency',
+        label: t('ticket.urgency'),
+        choices: choicesOf(urgencies, (one) => t(`urgency.${one}`)),
+        optional,
+        half,
+      },
     ],
     columns: [
       [s('customers.tier'), ({ tier }) => s(`tier.${tier}`)],

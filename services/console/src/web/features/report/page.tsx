@@ -19,7 +19,7 @@ import { useReportT } from './format.ts';
 import { Actions } from './improvements.tsx';
 import { quartersOf, yearsOf } from './periods.ts';
 import { fileFormats, fileOf, metricsQuery, quarterlyQuery, useSeal } from './queries.ts';
-import { Attainment, Breaches, Faults } from './tables.tsx';
+import { Attainment, Breaches, Channels, Faults } from './tables.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/reports');
 
@@ -90,6 +90,7 @@ const Report = ({ of }: { of: Of }) => {
         </Grid.Col>
         <Grid.Col span={12}>
           <Faults report={report} />
+          <Channels report={report} />
         </Grid.Col>
         <Grid.Col span={12}>
           <Fee report={report} />

@@ -1,4 +1,4 @@
-/** The report's tables of SLA attainment, breaches and incidents. */
+/** The report's tables of SLA attainment, breaches, incidents and channels. */
 
 import { Progress } from '@mantine/core';
 import type { Share } from '@perennial/domain/metrics/rules';
@@ -100,6 +100,18 @@ const Pareto = ({ title, shares }: { title: string; shares: { name: string; shar
       }))}
     />
   );
+};
+
+export const Channels = ({ report: { byChannel } }: { report: Report }) => {
+  const [t, tReport] = [useT(), useReportT()];
+  return byChannel ? (
+    <Section title={tReport('channels')}>
+      <Pareto
+        title={tReport('channel')}
+        shares={byChannel.map((share) => ({ name: t(`channel.${share.key}`), share }))}
+      />
+    </Section>
+  ) : null;
 };
 
 export const Faults = ({ report: { faults } }: { report: Report }) => {

@@ -1,12 +1,15 @@
 /** A ticket's description, messages and events, oldest first. */
+
 import { Button } from '@mantine/core';
 import { attachmentsOf, isMessage } from '@perennial/domain/ticket/message/rules';
-import { messageChannels } from '@perennial/domain/ticket/rules';
+import { messageChannels, ticketChannels } from '@perennial/domain/ticket/rules';
 import { eventText } from '@perennial/i18n/notice';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import { useMe } from '../../../api/me.ts';
 import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { Failed, Loading } from '../../../parts/state.tsx';
+import { Original } from '../../inbound/index.ts';
 import { useAuthorOf, useNamesOn } from '../detail/names.ts';
 import { Files } from '../files/files.tsx';
 import { type TicketDetail, type TimelineEvent, ticketQuery, timelineQuery } from '../queries.ts';
@@ -46,7 +49,8 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
   const locale = useLocale();
   const nameOf = useNamesOn(ticket.no);
   const authorOf = useAuthorOf(ticket.no);
-  const { no, requester, context } = ticket;
+  const seesOriginals = useMe().can('inbound.read');
+  const { no, requester, context, inbound } = ticket;
   const { data: events, error, refetch } = useQuery(timelineQuery(no));
   if (!events) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
 
@@ -66,11 +70,20 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
       const names = Array.isArray(mentions)
         ? mentions.flatMap((id) => nameOf('people', String(id)) ?? [])
         : [];
-      const caption = names.length > 0 ? t('timeline.mentioned', { names: names.join(', ') }) : undefined;
+      const via = ticketChannels.find((one) => one === event.data.via);
+      const caption =
+        names.length > 0 ? t('timeline.mentioned', { names: names.join(', ') }) : via && t(`channel.${via}`);
       return (
-        <Message key={seq} {...head} caption={caption} {...recorded}>
+        <Message
+          key={seq}
+          {...head}
+          caption={caption}
+          isUnverified={event.data.unverified === true}
+          {...recorded}
+        >
           <LinkedText text={textIn(event, 'text')} />
           <Files no={no} files={attachmentsOf(event)} />
+          {via === 'email' && seesOriginals ? <Original id={textIn(event, 'inbound')} /> : null}
         </Message>
       );
     }
@@ -117,10 +130,12 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
         caption={t(`channel.${ticket.channel}`)}
         at={ticket.imported?.openedAt ?? ticket.openedAt}
         tone="requester"
+        isUnverified={ticket.unverified}
       >
         <LinkedText text={ticket.description} />
         <Details rows={[[t('ticket.affectedData'), context.dataScope]]} />
         <Files no={no} files={ticket.files ?? []} />
+        {inbound && ticket.channel === 'email' && seesOriginals ? <Original id={inbound} /> : null}
       </Message>
       {items}
     </ol>

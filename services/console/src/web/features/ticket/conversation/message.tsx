@@ -13,11 +13,12 @@ type Props = {
   /** What kind of message it is, or how it arrived. */
   caption?: string | undefined;
   at: string;
+  isUnverified?: boolean | undefined;
   tone: 'requester' | 'staff' | 'internal';
   children: ReactNode;
 };
 
-export const Message = ({ author, caption, at, tone, children }: Props) => {
+export const Message = ({ author, caption, at, tone, isUnverified, children }: Props) => {
   const t = useT();
   return (
     <li>
@@ -29,6 +30,11 @@ export const Message = ({ author, caption, at, tone, children }: Props) => {
           {tone === 'internal' ? (
             <Badge size="sm" variant="light" color="yellow" leftSection={<IconLock {...icon} size={12} />}>
               {t('timeline.internal')}
+            </Badge>
+          ) : null}
+          {isUnverified ? (
+            <Badge size="sm" variant="light" color="orange">
+              {t('inbound.unverified')}
             </Badge>
           ) : null}
           <When at={at} />

@@ -43,6 +43,8 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
         </TextLink>
       </>,
     ]);
+  if (ticket.needsTriage && next.includes('triage')) lines.push(['triage', t('inbound.needsTriage')]);
+  if (ticket.replyChannel) lines.push(['chat', t('inbound.replyChannel')]);
   if (hold)
     lines.push([
       'hold',

@@ -1,0 +1,49 @@
+import { z } from 'zod';
+import { rule } from '../input/rule.ts';
+import { reasonText } from '../reason/schema.ts';
+import { registerId } from '../register/id.ts';
+import { impacts, urgencies } from '../ticket/rules.ts';
+import { ticketNumber } from '../ticket/schema.ts';
+import { inboundChannels, inboundOutcomes } from './rules.ts';
+
+const line = (max: number) => z.string().trim().min(1).max(max);
+
+export const inboundQuery = z.strictObject({
+  outcome: z.enum(inboundOutcomes).optional().describe('`triage` lists the triage inbox, oldest first'),
+  channel: z.enum(inboundChannels).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(500).optional(),
+});
+
+export const adoptBody = z
+  .strictObject({
+    customer: registerId.optional().describe('Opens a ticket for this customer'),
+    ticket: ticketNumber.optional().describe('Adds the message to this ticket instead'),
+    person: registerId.optional().describe('The customer’s user who sent it'),
+    name: line(100).optional().describe('Otherwise the sender’s name. Default: as the message gives it'),
+    email: z
+      .email()
+      .max(254)
+      .optional()
+      .describe('Where answers go. Default: the address of a mail’s sender'),
+    title: line(200).optional(),
+    text: line(20_000).optional().describe('Replaces the text, such as with the notes of a call'),
+    site: registerId.optional(),
+    module: registerId.optional(),
+    impact: z.enum(impacts).optional(),
+    urgency: z.enum(urgencies).optional(),
+    remember: z.boolean().default(false).describe('Links the sender’s address to the customer'),
+  })
+  .refine(({ customer, ticket }) => (customer === undefined) !== (ticket === undefined), {
+    path: ['customer'],
+    ...rule('inbound.targetRequired'),
+  });
+export type AdoptBody = z.infer<typeof adoptBody>;
+
+export const dismissBody = z.strictObject({
+  reason: reasonText,
+  sameSender: z
+    .boolean()
+    .default(false)
+    .describe('Also dismisses up to 1,000 other waiting messages of the sender'),
+});

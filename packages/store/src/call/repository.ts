@@ -1,0 +1,38 @@
+import { type Call, type CallEvent, withEvent } from '@perennial/domain/call/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { ChannelRef } from '../channel/port.ts';
+import type { StoreContext } from '../core/context.ts';
+import { hashOf } from '../core/hash.ts';
+
+const keepDays = 90;
+
+export interface CallRepository {
+  /** Applies an event to its call, and returns the call. A repeat changes nothing. */
+  record(channel: ChannelRef, event: CallEvent, at: number): Promise<Call>;
+  get(scope: Scope, id: string): Promise<Call | undefined>;
+  /** Newest first. */
+  list(scope: Scope, filter: { since: number; limit: number }): Promise<Call[]>;
+  logged(call: Call, ticket: string): Promise<void>;
+}
+
+export const callRepository = ({ rows, transact }: StoreContext): CallRepository => ({
+  record: ({ tenant, id: source }, event, at) =>
+    transact(async (session) => {
+      const { callId, direction, from, to } = event;
+      const id = hashOf([source, callId]).slice(-24);
+      const _id = `${tenant}/${id}`;
+      const old = (await rows.calls.findOne({ _id }, { session }))?.call;
+      const call = withEvent(old ?? { tenant, id, source, direction, from, to, startedAt: at }, event, at);
+      const expiresAt = new Date(Date.now() + keepDays * 86_400_000);
+      await rows.calls.replaceOne({ _id }, { tenant, call, expiresAt }, { session, upsert: true });
+      return call;
+    }),
+  get: async ({ tenant }, id) => (await rows.calls.findOne({ _id: `${tenant}/${id}` }))?.call,
+  async list({ tenant }, { since, limit }) {
+    const found = rows.calls.find({ tenant, 'call.startedAt': { $gte: since } });
+    return (await found.sort({ 'call.startedAt': -1 }).limit(limit).toArray()).map((row) => row.call);
+  },
+  async logged({ tenant, id }, ticket) {
+    await rows.calls.updateOne({ _id: `${tenant}/${id}` }, { $set: { 'call.ticket': ticket } });
+  },
+});

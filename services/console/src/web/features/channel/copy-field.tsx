@@ -1,0 +1,36 @@
+import { ActionIcon, CopyButton, TextInput } from '@mantine/core';
+import { IconCheck, IconCopy } from '@tabler/icons-react';
+import { useInboundT } from '../../i18n/inbound.ts';
+
+/** A URL or token that must be entered in another system. */
+export const CopyField = ({ label, hint, value }: { label: string; hint?: string; value: string }) => {
+  const s = useInboundT();
+  return (
+    <TextInput
+      readOnly
+      {...{ label, value, description: hint }}
+      styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace)', fontSize: 12 } }}
+      rightSection={
+        <CopyButton value={value}>
+          {({ copied, copy }) => (
+            <ActionIcon
+              variant="subtle"
+              color="gray"
+              onClick={copy}
+              aria-label={s('channels.copy', { label })}
+            >
+              {copied ? (
+                <IconCheck size={16} aria-hidden />
+              ) : (
+                <IconCopy size={16} stroke={1.75} aria-hidden />
+              )}
+            </ActionIcon>
+          )}
+        </CopyButton>
+      }
+    />
+  );
+};
+
+export const randomToken = (): string =>
+  [...crypto.getRandomValues(new Uint8Array(24))].map((byte) => byte.toString(16).padStart(2, '0')).join('');

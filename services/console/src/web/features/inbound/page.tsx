@@ -1,0 +1,39 @@
+/** The triage inbox, the calls, and everything that has arrived. */
+import { Stack } from '@mantine/core';
+import { getRouteApi } from '@tanstack/react-router';
+import { useT } from '../../i18n/hooks.ts';
+import { useInboundT } from '../../i18n/inbound.ts';
+import { PageTabs } from '../../parts/page-tabs.tsx';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Calls } from './calls.tsx';
+import { Log, Waiting } from './messages.tsx';
+import { Senders } from './senders.tsx';
+
+const needs = 'inbound.read';
+const parts = {
+  waiting: { needs, content: Waiting },
+  calls: { needs, content: Calls },
+  log: { needs, content: Log },
+  senders: { needs, content: Senders },
+} as const;
+const tabs = ['waiting', 'calls', 'log', 'senders'] as const;
+
+const { useSearch, useNavigate } = getRouteApi('/triage');
+
+export const TriagePage = () => {
+  const [t, s] = [useT(), useInboundT()];
+  const { tab } = useSearch();
+  const navigate = useNavigate();
+  return (
+    <Stack>
+      <PageTitle title={t('page.triage')} />
+      <PageTabs
+        parts={parts}
+        all={tabs}
+        nameOf={(one) => s(`tab.${one}`)}
+        tab={tabs.find((one) => one === tab)}
+        onChange={(next) => void navigate({ search: { tab: next } })}
+      />
+    </Stack>
+  );
+};

@@ -1,0 +1,14 @@
+/** What the test button does for each kind of channel. */
+import type { ChannelKind, OpenChannel } from '@perennial/domain/channel/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { IntakeDeps } from '../../deps.ts';
+
+/** Tries the channel's settings against its provider. @throws Error whose message says what to correct. */
+export type ChannelCheck<K extends ChannelKind> = (
+  channel: OpenChannel<K>,
+  deps: IntakeDeps,
+  scope: Scope,
+) => Promise<void>;
+
+/** A kind without a check only receives requests, so nothing but a request can show that it works. */
+export const checks: { [K in ChannelKind]?: ChannelCheck<K> } = {};

@@ -1,0 +1,1 @@
+export { inboundSchema, senderSchema } from './responses.ts';

@@ -1,0 +1,123 @@
+/** The triage inbox, the log of inbound messages, and the senders that agents have linked. */
+import { notFound } from '@perennial/domain/errors';
+import { adoptBody, dismissBody, inboundQuery } from '@perennial/domain/inbound/schema';
+import { shorten } from '@perennial/domain/text/rules';
+import { msg } from '@perennial/messages/message';
+import { readBody, readQuery } from '@perennial/service-kit/body';
+import { needReason } from '@perennial/service-kit/reason';
+import { list, page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { adoptInbound } from '@perennial/use-cases/inbound/adopt';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { inboundSchema, inboundSummarySchema, senderLinkSchema } from './responses.ts';
+
+const tag = 'Inbound messages';
+
+export const inboundRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  const missing = (id: string) => notFound(msg('inbound.notFound', { id }));
+  route(app, {
+    method: 'get',
+    path: '/v1/inbound',
+    permission: 'inbound.read',
+    summary: 'List inbound messages',
+    tag,
+    query: inboundQuery,
+    response: page(inboundSchema),
+    handle: async (c) => {
+      const found = await store.inbound.list(c.var.scope, readQuery(c, inboundQuery));
+      const items = found.items.map(({ quoted: _, ...one }) => ({ ...one, text: shorten(one.text, 200) }));
+      return c.json(toResponse(page(inboundSchema), { ...found, items }));
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/inbound-summary',
+    permission: 'inbound.read',
+    summary: 'Count the messages in the triage inbox',
+    tag,
+    response: inboundSummarySchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const [counts, phones] = await Promise.all([
+        store.inbound.summary(scope),
+        store.channels.enabled('cti', scope.tenant),
+      ]);
+      return c.json({ ...counts, hasPhone: phones.length > 0 });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/inbound/:id',
+    permission: 'inbound.read',
+    summary: 'Get an inbound message',
+    tag,
+    response: inboundSchema,
+    handle: async (c) => {
+      const message = await store.inbound.get(c.var.scope, c.req.param('id'));
+      if (!message) throw missing(c.req.param('id'));
+      return c.json(toResponse(inboundSchema, message));
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/inbound/:id/adopt',
+    permission: 'inbound.triage',
+    summary: 'Open a ticket from a message, or add it to one',
+    description:
+      'For a message that waits in the triage inbox or was ignored. The SLA counts from when it arrived.',
+    tag,
+    body: adoptBody,
+    response: inboundSchema,
+    handle: async (c) => {
+      const [{ scope }, id] = [c.var, c.req.param('id')];
+      if (!(await store.inbound.get(scope, id))) throw missing(id);
+      return c.json(
+        toResponse(inboundSchema, await adoptInbound(deps, scope, id, await readBody(c, adoptBody))),
+      );
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/inbound/:id/dismiss',
+    permission: 'inbound.triage',
+    summary: 'Take a message out of the triage inbox',
+    description: 'It stays in the log, and can still be adopted.',
+    tag,
+    body: dismissBody,
+    response: z.object({ dismissed: z.number() }),
+    handle: async (c) => {
+      const [{ scope }, id] = [c.var, c.req.param('id')];
+      if (!(await store.inbound.get(scope, id))) throw missing(id);
+      const dismissed = await store.inbound.dismiss(scope, id, await readBody(c, dismissBody));
+      return c.json({ dismissed: dismissed.length });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/senders',
+    permission: 'inbound.read',
+    summary: 'List the addresses that were linked to a customer',
+    tag,
+    response: list(senderLinkSchema),
+    handle: async (c) =>
+      c.json(toResponse(list(senderLinkSchema), { items: await store.senders.links(c.var.scope) })),
+  });
+  route(app, {
+    method: 'delete',
+    path: '/v1/senders/:id',
+    permission: 'inbound.triage',
+    summary: 'Unlink an address from its customer',
+    tag,
+    reason: 'always',
+    response: senderLinkSchema,
+    handle: async (c) => {
+      const id = c.req.param('id');
+      const link = await store.senders.unlink(c.var.scope, id, needReason(c, msg('inbound.senderRemoved')));
+      if (!link) throw notFound(msg('inbound.senderNotFound', { id }));
+      return c.json(toResponse(senderLinkSchema, link));
+    },
+  });
+};
