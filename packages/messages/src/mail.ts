@@ -3,8 +3,10 @@
 import { account as accountEn } from './en/mail/account.ts';
 import { approval as approvalEn } from './en/mail/approval.ts';
 import { change as changeEn } from './en/mail/change.ts';
+import { email as emailEn } from './en/mail/email.ts';
 import { inbound as inboundEn } from './en/mail/inbound.ts';
 import { report as reportEn } from './en/mail/report.ts';
+import { rota as rotaEn } from './en/mail/rota.ts';
 import { run as runEn } from './en/mail/run.ts';
 import { system as systemEn } from './en/mail/system.ts';
 import { ticket as ticketEn } from './en/mail/ticket.ts';
@@ -13,8 +15,10 @@ import { translator } from './translate.ts';
 import { account as accountZh } from './zh-CN/mail/account.ts';
 import { approval as approvalZh } from './zh-CN/mail/approval.ts';
 import { change as changeZh } from './zh-CN/mail/change.ts';
+import { email as emailZh } from './zh-CN/mail/email.ts';
 import { inbound as inboundZh } from './zh-CN/mail/inbound.ts';
 import { report as reportZh } from './zh-CN/mail/report.ts';
+import { rota as rotaZh } from './zh-CN/mail/rota.ts';
 import { run as runZh } from './zh-CN/mail/run.ts';
 import { system as systemZh } from './zh-CN/mail/system.ts';
 import { ticket as ticketZh } from './zh-CN/mail/ticket.ts';
@@ -25,8 +29,10 @@ export const mailMessages = translator(
     ...accountEn,
     ...approvalEn,
     ...changeEn,
+    ...emailEn,
     ...inboundEn,
     ...reportEn,
+    ...rotaEn,
     ...runEn,
     ...systemEn,
     ...ticketEn,
@@ -36,8 +42,10 @@ export const mailMessages = translator(
     ...accountZh,
     ...approvalZh,
     ...changeZh,
+    ...emailZh,
     ...inboundZh,
     ...reportZh,
+    ...rotaZh,
     ...runZh,
     ...systemZh,
     ...ticketZh,

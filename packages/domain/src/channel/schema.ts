@@ -1,13 +1,14 @@
 /** A channel that an administrator has set up: a mailbox, a WeCom app, a phone system. */
 import { z } from 'zod';
 import { reasonIfChanged } from '../reason/schema.ts';
-import { imapKind } from './kinds/email.ts';
+import { emailGatewayKind, imapKind } from './kinds/email.ts';
 import { ctiKind } from './kinds/phone.ts';
 import { wecomAppKind } from './kinds/wecom.ts';
 import { widgetKind } from './kinds/widget.ts';
 
 export const channelKinds = {
   'imap': imapKind,
+  'email-gateway': emailGatewayKind,
   'wecom-app': wecomAppKind,
   'cti': ctiKind,
   'widget': widgetKind,

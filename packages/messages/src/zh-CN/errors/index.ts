@@ -18,6 +18,7 @@ import { credit } from './credit.ts';
 import { customer } from './customer.ts';
 import { delivery } from './delivery.ts';
 import { duration } from './duration.ts';
+import { email } from './email.ts';
 import { entitlement } from './entitlement.ts';
 import { erasure } from './erasure.ts';
 import { file } from './file.ts';
@@ -44,6 +45,7 @@ import { remedy } from './remedy.ts';
 import { report } from './report.ts';
 import { request } from './request.ts';
 import { role } from './role.ts';
+import { rota } from './rota.ts';
 import { run } from './run.ts';
 import { secret } from './secret.ts';
 import { securityEvent } from './security-event.ts';
@@ -75,6 +77,7 @@ export const errors = {
   ...customer,
   ...delivery,
   ...duration,
+  ...email,
   ...entitlement,
   ...erasure,
   ...file,
@@ -101,6 +104,7 @@ export const errors = {
   ...report,
   ...request,
   ...role,
+  ...rota,
   ...run,
   ...secret,
   ...securityEvent,

@@ -1,0 +1,182 @@
+/** One read-only connection to a folder of an IMAP mailbox. Nothing in the mailbox is changed, not even a flag. */
+import { lookup } from 'node:dns';
+import type { OpenChannel, SettingsOf } from '@perennial/domain/channel/schema';
+import { destinationOf } from '@perennial/domain/net/destination';
+import { guardedLookup } from '@perennial/domain/net/guarded-lookup';
+import { msg } from '@perennial/messages/message';
+import type { ImapFlow, ImapFlowOptions } from 'imapflow';
+import { guardedFetch } from '../guarded-fetch.ts';
+import { MailboxError, mailboxError } from './mailbox-error.ts';
+import { accessToken } from './oauth.ts';
+
+/** `size` is the server's figure, which Exchange only estimates. `arrivedAt` is its INTERNALDATE. */
+export type Listed = { uid: number; size: number; arrivedAt: number };
+
+export type Mailbox = {
+  /** When it changes, all UIDs are void. */
+  uidValidity: string;
+  /** The UID that the next mail will get, as of opening. */
+  uidNext: number;
+  /** In ascending order. */
+  list: (fromUid: number) => Promise<Listed[]>;
+  /** The first `sliceBytes` of each mail, in one request. A mail that was deleted meanwhile is absent. */
+  fetchStarts: (uids: number[]) => Promise<Map<number, Buffer>>;
+  /** Appends the rest to a mail's start. Stops once it has more than `maxBytes`. */
+  fetchRest: (uid: number, start: Buffer, maxBytes: number) => Promise<Buffer>;
+  close: () => void;
+};
+
+export type MailboxOptions = {
+  /** Private hosts and networks that the operator has allowed. */
+  allow: readonly string[];
+  /** Called when mail arrives, and when the connection ends. */
+  onChange?: () => void;
+  signal?: AbortSignal;
+};
+
+export const sliceBytes = 1024 * 1024;
+
+const allowSetting = 'PERENNIAL_WEBHOOK_ALLOW';
+const clientInfo = {
+  'name': 'Perennial',
+  'vendor': 'Perennial',
+  'version': '1',
+  'support-url': false,
+} as const;
+
+const transportOf = (
+  { host, port, security }: SettingsOf<'imap'>,
+  allow: readonly string[],
+): ImapFlowOptions => {
+  const found = destinationOf(
+    `${security === 'none' ? 'http' : 'https'}://${host}:${port}`,
+    allow,
+    allowSetting,
+  );
+  if ('fault' in found) {
+    const values = { server: `${host}:${port}`, setting: allowSetting };
+    throw new MailboxError(
+      found.code === 'scheme' ? msg('email.noTls', values) : msg('email.privateHost', values),
+      true,
+    );
+  }
+  return {
+    host: found.url.hostname,
+    port,
+    secure: security === 'tls',
+    ...(security === 'tls' ? {} : { doSTARTTLS: security === 'starttls' }),
+    tls: { lookup: guardedLookup(found, (name, done) => lookup(name, { all: true }, done)) },
+  };
+};
+
+const authOf = async (channel: OpenChannel<'imap'>, allow: readonly string[]) => {
+  const { address, user = address, tokenUrl } = channel.settings;
+  if (tokenUrl)
+    return {
+      user,
+      accessToken: await accessToken(tokenUrl, channel, guardedFetch({ allow, timeoutMs: 10_000 })),
+    };
+  if (!channel.credentials.password) throw new MailboxError(msg('email.noPassword'), true);
+  return { user, pass: channel.credentials.password };
+};
+
+/** NetEase refuses to open a folder until the client has sent its ID. imapflow usually sends it only before the login. */
+const identify = async (client: ImapFlow): Promise<void> => {
+  if (client.capabilities.has('ID')) await Reflect.get(client, 'run').call(client, 'ID', clientInfo);
+};
+
+const operations = (client: ImapFlow): Pick<Mailbox, 'list' | 'fetchStarts' | 'fetchRest'> => {
+  /** Without a connection, imapflow returns nothing instead of throwing. That must not pass for a deleted mail. */
+  const requireOpen = (): void => {
+    if (!client.usable || !client.mailbox) throw new Error('the server closed the connection');
+  };
+  return {
+    async list(fromUid) {
+      requireOpen();
+      await client.noop();
+      const listed: Listed[] = [];
+      if (client.mailbox && client.mailbox.exists > 0)
+        // `n:*` includes the newest mail even if its UID is below n.
+        for await (const { uid, size = 0, internalDate } of client.fetch(
+          `${fromUid}:*`,
+          { size: true, internalDate: true },
+          { uid: true },
+        ))
+          if (uid >= fromUid)
+            listed.push({
+              uid,
+              size,
+              arrivedAt: new Date(internalDate ?? Number.NaN).getTime() || Date.now(),
+            });
+      requireOpen();
+      return listed.sort((a, b) => a.uid - b.uid);
+    },
+    async fetchStarts(uids) {
+      const found = await client.fetchAll(
+        uids.join(),
+        { source: { start: 0, maxLength: sliceBytes } },
+        { uid: true },
+      );
+      requireOpen();
+      return new Map(found.flatMap(({ uid, source }) => (source ? [[uid, source]] : [])));
+    },
+    async fetchRest(uid, start, maxBytes) {
+      // Memory is used only as far as it is written.
+      const whole = Buffer.allocUnsafe(maxBytes + sliceBytes);
+      let length = start.copy(whole);
+      for (let last = length; last === sliceBytes && length <= maxBytes; length += last) {
+        const found = await client.fetchOne(
+          `${uid}`,
+          { source: { start: length, maxLength: sliceBytes } },
+          { uid: true },
+        );
+        if (!found) throw new Error(`mail ${uid} disappeared while it was fetched`);
+        last = found.source?.copy(whole, length) ?? 0;
+      }
+      return whole.subarray(0, length);
+    },
+  };
+};
+
+/** @throws MailboxError */
+export const openMailbox = async (
+  channel: OpenChannel<'imap'>,
+  { allow, onChange = () => {}, signal }: MailboxOptions,
+): Promise<Mailbox> => {
+  let client: ImapFlow | undefined;
+  const close = (): void => {
+    signal?.removeEventListener('abort', close);
+    client?.close();
+  };
+  try {
+    const transport = transportOf(channel.settings, allow);
+    const auth = await authOf(channel, allow);
+    // Loaded on first use: most processes never open a mailbox.
+    const imap = await import('imapflow');
+    signal?.throwIfAborted();
+    signal?.addEventListener('abort', close);
+    client = new imap.ImapFlow({
+      ...{ ...transport, auth, clientInfo, logger: false, disableCompression: true },
+      ...{ connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 120_000, autoIdleDelay: 50 },
+      ...{ maxLineLength: sliceBytes, maxLiteralSize: 64 * sliceBytes },
+    });
+    // After an error the connection is closed, so the next command reports it.
+    client.on('exists', onChange).on('close', onChange).on('error', onChange);
+    await client.connect();
+    await identify(client);
+    const { uidValidity, uidNext, exists } = await client.mailboxOpen(channel.settings.folder, {
+      readOnly: true,
+    });
+    // Some servers do not state the next UID.
+    const newest = !uidNext && exists > 0 && (await client.fetchOne('*', { uid: true }));
+    return {
+      uidValidity: `${uidValidity}`,
+      uidNext: uidNext || (newest ? newest.uid + 1 : 1),
+      ...operations(client),
+      close,
+    };
+  } catch (error) {
+    close();
+    throw mailboxError(error, channel.settings);
+  }
+};

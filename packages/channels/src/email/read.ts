@@ -1,0 +1,127 @@
+/** Reads a raw mail. Pure: it neither stores nor looks up anything. */
+import { createHash } from 'node:crypto';
+import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import { automaticKind } from './automatic.ts';
+import { type MailFile, readBody } from './body.ts';
+import { type Bounce, readBounce } from './bounce.ts';
+import { decodeHeader, first, type Headers, idsIn, type Mailbox, mailboxesIn } from './headers.ts';
+import {
+  leavesOf,
+  messageBytes,
+  type Part,
+  parseMime,
+  splitHeaders,
+  typeParameter,
+  UnreadableMail,
+} from './mime.ts';
+import { tokenIn } from './trace.ts';
+
+export type Mail = Pick<InboundDraft, 'text' | 'quoted' | 'automatic'> & {
+  /** The Message-ID, or a hash of the content if it has none. */
+  id: string;
+  /** The address is empty if the mail names no sender. */
+  from: Mailbox;
+  /** False if From is missing or names several addresses. Such a sender cannot be verified. */
+  oneAuthor: boolean;
+  subject: string;
+  to: string[];
+  cc: string[];
+  /** The addresses that servers delivered it to, which a blind copy or an alias does not show otherwise. */
+  deliveredTo: string[];
+  /** The ids of the messages that it answers, the nearest first. */
+  references: string[];
+  files: MailFile[];
+  bounce?: Bounce;
+  unreadable: boolean;
+  headers: Headers;
+};
+
+const prefix = (words: string): RegExp =>
+  new RegExp(`^(?:[[【][^\\]】]{0,30}[\\]】] ?)*(?:${words}) ?(?:[[(]\\d+[\\])])? ?:`, 'i');
+const replyPrefix = prefix('re|aw|sv|回复|回覆|答复|答覆|返信');
+const forwardPrefix = prefix('fwd?|wg|tr|转发|轉發|轉寄|転送');
+
+const maxReferences = 50;
+
+/** Leaves out the trace headers, which differ when a gateway delivers the same mail again. */
+const contentId = ({ headers, body }: Pick<Part, 'headers' | 'body'>): string => {
+  const own = ['from', 'to', 'date', 'subject'].map((name) => first(headers, name));
+  return `sha256:${createHash('sha256').update(JSON.stringify(own)).update(body).digest('hex')}`;
+};
+
+const envelopeOf = (root: Pick<Part, 'headers' | 'body'>, charset?: string) => {
+  const { headers } = root;
+  const mailboxes = (...names: string[]): Mailbox[] =>
+    names.flatMap((name) => mailboxesIn(headers.get(name), charset));
+  const addresses = (...names: string[]): string[] => [
+    ...new Set(mailboxes(...names).map(({ address }) => address)),
+  ];
+  const authors = mailboxes('from');
+  const [{ address, name } = { address: '', name: '' }] = [
+    ...authors,
+    ...mailboxes('sender', 'reply-to', 'return-path'),
+  ];
+  const references = [
+    ...idsIn(first(headers, 'in-reply-to')),
+    ...idsIn(first(headers, 'references')).reverse(),
+  ];
+  return {
+    id: idsIn(first(headers, 'message-id'))[0] ?? contentId(root),
+    from: { address, name: oneLine(name, 100) },
+    oneAuthor: authors.length === 1 && headers.get('from')?.length === 1,
+    subject: oneLine(decodeHeader(first(headers, 'subject'), charset), 500),
+    to: addresses('to'),
+    cc: addresses('cc'),
+    deliveredTo: addresses('delivered-to', 'x-original-to', 'envelope-to', 'x-envelope-to'),
+    references: [...new Set(references)].slice(0, maxReferences),
+    headers,
+  };
+};
+
+/** Only the headers, of a mail that is too large or too broken to be read. */
+export const readEnvelope = (raw: Uint8Array): Mail => ({
+  ...envelopeOf(splitHeaders(messageBytes(raw))),
+  text: '',
+  files: [],
+  unreadable: true,
+});
+
+const readParts = (root: Part, own: readonly string[]): Mail => {
+  const charset = leavesOf(root)
+    .map((part) => typeParameter(part, 'charset'))
+    .find((label) => label && !/^utf-?16/i.test(label));
+  const envelope = envelopeOf(root, charset);
+  const { from, subject, references, to, cc, deliveredTo } = envelope;
+  const plainSubject = subject.normalize('NFKC');
+  const isReply =
+    references.length > 0 ||
+    replyPrefix.test(plainSubject) ||
+    /\bT-\d+/i.test(plainSubject) ||
+    [...to, ...cc, ...deliveredTo].some((address) => tokenIn(address) !== undefined);
+  const body = readBody(root, isReply && !forwardPrefix.test(plainSubject), charset);
+  const bounce = readBounce(root, {
+    from: from.address,
+    subject,
+    text: `${body.text}\n${body.quoted ?? ''}`,
+  });
+  const automatic = bounce ? undefined : automaticKind(root, from.address, subject, own);
+  const isEmpty = subject === '' && body.text === '' && body.files.length === 0;
+  return {
+    ...envelope,
+    ...body,
+    ...(bounce ? { bounce } : {}),
+    ...(automatic ? { automatic } : {}),
+    unreadable: !bounce && !automatic && (from.address === '' || isEmpty),
+  };
+};
+
+/** `own` holds the vendor's support addresses, in lower case. */
+export const readMail = (raw: Uint8Array, own: readonly string[] = []): Mail => {
+  try {
+    return readParts(parseMime(messageBytes(raw)), own);
+  } catch (error) {
+    if (error instanceof UnreadableMail) return readEnvelope(raw);
+    throw error;
+  }
+};

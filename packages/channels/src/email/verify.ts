@@ -1,0 +1,109 @@
+/** Decides whether a mail really comes from the domain of its From address. */
+import { Resolver } from 'node:dns/promises';
+import { messageBytes } from './mime.ts';
+import type { Mail } from './read.ts';
+
+export type ResolveTxt = (name: string) => Promise<string[][]>;
+
+export type VerifyOptions = {
+  /** The names of the receiving servers whose Authentication-Results are believed. */
+  trustedServers: readonly string[];
+  resolveTxt: ResolveTxt;
+  /** For all DNS look-ups of one mail. Default 1500. */
+  timeoutMs?: number;
+};
+
+/** Microsoft 365 leaves its name out of the header. */
+const unnamedServer = 'unnamed';
+
+const maxSignatures = 10;
+
+const domainOf = (identity: string): string => identity.slice(identity.lastIndexOf('@') + 1).toLowerCase();
+
+const isAligned = (a: string, b: string): boolean =>
+  a.includes('.') && b.includes('.') && (a === b || a.endsWith(`.${b}`) || b.endsWith(`.${a}`));
+
+/** Comments and quoted strings can hold the sender's own text, such as `; dmarc=pass`. */
+const withoutComments = (header: string): string => {
+  let [kept, depth] = ['', 0];
+  for (const [token] of header.matchAll(/"(?:[^"\\]|\\.)*"|\\.|[()]|[^()"\\]+/g)) {
+    if (token === '(' || token === ')') depth = Math.max(0, depth + (token === '(' ? 1 : -1));
+    else if (depth === 0) kept += token.startsWith('"') ? token.replace(/[^\w.@-]/g, '') : token;
+  }
+  return kept.toLowerCase();
+};
+
+const identityOf: Record<string, RegExp> = {
+  dmarc: /\sheader\.from=(\S+)/,
+  dkim: /\sheader\.[di]=(\S+)/,
+  spf: /\ssmtp\.(?:mailfrom|mail)=(\S+)/,
+};
+
+/** RFC 8601. Only the topmost header of a trusted server counts: the sender may have written those below it. */
+const serverVouches = ({ headers, from }: Mail, trusted: readonly string[]): boolean => {
+  const results = (headers.get('authentication-results') ?? [])
+    .map((header) =>
+      withoutComments(header)
+        .split(';')
+        .map((result) => result.trim()),
+    )
+    .find(([server = '']) =>
+      trusted.includes(server.includes('=') ? unnamedServer : (server.split(/\s/)[0] ?? '')),
+    );
+  if (!results || results.some((result) => /^dmarc\s*=\s*fail/.test(result))) return false;
+  return results.some((result) => {
+    const method = /^(dmarc|dkim|spf)\s*=\s*pass\b/.exec(result)?.[1];
+    if (method === undefined) return false;
+    const identity = identityOf[method]?.exec(result)?.[1];
+    return identity === undefined
+      ? method === 'dmarc'
+      : isAligned(domainOf(identity), domainOf(from.address));
+  });
+};
+
+const isSigned = async (
+  raw: Uint8Array,
+  { headers, from }: Mail,
+  options: VerifyOptions,
+): Promise<boolean> => {
+  const domain = domainOf(from.address);
+  const signatures = headers.get('dkim-signature') ?? [];
+  const signers = signatures.map((header) => domainOf(/(?:^|;)\s*d\s*=\s*([^;\s]+)/.exec(header)?.[1] ?? ''));
+  if (signatures.length > maxSignatures || !signers.some((signer) => isAligned(signer, domain))) return false;
+  // Loaded on first use: it is large, and most installations trust their server's header instead.
+  const { dkimVerify } = await import('mailauth/lib/dkim/verify.js');
+  const deadline = Promise.withResolvers<string[][]>();
+  const timer = setTimeout(() => deadline.resolve([]), options.timeoutMs ?? 1_500);
+  try {
+    const resolver = (name: string) => Promise.race([options.resolveTxt(name), deadline.promise]);
+    const { results } = await dkimVerify(messageBytes(raw), { resolver });
+    // With `l=`, anybody can append text to a signed mail.
+    return results.some(
+      (one) =>
+        one.status.result === 'pass' &&
+        !one.status.underSized &&
+        isAligned(domainOf(one.signingDomain ?? ''), domain),
+    );
+  } finally {
+    clearTimeout(timer);
+  }
+};
+
+export const isVerified = async (raw: Uint8Array, mail: Mail, options: VerifyOptions): Promise<boolean> =>
+  mail.oneAuthor && (serverVouches(mail, options.trustedServers) || (await isSigned(raw, mail, options)));
+
+/** Remembers answers and failures for a minute, so that a backlog does not wait for an absent DNS server once per mail. */
+export const systemDns = (): ResolveTxt => {
+  const resolver = new Resolver({ timeout: 700, tries: 2 });
+  const cache = new Map<string, Promise<string[][]>>();
+  let since = 0;
+  return (name) => {
+    if (cache.size >= 1_000 || Date.now() - since > 60_000) {
+      cache.clear();
+      since = Date.now();
+    }
+    const answer = cache.get(name) ?? resolver.resolveTxt(name);
+    cache.set(name, answer);
+    return answer;
+  };
+};
