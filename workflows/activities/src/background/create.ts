@@ -12,6 +12,7 @@ import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
 import { warnOfHolidayData } from '@perennial/use-cases/reminder/holiday-data';
 import { remindOfOverdueRecords } from '@perennial/use-cases/reminder/overdue-records';
 import { remindOfAssessments, remindOfRegulations } from '@perennial/use-cases/reminder/queue-reminders';
+import { warnOfRotaGaps } from '@perennial/use-cases/rota/warn-of-gaps';
 import { recalculateSlas } from '@perennial/use-cases/sla/recalculate';
 import { Context } from '@temporalio/activity';
 import { beating } from '../migration/beating.ts';
@@ -56,6 +57,7 @@ export const backgroundActivities = (
       await remindOfOverdueRecords(deps);
       await remindOfTriage(deps);
       await remindOfArticles(deps);
+      await warnOfRotaGaps(deps);
     }),
     warnOfHolidayData: activity(warnOfHolidayData),
   };
