@@ -1,8 +1,21 @@
-import { createHash } from 'node:crypto';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
 import { createTransport } from 'nodemailer';
 import { encodeWord } from 'nodemailer/lib/mime-funcs';
-import { type Channel, DeliveryFailed } from './port.ts';
+import { addressParser } from 'postal-mime';
+import { idHash } from './email/trace.ts';
+import { type Channel, DeliveryFailed, type Message } from './port.ts';
+
+/** What a mail gets on top of its message. */
+export type Composed = Partial<Pick<Message, 'text' | 'html'>> & {
+  /** Replaces the name in `from`. */
+  senderName?: string;
+  replyTo?: string;
+  /** Goes into the Message-ID, which a reply repeats. */
+  token?: string;
+  files?: { name: string; type: string; bytes: Uint8Array }[];
+};
+
+export type Compose = (message: Message) => Promise<Composed>;
 
 export type EmailOptions = {
   /**
@@ -14,11 +27,14 @@ export type EmailOptions = {
   from: string;
   /** How long one mail may take, from connecting to the server's yes. Default 45 000 ms, less than a delivery's lease. */
   timeoutMs?: number;
+  compose?: Compose;
 };
 
 /** Message ids come from the key: a repeated delivery is the same message to every mail program. */
-const idOf = (key: string, domain: string): string =>
-  `<${createHash('sha256').update(key).digest('hex').slice(0, 40)}@${domain}>`;
+const idOf = (key: string, domain: string, token?: string): string =>
+  `<${idHash(key)}${token ? `.${token}` : ''}@${domain}>`;
+
+export const addressOf = (mailbox: string): string => addressParser(mailbox)[0]?.address ?? '';
 
 /** Nodemailer sends ASCII as it is, so a mail program would decode text that looks like an RFC 2047 encoded word. */
 const subjectOf = (text: string): string => {
@@ -55,6 +71,7 @@ export const emailChannel = ({
   smtpUrl,
   from,
   timeoutMs = 45_000,
+  compose = async () => ({}),
 }: EmailOptions): Channel & { close: () => void } => {
   const transport = createTransport({
     url: smtpUrl,
@@ -70,24 +87,42 @@ export const emailChannel = ({
   });
   const domain = /@([^>\s]+)>?$/.exec(from)?.[1] ?? 'perennial.invalid';
   return {
-    async deliver({ key, to, subject, text, html, thread }) {
+    async deliver(message) {
+      const { key, to, subject, thread } = message;
       if (!isAddress(to))
         throw new DeliveryFailed(`${JSON.stringify(to)} is not an email address; correct the contact`, {
           retryable: false,
         });
       const root = idOf(thread, domain);
       try {
+        const {
+          text,
+          html,
+          senderName,
+          replyTo,
+          token,
+          files = [],
+        } = { ...message, ...(await compose(message)) };
         await transport.sendMail({
-          from,
+          from: senderName ? { name: oneLine(senderName), address: addressOf(from) } : from,
+          ...(replyTo && { replyTo: { name: oneLine(senderName ?? ''), address: replyTo } }),
+          attachments: files.map(({ name, type, bytes }) => ({
+            filename: oneLine(name),
+            contentType: type,
+            content: Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length),
+          })),
           to: { name: '', address: to },
           subject: subjectOf(subject),
           text: withoutControls(text),
           ...(html === undefined ? {} : { html: withoutControls(html) }),
-          messageId: idOf(key, domain),
+          messageId: idOf(key, domain, token),
           inReplyTo: root,
           references: [root],
           headers: {
             'Auto-Submitted': 'auto-generated',
+            // Not `All`, which would also suppress Exchange's bounces.
+            'X-Auto-Response-Suppress': 'OOF, AutoReply, RN, NRN',
+            'X-Loop': (replyTo ?? addressOf(from)).replace(`+${token}`, ''),
             'X-Perennial-Delivery': encodeURIComponent(key.toWellFormed()),
           },
           signal: AbortSignal.timeout(timeoutMs),

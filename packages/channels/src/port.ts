@@ -1,3 +1,5 @@
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+
 /** Interface of outbound notification channels. */
 export type Message = {
   /** Same key, same message: whoever receives it twice can tell. */
@@ -13,6 +15,8 @@ export type Message = {
   text: string;
   /** The same for programs that show it; a channel without it sends the text. */
   html?: string;
+  /** Files that the text names. A channel may send them along. */
+  attachments?: MessageAttachment[];
   /** What belongs together in the reader's mail program. */
   thread: string;
   /** The body of a webhook. */

@@ -34,6 +34,8 @@ export type AppOptions = {
   bodyBytes?: number;
   largePaths?: string[];
   largeBytes?: number;
+  /** Routes that limit their body themselves, after authentication. */
+  selfLimitedPaths?: string[];
   /** Called before each 403 to an authenticated caller. */
   onRefused?: NoteRefusal;
 };
@@ -101,6 +103,7 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
     bodyBytes = 1_048_576,
     largePaths = [],
     largeBytes = bodyBytes,
+    selfLimitedPaths = [],
     onRefused,
   } = options;
   const app = new OpenAPIHono<AppEnv>();
@@ -128,7 +131,10 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
   app.use('/auth/*', limitAddresses());
   const small = bodyLimit({ maxSize: bodyBytes, onError: tooLarge(bodyBytes) });
   const large = bodyLimit({ maxSize: largeBytes, onError: tooLarge(largeBytes) });
-  app.use((c, next) => (largePaths.some((path) => c.req.path.endsWith(path)) ? large : small)(c, next));
+  app.use((c, next) => {
+    if (selfLimitedPaths.includes(c.req.path)) return next();
+    return (largePaths.some((path) => c.req.path.endsWith(path)) ? large : small)(c, next);
+  });
   addHealth(app, metrics, { required: checks, soft: softChecks });
   app.notFound((c) =>
     problemResponse(

@@ -13,6 +13,8 @@ export type KnownKey = {
   role: Role;
   person?: string;
   setup?: true;
+  channel?: string;
+  feed?: true;
   expiresAt: number;
   revokedAt?: number;
 };
@@ -49,7 +51,7 @@ const refuseUnbound = (customer: string | undefined, role: Role): void => {
 };
 
 const ofKey = (key: KnownKey | undefined, now: number): Omit<Scope, 'requestId'> => {
-  if (!key || key.revokedAt !== undefined)
+  if (!key || key.feed || key.revokedAt !== undefined)
     throw new DomainError('auth.invalid', msg('auth.unknownCredential'));
   if (key.expiresAt <= now) throw new DomainError('auth.expired', msg('auth.keyExpired'));
   refuseUnbound(key.customer, key.role);
@@ -57,6 +59,7 @@ const ofKey = (key: KnownKey | undefined, now: number): Omit<Scope, 'requestId'>
     tenant: key.tenant,
     ...(key.customer === undefined ? {} : { customer: key.customer }),
     ...(key.setup ? { setupKey: true } : {}),
+    ...(key.channel === undefined ? {} : { channelKey: key.channel }),
     actor: {
       id: key.person ?? key.id,
       kind: isCustomerRole(key.role) ? 'customer' : key.person === undefined ? 'key' : 'person',

@@ -103,7 +103,7 @@ export const webhookSetting = {
         .filter((host) => host !== ''),
     )
     .describe(
-      'Private or non-TLS hosts that webhooks and identity providers may use, separated by commas: `host:port,10.20.0.0/16`.',
+      'Private or non-TLS hosts that webhooks, channels and identity providers may use, separated by commas: `host:port,10.20.0.0/16`.',
     ),
 };
 

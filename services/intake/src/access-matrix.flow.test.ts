@@ -207,6 +207,7 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
     [
       '/agents/:tenant/:id/messages',
       '/hooks/cti/:tenant/:id/:token',
+      '/hooks/on-call/:token/:file',
       '/docs',
       '/healthz',
       '/metrics',

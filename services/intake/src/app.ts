@@ -30,6 +30,7 @@ import { codecRoutes } from './features/codec/routes.ts';
 import { contractRoutes } from './features/contract/routes.ts';
 import { creditRoutes } from './features/credit/routes.ts';
 import { docsRoutes } from './features/docs/routes.ts';
+import { inboundEmailPath, inboundEmailRoute } from './features/email/routes.ts';
 import { entitlementRoutes } from './features/entitlement/routes.ts';
 import { fieldWorkRoutes } from './features/field-work/routes.ts';
 import { fleetRoutes } from './features/fleet/routes.ts';
@@ -47,6 +48,8 @@ import { registerRoutes } from './features/register/routes.ts';
 import { regulationRoutes } from './features/regulation/routes.ts';
 import { releaseRoutes } from './features/release/routes.ts';
 import { reportRoutes } from './features/report/routes.ts';
+import { rotaFeedRoutes } from './features/rota/feed.ts';
+import { rotaRoutes } from './features/rota/routes.ts';
 import { runRoutes } from './features/run/routes.ts';
 import { searchRoutes } from './features/search/routes.ts';
 import { dataKeyRoutes } from './features/secret/data-keys.ts';
@@ -107,6 +110,9 @@ const routes: Routes[] = [
   systemRoute,
   auditGrantRoutes,
   alertmanagerRoute,
+  inboundEmailRoute,
+  rotaRoutes,
+  rotaFeedRoutes,
   docsRoutes,
 ];
 
@@ -129,6 +135,7 @@ export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App =
     softChecks,
     largePaths: ['/v1/attachments', '/import', '/codec/decode', '/codec/encode', alertPath, ...planPaths],
     largeBytes: attachmentBytes,
+    selfLimitedPaths: [inboundEmailPath],
     onRefused,
   });
   addOutboxMetrics(metrics, store.starts, now);

@@ -1,3 +1,4 @@
+import type { ResolveTxt } from '@perennial/channels/email/verify';
 import type { JobRef } from '@perennial/domain/migration/job/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
@@ -56,6 +57,8 @@ export type IntakeDeps = InboundDeps & {
   upgrades?: UpgradeDeps;
   /** The master key, 32 bytes. Without it the audit log cannot be signed or fully verified. */
   master?: Uint8Array;
+  /** Looks up DKIM keys. Without it, no mail is verified by its signature. */
+  resolveTxt?: ResolveTxt;
   /** The newest audit checkpoints that are kept outside the store. */
   anchors?: Pick<Anchors, 'newest'>;
   /** The workers of each task queue. */

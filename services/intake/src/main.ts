@@ -1,5 +1,6 @@
 /** Composition root of intake: the API, and the relay that starts workflows. */
 
+import { systemDns } from '@perennial/channels/email/verify';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
 import { createLogger } from '@perennial/service-kit/logger';
 import { poll } from '@perennial/service-kit/poll';
@@ -116,6 +117,7 @@ const deps: IntakeOptions = {
   command,
   master,
   anchors,
+  resolveTxt: systemDns(),
   webhookAllow: env.PERENNIAL_WEBHOOK_ALLOW,
   siteAllow: env.PERENNIAL_SITE_ALLOW,
   now: Date.now,

@@ -9,6 +9,7 @@ import { assistTenancyRows } from './testing/assist-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { inboundTenancyRows } from './testing/inbound-rows.ts';
+import { mailTenancyRows } from './testing/mail-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
 import { recordTenancyRows } from './testing/record-rows.ts';
 import { searchRows } from './testing/search-rows.ts';
@@ -106,6 +107,7 @@ const table: Row[] = [
   ...fleetRows,
   ...articleTenancyRows,
   ...searchRows,
+  ...mailTenancyRows,
   ...inboundTenancyRows,
   ...assistTenancyRows,
   ...recordTenancyRows,
@@ -434,6 +436,7 @@ const table: Row[] = [
 const open = [
   ...['GET /healthz', 'GET /readyz', 'GET /metrics', 'GET /openapi.json', 'GET /docs'],
   'POST /agents/:tenant/:id/messages',
+  'GET /hooks/on-call/:token/:file',
   'POST /hooks/cti/:tenant/:id/:token',
 ];
 

@@ -25,7 +25,19 @@ export const settings = {
   MAIL_FROM: z
     .string()
     .default('Perennial 常年 <no-reply@perennial.example>')
-    .describe('Sender of all mails. Set it to an address that your mail server may send from.'),
+    .describe(
+      'Sender of all mails. Set it to an address that your mail server may send from. The name of a vendor replaces the name in it.',
+    ),
+  MAIL_REPLY_TO: z
+    .string()
+    .regex(
+      /^[\w.-]+(\+\{token\})?@[\w.-]+$/,
+      'needs an address, such as support@example.com or support+{token}@example.com',
+    )
+    .optional()
+    .describe(
+      'Reply-To of the vendors that have no mail channel. `+{token}` stands for the reply token. Default: the address of `MAIL_FROM` with `+{token}`.',
+    ),
   CONSOLE_URL: consoleUrl,
   INTAKE_URL: intakeUrl,
 };

@@ -1,4 +1,6 @@
-/** Composition root of notification: the dispatcher, and the API to what it sent. */
+/** Composition root of notification: the dispatcher, the mailbox listener, and the API to what it sent. */
+import { addressOf } from '@perennial/channels/email';
+import { systemDns } from '@perennial/channels/email/verify';
 import { createChannels } from '@perennial/channels/registry';
 import { createLogger } from '@perennial/service-kit/logger';
 import { createCounter } from '@perennial/service-kit/metrics';
@@ -8,6 +10,8 @@ import { checkAtStart } from '@perennial/service-kit/start-checks';
 import { openStore } from '@perennial/store/open';
 import { createNotification } from './app.ts';
 import { runDispatcher } from './dispatch/dispatch.ts';
+import { composeMail } from './email/compose.ts';
+import { runMailboxes } from './email/listen.ts';
 import { readSettings } from './env.ts';
 import { webhookTarget } from './webhook-target.ts';
 
@@ -18,6 +22,12 @@ await checkAtStart(logger, { MongoDB: store.checkSetUp });
 const { channels, close } = createChannels({
   smtpUrl: env.SMTP_URL,
   from: env.MAIL_FROM,
+  compose: composeMail({
+    store,
+    master: env.PERENNIAL_MASTER_KEY,
+    replyTo: env.MAIL_REPLY_TO ?? addressOf(env.MAIL_FROM).replace('@', '+{token}@'),
+    origins: [env.CONSOLE_URL, env.INTAKE_URL].map((url) => new URL(url).origin),
+  }),
   target: webhookTarget(store),
   allow: env.PERENNIAL_WEBHOOK_ALLOW,
 });
@@ -40,11 +50,19 @@ const dispatcher = runDispatcher({
   consoleUrl: env.CONSOLE_URL,
   onOutcome: ({ channel }, outcome) => counter.inc({ channel, outcome }),
 });
+const mailboxes = runMailboxes({
+  store,
+  logger,
+  now: Date.now,
+  master: env.PERENNIAL_MASTER_KEY,
+  resolveTxt: systemDns(),
+  allow: env.PERENNIAL_WEBHOOK_ALLOW,
+});
 serve({
   fetch: app.fetch,
   host: env.HOST,
   port: env.PORT,
   proxies: proxyTrustOf(env),
   logger,
-  closers: [dispatcher.stop, async () => close(), () => store.close()],
+  closers: [mailboxes.stop, dispatcher.stop, async () => close(), () => store.close()],
 });

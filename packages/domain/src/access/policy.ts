@@ -13,7 +13,7 @@ export type Owner = { tenant: string; customer?: string };
 type Policy = MongoAbility<[Action, 'record' | (Owner & ForcedSubject<'record'>)], Owner>;
 
 /** What a scope asks by. */
-export type Asker = Pick<Scope, 'tenant' | 'customer' | 'actor' | 'setupKey'>;
+export type Asker = Pick<Scope, 'tenant' | 'customer' | 'actor' | 'setupKey' | 'channelKey'>;
 
 /** A customer's role that names no customer would see everybody's. */
 const isUnbound = ({ customer, actor }: Asker): boolean =>
@@ -21,6 +21,7 @@ const isUnbound = ({ customer, actor }: Asker): boolean =>
 
 const grants = (asker: Asker): Action[] => {
   if (asker.actor.role === 'system' || isUnbound(asker)) return [];
+  if (asker.channelKey !== undefined) return ['inbound.email'];
   const held = rolesOf(asker.actor);
   return accessMatrix
     .filter(({ roles }) => held.some((role) => roles.includes(role)))
@@ -60,6 +61,7 @@ export const reachOf = (asker: Asker, action: Action): Owner | undefined =>
 /** Why `may` said no, for the caller to read. */
 export const refusalOf = (asker: Asker, action: Action): Message => {
   if (isUnbound(asker)) return msg('auth.roleWithoutCustomer', { action });
+  if (asker.channelKey !== undefined) return msg('email.keyOnly');
   if (asker.setupKey) return msg('auth.setupKey', { action: action.replace(/^command:/, '') });
   const roles = accessMatrix.find((row) => row.action === action)?.roles ?? [];
   const held = rolesOf(asker.actor);

@@ -110,6 +110,11 @@ export const procedures = [
   'hook.alert',
   'inbound.read',
   'inbound.triage',
+  /** Submit a received mail, as a gateway does. */
+  'inbound.email',
+  'on-call.read',
+  /** One's own duty; with `register.write`, anybody's. */
+  'on-call.change',
   'channel.read',
   'channel.manage',
   'delivery.read',
@@ -218,6 +223,9 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'hook.alert': staff,
   'inbound.read': staff,
   'inbound.triage': staff,
+  'inbound.email': staff,
+  'on-call.read': authors,
+  'on-call.change': authors,
   'channel.read': ['lead', 'administrator'],
   'channel.manage': ['administrator'],
   'delivery.read': [...staff, 'administrator', 'auditor'],

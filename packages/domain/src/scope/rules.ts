@@ -44,6 +44,8 @@ export type Scope = {
   period?: { from: number; to: number };
   /** Set for the set-up key, which has only part of its role's rights; see `access/setup-key.ts`. */
   setupKey?: true;
+  /** Set for the API key of a mail gateway: the id of its channel. It can only submit mail. */
+  channelKey?: string;
   actor: Actor;
   requestId: string;
 };

@@ -1,6 +1,7 @@
 import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { Page } from '../core/page.ts';
 
 /** A one-time link to a person. */
@@ -39,7 +40,13 @@ export type Delivery = {
   tried?: { channel: NoticeChannel; error: string; at: number }[];
   locale: 'zh-CN' | 'en';
   /** Rendered when queued, so that a replay sends the same words. */
-  payload: { subject: string; text: string; html?: string; json?: unknown };
+  payload: {
+    subject: string;
+    text: string;
+    html?: string;
+    json?: unknown;
+    attachments?: MessageAttachment[];
+  };
   /** In place of the words: rendered when sent and erased then, for its link is a secret of the receiver. */
   letter?: Letter;
   state: DeliveryState;

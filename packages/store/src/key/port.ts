@@ -10,6 +10,10 @@ export type ApiKey = {
   name: string;
   /** The set-up key of a new vendor. */
   setup?: true;
+  /** The mail gateway that it belongs to. It can only submit mail. */
+  channel?: string;
+  /** The secret in the URL of a person's on-call calendar. It can call nothing. */
+  feed?: true;
   /** First characters of the key, for lists; never enough to use it. */
   prefix: string;
   createdAt: number;
@@ -21,7 +25,7 @@ export interface ApiKeyRepository {
   /** Answers the key itself (`pk_` + 256 bit, base64url) this one time; only its SHA-256 is stored. Random unless `secret` is given. */
   create(
     scope: Scope,
-    key: { role: Role; customer?: string; person?: string; name: string; expiresAt: number; setup?: true },
+    key: Omit<ApiKey, 'id' | 'tenant' | 'prefix' | 'createdAt' | 'revokedAt'>,
     secret?: string,
   ): Promise<{ secret: string; key: ApiKey }>;
   /** By secret, whatever its tenant; expiry and revocation are the caller's to judge. */

@@ -8,6 +8,7 @@ import {
   withFollowers,
 } from '@perennial/domain/notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
 import { noticeText } from '@perennial/i18n/notice';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery, NoticeRow, Store } from '@perennial/store/ports';
@@ -55,6 +56,9 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   const nameIn = await namesOf(deps.store, scope, event, record);
   const page = `${deps.consoleUrl}/tickets/${record.no}`;
   const json = webhookBody(row, `${deps.intakeUrl}/v1/tickets/${record.no}`);
+  // Only the vendor's public replies take their files along.
+  const attachments =
+    event.kind === 'update-posted' && event.visibility !== 'internal' ? attachmentsOf(event) : [];
   const table = withFollowers(event.kind, (await tableFor(deps, scope, row))[event.kind]);
   // By destination: a person in several audiences is notified once, as a member of the first.
   const deliveries: Delivery[] = [];
@@ -72,7 +76,7 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
       to: recipients.filter(({ id }) => id !== event.actor.id),
       text: ({ locale }, channel) => ({
         ...noticeText(event, record, locale, page, nameIn(locale), audience === 'mentioned'),
-        ...(channel === 'webhook' ? { json } : {}),
+        ...(channel === 'webhook' ? { json } : attachments.length > 0 && { attachments }),
       }),
     })) {
       const routes = [delivery, ...(delivery.fallbacks ?? [])];

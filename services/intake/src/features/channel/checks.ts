@@ -1,7 +1,9 @@
 /** What the test button does for each kind of channel. */
+
 import type { ChannelKind, OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { IntakeDeps } from '../../deps.ts';
+import { checkMailbox } from '../email/index.ts';
 
 /** Tries the channel's settings against its provider. @throws Error whose message says what to correct. */
 export type ChannelCheck<K extends ChannelKind> = (
@@ -11,4 +13,6 @@ export type ChannelCheck<K extends ChannelKind> = (
 ) => Promise<void>;
 
 /** A kind without a check only receives requests, so nothing but a request can show that it works. */
-export const checks: { [K in ChannelKind]?: ChannelCheck<K> } = {};
+export const checks: { [K in ChannelKind]?: ChannelCheck<K> } = {
+  imap: checkMailbox,
+};

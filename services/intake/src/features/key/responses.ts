@@ -12,6 +12,8 @@ export const apiKeySchema = model('ApiKey', {
   role: z.enum(roles),
   person: z.string().optional(),
   setup: z.literal(true).optional(),
+  channel: z.string().optional().describe('The mail gateway whose key it is'),
+  feed: z.literal(true).optional().describe("Set for the secret of a person's on-call calendar"),
   prefix: z.string(),
 });
 

@@ -20,11 +20,18 @@ const body = z
     role: z.enum(roles),
     customer: registerId.optional(),
     person: registerId.optional(),
+    channel: registerId
+      .optional()
+      .describe('A mail gateway. Its key has the role agent, and can only submit mail.'),
     expiresAt: z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso)),
   })
   .refine((k) => isCustomerRole(k.role) === (k.customer !== undefined), {
     path: ['customer'],
     ...rule('key.customer'),
+  })
+  .refine((k) => k.channel === undefined || (k.role === 'agent' && k.person === undefined), {
+    path: ['channel'],
+    ...rule('email.keyRole'),
   });
 
 const view = ({ createdAt, expiresAt, revokedAt, tenant: _, ...key }: ApiKey) => ({
@@ -60,7 +67,7 @@ export const keyRoutes: Routes = (app, { store, now }) => {
     statuses: { 201: 'The key and its secret', 403: 'The caller may not create a key with this role' },
     response: createdApiKeySchema,
     handle: async (c) => {
-      const { customer, person, ...grant } = await readBody(c, body);
+      const { customer, person, channel, ...grant } = await readBody(c, body);
       const wanted = { role: grant.role, ...(person === undefined ? {} : { person }) };
       const refusal = refusalOfKey(c.var.scope.actor, wanted);
       if (refusal?.code === 'role') throw new DomainError('auth.forbidden', refusal);
@@ -71,8 +78,12 @@ export const keyRoutes: Routes = (app, { store, now }) => {
         throw invalid([{ path: '/customer', code: 'unknown', ...msg('customer.notFound', { customer }) }]);
       if (person !== undefined && !(await store.registers.get(c.var.scope, 'people', person)))
         throw invalid([{ path: '/person', code: 'unknown', ...msg('person.notFound', { person }) }]);
+      const { tenant } = c.var.scope;
+      if (channel !== undefined && !(await store.channels.open({ tenant, id: channel }, 'email-gateway')))
+        throw invalid([{ path: '/channel', code: 'unknown', ...msg('email.noGateway', { id: channel }) }]);
       const { secret, key } = await store.keys.create(c.var.scope, {
         ...grant,
+        ...(channel === undefined ? {} : { channel }),
         ...(customer === undefined ? {} : { customer }),
         ...(person === undefined ? {} : { person }),
       });

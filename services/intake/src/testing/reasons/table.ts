@@ -7,6 +7,7 @@ import { articleReasons } from '../article-rows.ts';
 import { assistReasons } from '../assist-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
 import { inboundReasons } from '../inbound-rows.ts';
+import { mailReasons } from '../mail-rows.ts';
 import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
 import { fleetReasons } from './fleet.ts';
@@ -124,6 +125,7 @@ export const reasonTable: Record<string, Row> = {
   'POST /v1/reports/quarterly': { none: 'it freezes what is there, and changes nothing of it' },
   'POST /v1/oversight': { none: 'what was found stands in `note`' },
   ...recordReasonRows(freshName),
+  ...mailReasons,
   'POST /v1/tickets/import': { none: makes },
   'POST /v1/attachments': { none: makes },
   'POST /v1/keys': { none: makes },

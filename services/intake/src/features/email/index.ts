@@ -1,0 +1,1 @@
+export { checkMailbox } from './checks.ts';

@@ -1,0 +1,118 @@
+/** Reads the new mail of one mailbox into the inbound queue. The cursor moves in the transaction that stores the mail. */
+import { type Listed, type Mailbox, sliceBytes } from '@perennial/channels/email/imap';
+import { maxMailBytes } from '@perennial/domain/channel/kinds/email';
+import type { ChannelConfig } from '@perennial/domain/channel/schema';
+import { DomainError } from '@perennial/domain/errors';
+import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import type { Store } from '@perennial/store/ports';
+import { type Arrival, draftOfMail, type MailDeps } from '@perennial/use-cases/email/draft';
+import { mailChannels } from '@perennial/use-cases/email/mailboxes';
+import { advance, type Cursor, isWanted } from './cursor.ts';
+
+export type DrainDeps = MailDeps & { store: Pick<Store, 'channels' | 'inbound'>; now: () => number };
+
+export type Reading = {
+  channel: ChannelConfig<'imap'>;
+  mailbox: Mailbox;
+  cursor: Cursor;
+  /** How often each mail has failed, by UIDVALIDITY and UID. Outlives the connection. */
+  failures: Map<string, number>;
+};
+
+const batchSize = 16;
+const maxFailures = 3;
+
+/** One large mail at a time in the whole process, however many mailboxes it reads. */
+let largeMail: Promise<unknown> = Promise.resolve();
+const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
+  const result = largeMail.then(work, work);
+  largeMail = result;
+  return result;
+};
+
+const failureKey = ({ mailbox }: Reading, { uid }: Listed): string => `${mailbox.uidValidity}/${uid}`;
+
+/** A mail that has failed goes alone, so that the one to blame is found. */
+const nextBatch = (reading: Reading, waiting: Listed[]): Listed[] => {
+  const alone = waiting
+    .slice(0, batchSize)
+    .findIndex((mail) => mail.size > sliceBytes / 4 || reading.failures.has(failureKey(reading, mail)));
+  return waiting.splice(0, alone < 0 ? batchSize : Math.max(1, alone));
+};
+
+const draftsOf = async (
+  deps: DrainDeps,
+  reading: Reading,
+  batch: Listed[],
+  own: string[],
+): Promise<InboundDraft[]> => {
+  const { channel, mailbox, failures } = reading;
+  const draft = (mail: Listed, raw: Uint8Array, fault?: Arrival['fault']) =>
+    draftOfMail(deps, {
+      tenant: channel.tenant,
+      channel,
+      own,
+      raw,
+      fault,
+      receivedAt: Math.min(mail.arrivedAt, deps.now()),
+    });
+  const [first] = batch;
+  if (first && (failures.get(failureKey(reading, first)) ?? 0) >= maxFailures) {
+    const placeholder = `Message-ID: <${failureKey(reading, first)}@${channel.id}>\nSubject: UID ${first.uid}\n\n`;
+    return [await draft(first, Buffer.from(placeholder), 'unreadable')];
+  }
+  const starts = await mailbox.fetchStarts(batch.map(({ uid }) => uid));
+  const drafts = batch.map(async (mail): Promise<InboundDraft[]> => {
+    const start = starts.get(mail.uid);
+    if (!start) {
+      if ((await mailbox.list(mail.uid))[0]?.uid === mail.uid)
+        throw new Error(`the server did not return mail ${mail.uid}`);
+      return [];
+    }
+    if (start.length < sliceBytes) return [await draft(mail, start)];
+    if (mail.size > maxMailBytes) return [await draft(mail, start, 'tooLarge')];
+    return inTurn(async () => {
+      const raw = await mailbox.fetchRest(mail.uid, start, maxMailBytes);
+      return [await (raw.length > maxMailBytes ? draft(mail, start, 'tooLarge') : draft(mail, raw))];
+    });
+  });
+  return (await Promise.all(drafts)).flat();
+};
+
+export const saveCursor = async (
+  { store }: DrainDeps,
+  reading: Reading,
+  cursor: Cursor,
+  drafts: InboundDraft[] = [],
+): Promise<void> => {
+  const { tenant, id } = reading.channel;
+  await store.inbound.accept(tenant, drafts, { source: id, value: JSON.stringify(cursor) });
+  reading.cursor = cursor;
+};
+
+export const drainMailbox = async (
+  deps: DrainDeps,
+  reading: Reading,
+  stopping: AbortSignal,
+): Promise<void> => {
+  const { channel, mailbox, failures } = reading;
+  const listed = await mailbox.list(reading.cursor.next);
+  const newest = listed.at(-1);
+  if (!newest) return;
+  const own = (await mailChannels(deps.store, channel.tenant)).map(({ settings }) => settings.address);
+  const waiting = listed.filter((mail) => isWanted(reading.cursor, mail));
+  do {
+    const batch = nextBatch(reading, waiting);
+    const keys = batch.map((mail) => failureKey(reading, mail));
+    try {
+      const drafts = batch.length > 0 ? await draftsOf(deps, reading, batch, own) : [];
+      const last = waiting.length > 0 ? (batch.at(-1) ?? newest) : newest;
+      await saveCursor(deps, reading, advance(reading.cursor, last, deps.now()), drafts);
+      for (const key of keys) failures.delete(key);
+    } catch (error) {
+      const isOutage = error instanceof DomainError && error.code === 'store.unavailable';
+      if (!isOutage) for (const key of keys) failures.set(key, (failures.get(key) ?? 0) + 1);
+      throw error;
+    }
+  } while (waiting.length > 0 && !stopping.aborted);
+};

@@ -1,0 +1,109 @@
+/** Keeps a connection to every enabled mailbox whose lease this process holds. */
+import { randomUUID } from 'node:crypto';
+import { openMailbox } from '@perennial/channels/email/imap';
+import { mailboxError } from '@perennial/channels/email/mailbox-error';
+import type { OpenChannel } from '@perennial/domain/channel/schema';
+import { type Poller, poll } from '@perennial/service-kit/poll';
+import { resume } from './cursor.ts';
+import { type DrainDeps, drainMailbox, type Reading, saveCursor } from './drain.ts';
+
+export type ListenDeps = DrainDeps & { allow: readonly string[] };
+
+export type Pace = {
+  /** How often channels are checked for changes and leases are renewed. */
+  reloadMs: number;
+  leaseMs: number;
+  /** How often a mailbox is checked without a sign from the server, which may not support IDLE. */
+  checkMs: number;
+  /** The first pause after a failure. It doubles up to 60 times this; after a refused login it is 300 times this. */
+  retryMs: number;
+};
+
+const usualPace: Pace = { reloadMs: 2_000, leaseMs: 15_000, checkMs: 20_000, retryMs: 1_000 };
+
+const listen = (deps: ListenDeps, channel: OpenChannel<'imap'>, pace: Pace): Poller['stop'] => {
+  const { store, now, logger, allow } = deps;
+  const failures = new Map<string, number>();
+  let reading: Reading | undefined;
+  let [attempts, retryAt, reportedAt] = [0, 0, 0];
+  let retry: NodeJS.Timeout | undefined;
+  const connect = async (signal: AbortSignal): Promise<Reading> => {
+    const stored = await store.channels.cursor(channel);
+    const mailbox = await openMailbox(channel, { allow, signal, onChange: () => poller.wake() });
+    reading = { channel, mailbox, failures, cursor: resume(stored, channel.settings, mailbox, now()) };
+    await saveCursor(deps, reading, reading.cursor);
+    return reading;
+  };
+  const fail = async (cause: unknown): Promise<void> => {
+    const { message, needsAdministrator } = mailboxError(cause, channel.settings);
+    const pause = pace.retryMs * (needsAdministrator ? 300 : Math.min(60, 2 ** attempts++));
+    [retryAt, reportedAt] = [performance.now() + pause - 5, 0];
+    retry = setTimeout(poller.wake, pause);
+    reading?.mailbox.close();
+    reading = undefined;
+    logger.warn(
+      { tenant: channel.tenant, channel: channel.id, error: message },
+      'failed to read the mailbox; will retry',
+    );
+    await store.channels.report(channel, message);
+  };
+  const poller: Poller = poll({
+    intervalMs: pace.checkMs,
+    onError: (err) => logger.warn({ err, channel: channel.id }, 'failed to record the health of the mailbox'),
+    async work(stopping) {
+      if (performance.now() < retryAt) return false;
+      try {
+        await drainMailbox(deps, reading ?? (await connect(stopping)), stopping);
+        attempts = 0;
+        if (now() - reportedAt >= pace.checkMs) {
+          await store.channels.report(channel);
+          reportedAt = now();
+        }
+      } catch (error) {
+        if (!stopping.aborted) await fail(error);
+      }
+      return false;
+    },
+  });
+  return async () => {
+    await poller.stop();
+    clearTimeout(retry);
+  };
+};
+
+export const runMailboxes = (deps: ListenDeps, given: Partial<Pace> = {}): Pick<Poller, 'stop'> => {
+  const { store, logger } = deps;
+  const pace = { ...usualPace, ...given };
+  const holder = randomUUID();
+  const running = new Map<string, { stop: () => Promise<void>; release: () => Promise<unknown> }>();
+  const start = async (key: string, ref: { tenant: string; id: string }): Promise<void> => {
+    const channel = await store.channels.open(ref, 'imap');
+    if (channel)
+      running.set(key, {
+        stop: listen(deps, channel, pace),
+        release: () => store.channels.lease(ref, holder, 0),
+      });
+  };
+  const onError = (err: unknown): void => logger.warn({ err }, 'failed to load a mail channel; will retry');
+  const supervisor = poll({
+    intervalMs: pace.reloadMs,
+    onError,
+    async work() {
+      const held = new Map<string, { tenant: string; id: string }>();
+      for (const channel of await store.channels.enabled('imap'))
+        if (await store.channels.lease(channel, holder, pace.leaseMs))
+          held.set(JSON.stringify([channel.tenant, channel.id, channel.rev, channel.settings]), channel);
+      for (const [key, { stop }] of running) if (!held.has(key) && running.delete(key)) await stop();
+      for (const [key, channel] of held) if (!running.has(key)) await start(key, channel).catch(onError);
+      return false;
+    },
+  });
+  return {
+    async stop() {
+      await supervisor.stop();
+      await Promise.all(
+        [...running.values()].map(({ stop, release }) => stop().then(release).catch(onError)),
+      );
+    },
+  };
+};
