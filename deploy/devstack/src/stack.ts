@@ -84,6 +84,7 @@ const data = [
   'mail',
   'log',
   'demo.json',
+  'mail-gateway.json',
 ];
 
 const portsFor = async (dir: string, base: number | undefined, { take }: PortClaims): Promise<Ports> => {

@@ -1,13 +1,16 @@
 /** `perennial up` and `npm start`: run a local stack until a signal stops it. */
+
 import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { seedMailGateway } from './demo/mail.ts';
 import { seedDemo } from './demo/seed.ts';
 import { whyNoDemo } from './demo/wanted.ts';
 import { type Environment, inherited, remoteStore, remoteTemporal } from './env.ts';
 import { givenIn } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
+import { masterKeyOf } from './master-key.ts';
 import { argumentsOf, OptionError, type StartOptions } from './options.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { holder } from './process/claim.ts';
@@ -57,7 +60,15 @@ const runInForeground = async (options: UpOptions, env: Environment, signal: Abo
         const why = options.demo
           ? undefined
           : await whyNoDemo(addresses.mongodb, dir, remoteStore(env) !== undefined);
-        if (why === undefined) return seedDemo({ ...addresses, dir, stories, history: stories });
+        if (why === undefined) {
+          const demo = await seedDemo({ ...addresses, dir, stories, history: stories });
+          await seedMailGateway(
+            addresses.mongodb,
+            dir,
+            Buffer.from(env.PERENNIAL_MASTER_KEY || masterKeyOf(dir), 'base64'),
+          );
+          return demo;
+        }
         say(`No demo data is added because ${why}. Use --demo to add it anyway.`);
         return undefined;
       },

@@ -4,8 +4,9 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { escapeHtml } from './pages.ts';
 import { mailName, mailSink } from './sink.ts';
-import { escapeHtml, mailViewer } from './viewer.ts';
+import { mailViewer } from './viewer.ts';
 
 const listening = async (server: Server) => {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', () => resolve()));
@@ -15,7 +16,7 @@ const listening = async (server: Server) => {
 const aSink = async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mail-'));
   const sink = mailSink(folder);
-  const viewer = mailViewer(folder);
+  const viewer = mailViewer(folder, { intake: '', console: '' });
   onTestFinished(() => {
     sink.close();
     viewer.close();
@@ -64,6 +65,12 @@ test('nothing outside the folder is served', async () => {
   const { url } = await aSink();
   for (const path of ['/m/..%2f..%2fetc%2fpasswd', '/raw/passwd', '/nothing'])
     expect((await fetch(url + path)).status).toBe(404);
+});
+
+test('another site cannot send through the viewer', async () => {
+  const { url } = await aSink();
+  const headers = { origin: 'https://other.example' };
+  expect((await fetch(`${url}/send`, { method: 'POST', headers, body: new FormData() })).status).toBe(403);
 });
 
 test('names sort by arrival', () => {

@@ -1,15 +1,14 @@
-/** A small page over the folder of received mails. Loopback only; mails are shown as text, HTML in a sandbox. */
+/** A small mail program over the folder of received mails. Loopback only; HTML is shown in a sandbox. */
 import { readdir, readFile } from 'node:fs/promises';
-import { createServer, type Server, type ServerResponse } from 'node:http';
-import { join } from 'node:path';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { dirname, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { simpleParser } from 'mailparser';
-
-export const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, (c) => `&#${c.charCodeAt(0)};`);
+import { readGateway, submit } from './gateway.ts';
+import { listPage, type MailLine, mailPage, sentPage, writePage } from './pages.ts';
 
 const nameOf = /^\d{8}T\d{9}Z-[0-9a-f]{8}\.eml$/;
 const newest = 200;
-
-export type MailLine = { name: string; at: string; from: string; to: string; subject: string };
 
 const lineOf = async (folder: string, name: string): Promise<MailLine> => {
   const mail = await simpleParser(await readFile(join(folder, name)), { skipHtmlToText: true });
@@ -38,59 +37,58 @@ const list = async (folder: string, seen: Map<string, MailLine>): Promise<MailLi
   return lines;
 };
 
-const page = (title: string, body: string) =>
-  `<!doctype html><html lang="zh-CN"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>${escapeHtml(title)}</title>
-<style>body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:64rem;padding:0 1rem}
-table{border-collapse:collapse;width:100%}td,th{text-align:left;padding:.35rem .6rem;border-bottom:1px solid #ccc}
-pre{white-space:pre-wrap;background:#f6f6f6;padding:1rem}iframe{width:100%;height:36rem;border:1px solid #ccc}</style>
-<body>${body}</body></html>`;
-
-const listPage = (lines: MailLine[]) =>
-  page(
-    '收件箱 · Mail',
-    `<h1>收件箱 · Mail</h1><p>本地接收、从不外发的邮件 · mails caught here, never sent on</p>
-<table><tr><th>时间 Time</th><th>收件人 To</th><th>主题 Subject</th></tr>${lines
-      .map(
-        (m) =>
-          `<tr><td>${m.at}</td><td>${escapeHtml(m.to)}</td><td><a href="/m/${m.name}">${escapeHtml(m.subject || '-')}</a></td></tr>`,
-      )
-      .join('')}</table>${lines.length === 0 ? '<p>暂无邮件 · no mail yet</p>' : ''}`,
-  );
-
-const mailPage = async (folder: string, name: string) => {
-  const mail = await simpleParser(await readFile(join(folder, name)));
-  const head = mail.headerLines.map((h) => h.line).join('\n');
-  const html = mail.html ? `<h2>HTML</h2><iframe sandbox="" srcdoc="${escapeHtml(mail.html)}"></iframe>` : '';
-  return page(
-    mail.subject ?? name,
-    `<p><a href="/">← 收件箱 Mail</a> · <a href="/raw/${name}">原文 source</a></p>
-<h1>${escapeHtml(mail.subject ?? '-')}</h1><pre>${escapeHtml(mail.text ?? '')}</pre>${html}
-<details><summary>邮件头 Headers</summary><pre>${escapeHtml(head)}</pre></details>`,
-  );
-};
-
-const send = (res: ServerResponse, status: number, type: string, body: string | Buffer) =>
+const send = (res: ServerResponse, status: number, type: string, body: string | Buffer, more = {}) =>
   res
-    .writeHead(status, { 'content-type': `${type}; charset=utf-8`, 'x-content-type-options': 'nosniff' })
+    .writeHead(status, {
+      'content-type': `${type}; charset=utf-8`,
+      'x-content-type-options': 'nosniff',
+      ...more,
+    })
     .end(body);
 
-export const mailViewer = (folder: string): Server => {
+/** The viewer holds an API key, so no other site may make the browser post to it. */
+const isOwnPage = ({ headers: { host = '', origin } }: IncomingMessage): boolean =>
+  /^(localhost|127\.0\.0\.1):\d+$/.test(host) && (origin === undefined || origin === `http://${host}`);
+
+export const mailViewer = (folder: string, urls: { intake: string; console: string }): Server => {
   const seen = new Map<string, MailLine>();
-  const answer = async (path: string, res: ServerResponse) => {
-    const [, kind, name = ''] = /^\/(m|raw)\/([^/]+)$/.exec(path) ?? [];
-    const known = nameOf.test(name) && (await readdir(folder)).includes(name);
+  const gateway = () => readGateway(dirname(folder));
+  const post = async (req: IncomingMessage, res: ServerResponse) => {
+    if (!isOwnPage(req)) return send(res, 403, 'text/plain', 'send mail from the viewer itself\n');
+    const headers = { 'content-type': req.headers['content-type'] ?? '' };
+    const result = await submit(
+      await new Response(await buffer(req), { headers }).formData(),
+      urls.intake,
+      gateway(),
+    );
+    return send(res, result.outcome ? 200 : 422, 'text/html', sentPage(result, urls.console));
+  };
+  const show = async (kind: string, name: string, search: string, res: ServerResponse) => {
+    const raw = await readFile(join(folder, name));
+    if (kind === 'raw') return send(res, 200, 'text/plain', raw);
+    const mail = await simpleParser(raw);
+    if (kind !== 'file')
+      return send(res, 200, 'text/html', kind === 'm' ? mailPage(name, mail) : writePage(gateway(), mail));
+    const file = mail.attachments[Number(search.slice(1))];
+    if (!file) return send(res, 404, 'text/plain', 'no such attachment\n');
+    const disposition = `attachment; filename*=UTF-8''${encodeURIComponent(file.filename ?? 'attachment')}`;
+    return send(res, 200, 'application/octet-stream', file.content, { 'content-disposition': disposition });
+  };
+  const answer = async (req: IncomingMessage, res: ServerResponse) => {
+    const { pathname: path, search } = new URL(req.url ?? '/', 'http://localhost');
+    const [, kind = '', name = ''] = /^\/(m|raw|reply|file)\/([^/]+)$/.exec(path) ?? [];
     if (path === '/healthz' || path === '/readyz') return send(res, 200, 'text/plain', 'ok\n');
     if (path === '/') return send(res, 200, 'text/html', listPage(await list(folder, seen)));
     if (path === '/mails.json')
       return send(res, 200, 'application/json', JSON.stringify(await list(folder, seen)));
-    if (known && kind === 'm') return send(res, 200, 'text/html', await mailPage(folder, name));
-    if (known && kind === 'raw') return send(res, 200, 'text/plain', await readFile(join(folder, name)));
+    if (path === '/new') return send(res, 200, 'text/html', writePage(gateway()));
+    if (path === '/send' && req.method === 'POST') return post(req, res);
+    if (nameOf.test(name) && (await readdir(folder)).includes(name)) return show(kind, name, search, res);
     return send(res, 404, 'text/plain', 'no such mail\n');
   };
   return createServer((req, res) => {
-    answer(new URL(req.url ?? '/', 'http://localhost').pathname, res).catch(() =>
-      send(res, 500, 'text/plain', 'this mail could not be read\n'),
+    answer(req, res).catch((error: unknown) =>
+      send(res, 500, 'text/plain', `the request failed: ${error}\n`),
     );
   });
 };
