@@ -3,9 +3,11 @@
  * for upgrade `[--sites N]`, for faults `[--kills N] [--seed N]`: measures and reports, also what misses its target. Exit 0 when everything could be measured, 1 when a part could not, 2 when it
  * was called wrongly.
  */
+
 import { parseArgs } from 'node:util';
 import { audit } from './audit/subject.ts';
 import { backup } from './backup/subject.ts';
+import { channels } from './channels/subject.ts';
 import { cli } from './cli/subject.ts';
 import { clocks } from './clocks/subject.ts';
 import type { Sizes } from './clocks/world.ts';
@@ -42,6 +44,7 @@ const subjects: Record<
   upgrade,
   faults,
   registers,
+  channels,
   backup: (reps, say, { tickets }) => backup(reps, say, tickets),
   search: (reps, say, { tickets }) => search(reps, say, tickets),
   console: (reps, say, { tickets }) => console(reps, say, tickets),

@@ -49,7 +49,10 @@ export const liveDirectly = async (world: World): Promise<string> => {
 };
 
 /** Opens a ticket as anybody would, over HTTP; answers its workflow's id. */
-export const post = async ({ intake, key }: World, title: string): Promise<string> => {
+export const post = async (
+  { intake, key }: Pick<World, 'intake' | 'key'>,
+  title: string,
+): Promise<string> => {
   const response = await fetch(`${intake}/v1/tickets`, {
     method: 'POST',
     headers: { 'Authorization': `Bearer ${key}`, 'Content-Type': 'application/json' },

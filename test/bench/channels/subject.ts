@@ -1,0 +1,12 @@
+import { type Measured, type Part, runParts, type Say } from '../part.ts';
+import { mailBacklog, mailLatency } from './mail.ts';
+import { inWorld, type World } from './world.ts';
+
+/** Each part gets a stack of its own, so that none meets the tickets that another has left open. */
+const alone =
+  (part: Part<World>): Part<undefined> =>
+  (_, reps, say) =>
+    inWorld((world) => part(world, reps, say));
+
+export const channels = (reps: number, say: Say): Promise<Measured> =>
+  runParts({ mailLatency: alone(mailLatency), mailBacklog }, undefined, reps, say);
