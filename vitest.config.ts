@@ -21,6 +21,8 @@ export default defineConfig(({ mode }) => {
       setupFiles: [properties],
       testTimeout: soak ? 600_000 : 60_000,
       hookTimeout: 90_000,
+      // By default `expect.poll` gives up after a second, which would make every use of it a timed test.
+      expect: { poll: { timeout: 60_000 } },
       ...test,
       exclude: [...configDefaults.exclude, ...(test?.exclude ?? []), ...(soak ? [] : ['**/*.soak.test.ts'])],
     },

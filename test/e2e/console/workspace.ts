@@ -82,8 +82,9 @@ export const workspaceJourneys = (its: Its): void => {
     expect(await note.inputValue()).toBe('Ask @陈杰 ');
     await note.press('Control+Enter');
     const image = page.getByRole('article').filter({ hasText: 'Ask @陈杰' }).locator('img');
-    await expect.poll(() => image.evaluate((one) => Reflect.get(one, 'naturalWidth'))).toBeGreaterThan(0);
-    await expect.poll(() => note.inputValue()).toBe('');
+    // Waits for the note, and rejects if the picture cannot be loaded.
+    await image.evaluate((one) => one.decode());
+    await eventually(async () => expect(await note.inputValue()).toBe(''));
     const url = new URL((await image.getAttribute('src')) ?? '', page.url()).href;
     await eventually(async () => {
       const { items } = await aside.store.deliveries.list(scope, { ticket: no, limit: 50 });

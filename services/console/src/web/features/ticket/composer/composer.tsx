@@ -45,7 +45,9 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
   const send = (seen: number): void => {
     if (!isReady || isPending) return;
     const message = { text, attachments: files.map(({ sha256, name }) => ({ sha256, name })) };
-    const mentions = mentioned.length > 0 ? mentioned.map(({ id }) => id) : undefined;
+    // A restored draft can be sent before the names have loaded.
+    const ids = staff.length > 0 ? mentioned.map(({ id }) => id) : draft.picked;
+    const mentions = ids.length > 0 ? ids : undefined;
     const request = isAgent
       ? ({
           command: 'updates',
