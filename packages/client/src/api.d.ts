@@ -271,7 +271,7 @@ export type Operations = {
   'post /v1/tickets/{no}/start': { body: Record<string, never>; response: Ticket };
   'post /v1/tickets/{no}/stop-clock': { body: { clock: string; note?: string }; response: Ticket };
   'post /v1/tickets/{no}/tag': { body: { add?: string[]; remove?: string[] }; response: Ticket };
-  'post /v1/tickets/{no}/triage': { body: { class?: 'configuration' | 'data' | 'interface' | 'code'; requestKind?: 'customization' | 'report' | 'interface' | 'training' | 'advice' | 'upgrade' | 'inspection' | 'drill' | 'migration' | 'compliance' | 'improvement'; estimate?: { hours: number; note?: string }; level?: 'P1' | 'P2' | 'P3'; levelReason?: string; group?: string }; response: Ticket };
+  'post /v1/tickets/{no}/triage': { body: { class?: 'configuration' | 'data' | 'interface' | 'code'; requestKind?: 'customization' | 'report' | 'interface' | 'training' | 'advice' | 'upgrade' | 'inspection' | 'drill' | 'migration' | 'compliance' | 'improvement'; estimate?: { hours: number; note?: string }; level?: 'P1' | 'P2' | 'P3'; levelReason?: string; group?: string; site?: string; module?: string }; response: Ticket };
   'post /v1/tickets/{no}/unlink': { body: { ticket: string }; response: Ticket };
   'post /v1/tickets/{no}/updates': { body: { text?: string; attachments?: (string | { sha256: string; name: string })[]; visibility?: 'public' | 'internal'; mentions?: string[]; seenSeq?: number }; response: Ticket };
   'post /v1/tickets/{no}/verify': { body: { checks: ({ kind: 'function' | 'data' | 'regression'; result: 'pass' | 'fail'; note?: string; evidence?: string })[] }; response: Ticket };

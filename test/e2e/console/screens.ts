@@ -46,7 +46,7 @@ export const screensOf = ({
       above('/tickets/T-1005', '#content button'),
       above('/tickets/T-1004', '#content section button[aria-haspopup=dialog]'),
       above('/tickets/T-1004', '#content button[aria-haspopup=menu]'),
-      ...pages('/major-incidents', '/saved-replies'),
+      ...pages('/major-incidents', '/saved-replies', '/triage', '/triage?tab=calls', '/triage?tab=log'),
       above(`/upgrades/${upgrade}`, '#content [data-row]'),
       above('/admin?tab=calendars', '#content td button:last-of-type'),
       { at: '/tickets', open: { keys: '?' } },
@@ -60,7 +60,7 @@ export const screensOf = ({
     'administrator',
     [
       ...pages(
-        ...['people', 'keys', 'webhooks', 'deliveries', 'audit', 'system', 'start'].map(
+        ...['people', 'channels', 'keys', 'webhooks', 'deliveries', 'audit', 'system', 'start'].map(
           (tab) => `/admin?tab=${tab}`,
         ),
       ),

@@ -17,7 +17,7 @@ const outage = [
   /\b(?:nobody|no[ -]?one|none of us) (?:here )?(?:can|is able to) (?:log ?in|sign in|access|work|use)/,
   /\b(?:total|complete|system|erp|major) (?:outage|crash)\b|\bproduction (?:line )?(?:has |is )?(?:stopped|halted)\b/,
   /宕机|当机|瘫痪|全线停|全厂停|停产了/,
-  /(?:系统|erp|服务器|数据库|平台)(?:突然|整个|全部|完全|彻底|已经|一直|现在|好像|又|都|全|也|已| )*(?:挂了|挂掉|崩了|崩溃|瘫了|死机|down|停了|打不开|进不去|进不了|登不上|登不进|登录不了|登陆不了|连不上|用不了|不能用|无法(?:访问|使用|登录|登陆|打开))/,
+  /(?:系统|erp|服务器|数据库|平台)(?:突然|整个|全部|完全|彻底|已经|一直|现在|好像|又|都|全|也|已| )*(?:挂了|挂掉|崩了|崩溃|瘫了|死机|down|停了|进不去|进不了|登不上|登不进|登录不了|登陆不了|无法(?:登录|登陆)|(?:打不开|连不上|用不了|不能用|无法(?:访问|使用|打开))(?=[了啦啊呀请麻急快 ]|$))/,
   /(?:所有人|所有用户|全公司|全厂|全员|大家)都?(?:无法|不能|没法|登不|登录不|登陆不|进不|用不了|打不开)/,
 ];
 
@@ -39,15 +39,17 @@ export const isEmergency = (text: string): boolean => {
 const consistsOf = (text: string, ...words: RegExp[]): boolean =>
   words.reduce((rest, one) => rest.replace(one, ''), text.replace(ticketNumber, '')).search(/[\p{L}\d]/u) < 0;
 
+const maxQuery = 500;
+
 const statusWords =
-  /\b(?:status|progress|(?:any )?(?:updates?|news)(?= on| about| for|\s*\?|\s*$)|my (?:open )?tickets)\b|我的工单|查工单|查询|进度|进展|状态|处理[得的]?怎么?样|处理到哪/g;
+  /\b(?:status|progress|any (?:updates?|news)|(?:updates?|news)(?= on| about|\s*\?)|my (?:open )?tickets)\b|我的工单|查工单|查询|进度|进展|状态|处理[得的]?怎么?样|处理到哪/g;
 const fillers =
   /\b(?:re|hi|hello|please|pls|thanks|thank you|what'?s|what|is|are|there|the|of|on|about|for|my|our|open|current|tickets?|show|list|check|me|can|could|you|tell|query|request)\b|回复|答复|你好|您好|请问|麻烦|谢谢|帮我|帮忙|我想|一下|工单|目前|现在|当前|处理|如何|怎么样|怎样|什么|[请查看我的是有了吗呢啊]/g;
 
 /** Whether the text asks for the status of tickets and says nothing else. "Order status is wrong" does not. */
 export const asksForStatus = (text: string): boolean => {
   const read = normal(text).replaceAll('’', "'");
-  return read.search(statusWords) >= 0 && consistsOf(read, statusWords, fillers);
+  return text.length <= maxQuery && read.search(statusWords) >= 0 && consistsOf(read, statusWords, fillers);
 };
 
 const courtesy =

@@ -136,6 +136,10 @@ export const commandBodies = {
       level: z.enum(levels).optional(),
       levelReason: line(500).optional(),
       group: registerId.optional(),
+      site: registerId.optional().describe('Moves the ticket to another site of its customer'),
+      module: registerId
+        .optional()
+        .describe('Moves the ticket to another module, with that module’s SLA targets'),
     })
     .refine((t) => t.class !== undefined || t.requestKind !== undefined, {
       path: ['class'],

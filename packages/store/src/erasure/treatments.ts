@@ -194,7 +194,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   inbound: ofInbound,
   senderLinks: {
     sweep: (row, { person, terms }) =>
-      row.link.sender.person === person || holds(row, terms) ? undefined : row,
+      holds(row, terms) || row.link.sender.person === person ? undefined : row,
   },
   secrets: { none: 'values are wrapped and never read here; names are not of persons' },
   attachments: texts,

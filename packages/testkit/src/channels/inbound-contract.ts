@@ -28,7 +28,7 @@ export const inboundContract = (
   name: string,
   adapter: () => InboundAdapter,
   { authenticates = false } = {},
-): void =>
+): void => {
   describe(`${name} as an inbound channel`, () => {
     const submit = async (text: string, from: 'known' | 'unknown' = 'known', times = 1) => {
       const { store, tenant, submit: send } = adapter();
@@ -77,3 +77,4 @@ export const inboundContract = (
       expect(await waiting()).toBe(before + 1);
     });
   });
+};

@@ -1,4 +1,5 @@
 /** An agent turns a waiting message, or a call, into a ticket or a message on one. */
+
 import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
 import type { Adoption, InboundDraft, InboundMessage, Sender } from '@perennial/domain/inbound/rules';
 import type { AdoptBody } from '@perennial/domain/inbound/schema';
@@ -7,6 +8,7 @@ import { isEnded } from '@perennial/domain/ticket/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '@perennial/store/ports';
 import { placeOf } from '../ticket/gather-context.ts';
+import { moduleOf } from '../ticket/module-of.ts';
 import type { InboundDeps } from './deps.ts';
 import { processInbound } from './process.ts';
 
@@ -79,7 +81,8 @@ export const adoptionOf = async (
 ): Promise<Adoption> => {
   const { ticket, title, text, site, module, impact, urgency } = body;
   const sender = await senderOf(store, scope, from, body);
-  if (site && module) await placeOf(store, { ...scope, customer: sender.customer }, { site, module });
+  const own = { ...scope, customer: sender.customer };
+  if (site) await placeOf(store, own, { site, module: module ?? (await moduleOf(store, scope, site)) });
   const intent: Adoption['intent'] = ticket
     ? { kind: 'append', ticket }
     : { kind: 'open', site, module, impact, urgency };

@@ -15,8 +15,7 @@ export type Decision =
   | { action: 'ignore'; sender?: Sender | undefined; no?: string | undefined };
 
 const maxMerges = 5;
-/** A status request may have a signature below it, but not a report. */
-const maxSignature = 120;
+const signatureStart = /^\s*(?:--\s*$|(?:best|kind|warm)? ?regards\b|sent from my|发自我的|此致|祝好|顺祝)/i;
 
 /** Follows merges, so that an answer to a duplicate reaches the ticket that is worked on. */
 const ticketNamed = async (
@@ -55,12 +54,13 @@ const candidates = async ({ store }: InboundDeps, message: InboundMessage): Prom
   return [...(referenced ? [referenced] : []), ...ticketNumbersIn(subject ?? text).slice(0, 3)];
 };
 
-const wantsStatus = ({ subject = '', text, attachments }: InboundMessage, isReply: boolean): boolean => {
-  const [first = '', ...rest] = text.trim().split('\n');
-  if (isReply) return false;
-  if (asksForStatus(subject)) return text.length <= maxSignature;
-  const bare = subject.trim() === '' || asksForStatus(`${subject} ${first}`);
-  return bare && attachments.length === 0 && asksForStatus(first) && rest.join('').length <= maxSignature;
+/** The text above its signature, which begins with a closing formula or with a short line that has the sender's name. */
+const wordsOf = ({ text, from }: InboundMessage, { name }: Sender): string => {
+  const lines = text.split('\n');
+  const isName = (line: string): boolean =>
+    [name, from.name].some((one) => one && line.includes(one) && line.trim().length <= one.length + 6);
+  const end = lines.findIndex((line) => signatureStart.test(line) || isName(line));
+  return (end < 0 ? lines : lines.slice(0, end)).join('\n');
 };
 
 export const decide = async (deps: InboundDeps, message: InboundMessage): Promise<Decision> => {
@@ -94,14 +94,17 @@ export const decide = async (deps: InboundDeps, message: InboundMessage): Promis
   if (intent?.kind === 'append' && !ticket) return { action: 'triage', reason: 'unclear', sender };
   if (!intent && channel === 'wecom' && deps.converse) return { action: 'converse', sender };
 
+  // In a thread, "any news?" is for the agent to read.
   const isReply =
     ticket !== undefined && (message.thread !== undefined || Boolean(message.references?.length));
-  if (intent ? intent.kind === 'status' : wantsStatus(message, isReply)) {
+  const words = wordsOf(message, sender);
+  const isQuery = !isReply && attachments.length === 0 && asksForStatus(`${message.subject ?? ''} ${words}`);
+  if (intent ? intent.kind === 'status' : isQuery) {
     const no = ticket?.no ?? numbers[0] ?? ticketNumbersIn(text)[0];
     return { action: 'status', sender, no };
   }
   if (ticket && !isEnded(ticket.state)) return { action: 'append', sender, ticket };
-  if (ticket && isCourtesy(text.trim().split('\n')[0] ?? '') && text.length <= maxSignature && !adoption)
+  if (ticket && !adoption && attachments.length === 0 && isCourtesy(words))
     return { action: 'ignore', ...about };
   if (`${message.subject ?? ''}${text}`.trim() === '' && attachments.length === 0)
     return { action: 'triage', reason: 'unclear', ...about };

@@ -22,8 +22,8 @@ import { exhausted } from '../entitlement/exhausted.ts';
 import { gatherContext, placeOf } from './gather-context.ts';
 
 /** The contract's terms for this module and the customer's tier at this time. */
-const termsAt = async (
-  { store }: UseCaseDeps,
+export const termsAt = async (
+  { store }: Pick<UseCaseDeps, 'store'>,
   scope: Scope,
   contract: Contract,
   module: string,

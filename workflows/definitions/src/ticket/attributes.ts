@@ -16,6 +16,8 @@ export const attributesOf = (record: TicketRecord): SearchAttributes => {
     Phase: [record.state],
     SlaState: [slaState(record)],
     Priority: [record.level],
+    Site: [record.site],
+    Module: [record.module],
     Assignee: record.assignee === undefined ? [] : [record.assignee],
     SlaDueAt: due.length === 0 ? [] : [new Date(Math.min(...due))],
     NextDeadline: record.nextDeadline === undefined ? [] : [new Date(record.nextDeadline)],

@@ -51,6 +51,8 @@ export const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tic
     'level': { flags: '--level <level>', choices: levels },
     'levelReason': '--level-reason <text>',
     'group': '--group <id>',
+    'site': '--site <id>',
+    'module': '--module <id>',
   },
   'assign': { assignee: '--to <person>', group: '--group <id>' },
   'respond': {

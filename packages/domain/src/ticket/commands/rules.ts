@@ -5,6 +5,7 @@ import type { Targeted } from '../../flow/identity/rules.ts';
 import type { InboundChannel } from '../../inbound/rules.ts';
 import type { NoticeChannel } from '../../notice/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
+import type { TicketContext } from '../context/rules.ts';
 import type { MessageAttachment } from '../message/rules.ts';
 import type {
   CheckKind,
@@ -48,6 +49,10 @@ export type CommandBodies = {
     level?: Level;
     levelReason?: string;
     group?: string;
+    site?: string;
+    module?: string;
+    /** Added by intake if the site or module changes. */
+    place?: { site: string; module: string; context: TicketContext; terms: ContractTerms };
   };
   'assign': { assignee?: string; group?: string };
   'respond': {

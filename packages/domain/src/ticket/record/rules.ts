@@ -1,10 +1,11 @@
 /** A ticket's record: what intake takes in, what the workflow carries, what readers see. */
 
 import type { PolicyId } from '../../approval/rules.ts';
-import type { ContractTerms, Counterpart } from '../../contract/rules.ts';
+import type { ContractTerms } from '../../contract/rules.ts';
 import type { NoticeChannel } from '../../notice/rules.ts';
 import type { Clock } from '../../sla/rules.ts';
 import type { ChangeRecord, Estimate, NextStep, Rollback } from '../commands/rules.ts';
+import type { TicketContext } from '../context/rules.ts';
 import type {
   CheckKind,
   CommandName,
@@ -21,36 +22,7 @@ import type {
 
 export type Requester = { name: string; email?: string; phone?: string };
 
-/** A group as the ticket remembers it, so that routing needs no look-up later. */
-export type GroupRef = {
-  id: string;
-  lead?: string /** The lead's manager: the second step of an escalation. */;
-  manager?: string;
-  members: string[];
-};
-
-/** What the registers knew of the site and module at the instant the ticket was opened. */
-export type TicketContext = {
-  siteName: string;
-  timeZone: string;
-  installedVersion?: string;
-  database?: string;
-  modules: string[];
-  lastChange?: { no: string; what: string; at: number };
-  interfaces: { id: string; kind: string; owner: string; lastChange?: string }[];
-  openTickets: string[];
-  /** Migrations and upgrades running at the site, by number. */
-  runningWork: string[];
-  dataScope?: string;
-  /** Who answers for the module on both sides, as the contract names them. */
-  counterpart?: Counterpart;
-  /** Maintenance groups by fault class; `default` serves whatever has no row. */
-  routing: { default?: GroupRef } & Partial<Record<FaultClass, GroupRef>>;
-  /** Automated checks the module offers, by kind. */
-  automatedChecks: { id: string; kind: CheckKind }[];
-  /** Automated rollback steps the module offers, by name. */
-  rollbackSteps: string[];
-};
+export type { GroupRef, TicketContext } from '../context/rules.ts';
 
 export type FirstPlan = {
   plan: string;

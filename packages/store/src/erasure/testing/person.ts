@@ -249,6 +249,19 @@ export const seedPerson = async (store: Store, rows: Collections): Promise<void>
   await closed.archive();
   await seedSignature(store);
   await seedContract(store);
+  const from = { address: 'quirina@acme.example', verified: false };
+  const mail = {
+    channel: 'email',
+    externalId: '<1@acme.example>',
+    receivedAt: 0,
+    from,
+    text: secretText,
+    attachments: [],
+  };
+  await store.inbound.accept(tenant, [
+    mail,
+    { ...mail, from: { ...from, address: 'other@acme.example' }, text: said },
+  ]);
   await seedRest(rows);
 };
 

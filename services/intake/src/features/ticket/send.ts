@@ -1,4 +1,5 @@
 /** Sends one prepared command to one ticket. The workflow decides whether it is allowed. */
+
 import { randomUUID } from 'node:crypto';
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
@@ -6,6 +7,7 @@ import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { envelopeOf } from '@perennial/use-cases/ticket/envelope';
 import { giveCommand } from '@perennial/use-cases/ticket/give-command';
+import { withPlace } from '@perennial/use-cases/ticket/move';
 import { linkTickets, mergeTickets } from '@perennial/use-cases/ticket/relate';
 import type { IntakeDeps } from '../../deps.ts';
 import type { Caller, Posted } from './posted.ts';
@@ -37,6 +39,7 @@ export const sendCommand = async (
     if (envelope.name === 'merge') return await mergeTickets(deps, scope, record, envelope);
     if (envelope.name === 'link' || envelope.name === 'unlink')
       return await linkTickets(deps, scope, record, envelope);
+    if (envelope.name === 'triage') envelope.body = await withPlace(deps.store, scope, record, envelope.body);
     return await giveCommand(deps, record, envelope);
   } catch (e) {
     if (key !== undefined && isRefusal(e)) await tickets.releaseKey(...claim);

@@ -38,6 +38,8 @@ export const ticket = {
   'ticket explain --as-of': 'show the calculation as it was at this time (ISO 8601 with an offset)',
   'ticket acknowledge': 'acknowledge a ticket; stops the acknowledgement clock',
   'ticket triage': 'set the class, level and support group',
+  'ticket triage --site': 'move it to another site of its customer',
+  'ticket triage --module': 'move it to another module',
   'ticket triage --class': 'fault class',
   'ticket assign': 'assign a ticket to a person, a group or both',
   'ticket assign --to': 'person ID of the assignee',

@@ -41,6 +41,8 @@ export const ticket = {
   'ticket explain --as-of': '按该时刻的状态显示（带时区的 ISO 8601 时间）',
   'ticket acknowledge': '确认接单，并停止接单确认时钟',
   'ticket triage': '分类定级，并确定维护组',
+  'ticket triage --site': '改为该客户的另一站点',
+  'ticket triage --module': '改为另一模块',
   'ticket triage --class': '故障分类',
   'ticket assign': '将工单指派给处理人或维护组',
   'ticket assign --to': '处理人的人员 ID',

@@ -68,7 +68,8 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
   const shortcuts = (): [label: string, body: object][] => {
     if (next === 'verify')
       return [[t('ticketForm.allPassed'), { checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) }]];
-    if (next !== 'triage') return [];
+    // A ticket with default values needs the whole form.
+    if (next !== 'triage' || ticket.needsTriage) return [];
     return ticket.type === 'request'
       ? requestKinds.map((requestKind) => [t(`category.${requestKind}`), { requestKind }])
       : faultClasses.map((one) => [t(`category.${one}`), { class: one }]);

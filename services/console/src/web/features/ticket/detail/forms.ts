@@ -133,8 +133,9 @@ const verify = (t: Translate): Form => {
   };
 };
 
-/** `isRequest`: service requests are classified by request type, other tickets by defect category. */
-const triage = (t: Translate, isRequest: boolean): Form => {
+/** Service requests are classified by request type, other tickets by defect category. */
+const triage = (t: Translate, { type, site, module }: FormContext['ticket']): Form => {
+  const isRequest = type === 'request';
   const kind = isRequest ? 'requestKind' : 'class';
   return {
     fields: [
@@ -152,15 +153,24 @@ const triage = (t: Translate, isRequest: boolean): Form => {
         when: ({ level = '' }) => level !== '',
       },
       { kind: 'entry', of: 'groups', name: 'group', label: t('common.supportGroup'), optional: true },
+      { kind: 'entry', of: 'sites', name: 'site', label: t('common.site'), initially: site, half: true },
+      {
+        kind: 'entry',
+        of: 'modules',
+        name: 'module',
+        label: t('common.module'),
+        initially: module,
+        half: true,
+      },
     ],
-    bodyOf: (values) => given(values, kind, 'level', 'levelReason', 'group'),
+    bodyOf: (values) => given(values, kind, 'level', 'levelReason', 'group', 'site', 'module'),
   };
 };
 
 /** The others have no fields, or are given in the composer or the side panel. */
 export const formsFor = (t: Translate, { ticket, me, clockName, siblings }: FormContext) =>
   ({
-    'triage': triage(t, ticket.type === 'request'),
+    'triage': triage(t, ticket),
     'assign': {
       fields: [
         {
