@@ -45,7 +45,7 @@ export const demoRegisters = (siteUrl: string): Rows => ({
       name: 'Acme 医疗器械',
       tier: 'premium',
       locale: 'zh-CN',
-      contacts: [{ name: '王芳', email: 'wang.fang@acme.example' }],
+      contacts: [{ name: '王芳', email: 'wang.fang@acme.example', phone: '+86 21 5555 0101' }],
     },
     {
       id: 'bohai',

@@ -79,7 +79,12 @@ export const senderRepository = ({ rows, transact, now }: StoreContext): SenderR
     ];
     const senders = [...Map.groupBy(all, (one) => one.customer).values()].flatMap(([first, ...others]) => {
       if (!first) return [];
-      const { site: _, ...sender } = first;
+      // A person's own entry comes first; a contact entry may add the other address.
+      const { site: _, ...sender }: Sender = Object.assign(
+        {},
+        ...others.filter(({ name }) => name === first.name),
+        first,
+      );
       const [site, ...more] = new Set([first, ...others].flatMap((one) => one.site ?? []));
       return [site === undefined || more.length > 0 ? sender : { ...sender, site }];
     });

@@ -71,7 +71,12 @@ export const callRoutes: Routes = (app, deps) => {
           ...sender,
           tickets: await ticketStatuses(store, { ...scope, customer: sender.customer }),
         }));
-        return { ...call, callers: await Promise.all(callers) };
+        // A call-back task may have been adopted in the triage inbox.
+        const task =
+          call.state === 'missed'
+            ? await store.inbound.find(scope.tenant, draftOf(call, 'missed'))
+            : undefined;
+        return { ticket: task?.ticket, ...call, callers: await Promise.all(callers) };
       });
       return c.json(toResponse(list(callSchema), { items: await Promise.all(items) }));
     },

@@ -37,7 +37,11 @@ export const LiveCalls = () => {
                   {nameOf(call)}
                 </Text>
                 <Text size="xs" c="dimmed">
-                  {[s(`call.${call.state}`), s(`direction.${call.direction}`), call.number]
+                  {[
+                    s(`call.${call.state}`),
+                    s(`direction.${call.direction}`),
+                    call.callers.length > 0 && call.number,
+                  ]
                     .filter(Boolean)
                     .join(' · ')}
                 </Text>
