@@ -19,6 +19,10 @@ export type Message = {
   attachments?: MessageAttachment[];
   /** What belongs together in the reader's mail program. */
   thread: string;
+  /** Set for a page, which has its own templates and rate limits. */
+  page?: true;
+  /** For chat channels: the console page that it is about, and the key of its Acknowledge button. */
+  card?: { url: string; acknowledge?: string };
   /** The body of a webhook. */
   json?: unknown;
 };
@@ -53,5 +57,12 @@ export class DeliveryFailed extends Error {
     this.retryable = options.retryable;
     this.retryAfterMs = options.retryAfterMs;
     this.destination = options.destination;
+  }
+}
+
+/** The recipient has had as many messages as the provider allows. */
+export class RateLimited extends DeliveryFailed {
+  constructor(reason: string, retryAfterMs: number) {
+    super(reason, { retryable: true, retryAfterMs });
   }
 }

@@ -5,6 +5,7 @@ import { approval as approvalEn } from './en/mail/approval.ts';
 import { change as changeEn } from './en/mail/change.ts';
 import { email as emailEn } from './en/mail/email.ts';
 import { inbound as inboundEn } from './en/mail/inbound.ts';
+import { paging as pagingEn } from './en/mail/paging.ts';
 import { report as reportEn } from './en/mail/report.ts';
 import { rota as rotaEn } from './en/mail/rota.ts';
 import { run as runEn } from './en/mail/run.ts';
@@ -17,6 +18,7 @@ import { approval as approvalZh } from './zh-CN/mail/approval.ts';
 import { change as changeZh } from './zh-CN/mail/change.ts';
 import { email as emailZh } from './zh-CN/mail/email.ts';
 import { inbound as inboundZh } from './zh-CN/mail/inbound.ts';
+import { paging as pagingZh } from './zh-CN/mail/paging.ts';
 import { report as reportZh } from './zh-CN/mail/report.ts';
 import { rota as rotaZh } from './zh-CN/mail/rota.ts';
 import { run as runZh } from './zh-CN/mail/run.ts';
@@ -31,6 +33,7 @@ export const mailMessages = translator(
     ...changeEn,
     ...emailEn,
     ...inboundEn,
+    ...pagingEn,
     ...reportEn,
     ...rotaEn,
     ...runEn,
@@ -44,6 +47,7 @@ export const mailMessages = translator(
     ...changeZh,
     ...emailZh,
     ...inboundZh,
+    ...pagingZh,
     ...reportZh,
     ...rotaZh,
     ...runZh,

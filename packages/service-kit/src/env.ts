@@ -91,7 +91,7 @@ export const temporalSettings = {
   TEMPORAL_PROFILE: z.string().optional().describe('Profile to use from that file.'),
 };
 
-/** Webhook hosts that are allowed although they are not public HTTPS. Intake and notification need the same value. */
+/** Webhook hosts that are allowed although they are not public HTTPS. Intake, notification and the worker need the same value. */
 export const webhookSetting = {
   PERENNIAL_WEBHOOK_ALLOW: z
     .string()

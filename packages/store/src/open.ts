@@ -26,6 +26,7 @@ import { guarded, unavailable } from './core/outage.ts';
 import { transactor } from './core/transaction.ts';
 import { creditRepository } from './credit/repository.ts';
 import { deliveryRepository } from './delivery/repository.ts';
+import { sendSlotRepository } from './delivery/send-slots.ts';
 import { digestRepository } from './digest/repository.ts';
 import { driftRepository } from './drift/repository.ts';
 import { meterOf } from './entitlement/meter.ts';
@@ -44,6 +45,7 @@ import { migrationReportRepository } from './migration-report/repository.ts';
 import { noticeRepository } from './notice/repository.ts';
 import { numberGuard } from './number/guard.ts';
 import { oversightRepository } from './oversight/repository.ts';
+import { pagingRepository } from './paging/repository.ts';
 import type { Store, StoreOptions } from './ports.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
 import { recordRepositories } from './record/repository.ts';
@@ -68,6 +70,8 @@ import { ticketRepository } from './ticket/repository.ts';
 import { ticketImportRepository } from './ticket-import/repository.ts';
 import { upgradeRepository } from './upgrade/repository.ts';
 import { webhookRepository } from './webhook/repository.ts';
+import { wecomCallbackRepository } from './wecom/callbacks.ts';
+import { kfChatRepository } from './wecom/kf-chats.ts';
 
 const withinMs = async (work: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined;
@@ -151,6 +155,10 @@ export const openStore = (options: StoreOptions): Store => {
     changes: guarded(changes),
     changeNotices: guarded(changeNoticeRepository(context)),
     alerts: guarded(alertRepository(context)),
+    pagings: guarded(pagingRepository(context)),
+    sendSlots: guarded(sendSlotRepository(context)),
+    kfChats: guarded(kfChatRepository(context)),
+    wecomCallbacks: guarded(wecomCallbackRepository(context)),
     drifts: guarded(driftRepository(context)),
     ...records,
     oversight: guarded(oversight),

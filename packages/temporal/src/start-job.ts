@@ -28,7 +28,7 @@ export const startJob = async (
         { key: searchAttributes.kind, value: kind },
       ]),
       staticSummary: summaryLine(kind, job.id),
-      priority: { priorityKey: 3, fairnessKey: job.tenant.slice(0, 64) },
+      priority: { priorityKey: kind === 'paging' ? 1 : 3, fairnessKey: job.tenant.slice(0, 64) },
     }),
   );
 };

@@ -7,6 +7,7 @@ const batch = 16;
 
 /** Leases the due jobs of each kind. Their rows, written with the request, are the outbox of their workflows. */
 export const leaseJobs: Record<JobKind, (store: Store, now: number) => Promise<Job[]>> = {
+  'paging': ({ pagings }, now) => pagings.lease(now, leaseMs, batch),
   'erasure': async ({ erasures }, now) =>
     (await erasures.lease(now, leaseMs, batch)).map(({ tenant, person }) => ({ tenant, id: person })),
   'sla-recalculation': async ({ runs }, now) =>

@@ -206,6 +206,8 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
   expect(open.map(({ path }) => path).sort()).toEqual(
     [
       '/agents/:tenant/:id/messages',
+      '/hooks/wecom/:tenant/:channel',
+      '/hooks/wecom/:tenant/:channel',
       '/hooks/cti/:tenant/:id/:token',
       '/hooks/on-call/:token/:file',
       '/docs',

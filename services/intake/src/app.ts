@@ -42,6 +42,7 @@ import { noticingBadKeys } from './features/key/refused-key.ts';
 import { keyRoutes } from './features/key/routes.ts';
 import { migrationRoutes } from './features/migration/routes.ts';
 import { oversightRoutes } from './features/oversight/routes.ts';
+import { pagingRoutes } from './features/paging/routes.ts';
 import { accountRoutes, personRoutes } from './features/people/routes.ts';
 import { recordRoutes } from './features/record/routes.ts';
 import { registerRoutes } from './features/register/routes.ts';
@@ -60,14 +61,18 @@ import { ticketRoutes } from './features/ticket/routes.ts';
 import { ticketImportRoutes } from './features/ticket-import/routes.ts';
 import { upgradeRoutes } from './features/upgrade/routes.ts';
 import { webhookSecretRoutes } from './features/webhook/routes.ts';
+import { wecomCallbackRoutes } from './features/wecom/callback.ts';
+import { wecomSignInRoutes } from './features/wecom/sign-in.ts';
 import { pageRoutes } from './pages/routes.ts';
 import { addOutboxMetrics } from './relay/metrics.ts';
 
-const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, pageRoutes];
+const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, wecomSignInRoutes, pageRoutes];
 
 const routes: Routes[] = [
   ...ticketRoutes,
   ...fieldWorkRoutes,
+  pagingRoutes,
+  wecomCallbackRoutes,
   searchRoutes,
   inboundRoutes,
   channelRoutes,

@@ -1,7 +1,9 @@
 /** Composition root of intake: the API, and the relay that starts workflows. */
 
+import { randomUUID } from 'node:crypto';
 import { systemDns } from '@perennial/channels/email/verify';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
+import { wecomApi } from '@perennial/channels/wecom/api';
 import { createLogger } from '@perennial/service-kit/logger';
 import { poll } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
@@ -26,6 +28,7 @@ import { startJob } from '@perennial/temporal/start-job';
 import { listWorkers } from '@perennial/temporal/workers';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
 import { drainInbound } from '@perennial/use-cases/inbound/drain';
+import { kfSyncWork } from '@perennial/use-cases/wecom/kf-sync';
 import { createIntake, type IntakeOptions } from './app.ts';
 import type { IntakeDeps } from './deps.ts';
 import { readSettings } from './env.ts';
@@ -142,6 +145,11 @@ const inbound = poll({
   intervalMs: 250,
   onError: (err) => logger.warn({ err }, 'failed to read the inbound queue; will retry'),
 });
+const kfSync = poll({
+  work: kfSyncWork({ ...deps, api: wecomApi(env.PERENNIAL_WEBHOOK_ALLOW), holder: randomUUID() }),
+  intervalMs: 500,
+  onError: (err) => logger.warn({ err }, 'failed to read which WeChat accounts have messages; will retry'),
+});
 // Rows of an earlier release; what fails is tried again at the next start, and such rows are read meanwhile.
 store.webhooks.sealClear().then(
   (sealed) => sealed > 0 && logger.info({ sealed }, 'encrypted the plain-text secrets of webhooks'),
@@ -155,6 +163,7 @@ serve({
   logger,
   onStopping: () => stopping.abort(),
   closers: [
+    kfSync.stop,
     inbound.stop,
     relay.stop,
     jobRelay.stop,

@@ -157,6 +157,18 @@ const table: Row[] = [
   { route: 'GET /v1/tickets', path: () => '/v1/tickets?customer=acme', bohai: [200], other: [200] },
   { route: 'GET /v1/tickets/:no', path: ({ no }) => `/v1/tickets/${no}`, bohai: [404], other: [404] },
   {
+    route: 'GET /v1/tickets/:no/pagings',
+    path: ({ no }) => `/v1/tickets/${no}/pagings`,
+    bohai: [403],
+    other: [404],
+  },
+  {
+    route: 'POST /v1/tickets/:no/pagings/acknowledge',
+    path: ({ no }) => `/v1/tickets/${no}/pagings/acknowledge`,
+    bohai: [403],
+    other: [404],
+  },
+  {
     route: 'GET /v1/tickets/:no/timeline',
     path: ({ no }) => `/v1/tickets/${no}/timeline`,
     bohai: [404],

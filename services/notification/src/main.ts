@@ -1,6 +1,8 @@
 /** Composition root of notification: the dispatcher, the mailbox listener, and the API to what it sent. */
+
 import { addressOf } from '@perennial/channels/email';
 import { systemDns } from '@perennial/channels/email/verify';
+import { providerChannels } from '@perennial/channels/providers';
 import { createChannels } from '@perennial/channels/registry';
 import { createLogger } from '@perennial/service-kit/logger';
 import { createCounter } from '@perennial/service-kit/metrics';
@@ -43,7 +45,7 @@ const counter = createCounter(metrics, 'deliveries_total', 'Deliveries by channe
 ]);
 const dispatcher = runDispatcher({
   store,
-  channels,
+  channels: { ...channels, ...providerChannels(store, env.PERENNIAL_WEBHOOK_ALLOW) },
   logger,
   now: Date.now,
   intakeUrl: env.INTAKE_URL,

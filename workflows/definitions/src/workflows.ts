@@ -3,6 +3,7 @@ export {
   changeNotice as 'change-notice',
   erasure,
   migrationIssue as 'migration-issue',
+  paging,
   slaRecalculation as 'sla-recalculation',
 } from './background/jobs.ts';
 export {

@@ -4,6 +4,7 @@ import { parseSiteFolders } from '@perennial/domain/net/allow';
 import { msg } from '@perennial/messages/message';
 import {
   commonSettings,
+  consoleUrl,
   defineEnv,
   listSetting,
   masterKeySetting,
@@ -11,6 +12,7 @@ import {
   siteSetting,
   storeSettings,
   temporalSettings,
+  webhookSetting,
 } from '@perennial/service-kit/env';
 import type { SecretRepository } from '@perennial/store/ports';
 import { z } from 'zod';
@@ -47,6 +49,8 @@ export const settings = {
   ...masterKeySetting,
   ...siteSetting,
   ...sealerSetting,
+  ...webhookSetting,
+  CONSOLE_URL: consoleUrl,
   AUDIT_ANCHORS: z
     .string()
     .min(1)

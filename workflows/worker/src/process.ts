@@ -68,6 +68,7 @@ export const runProcess = async (
     dataConverter,
     store,
     logger,
+    paging: { consoleUrl: env.CONSOLE_URL, allow: env.PERENNIAL_WEBHOOK_ALLOW },
     connectors: {
       resolveSecret: secretsFrom(store.secrets, env.PERENNIAL_ENV_ALLOW),
       commands: env.PERENNIAL_COMMANDS,

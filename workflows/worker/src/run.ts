@@ -1,7 +1,7 @@
 /** The workers: flows with their read model, what takes long, and bulk copies with few slots, which get a process of their own. */
 
 import { approvalActivities } from '@perennial/activities/approval/create';
-import { backgroundActivities } from '@perennial/activities/background/create';
+import { backgroundActivities, type PagingOptions } from '@perennial/activities/background/create';
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
 import type { StepDeps } from '@perennial/activities/migration/deps';
 import { recordActivities } from '@perennial/activities/migration/record';
@@ -31,6 +31,7 @@ export type WorkerDeps = {
   dataConverter?: DataConverter;
   store: Store;
   connectors: ConnectorHost;
+  paging?: PagingOptions;
 };
 
 export type FlowDeps = WorkerDeps & {
@@ -94,7 +95,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       taskQueue: queues.io,
       activities: {
         ...io,
-        ...backgroundActivities({ store: deps.store, now: Date.now, logger: deps.logger }),
+        ...backgroundActivities({ store: deps.store, now: Date.now, logger: deps.logger }, deps.paging),
         ...unlessHeld(store, 'migration', migrationSteps(steps)),
         sealReport: sealReport(steps),
         answerMigrationJob: answerJob,

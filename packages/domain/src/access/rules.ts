@@ -73,6 +73,7 @@ export const procedures = [
   /** All of the vendor's tickets, with internal notes and attachments. */
   'ticket.export',
   'ticket.bulk',
+  'paging.read',
   'saved-reply.read',
   'saved-reply.write',
   'major-incident.read',
@@ -183,6 +184,7 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'ticket.open': requesters,
   'ticket.read': [...readers, 'auditor', 'administrator'],
   'ticket.bulk': staff,
+  'paging.read': [...staff, 'administrator'],
   'saved-reply.read': [...staff, 'administrator'],
   'saved-reply.write': [...staff, 'administrator'],
   'major-incident.read': [...staff, 'qa', 'project-manager', 'administrator'],

@@ -18,6 +18,7 @@ export const setupKeyActions: readonly Action[] = [
   'ticket.import',
   'ticket.export',
   'ticket.bulk',
+  'paging.read',
   'saved-reply.read',
   'saved-reply.write',
   'major-incident.read',

@@ -1,10 +1,16 @@
 /** Background work that runs on Temporal. Each name is a workflow type. */
 
 /** Work that a request has queued in the store. The start relay starts its workflow when the row is due. */
-export const jobKinds = ['erasure', 'sla-recalculation', 'migration-issue', 'change-notice'] as const;
+export const jobKinds = [
+  'paging',
+  'erasure',
+  'sla-recalculation',
+  'migration-issue',
+  'change-notice',
+] as const;
 export type JobKind = (typeof jobKinds)[number];
 
-/** Ids only: the data stays in the store. `id` is the person, the run, `{no}/{kind}/{about}` or the notice's number. */
+/** Ids only: the data stays in the store. `id` is the person, the run, `{no}/{kind}/{about}`, the notice's number or the paging's id. */
 export type Job = { tenant: string; id: string };
 
 export type JobProgress = {

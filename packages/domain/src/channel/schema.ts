@@ -1,15 +1,20 @@
 /** A channel that an administrator has set up: a mailbox, a WeCom app, a phone system. */
 import { z } from 'zod';
 import { reasonIfChanged } from '../reason/schema.ts';
+import { aliyunSmsKind, aliyunVoiceKind } from './kinds/aliyun.ts';
 import { emailGatewayKind, imapKind } from './kinds/email.ts';
 import { ctiKind } from './kinds/phone.ts';
-import { wecomAppKind } from './kinds/wecom.ts';
+import { wecomAppKind, wecomKfKind, wecomRobotKind } from './kinds/wecom.ts';
 import { widgetKind } from './kinds/widget.ts';
 
 export const channelKinds = {
   'imap': imapKind,
   'email-gateway': emailGatewayKind,
   'wecom-app': wecomAppKind,
+  'wecom-kf': wecomKfKind,
+  'wecom-robot': wecomRobotKind,
+  'aliyun-sms': aliyunSmsKind,
+  'aliyun-voice': aliyunVoiceKind,
   'cti': ctiKind,
   'widget': widgetKind,
 };

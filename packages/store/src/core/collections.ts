@@ -22,6 +22,7 @@ import type { ChangeRow } from '../change/row.ts';
 import type { ChangeNoticeRow } from '../change-notice/row.ts';
 import type { ChannelRow } from '../channel/row.ts';
 import type { Delivery, DeliveryState } from '../delivery/port.ts';
+import type { SendSlotRow } from '../delivery/send-slot-row.ts';
 import type { DriftRow } from '../drift/row.ts';
 import type { ErasureRow } from '../erasure/row.ts';
 import type { PlanRow } from '../flow/plan-row.ts';
@@ -44,6 +45,7 @@ import type { IssueRow } from '../migration-issue/row.ts';
 import type { JobRow } from '../migration-job/row.ts';
 import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
 import type { OversightRow } from '../oversight/row.ts';
+import type { PagingRow } from '../paging/row.ts';
 import type { QuarterlyRow } from '../quarterly-report/row.ts';
 import type { RecordRow } from '../record/row.ts';
 import type { ReleaseRow } from '../release/row.ts';
@@ -56,6 +58,7 @@ import type { TicketRow } from '../ticket/row.ts';
 import type { ImportedTicketRow } from '../ticket-import/port.ts';
 import type { UpgradeRow, UpgradeWarningsRow } from '../upgrade/row.ts';
 import type { SealedSecret } from '../webhook/row.ts';
+import type { KfChatRow, KfSyncRow } from '../wecom/row.ts';
 
 export type Queued = {
   state: 'queued' | 'parked';
@@ -179,6 +182,10 @@ export type Rows = Record<RecordCollection, RecordRow> &
     changeRecords: ChangeRow;
     changeNotices: ChangeNoticeRow;
     drifts: DriftRow;
+    pagings: PagingRow;
+    sendSlots: SendSlotRow;
+    kfChats: KfChatRow;
+    kfSyncs: KfSyncRow;
     alerts: AlertRow;
     agents: AgentRow;
     agentTasks: AgentTaskRow;
@@ -356,6 +363,10 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   changeRecords: db.collection('changeRecords'),
   changeNotices: db.collection('changeNotices'),
   drifts: db.collection('drifts'),
+  pagings: db.collection('pagings'),
+  sendSlots: db.collection('sendSlots'),
+  kfChats: db.collection('kfChats'),
+  kfSyncs: db.collection('kfSyncs'),
   alerts: db.collection('alerts'),
   agents: db.collection('agents'),
   agentTasks: db.collection('agentTasks'),

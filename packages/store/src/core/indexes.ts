@@ -66,6 +66,10 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ of: 1 }, { sparse: true }],
   ],
   changeNotices: [[{ tenant: 1, number: -1 }], [{ tenant: 1, subject: 1 }], [{ state: 1, dueAt: 1 }]],
+  pagings: [[{ state: 1, dueAt: 1 }], [{ 'tenant': 1, 'subject.id': 1 }]],
+  sendSlots: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  kfChats: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  kfSyncs: [],
   drifts: [[{ tenant: 1 }]],
   alerts: [
     [{ tenant: 1, site: 1, fingerprint: 1 }],

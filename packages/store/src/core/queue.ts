@@ -5,7 +5,7 @@
 import type { mongo } from 'mongoose';
 import type { Transact } from './transaction.ts';
 
-type QueueRow = { _id: string; state: string; dueAt: number; attempts: number };
+type QueueRow = { _id: string; state: string; dueAt: number };
 
 type AnyCollection<Row extends QueueRow> = mongo.Collection<Row>;
 

@@ -44,6 +44,8 @@ export type Delivery = {
     subject: string;
     text: string;
     html?: string;
+    /** For chat channels; see `Message`. */
+    card?: { url: string; acknowledge?: string };
     json?: unknown;
     attachments?: MessageAttachment[];
   };

@@ -164,6 +164,10 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   changeRecords: texts,
   changeNotices: texts,
   drifts: ids,
+  pagings: texts,
+  sendSlots: { none: 'hashes, gone within a day' },
+  kfChats: { none: 'hashes and ids, gone within five days' },
+  kfSyncs: ids,
   alerts: ids,
   ...perRecordType(() => texts),
   // A signed report must keep its hash.

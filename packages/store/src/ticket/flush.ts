@@ -12,6 +12,7 @@ import type { Session } from '../core/transaction.ts';
 import { type News, takeBreaches } from '../credit/take-breaches.ts';
 import { changesUse, followAll } from '../entitlement/settle.ts';
 import { requireContiguous, requireSameRecord } from '../flow/conflicts.ts';
+import { followTickets } from '../paging/follow-tickets.ts';
 import type { TicketFlush } from '../ports.ts';
 import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
@@ -168,6 +169,7 @@ const writeAll = (
         .filter(({ untold }) => !untold)
         .map(({ record, event, workflowId }) => noticeRowOf(record, event, workflowId, now()));
       if (notices.length > 0) await rows.notices.insertMany(notices, { session });
+      await followTickets(store, session, events);
       const entries = done.flatMap(({ flush: { record, workflowId, runId }, missing }) =>
         entriesOf(record, missing, { workflowId, runId }),
       );

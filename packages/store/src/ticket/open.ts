@@ -7,6 +7,7 @@ import { requestKeyExpiry } from '../core/expiry.ts';
 import { isOutage } from '../core/outage.ts';
 import type { Session } from '../core/transaction.ts';
 import { type Reserved, reserveAll } from '../entitlement/reserve.ts';
+import { followTickets } from '../paging/follow-tickets.ts';
 import type { OpenOutcome, OpenWrite } from '../ports.ts';
 import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
@@ -132,6 +133,11 @@ const openFresh = async (
     ({ write: { record } }) => !reserved.refused.has(ticketKey(record.tenant, record.no)),
   );
   const opened = accepted.length === 0 ? [] : await insertAll(store, session, accepted, reserved.entries);
+  await followTickets(
+    store,
+    session,
+    accepted.map(({ write }) => write),
+  );
   return { reserved, opened };
 };
 

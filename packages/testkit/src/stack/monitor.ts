@@ -22,6 +22,11 @@ export const exempt: { readonly [name in Collection]?: string } = {
   migrationIssues: 'outbox, as starts: it follows from the run, and each ticket has its own trail',
   calls: 'what the phone system reported; a logged call is audited with its ticket',
   inbound: 'a queue: its ticket has its own trail, and what an agent decides is audited where it is done',
+  pagings:
+    'also the outbox of its workflow; its start, each attempt and its end are audited where they are written',
+  sendSlots: 'counters of rate limits, which expire',
+  kfChats: 'as sendSlots',
+  kfSyncs: 'a queue: the messages that it fetches are in inbound',
   alerts: 'remembers the ticket of each alert, which has its own trail',
   drifts: 'remembers that a ticket was opened, which has its own trail',
   agentTasks: 'a mailbox: what is run at a site is audited with its upgrade',

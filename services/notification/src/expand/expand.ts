@@ -12,11 +12,12 @@ import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
 import { noticeText } from '@perennial/i18n/notice';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery, NoticeRow, Store } from '@perennial/store/ports';
+import { cardOf, emailWhilePaged, robotsOf } from './chat.ts';
 import { namesOf } from './names-of.ts';
 import { recipientsOf } from './recipients.ts';
 
 export type ExpandDeps = {
-  store: Pick<Store, 'registers' | 'contracts'>;
+  store: Pick<Store, 'registers' | 'contracts' | 'channels' | 'pagings'>;
   now: () => number;
   /** Where programs read a ticket, and where people do. */
   intakeUrl: string;
@@ -63,20 +64,31 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   // By destination: a person in several audiences is notified once, as a member of the first.
   const deliveries: Delivery[] = [];
   const taken = new Set<string>();
+  const unlessPaged = await emailWhilePaged(deps.store, scope, row);
+  const about = {
+    id: `${workflowId}/${event.seq}`,
+    tenant,
+    customer,
+    about: record.no,
+    seq: event.seq,
+    event: event.kind,
+    now: deps.now(),
+  };
   for (const audience of audiences) {
     const byContract = table[audience];
     if (byContract === undefined) continue;
     if (event.visibility === 'internal' && ofCustomer.has(audience)) continue;
     const recipients = await recipientsOf(deps.store, scope, audience, event, record);
     for (const delivery of notify({
-      id: `${workflowId}/${event.seq}`,
-      ...{ tenant, customer, about: record.no, seq: event.seq, event: event.kind, audience, byContract },
-      now: deps.now(),
+      ...{ ...about, audience, byContract },
       // Nobody is notified of their own action.
-      to: recipients.filter(({ id }) => id !== event.actor.id),
+      to: recipients
+        .filter(({ id }) => id !== event.actor.id)
+        .map((one) => (ofCustomer.has(audience) ? one : unlessPaged(one))),
       text: ({ locale }, channel) => ({
         ...noticeText(event, record, locale, page, nameIn(locale), audience === 'mentioned'),
         ...(channel === 'webhook' ? { json } : attachments.length > 0 && { attachments }),
+        ...(channel !== 'email' && channel !== 'webhook' && { card: cardOf(row, page) }),
       }),
     })) {
       const routes = [delivery, ...(delivery.fallbacks ?? [])];
@@ -86,5 +98,9 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
       deliveries.push(delivery);
     }
   }
-  return deliveries;
+  const toRobots = notify({
+    ...{ ...about, audience: 'group', to: await robotsOf(deps.store, row) },
+    text: ({ locale }) => noticeText(event, record, locale, page, nameIn(locale)),
+  });
+  return [...deliveries, ...toRobots];
 };

@@ -43,10 +43,8 @@ const idIn = (event: TicketEvent, key: string): string | undefined => {
   return typeof value === 'string' ? value : undefined;
 };
 
-const replyRoute = (
-  { kind }: TicketEvent,
-  { replyTo }: TicketRecord & { replyTo?: Route },
-): Route | undefined => (replyTo?.channel === 'wecom-kf' && !chatWorthy.has(kind) ? undefined : replyTo);
+const replyRoute = ({ kind }: TicketEvent, { replyTo }: TicketRecord): Route | undefined =>
+  replyTo?.channel === 'wecom-kf' && !chatWorthy.has(kind) ? undefined : replyTo;
 
 export const recipientsOf = async (
   store: Registers,

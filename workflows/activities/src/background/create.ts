@@ -1,3 +1,4 @@
+import { providerChannels } from '@perennial/channels/providers';
 import type { JobActivities, JobStep, ScheduledActivities } from '@perennial/definitions/background/contract';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { remindOfArticles } from '@perennial/use-cases/article/notify';
@@ -8,6 +9,7 @@ import { erasePerson } from '@perennial/use-cases/erasure/erase';
 import { checkDrift } from '@perennial/use-cases/fleet/check-drift';
 import { remindOfTriage } from '@perennial/use-cases/inbound/answers';
 import { trackMigrationIssue } from '@perennial/use-cases/migration/track-issue';
+import { pageNext } from '@perennial/use-cases/paging/step';
 import { sendChangeNotice } from '@perennial/use-cases/reminder/change-notice';
 import { warnOfHolidayData } from '@perennial/use-cases/reminder/holiday-data';
 import { remindOfOverdueRecords } from '@perennial/use-cases/reminder/overdue-records';
@@ -28,8 +30,12 @@ const onePerTenant = (step: JobStep): JobStep => {
   };
 };
 
+/** Pages link to the console. `allow` is as for webhooks. */
+export type PagingOptions = { consoleUrl: string; allow: readonly string[] };
+
 export const backgroundActivities = (
   given: Pick<UseCaseDeps, 'store' | 'now' | 'logger'>,
+  { consoleUrl, allow }: PagingOptions = { consoleUrl: '', allow: [] },
 ): JobActivities & ScheduledActivities => {
   const deps: UseCaseDeps = {
     ...given,
@@ -42,7 +48,9 @@ export const backgroundActivities = (
     (...args: Args): Promise<Result> =>
       beating(() => useCase(deps, ...args));
   const recalculate = onePerTenant((job) => recalculateSlas(deps, job));
+  const paging = { ...deps, consoleUrl, senders: providerChannels(deps.store, allow) };
   return {
+    pageNext: (job) => beating(() => pageNext(paging, job)),
     erasePerson: activity(erasePerson),
     recalculateSlas: (job) => beating(() => recalculate(job)),
     trackMigrationIssue: activity(trackMigrationIssue),

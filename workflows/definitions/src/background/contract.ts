@@ -4,7 +4,7 @@ import type { Job, JobProgress } from '@perennial/domain/background/rules';
 export type JobStep = (job: Job) => Promise<JobProgress>;
 
 export type JobActivities = Record<
-  'erasePerson' | 'recalculateSlas' | 'trackMigrationIssue' | 'sendChangeNotice',
+  'erasePerson' | 'recalculateSlas' | 'trackMigrationIssue' | 'sendChangeNotice' | 'pageNext',
   JobStep
 >;
 

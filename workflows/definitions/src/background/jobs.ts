@@ -41,3 +41,6 @@ export const migrationIssue = (job: Job): Promise<void> =>
 
 export const changeNotice = (job: Job): Promise<void> =>
   runJob(job, 'sendChangeNotice', 'Queue the notifications that are due');
+
+export const paging = (job: Job): Promise<void> =>
+  runJob(job, 'pageNext', 'Page on the next channel, unless somebody has acknowledged');

@@ -1,8 +1,47 @@
 import { z } from 'zod';
+import { rule } from '../../input/rule.ts';
+import { levels } from '../../ticket/rules.ts';
 import { credential, defineKind } from '../kind.ts';
+import { ackWaitSeconds, baseUrl, word } from './provider.ts';
 
+const apiUrl = baseUrl('https://qyapi.weixin.qq.com');
+
+const credentials = {
+  secret: credential,
+  token: credential,
+  encodingAesKey: z.string().regex(/^[A-Za-z0-9+/]{43}$/, rule('wecom.aesKey')),
+};
+
+/** The self-built app of the vendor's staff. */
 export const wecomAppKind = defineKind(
   'wecom-app',
-  { corpId: z.string().trim().min(1).max(64), agentId: z.int().min(1) },
-  { secret: credential, token: credential, encodingAesKey: credential },
+  {
+    corpId: word(64),
+    agentId: z.int().min(1),
+    ackWaitSeconds: ackWaitSeconds(120),
+    apiUrl,
+    loginUrl: baseUrl('https://open.weixin.qq.com'),
+  },
+  credentials,
+);
+
+/** One account of WeChat customer service (微信客服). */
+export const wecomKfKind = defineKind(
+  'wecom-kf',
+  { corpId: word(64), openKfId: word(64), apiUrl },
+  credentials,
+);
+
+export const wecomRobotKind = defineKind(
+  'wecom-robot',
+  {
+    /** The lowest priority that the robot reports. */
+    level: z.enum(levels).default('P1'),
+    /** Only the tickets of this group. */
+    group: word(64).optional(),
+    locale: z.enum(['zh-CN', 'en']).default('zh-CN'),
+    apiUrl,
+  },
+  /** The robot's key, or its whole webhook URL. */
+  { key: credential },
 );

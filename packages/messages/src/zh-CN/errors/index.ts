@@ -57,6 +57,7 @@ import { ticketImport } from './ticket-import.ts';
 import { upgrade } from './upgrade.ts';
 import { url } from './url.ts';
 import { vendor } from './vendor.ts';
+import { wecom } from './wecom.ts';
 
 export const errors = {
   ...account,
@@ -116,4 +117,5 @@ export const errors = {
   ...upgrade,
   ...url,
   ...vendor,
+  ...wecom,
 } satisfies Translation<typeof en>;

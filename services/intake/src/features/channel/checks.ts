@@ -4,6 +4,8 @@ import type { ChannelKind, OpenChannel } from '@perennial/domain/channel/schema'
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { IntakeDeps } from '../../deps.ts';
 import { checkMailbox } from '../email/index.ts';
+import { checkAliyun } from '../paging/index.ts';
+import { checkWecomApp, checkWecomKf, checkWecomRobot } from '../wecom/index.ts';
 
 /** Tries the channel's settings against its provider. @throws Error whose message says what to correct. */
 export type ChannelCheck<K extends ChannelKind> = (
@@ -14,5 +16,10 @@ export type ChannelCheck<K extends ChannelKind> = (
 
 /** A kind without a check only receives requests, so nothing but a request can show that it works. */
 export const checks: { [K in ChannelKind]?: ChannelCheck<K> } = {
+  'wecom-app': checkWecomApp,
+  'wecom-kf': checkWecomKf,
+  'wecom-robot': checkWecomRobot,
+  'aliyun-sms': checkAliyun,
+  'aliyun-voice': checkAliyun,
   imap: checkMailbox,
 };

@@ -1,7 +1,11 @@
 import type { Channel, KindView } from './kind.ts';
+import { useAliyunKinds } from './kinds/aliyun.ts';
 import { usePhoneKind } from './kinds/phone.tsx';
+import { useWecomKinds } from './kinds/wecom.tsx';
 
 /** Every kind of channel, in the order of the menu. */
 export const useKinds = (): Partial<Record<Channel['kind'], KindView>> => ({
+  ...useWecomKinds(),
   cti: usePhoneKind(),
+  ...useAliyunKinds(),
 });

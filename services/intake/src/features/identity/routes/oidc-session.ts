@@ -52,10 +52,10 @@ export const openFor = async (
   c: Context<AppEnv>,
   deps: AuthDeps,
   proved: ProvedAccount,
+  { home, secondFactorPage } = deps.identity.pages,
 ): Promise<Response> => {
   const opened = await openSession(c, deps, proved);
   const { twoFactorRedirect } = said.parse(await opened.json());
   for (const cookie of opened.headers.getSetCookie()) c.header('set-cookie', cookie, { append: true });
-  const { home, secondFactorPage } = deps.identity.pages;
   return c.redirect(twoFactorRedirect ? secondFactorPage : home);
 };

@@ -27,7 +27,11 @@ try {
   };
   const done = async (): Promise<void> => {};
   const activities = {
-    ...{ erasePerson: scripted('erasure'), recalculateSlas: scripted('sla-recalculation') },
+    ...{
+      pageNext: scripted('paging'),
+      erasePerson: scripted('erasure'),
+      recalculateSlas: scripted('sla-recalculation'),
+    },
     ...{ trackMigrationIssue: scripted('migration-issue'), sendChangeNotice: scripted('change-notice') },
     ...{ checkDrift: done, queueDigests: done, addShippedHolidays: done, warnOfHolidayData: done },
     ...{ remindOfAssessments: done, remindOfRegulations: done, remindOfImprovements: done },

@@ -19,6 +19,7 @@ import { StateBadge } from '../state-badge.tsx';
 import { Actions } from './actions.tsx';
 import { NextDeadline } from './clocks.tsx';
 import classes from './page.module.css';
+import { PagingBanner } from './paging.tsx';
 import { Waits } from './pending.tsx';
 import { SidePanel } from './side-panel.tsx';
 import { Steps } from './steps.tsx';
@@ -63,6 +64,7 @@ const Workspace = ({ ticket }: { ticket: TicketDetail }) => {
         <Steps ticket={ticket} />
       </div>
       <div className={classes.main}>
+        <PagingBanner ticket={ticket} />
         <Waits ticket={ticket} />
         <section
           ref={scroller}

@@ -5,6 +5,7 @@ import { Clocks } from './clocks.tsx';
 import { Properties } from './facts.tsx';
 import { LinkedTickets } from './linked.tsx';
 import classes from './page.module.css';
+import { PagingHistory } from './paging.tsx';
 import { People } from './people.tsx';
 import { Surroundings } from './related.tsx';
 
@@ -14,6 +15,7 @@ export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
     <div className={classes.side}>
       <Clocks ticket={ticket} />
       <People ticket={ticket} />
+      <PagingHistory ticket={ticket} />
       <LinkedTickets ticket={ticket} />
       {isStaff ? (
         <SimilarRecords no={ticket.no} solved={ticket.state === 'resolved' || ticket.state === 'closed'} />

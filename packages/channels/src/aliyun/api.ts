@@ -1,0 +1,38 @@
+import { randomUUID } from 'node:crypto';
+import { z } from 'zod';
+import type { GuardedFetch } from '../guarded-fetch.ts';
+import { DeliveryFailed, RateLimited } from '../port.ts';
+import { accountFailure, jsonOf, request } from '../provider.ts';
+import { type AccessKey, type RpcCall, signRpc } from './sign.ts';
+
+export type AliyunAccount = { settings: { apiUrl: string }; credentials: AccessKey };
+export type AliyunApi = (account: AliyunAccount, call: Omit<RpcCall, 'at' | 'nonce'>) => Promise<void>;
+
+const result = z.object({ Code: z.string(), Message: z.string().default('') });
+
+const failureOf = (code: string, message: string): DeliveryFailed => {
+  // A signature error quotes the whole request after its first sentence.
+  const reason = `Aliyun error ${code}: ${message.split(/\. |\n/)[0]?.slice(0, 200)}`;
+  // Aliyun does not say which limit. The shortest is a minute.
+  if (code.endsWith('_LIMIT_CONTROL')) return new RateLimited(reason, 60_000);
+  if (code === 'isv.MOBILE_NUMBER_ILLEGAL') return new DeliveryFailed(reason, { retryable: false });
+  return accountFailure(
+    reason,
+    /^(isp\.SYSTEM_ERROR|Throttling|ServiceUnavailable|InternalError)/.test(code),
+  );
+};
+
+/** @throws DeliveryFailed */
+export const aliyunApi =
+  (fetch: GuardedFetch, now: () => number = Date.now): AliyunApi =>
+  async ({ settings, credentials }, call) => {
+    const { url, headers } = signRpc(settings.apiUrl, credentials, {
+      ...call,
+      at: now(),
+      nonce: randomUUID(),
+    });
+    const response = await request(fetch, url, { method: 'POST', headers });
+    const { data } = result.safeParse(await jsonOf(response));
+    if (!data) throw accountFailure(`Aliyun sent an unexpected response (HTTP ${response.status})`, true);
+    if (data.Code !== 'OK') throw failureOf(data.Code, data.Message);
+  };

@@ -1,0 +1,18 @@
+export const paging = {
+  'paging.title': 'Paging',
+  'paging.running': 'Paging {person}. Next step:',
+  'paging.starting': 'Paging the person on call.',
+  'paging.acknowledge': 'Acknowledge page',
+  'paging.earlier': '{count, plural, one {Show # earlier attempt} other {Show # earlier attempts}}',
+  'paging.channel.wecom': 'WeCom',
+  'paging.channel.sms': 'SMS',
+  'paging.channel.voice': 'Voice call',
+  'paging.channel.email': 'Email',
+  'paging.result.limited': 'Not sent: rate limit',
+  'paging.result.failed': 'Failed: {error}',
+  'paging.ended.acknowledged': 'Acknowledged by {person}',
+  'paging.ended.lowered': 'Stopped: no longer a P1',
+  'paging.ended.closed': 'Stopped: resolved or cancelled',
+  'paging.ended.expired': 'Nobody acknowledged within 24 hours',
+  'paging.ended.nobody': 'Nobody could be paged. Check the rota and its people’s contact details.',
+} as const;

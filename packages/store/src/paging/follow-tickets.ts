@@ -1,0 +1,55 @@
+/** Starts and ends a ticket's paging in the transaction of its events, so that neither can be lost. */
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { EventKind } from '@perennial/domain/notice/rules';
+import { type PageEnding, pageChannelKinds } from '@perennial/domain/paging/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { endPaging, ofSubject, startPaging } from './write.ts';
+
+/** `untold`: the event is past, and notifies nobody. */
+type TicketChange = { record: TicketRecord; event: TicketEvent; untold?: boolean | undefined };
+
+const effects: Partial<Record<EventKind, 'start' | PageEnding>> = {
+  opened: 'start',
+  releveled: 'start',
+  reopened: 'start',
+  acknowledged: 'acknowledged',
+  responded: 'acknowledged',
+  resolved: 'closed',
+  cancelled: 'closed',
+};
+
+const effectOf = ({ record, event: { kind, data } }: TicketChange): 'start' | PageEnding | undefined => {
+  if (kind === 'releveled' && data.old === 'P1') return data.level === 'P1' ? undefined : 'lowered';
+  return (data.level ?? record.level) === 'P1' ? effects[kind] : undefined;
+};
+
+/** A vendor with neither a rota nor a channel for pages has nobody on call, and only the contract's notifications. */
+const hasOnCall = async ({ rows }: StoreContext, session: Session, tenant: string): Promise<boolean> => {
+  if (await rows.registers.findOne({ tenant, register: 'rotas' }, { session })) return true;
+  const kind = { $in: Object.values(pageChannelKinds) };
+  return (
+    (await rows.channels.findOne({ tenant, 'channel.kind': kind, 'channel.enabled': true }, { session })) !==
+    null
+  );
+};
+
+export const followTickets = async (
+  store: StoreContext,
+  session: Session,
+  changes: readonly TicketChange[],
+): Promise<void> => {
+  for (const change of changes) {
+    const effect = effectOf(change);
+    if (effect === undefined) continue;
+    const { record, event } = change;
+    const { tenant, no, title } = record;
+    const subject = { kind: 'ticket', id: no } as const;
+    if (effect !== 'start') {
+      const ended = { how: effect, at: event.at, by: event.actor.id };
+      await endPaging(store, session, ofSubject(tenant, subject), ended);
+    } else if (!change.untold && (await hasOnCall(store, session, tenant)))
+      await startPaging(store, session, { tenant, id: `${no}-${event.seq}`, subject, title });
+  }
+};

@@ -1,0 +1,90 @@
+import type { Job } from '@perennial/domain/background/rules';
+import type { PageAttempt, PageEnding, PageSubject, Paging } from '@perennial/domain/paging/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { StoreContext } from '../core/context.ts';
+import { leaseRows } from '../core/queue.ts';
+import type { Delivery } from '../delivery/port.ts';
+import { queueDeliveries } from '../delivery/queue.ts';
+import type { PagingRow } from './row.ts';
+import { endPaging, ofSubject, savePaging, startPaging } from './write.ts';
+
+export type PagingProgress = Pick<Paging, 'round' | 'nextAt'> & {
+  people?: string[];
+  attempt?: PageAttempt;
+  /** The email that the attempt consists of. */
+  deliveries?: Delivery[];
+};
+
+export interface PagingRepository {
+  /** Pages the person on call about a message in the triage inbox, once for each message. Tickets start their own. */
+  start(tenant: string, about: { kind: 'triage'; id: string; title: string }): Promise<void>;
+  /** Stops the running paging of a subject, or the one with an id. By default the scope's actor has acknowledged it. */
+  end(scope: Scope, which: PageSubject | string, how?: PageEnding): Promise<void>;
+  get(job: Job): Promise<Paging | undefined>;
+  /** Oldest first. A customer has none. */
+  list(scope: Scope, subject: PageSubject): Promise<Paging[]>;
+  lease(now: number, leaseMs: number, limit: number): Promise<Job[]>;
+  /** Records a step that was taken from the state `before`, unless another process has recorded it. */
+  advance(before: Paging, progress: PagingProgress): Promise<void>;
+  /** Its workflow has finished. */
+  settle(job: Job): Promise<void>;
+}
+
+/** A workflow that is this late for its next step is started again. */
+const graceMs = 30_000;
+
+const keyOf = ({ tenant, id }: Job): string => `${tenant}/${id}`;
+
+const pagingOf = ({ _id, state, dueAt, rev, ...paging }: PagingRow): Paging => paging;
+
+export const pagingRepository = (store: StoreContext): PagingRepository => {
+  const { rows, transact, now } = store;
+  return {
+    start: (tenant, { title, kind, id }) =>
+      transact((session) =>
+        startPaging(store, session, {
+          tenant,
+          id: `triage-${encodeURIComponent(id)}`,
+          subject: { kind, id },
+          title,
+        }),
+      ),
+    end(scope, which, how = 'acknowledged') {
+      const {
+        tenant,
+        actor: { id, kind, role },
+      } = scope;
+      const filter = typeof which === 'string' ? { tenant, id: which } : ofSubject(tenant, which);
+      return transact((session) =>
+        endPaging(store, session, filter, { how, at: now(), by: id, as: { kind, role } }, scope),
+      );
+    },
+    async get(job) {
+      const row = await rows.pagings.findOne({ _id: keyOf(job) });
+      return row ? pagingOf(row) : undefined;
+    },
+    async list({ tenant, customer }, subject) {
+      if (customer !== undefined) return [];
+      return (await rows.pagings.find(ofSubject(tenant, subject)).sort({ startedAt: 1 }).toArray()).map(
+        pagingOf,
+      );
+    },
+    lease: async (at, leaseMs, limit) =>
+      (await leaseRows(rows.pagings, transact, at, leaseMs, limit)).map(({ tenant, id }) => ({ tenant, id })),
+    advance: (before, { attempt, deliveries = [], ...progress }) =>
+      transact(async (session) => {
+        const _id = keyOf(before);
+        const found = await rows.pagings.findOne({ _id, round: before.round }, { session });
+        if (found?.attempts.length !== before.attempts.length) return;
+        const { people: _, ...rest } = found;
+        const row = { ...rest, ...progress, dueAt: found.ended ? found.dueAt : progress.nextAt + graceMs };
+        await queueDeliveries(rows, session, deliveries);
+        if (attempt)
+          await savePaging(store, session, { ...row, attempts: [...row.attempts, attempt] }, 'attempted');
+        else await rows.pagings.replaceOne({ _id }, row, { session });
+      }),
+    async settle(job) {
+      await rows.pagings.updateOne({ _id: keyOf(job) }, { $set: { state: 'settled' } });
+    },
+  };
+};

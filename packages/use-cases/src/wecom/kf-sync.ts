@@ -1,0 +1,145 @@
+/** Fetches the messages of WeChat customer service. The cursor moves only together with the messages that it covers. */
+import { DeliveryFailed } from '@perennial/channels/port';
+import type { WecomApi } from '@perennial/channels/wecom/api';
+import {
+  type KfFailure,
+  type KfMessage,
+  kfNicknames,
+  readKfPage,
+} from '@perennial/channels/wecom/kf-messages';
+import type { OpenChannel } from '@perennial/domain/channel/schema';
+import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import type { KfSync } from '@perennial/store/wecom/row';
+import type { UseCaseDeps } from '../deps.ts';
+import { storeFile } from '../inbound/store-file.ts';
+
+export type KfSyncDeps = Pick<UseCaseDeps, 'store' | 'now' | 'logger'> & { api: WecomApi; holder: string };
+
+type Account = OpenChannel<'wecom-kf'>;
+
+const leaseMs = 15_000;
+const tokenMs = 9 * 60_000;
+/** Finds the messages whose callback was lost, for example while intake was down. */
+const idleMs = 300_000;
+const maxBackOffMs = 60_000;
+/** After so many failed syncs in a row, a file that cannot be fetched no longer holds up the messages behind it. */
+const maxFileFailures = 5;
+
+const extensions: Record<string, string> = { image: '.jpg', voice: '.amr', video: '.mp4' };
+
+const contentOf = async (
+  { store, api, logger }: KfSyncDeps,
+  account: Account,
+  { id, type, text, mediaId }: KfMessage,
+  isPatient: boolean,
+): Promise<Pick<InboundDraft, 'text' | 'attachments' | 'fault'>> => {
+  if (text !== undefined) return { text, attachments: [] };
+  const unreadable = { text: `[${type}]`, attachments: [], fault: 'unreadable' as const };
+  if (mediaId === undefined) return unreadable;
+  try {
+    const { bytes, name = `${type}${extensions[type] ?? ''}` } = await api.media(account, mediaId);
+    const file = await storeFile(store, account.tenant, { bytes, name });
+    return file ? { text: '', attachments: [file] } : { ...unreadable, text: `[${type}] ${name}` };
+  } catch (e) {
+    if (!(e instanceof DeliveryFailed) || (e.retryable && isPatient)) throw e;
+    logger.warn({ message: id, error: e.message }, 'failed to fetch a file from WeCom');
+    return unreadable;
+  }
+};
+
+/** Moves the delivery to its next channel. If it has none, returns the bounce that notes the failure on its ticket. */
+const handleFailure = async (
+  { store, now }: KfSyncDeps,
+  account: Account,
+  { user, msgid, reason }: KfFailure,
+): Promise<InboundDraft[]> => {
+  const delivery = await store.kfChats.deliveryOf(account.tenant, user, msgid);
+  const state =
+    delivery &&
+    (await store.deliveries.fallBack(delivery, { channel: 'wecom-kf', error: reason, at: now() }));
+  if (!delivery || state !== 'parked') return [];
+  return [
+    {
+      ...{ channel: 'wecom', source: account.id, externalId: `failed/${msgid}`, receivedAt: now() },
+      ...{ from: { address: user, verified: true }, text: reason, attachments: [] },
+      bounce: { delivery, reason, final: true },
+    },
+  ];
+};
+
+/** Returns whether there are more pages. */
+const syncPage = async (deps: KfSyncDeps, account: Account, sync: KfSync): Promise<boolean> => {
+  const { store, api, now, logger } = deps;
+  const { tenant, id: source } = account;
+  const token = sync.token && now() - sync.token.at < tokenMs ? sync.token.value : undefined;
+  const before = await store.channels.cursor(account);
+  const { messages, failures, cursor, hasMore } = await readKfPage(api, account, { cursor: before, token });
+  const users = messages.map(({ user }) => user);
+  const names =
+    users.length === 0
+      ? undefined
+      : await kfNicknames(api, account, users).catch((err: unknown) => {
+          logger.warn(
+            { err, tenant, channel: source },
+            'failed to fetch WeChat nicknames; going on without them',
+          );
+          return undefined;
+        });
+  const drafts: InboundDraft[] = [];
+  for (const failure of failures) drafts.push(...(await handleFailure(deps, account, failure)));
+  for (const message of messages) {
+    const { id: externalId, user: address } = message;
+    const name = names?.get(address);
+    const receivedAt = Math.min(message.at || now(), now());
+    drafts.push({
+      ...{ channel: 'wecom', source, externalId, receivedAt },
+      from: { address, verified: true, ...(name && { name }) },
+      replyTo: { channel: 'wecom-kf', address },
+      ...(await contentOf(deps, account, message, sync.failures < maxFileFailures)),
+    });
+    // Before the message is stored, so that its answer finds the chat open.
+    await store.kfChats.heard(account, { ...message, at: receivedAt });
+  }
+  await store.inbound.accept(tenant, drafts, cursor === undefined ? undefined : { source, value: cursor });
+  return hasMore && cursor !== before;
+};
+
+const syncAccount = async (deps: KfSyncDeps, sync: KfSync): Promise<boolean> => {
+  const { store, now, logger, holder } = deps;
+  const account = await store.channels.open(sync, 'wecom-kf');
+  if (!account?.enabled) {
+    await store.wecomCallbacks.removeSync(sync);
+    return false;
+  }
+  if (!(await store.channels.lease(account, holder, leaseMs))) return false;
+  try {
+    const hasMore = await syncPage(deps, account, sync);
+    await store.channels.report(account);
+    await store.wecomCallbacks.reschedule(sync, { dueAt: now() + (hasMore ? 0 : idleMs), failures: 0 });
+    return hasMore;
+  } catch (e) {
+    const error = e instanceof Error ? e.message : String(e);
+    logger.warn(
+      { tenant: sync.tenant, channel: sync.id, error },
+      'failed to fetch WeChat messages; will retry',
+    );
+    await store.channels.report(account, error);
+    const dueAt = now() + Math.min(maxBackOffMs, 1_000 * 2 ** sync.failures);
+    await store.wecomCallbacks.reschedule(sync, { dueAt, failures: sync.failures + 1 });
+    return false;
+  }
+};
+
+/** Returns a poller's work: one page of each account that is due. It is true while there are more pages. */
+export const kfSyncWork = (deps: KfSyncDeps): (() => Promise<boolean>) => {
+  const { store, now } = deps;
+  let listAt = 0;
+  return async () => {
+    if (now() >= listAt) {
+      await store.wecomCallbacks.ensureSyncs(await store.channels.enabled('wecom-kf'));
+      listAt = now() + 60_000;
+    }
+    const due = await store.wecomCallbacks.dueSyncs();
+    return (await Promise.all(due.map((sync) => syncAccount(deps, sync)))).includes(true);
+  };
+};

@@ -1,0 +1,80 @@
+import { providersMessages } from '@perennial/messages/providers';
+import { useMe } from '../../../api/me.ts';
+import { useMessages } from '../../../i18n/hooks.ts';
+import { languages } from '../../../parts/form/choices.ts';
+import type { Field } from '../../../parts/form/fields.ts';
+import { CopyField } from '../copy-field.tsx';
+import type { KindView } from '../kind.ts';
+import { ackWait, advanced } from './provider.ts';
+
+const [half, optional] = [true, true] as const;
+
+export const useWecomKinds = (): Record<'wecom-app' | 'wecom-kf' | 'wecom-robot', KindView> => {
+  const s = useMessages(providersMessages);
+  const { tenant } = useMe();
+  const corpId: Field = { kind: 'line', name: 'settings.corpId', label: s('wecom.corpId') };
+  const secret: Field = { kind: 'secret', name: 'credentials.secret', label: s('wecom.secret') };
+  const keys: Field[] = [
+    { kind: 'secret', name: 'credentials.token', label: s('wecom.token'), hint: s('wecom.keysHint') },
+    { kind: 'secret', name: 'credentials.encodingAesKey', label: s('wecom.aesKey') },
+  ];
+  const urlOf = (folder: string, id: string): string => `${location.origin}/${folder}/wecom/${tenant}/${id}`;
+  const callback = (id: string) => <CopyField label={s('wecom.callbackUrl')} value={urlOf('hooks', id)} />;
+  return {
+    'wecom-app': {
+      label: s('app.kind'),
+      about: s('app.about'),
+      fields: () => [
+        { ...corpId, half },
+        { kind: 'number', name: 'settings.agentId', label: s('app.agentId'), half },
+        secret,
+        ...keys,
+        ackWait(s, '120'),
+        ...advanced(s),
+        { kind: 'line', name: 'settings.loginUrl', label: s('app.loginUrl'), optional },
+      ],
+      extra: ({ id }) => (
+        <>
+          {callback(id)}
+          <CopyField label={s('app.homeUrl')} hint={s('app.homeUrlHint')} value={urlOf('auth', id)} />
+        </>
+      ),
+    },
+    'wecom-kf': {
+      label: s('kf.kind'),
+      about: s('kf.about'),
+      fields: () => [
+        corpId,
+        { kind: 'line', name: 'settings.openKfId', label: s('kf.openKfId'), hint: s('kf.openKfIdHint') },
+        { ...secret, hint: s('kf.secretHint') },
+        ...keys,
+        ...advanced(s),
+      ],
+      extra: ({ id }) => callback(id),
+    },
+    'wecom-robot': {
+      label: s('robot.kind'),
+      about: s('robot.about'),
+      fields: () => [
+        { kind: 'secret', name: 'credentials.key', label: s('robot.key') },
+        {
+          kind: 'choice',
+          name: 'settings.level',
+          label: s('robot.level'),
+          choices: ['P1', 'P2', 'P3'].map((value, i) => ({ value, label: i === 0 ? value : `P1–${value}` })),
+          initially: 'P1',
+        },
+        { kind: 'entry', of: 'groups', name: 'settings.group', label: s('robot.group'), optional, half },
+        {
+          kind: 'pick',
+          name: 'settings.locale',
+          label: s('robot.locale'),
+          choices: languages,
+          initially: 'zh-CN',
+          half,
+        },
+        ...advanced(s),
+      ],
+    },
+  };
+};

@@ -1,0 +1,1 @@
+export { checkAliyun } from './check.ts';

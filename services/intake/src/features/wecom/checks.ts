@@ -1,0 +1,45 @@
+/** The test buttons of the WeCom channels. */
+import { randomUUID } from 'node:crypto';
+import { wecomApi } from '@perennial/channels/wecom/api';
+import { sendByRobot } from '@perennial/channels/wecom/robot';
+import type { OpenChannel } from '@perennial/domain/channel/schema';
+import { mailMessages } from '@perennial/messages/mail';
+import { z } from 'zod';
+import type { IntakeDeps } from '../../deps.ts';
+
+const apiOf = ({ webhookAllow, now }: IntakeDeps) => wecomApi(webhookAllow, now);
+
+/** A token alone proves too little: WeCom checks the trusted IP address only on other calls. */
+export const checkWecomApp = async (app: OpenChannel<'wecom-app'>, deps: IntakeDeps): Promise<void> => {
+  const query = { agentid: String(app.settings.agentId) };
+  const { close } = await apiOf(deps).call(
+    app,
+    'agent/get',
+    { query },
+    z.object({ close: z.number().default(0) }),
+  );
+  if (close !== 0) throw new Error('The app is disabled in WeCom');
+};
+
+const accounts = z.object({ account_list: z.array(z.object({ open_kfid: z.string(), name: z.string() })) });
+
+/** WeCom's admin pages do not show an account's `open_kfid`, so the error lists them. */
+export const checkWecomKf = async (account: OpenChannel<'wecom-kf'>, deps: IntakeDeps): Promise<void> => {
+  const { account_list } = await apiOf(deps).call(
+    account,
+    'kf/account/list',
+    { body: { offset: 0, limit: 100 } },
+    accounts,
+  );
+  const { openKfId } = account.settings;
+  if (account_list.some(({ open_kfid }) => open_kfid === openKfId))
+    return deps.store.wecomCallbacks.requestSync(account);
+  const known = account_list.map(({ open_kfid, name }) => `${open_kfid} (${name})`).join(', ');
+  throw new Error(`No customer service account has the ID ${openKfId}. The accounts are: ${known || 'none'}`);
+};
+
+export const checkWecomRobot = (robot: OpenChannel<'wecom-robot'>, deps: IntakeDeps): Promise<void> => {
+  const t = mailMessages(robot.settings.locale);
+  const message = { key: randomUUID(), subject: t('wecom.test.subject'), text: t('wecom.test.text') };
+  return sendByRobot(deps.store, apiOf(deps), robot, message);
+};

@@ -1,0 +1,1 @@
+export { checkWecomApp, checkWecomKf, checkWecomRobot } from './checks.ts';

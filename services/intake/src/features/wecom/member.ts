@@ -1,0 +1,31 @@
+import { rolesAt } from '@perennial/domain/people/roles';
+import type { Person } from '@perennial/domain/register/schema';
+import { type Actor, isCustomerRole, type Scope } from '@perennial/domain/scope/rules';
+import { everyItem } from '@perennial/store/every-item';
+import type { IntakeDeps } from '../../deps.ts';
+
+/**
+ * The member of staff behind a WeCom user id, with the roles that they hold now. Undefined if they are deactivated or
+ * have no role, and if several people have that id. WeCom ignores the case of ids.
+ */
+export const memberOf = async (
+  { store, now }: Pick<IntakeDeps, 'store' | 'now'>,
+  scope: Scope,
+  userId: string,
+): Promise<{ person: Person; actor: Actor } | undefined> => {
+  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
+  const [person, other] = people.filter(
+    ({ contacts, customer, deactivatedAt }) =>
+      contacts.wecom?.toLowerCase() === userId.toLowerCase() &&
+      customer === undefined &&
+      deactivatedAt === undefined,
+  );
+  if (!person || other) return undefined;
+  const [grants, training] = await Promise.all([
+    store.identity.grants.ofPerson(scope, person.id),
+    store.identity.training.list(scope, person.id),
+  ]);
+  const roles = rolesAt(grants, training, now()).filter((role) => !isCustomerRole(role));
+  const [role] = roles;
+  return role && { person, actor: { id: person.id, kind: 'person', role, roles } };
+};

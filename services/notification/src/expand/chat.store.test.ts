@@ -1,0 +1,106 @@
+import { randomBytes } from 'node:crypto';
+import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { registers } from '@perennial/domain/register/schema';
+import { systemActor } from '@perennial/domain/scope/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { openStore } from '@perennial/store/open';
+import type { Store } from '@perennial/store/ports';
+import { noticeRowOf } from '@perennial/store/ticket/write-events';
+import { aTicket } from '@perennial/testkit/flow/a-ticket';
+import { freshDatabase } from '@perennial/testkit/stack/fresh';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expandNotice } from './expand.ts';
+
+const ticket = aTicket();
+const scope = { tenant: ticket.record.tenant, actor: systemActor, requestId: 'test' };
+let store: Store;
+
+beforeAll(async () => {
+  store = openStore({ uri: freshDatabase(), masterKey: randomBytes(32) });
+  await store.ensureIndexes();
+  const people = ['ann', 'boss'].map((id) =>
+    registers.people.parse({
+      id,
+      name: id,
+      preferredChannel: 'wecom',
+      contacts: { email: `${id}@x.example`, wecom: id },
+    }),
+  );
+  await store.registers.put(scope, 'people', people, undefined);
+  const robots = { urgent: { level: 'P1' }, other: { level: 'P3', group: 'another-group' } };
+  for (const [id, settings] of Object.entries(robots))
+    await store.channels.put(scope, {
+      id,
+      kind: 'wecom-robot',
+      name: id,
+      enabled: true,
+      settings: { ...settings, locale: 'en' },
+      credentials: {},
+    });
+});
+afterAll(() => store.close());
+
+const expand = (event: Partial<TicketEvent>, record: Partial<TicketRecord>, pagings = store.pagings) => {
+  const { _id: id, ...row } = noticeRowOf(
+    { ...ticket.record, ...record },
+    { ...ticket.event, data: {}, ...event },
+    'ticket',
+    0,
+  );
+  return expandNotice(
+    { store: { ...store, pagings }, now: () => 0, intakeUrl: '', consoleUrl: '' },
+    { id, ...row },
+  );
+};
+const routes = async (...given: Parameters<typeof expand>) =>
+  (await expand(...given)).map((one) =>
+    [one, ...(one.fallbacks ?? [])].map(({ channel, address }) => `${channel}:${address}`).join(' '),
+  );
+
+test("a chat's five messages are spent on answers; the rest goes by email", async () => {
+  const record = {
+    level: 'P3',
+    requester: { name: 'r', email: 'r@x.example' },
+    replyTo: { channel: 'wecom-kf', address: 'wm1' },
+  } as const;
+  expect(await routes({ kind: 'update-posted' }, record)).toEqual(['wecom-kf:wm1 email:r@x.example']);
+  expect(await routes({ kind: 'acknowledged' }, record)).toEqual(['email:r@x.example']);
+  expect(await routes({ kind: 'note-added', visibility: 'internal' }, record)).toEqual([]);
+});
+
+test('a robot gets the main events of its priorities and group, and no conversation', async () => {
+  const robots = async (event: Partial<TicketEvent>, level: 'P1' | 'P2') =>
+    (await routes(event, { level })).filter((route) => route.includes('robot'));
+  expect(await robots({ kind: 'opened' }, 'P1')).toEqual(['wecom-robot:urgent']);
+  expect(await robots({ kind: 'releveled', data: { old: 'P1' } }, 'P2')).toEqual(['wecom-robot:urgent']);
+  expect(await robots({ kind: 'opened' }, 'P2')).toEqual([]);
+  expect(await robots({ kind: 'message-received' }, 'P1')).toEqual([]);
+});
+
+test('an escalation is a card, but only an email to somebody who is being paged', async () => {
+  const subject = { kind: 'ticket', id: ticket.record.no } as const;
+  const paging = {
+    tenant: scope.tenant,
+    id: '1',
+    subject,
+    title: '',
+    startedAt: 0,
+    nextAt: 0,
+    round: 1,
+    attempts: [],
+    people: ['ann'],
+  };
+  const escalate = async (to: string) =>
+    (
+      await expand(
+        { kind: 'escalated', data: { to } },
+        { level: 'P1' },
+        { ...store.pagings, list: async () => [paging] },
+      )
+    )[0];
+  expect(await escalate('ann')).toMatchObject({ channel: 'email' });
+  expect(await escalate('boss')).toMatchObject({
+    channel: 'wecom',
+    payload: { card: { acknowledge: `ticket:${subject.id}` } },
+  });
+});
