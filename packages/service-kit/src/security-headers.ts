@@ -12,7 +12,7 @@ const completed = (own: string): string => {
 };
 
 const headers = (strictTransportSecurity: false | string): MiddlewareHandler =>
-  secureHeaders({ strictTransportSecurity, xFrameOptions: 'DENY' });
+  secureHeaders({ strictTransportSecurity, xFrameOptions: false, crossOriginResourcePolicy: false });
 
 /** Browsers ignore HSTS that came without TLS, so a forged `X-Forwarded-Proto` gains nothing. */
 export const securityHeaders = (): MiddlewareHandler => {
@@ -22,6 +22,10 @@ export const securityHeaders = (): MiddlewareHandler => {
     const secure = c.req.header('X-Forwarded-Proto') === 'https' || c.req.url.startsWith('https:');
     const answer = await (secure ? tls : plain)(c, next);
     const own = c.res.headers.get('Content-Security-Policy') ?? '';
+    // Only the chat widget names pages that may frame it, and lets other origins load its script.
+    if (!/frame-ancestors +https?:/.test(own)) c.res.headers.set('X-Frame-Options', 'DENY');
+    if (!c.res.headers.has('Cross-Origin-Resource-Policy'))
+      c.res.headers.set('Cross-Origin-Resource-Policy', 'same-origin');
     c.res.headers.set('Content-Security-Policy', completed(own));
     // Overrides the route's own value: responses are private, so neither browsers nor proxies may cache them.
     c.res.headers.set('Cache-Control', 'no-store');

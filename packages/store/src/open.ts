@@ -17,6 +17,7 @@ import { callRepository } from './call/repository.ts';
 import { changeRepository } from './change/repository.ts';
 import { changeNoticeRepository } from './change-notice/repository.ts';
 import { channelRepository } from './channel/repository.ts';
+import { chatRepository } from './chat/repository.ts';
 import { contractRepository } from './contract/repository.ts';
 import { openClient } from './core/client.ts';
 import { collectionsOf } from './core/collections.ts';
@@ -27,6 +28,7 @@ import { transactor } from './core/transaction.ts';
 import { creditRepository } from './credit/repository.ts';
 import { deliveryRepository } from './delivery/repository.ts';
 import { sendSlotRepository } from './delivery/send-slots.ts';
+import { diagnosisRepository } from './diagnosis/repository.ts';
 import { digestRepository } from './digest/repository.ts';
 import { driftRepository } from './drift/repository.ts';
 import { meterOf } from './entitlement/meter.ts';
@@ -150,6 +152,8 @@ export const openStore = (options: StoreOptions): Store => {
     ),
     signatures: guarded(signatures),
     articles: guarded(articleRepository(context)),
+    chats: guarded(chatRepository(context)),
+    diagnoses: guarded(diagnosisRepository(context)),
     searchMisses: guarded(searchMissRepository(context)),
     releases: guarded(releaseRepository(context)),
     changes: guarded(changes),

@@ -5,6 +5,7 @@ export const ticketWorkflowId = (tenant: string, no: string): string => `ticket/
 export const approvalWorkflowId = (tenant: string, no: string): string => `approval/${tenant}/${no}`;
 export const migrationWorkflowId = (tenant: string, no: string): string => `migration/${tenant}/${no}`;
 export const migrationJobWorkflowId = (tenant: string, id: string): string => `migration-job/${tenant}/${id}`;
+export const diagnosisWorkflowId = (tenant: string, id: string): string => `diagnosis/${tenant}/${id}`;
 export const upgradeWorkflowId = (tenant: string, no: string): string => `upgrade/${tenant}/${no}`;
 export const siteUpgradeWorkflowId = (tenant: string, upgrade: string, site: string): string =>
   `site-upgrade/${tenant}/${upgrade}/${site}`;
@@ -15,7 +16,7 @@ export const jobWorkflowId = (kind: JobKind, { tenant, id }: Job): string => `${
  * sites of an upgrade (`wave/{tenant}/{no}/{number}`).
  */
 const known =
-  /^(?:(ticket|approval|migration|migration-job|quarterly-report|upgrade|erasure|sla-recalculation|change-notice|paging)\/([^/]+)\/([^/]+)|(wave|site-upgrade)\/([^/]+)\/([^/]+)\/[^/]+|(copy-table|migration-issue)\/([^/]+)\/([^/]+)\/[^/]+\/.+)$/;
+  /^(?:(ticket|approval|migration|migration-job|diagnosis|quarterly-report|upgrade|erasure|sla-recalculation|change-notice|paging)\/([^/]+)\/([^/]+)|(wave|site-upgrade)\/([^/]+)\/([^/]+)\/[^/]+|(copy-table|migration-issue)\/([^/]+)\/([^/]+)\/[^/]+\/.+)$/;
 
 /** The parts of an id, or undefined when it is none of ours. */
 export const parseWorkflowId = (id: string): { kind: string; tenant: string; no: string } | undefined => {

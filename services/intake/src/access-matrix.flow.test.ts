@@ -206,6 +206,9 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
   expect(open.map(({ path }) => path).sort()).toEqual(
     [
       '/agents/:tenant/:id/messages',
+      ...['chat', 'frame', 'messages', 'session', 'widget.js'].map(
+        (name) => `/hooks/widget/:tenant/:id/${name}`,
+      ),
       '/hooks/wecom/:tenant/:channel',
       '/hooks/wecom/:tenant/:channel',
       '/hooks/cti/:tenant/:id/:token',

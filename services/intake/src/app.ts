@@ -25,10 +25,13 @@ import { callWebhook } from './features/call/webhook.ts';
 import { changeRoutes } from './features/change/routes.ts';
 import { changeNoticeRoutes } from './features/change-notice/routes.ts';
 import { channelRoutes } from './features/channel/routes.ts';
+import { chatRoutes } from './features/chat/routes.ts';
+import { widgetRoutes } from './features/chat/widget.ts';
 import { fromTemporalUi, temporalUiOrigins } from './features/codec/cors.ts';
 import { codecRoutes } from './features/codec/routes.ts';
 import { contractRoutes } from './features/contract/routes.ts';
 import { creditRoutes } from './features/credit/routes.ts';
+import { diagnosisRoutes } from './features/diagnosis/routes.ts';
 import { docsRoutes } from './features/docs/routes.ts';
 import { inboundEmailPath, inboundEmailRoute } from './features/email/routes.ts';
 import { entitlementRoutes } from './features/entitlement/routes.ts';
@@ -71,6 +74,9 @@ const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, wecomSignIn
 const routes: Routes[] = [
   ...ticketRoutes,
   ...fieldWorkRoutes,
+  chatRoutes,
+  widgetRoutes,
+  diagnosisRoutes,
   pagingRoutes,
   wecomCallbackRoutes,
   searchRoutes,

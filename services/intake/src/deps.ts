@@ -1,4 +1,5 @@
 import type { ResolveTxt } from '@perennial/channels/email/verify';
+import type { CheckRun, RunResult } from '@perennial/domain/diagnosis/rules';
 import type { JobRef } from '@perennial/domain/migration/job/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
@@ -55,6 +56,8 @@ export type IntakeDeps = InboundDeps & {
   migrations?: MigrationDeps;
   /** Without it, upgrades are read-only. */
   upgrades?: UpgradeDeps;
+  /** Starts a run of checks once, and waits this long for it. Without it, every diagnosis is inconclusive. */
+  runDiagnosis?: (run: CheckRun, waitMs: number) => Promise<RunResult | undefined>;
   /** The master key, 32 bytes. Without it the audit log cannot be signed or fully verified. */
   master?: Uint8Array;
   /** Looks up DKIM keys. Without it, no mail is verified by its signature. */

@@ -23,10 +23,12 @@ import { connectTemporal } from '@perennial/temporal/connect';
 import { isTransient } from '@perennial/temporal/failures';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { watchHoldUps } from '@perennial/temporal/hold-ups';
+import { runDiagnosis } from '@perennial/temporal/run-diagnosis';
 import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { startJob } from '@perennial/temporal/start-job';
 import { listWorkers } from '@perennial/temporal/workers';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
+import { converse } from '@perennial/use-cases/chat/converse';
 import { drainInbound } from '@perennial/use-cases/inbound/drain';
 import { kfSyncWork } from '@perennial/use-cases/wecom/kf-sync';
 import { createIntake, type IntakeOptions } from './app.ts';
@@ -117,6 +119,8 @@ const deps: IntakeOptions = {
       commandSite(client, { ...site, display: await displayOf(site.record.tenant) }, given),
     stopping: stopping.signal,
   },
+  runDiagnosis: (run, waitMs) => runDiagnosis(client, run, waitMs),
+  converse: (message, sender) => converse(deps, message, sender),
   command,
   master,
   anchors,

@@ -5,7 +5,7 @@ import { postedCommands } from '@perennial/domain/ticket/rules';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Acme, seedAcme } from './testing/acme.ts';
 import { articleTenancyRows } from './testing/article-rows.ts';
-import { assistTenancyRows } from './testing/assist-rows.ts';
+import { assistTenancyRows, widgetRoutes } from './testing/assist-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { inboundTenancyRows } from './testing/inbound-rows.ts';
@@ -446,6 +446,7 @@ const table: Row[] = [
 
 /** Open to everybody: they know of no tenant, or of one that signs. */
 const open = [
+  ...widgetRoutes,
   ...['GET /healthz', 'GET /readyz', 'GET /metrics', 'GET /openapi.json', 'GET /docs'],
   'POST /agents/:tenant/:id/messages',
   'GET /hooks/on-call/:token/:file',

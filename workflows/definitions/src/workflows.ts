@@ -13,6 +13,7 @@ export {
   shippedHolidays as 'shipped-holidays',
 } from './background/scheduled.ts';
 export { copyTable as 'copy-table' } from './copy-table/workflow.ts';
+export { diagnosis } from './diagnosis/workflow.ts';
 export { migration } from './migration/workflow.ts';
 export { migrationJob as 'migration-job' } from './migration-job/workflow.ts';
 export { dueQuarterlyReports as 'due-quarterly-reports' } from './quarterly-report/due.ts';

@@ -12,8 +12,13 @@ const system = '(?:systems?|erp|servers?|database|site|everything|production|app
 const outage = [
   new RegExp(
     `\\b${system}(?:'s| (?:is|are|was|has|have|been|went|gone|seems|appears|to be|still|now|just|again|completely|totally|all))* ` +
-      '(?:down|offline|crashed|dead|unreachable|unavailable|inaccessible|not (?:working|responding)|stopped working)\\b',
+      '(?:down|offline|crashed|dead|unreachable|unavailable|inaccessible|not (?:working|responding)|stopped working|broken|frozen|hung)\\b',
   ),
+  // These must end the clause: "the system won't start the MRP run" is no outage.
+  /\b(?:system|erp|server)(?: (?:isn't|is not) (?:working|responding|loading)| (?:won't|will not|doesn't|does not) (?:start|load|open|work|respond))(?: at all| any ?more)?\s*$/,
+  /\b(?:can't|cannot|can not|unable to) (?:access|reach|open|get into|connect to) (?:the |our )?(?:system|erp)(?: at all| any ?more)?\s*$/,
+  /\b(?:we have|we're having|we are having|there is|there's) an outage\b|^\s*outage\s*$/,
+  /(?:系统|erp|服务器)(?:突然|整个|全部|完全|彻底|已经|一直|现在|又|都|全| )*(?:不可用|上不去|宕了|卡死|没有?反应|无响应|无法连接|访问不了|起不来)了?\s*$/,
   /\b(?:nobody|no[ -]?one|none of us) (?:here )?(?:can|is able to) (?:log ?in|sign in|access|work|use)/,
   /\b(?:total|complete|system|erp|major) (?:outage|crash)\b|\bproduction (?:line )?(?:has |is )?(?:stopped|halted)\b/,
   /宕机|当机|瘫痪|全线停|全厂停|停产了/,

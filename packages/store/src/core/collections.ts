@@ -21,8 +21,10 @@ import type { CallRow } from '../call/row.ts';
 import type { ChangeRow } from '../change/row.ts';
 import type { ChangeNoticeRow } from '../change-notice/row.ts';
 import type { ChannelRow } from '../channel/row.ts';
+import type { ChatTurnRow } from '../chat/row.ts';
 import type { Delivery, DeliveryState } from '../delivery/port.ts';
 import type { SendSlotRow } from '../delivery/send-slot-row.ts';
+import type { DiagnosisRow } from '../diagnosis/row.ts';
 import type { DriftRow } from '../drift/row.ts';
 import type { ErasureRow } from '../erasure/row.ts';
 import type { PlanRow } from '../flow/plan-row.ts';
@@ -253,6 +255,8 @@ export type Rows = Record<RecordCollection, RecordRow> &
       signed?: string;
       note?: string;
     };
+    chatTurns: ChatTurnRow;
+    diagnoses: DiagnosisRow;
     importedTickets: ImportedTicketRow;
     searchIndexes: SearchIndexRow;
     searchSegments: SearchSegmentRow;
@@ -398,6 +402,8 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   attachments: db.collection('attachments'),
   chunks: db.collection('chunks'),
   audit: db.collection('audit'),
+  chatTurns: db.collection('chatTurns'),
+  diagnoses: db.collection('diagnoses'),
   importedTickets: db.collection('importedTickets'),
   searchIndexes: db.collection('searchIndexes'),
   searchSegments: db.collection('searchSegments'),

@@ -57,6 +57,16 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ 'request.key': 1 }, { unique: true, sparse: true }],
   ],
   revisions: [[{ tenant: 1, no: 1, 'revision.number': -1 }]],
+  chatTurns: [
+    [{ tenant: 1, 'turn.chat': 1, 'turn.seq': -1 }],
+    [{ tenant: 1, customer: 1, 'turn.at': -1 }],
+    [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
+  ],
+  diagnoses: [
+    [{ tenant: 1, customer: 1, 'diagnosis.at': -1 }],
+    [{ tenant: 1, 'diagnosis.inbound': 1 }],
+    [{ expiresAt: 1 }, { expireAfterSeconds: 0 }],
+  ],
   articleVotes: [[{ tenant: 1, no: 1 }]],
   searchMisses: [[{ tenant: 1, by: 1, at: -1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   releases: [[{ tenant: 1 }]],

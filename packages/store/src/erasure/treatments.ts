@@ -73,6 +73,15 @@ const ofInbound = {
   },
 };
 
+/** The person's own transcripts are deleted. */
+const ofChatTurn = {
+  sweep: (row: Partial<Rows['chatTurns']>, { person, terms, pseudonym }: Mine) => {
+    const { person: its, address, email, phone } = row.turn?.user ?? {};
+    const theirs = its === person || [address, email, phone].some((one) => one && terms.isOne(one));
+    return theirs ? undefined : scrub(row, terms, pseudonym);
+  },
+};
+
 /** Another person of the same name keeps it. */
 export const isOthers = (
   { register, id }: Pick<Rows['registers'], 'register' | 'id'>,
@@ -157,6 +166,8 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   articles: texts,
   revisions: texts,
   articleVotes: ids,
+  chatTurns: ofChatTurn,
+  diagnoses: texts,
   searchMisses: {
     sweep: (row, { person, terms }) => (row.by === person || holds(row, terms) ? undefined : row),
   },

@@ -4,15 +4,18 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { join } from 'node:path';
 import { messages } from './browser/messages.ts';
+import { messages as widgetMessages } from './browser/widget-messages.ts';
 
 export type Asset = { name: string; type: string; text: string };
 
 const folder = join(import.meta.dirname, 'browser');
 
-const assetOf = (name: string): Asset => {
+const catalogues: Record<string, object> = { 'messages.ts': messages, 'widget-messages.ts': widgetMessages };
+
+export const assetOf = (name: string): Asset => {
   const source =
-    name === 'messages.ts'
-      ? `export const messages = ${JSON.stringify(messages)};`
+    name in catalogues
+      ? `export const messages = ${JSON.stringify(catalogues[name])};`
       : readFileSync(join(folder, name), 'utf8');
   return name.endsWith('.css')
     ? { name, type: 'text/css; charset=utf-8', text: source }

@@ -13,10 +13,16 @@ const seed = async ({ store, scopeOf, clock }, collection, ticket, purpose, more
   return id;
 };
 
+const seedDiagnosis = async ({ as }, note) => {
+  const body = { site: 'acme-shanghai', module: 'quality', symptom: 'other', note };
+  return (await as('acme', 'POST', '/v1/diagnoses', { body })).json.id;
+};
+
 /** Returns their ids by route path. */
 export const seedAssist = async (world, ticket, word) => ({
   '/v1/visits/:id': await seed(world, 'visits', ticket, word, { state: 'cancelled' }),
   '/v1/remote-sessions/:id': await seed(world, 'remoteSessions', ticket, word, { state: 'cancelled' }),
+  '/v1/diagnoses/:id': await seedDiagnosis(world, word),
 });
 
 const refused = { bohai: [403, 404], other: [403, 404] };
@@ -29,7 +35,24 @@ const one = (method, base, rest = '') => ({
 
 const steps = { 'visits': Object.keys(visitBodies), 'remote-sessions': Object.keys(sessionBodies) };
 
+const own = (route, bohai) => ({
+  route,
+  path: () => route.split(' ')[1],
+  ...(route.startsWith('POST') && { call: { body: {} } }),
+  bohai: [bohai],
+  other: [403],
+});
+
+/** They take a signed token, not a key; `chat.flow.test.ts` tests them. */
+export const widgetRoutes = ['GET widget.js', 'GET frame', 'POST session', 'GET chat', 'POST messages'].map(
+  (route) => route.replace(' ', ' /hooks/widget/:tenant/:id/'),
+);
+
 export const assistTenancyRows = [
+  ...[own('GET /v1/chat', 200), own('POST /v1/chat/messages', 422)],
+  ...[own('GET /v1/diagnoses', 200), own('POST /v1/diagnoses', 422)],
+  ...[one('GET', '/v1/diagnoses/:id'), one('POST', '/v1/diagnoses/:id', '/ticket')],
+  { route: 'GET /v1/tickets/:no/diagnoses', path: ({ no }) => `/v1/tickets/${no}/diagnoses`, ...refused },
   ...Object.entries(steps).flatMap(([path, names]) => [
     { route: `GET /v1/${path}`, path: () => `/v1/${path}`, bohai: [200], other: [200] },
     {
@@ -70,6 +93,12 @@ const report = {
 };
 
 export const assistReasons = {
+  ...Object.fromEntries(
+    ['POST /v1/chat/messages', 'POST /v1/diagnoses', 'POST /v1/diagnoses/:id/ticket'].map((route) => [
+      route,
+      { none: 'a customer’s request' },
+    ]),
+  ),
   ...Object.fromEntries(
     Object.entries(steps).flatMap(([path, names]) => [
       [`POST /v1/tickets/:no/${path}`, { none: 'it only creates a record' }],

@@ -20,6 +20,7 @@ export const assist = {
   'chat.textOrChoice': 'Give either text or choice',
   'widget.notFound': 'This chat is not set up, or is turned off',
   'widget.badToken': 'The chat’s token was refused: {detail}',
+  'widget.sharedKey': 'The widget of another customer has the same signing key. Give each customer its own',
   'widget.expired': 'The chat’s session has expired. Reload the page',
   'widget.badOrigin': 'Enter an origin without a path or wildcard, such as https://erp.example.com',
   'diagnosis.siteLimit':

@@ -3,6 +3,7 @@
 import type { ChannelKind, OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { IntakeDeps } from '../../deps.ts';
+import { requireOwnKey } from '../chat/index.ts';
 import { checkMailbox } from '../email/index.ts';
 import { checkAliyun } from '../paging/index.ts';
 import { checkWecomApp, checkWecomKf, checkWecomRobot } from '../wecom/index.ts';
@@ -16,6 +17,7 @@ export type ChannelCheck<K extends ChannelKind> = (
 
 /** A kind without a check only receives requests, so nothing but a request can show that it works. */
 export const checks: { [K in ChannelKind]?: ChannelCheck<K> } = {
+  widget: requireOwnKey,
   'wecom-app': checkWecomApp,
   'wecom-kf': checkWecomKf,
   'wecom-robot': checkWecomRobot,

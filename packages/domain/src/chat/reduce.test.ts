@@ -1,0 +1,148 @@
+import { chatMessages } from '@perennial/messages/chat';
+import { expect, test } from 'vitest';
+import { commandIn } from './commands.ts';
+import { type DialogueContext, idle, type Move, withPerson } from './dialogue.ts';
+import { reduce } from './reduce.ts';
+
+const t = chatMessages('en');
+const place = (id: string, ...names: string[]) => ({ id, label: names[0], names });
+const modules = [place('inventory', 'Inventory', '库存'), place('finance', 'Finance', '财务')];
+const sites = [
+  { ...place('sh', 'Acme 上海工厂'), modules },
+  { ...place('sz', 'Acme 苏州仓库'), modules },
+];
+const usual: DialogueContext = { t, key: 'k', sites, known: {}, hasEmergency: false };
+
+const play = (texts: string[], over: Partial<DialogueContext> = {}, state = idle({}, t)): Move =>
+  texts.reduce((move: Move, text) => reduce(move.state, { kind: 'input', text }, { ...usual, ...over }), {
+    state,
+    replies: [],
+  });
+
+test('a ticket asks for description, site, module and impact, and takes numbers and parts of names', () => {
+  const texts = ['我要报修', '单据保存不了', '苏州', '２。', '第3个'];
+  expect(texts.slice(0, -1).map((_, i) => play(texts.slice(0, i + 1)).state.step)).toEqual([
+    'describe',
+    'site',
+    'module',
+    'impact',
+  ]);
+  expect(play(texts).action).toMatchObject({
+    kind: 'open',
+    draft: { text: '单据保存不了' },
+    facts: { site: 'sz', module: 'finance', impact: 'module', urgency: 'high' },
+  });
+});
+
+test('what the surface, the text or the registers say is not asked', () => {
+  expect(play(['open a ticket', 'It hangs'], { known: { site: 'sh', module: 'finance' } }).state.step).toBe(
+    'impact',
+  );
+  expect(play(['open a ticket', '库存单据打不开'], { sites: sites.slice(1) }).state).toMatchObject({
+    step: 'impact',
+    draft: { site: 'sz', module: 'inventory' },
+  });
+  expect(play(['open a ticket', 'It hangs'], { known: { site: 'theirs' } }).state.step).toBe('site');
+});
+
+test('text that answers no question is added to the description', () => {
+  expect(play(['1', 'It hangs', 'since Monday']).state).toMatchObject({
+    step: 'site',
+    draft: { text: 'It hangs\nsince Monday' },
+  });
+});
+
+test.each([
+  ...[
+    'The system is down',
+    'ERP down!!!',
+    'SYSTEM’S DOWN',
+    'nobody can log in',
+    'the whole ERP has crashed',
+    'everything is broken',
+  ],
+  ...[
+    "we can't access the ERP at all",
+    'the system is completely frozen',
+    'we have an outage',
+    "the ERP isn't working",
+    "the system won't start",
+  ],
+  ...[
+    '系统宕机了',
+    '系统挂了',
+    'ERP打不开了',
+    '整个系统都用不了',
+    '系统不可用',
+    '系统上不去了',
+    '系统卡死了，谁都进不去',
+    '服务器宕了',
+    '系统没反应',
+    '系统无法连接',
+  ],
+])('"%s" opens an emergency at once, at any step', (text) => {
+  for (const before of [[], ['1'], ['1', 'It hangs']])
+    expect(play([...before, text]).action).toMatchObject({
+      kind: 'open',
+      purpose: 'emergency',
+      draft: { text },
+    });
+  expect(play([text], {}, withPerson({ ticket: 'T-1001' }, t)).action).toMatchObject({
+    purpose: 'emergency',
+  });
+  expect(play([text], { hasEmergency: true }, withPerson({ ticket: 'T-1001' }, t)).action).toMatchObject({
+    kind: 'append',
+  });
+});
+
+test.each([
+  ...[
+    'What should we do if the system is down?',
+    'the drop-down is empty',
+    "I can't access the ERP's price list",
+    'the label printer is broken',
+  ],
+  ...['如果系统宕机怎么办', '昨天系统挂了，要一份报告', '打印机用不了', '系统没有提示'],
+])('"%s" is no emergency', (text) => {
+  expect(play([text]).action?.kind).toBe('search');
+});
+
+test.each([
+  '人工',
+  '转人工！',
+  '我要找人工客服',
+  '请帮我转接人工',
+  'agent',
+  'Can I speak to a real person?',
+  'human please',
+  'I need a human',
+])('"%s" reaches a person at any step', (text) => {
+  for (const before of [[], ['1'], ['1', 'It hangs'], ['1', 'It hangs', '1', '1']])
+    expect(play([...before, text]).action).toMatchObject({ kind: 'open', purpose: 'handover' });
+});
+
+test.each([
+  '人工成本怎么导入',
+  '客服部门的名称想改一下',
+  'How do I add a sales agent?',
+  '取消订单',
+  'order status is wrong',
+  '生产工单状态不对',
+])('"%s" is no command', (text) => expect(commandIn(text)).toBeUndefined());
+
+test('after a handover the assistant is silent, and a number is a message', () => {
+  const state = withPerson({ ticket: 'T-1001' }, t);
+  for (const text of ['1', 'hello', 'How do I reset my password?', '转人工', 'thanks'])
+    expect(play([text], {}, state)).toMatchObject({
+      replies: [],
+      action: { kind: 'append', purpose: 'message', text },
+    });
+  expect(play(['菜单'], {}, state).state.step).toBe('idle');
+});
+
+test('a choice that was not offered does nothing', () => {
+  for (const choice of ['impact:down', 'add:T-2002', 'talk:T-2002', 'site:theirs']) {
+    const move = reduce(idle({}, t), { kind: 'input', choice }, usual);
+    expect([move.action, move.state]).toEqual([undefined, idle({}, t)]);
+  }
+});

@@ -1,0 +1,224 @@
+/** The dialogue, as a pure reducer. It reads and writes nothing: it returns an action and waits for its result. */
+import { asksForStatus, isCourtesy, isEmergency, ticketNumbersIn } from '../inbound/read-text.ts';
+import { shorten } from '../text/rules.ts';
+import { type MessageAttachment, maxAttachments } from '../ticket/message/rules.ts';
+import { commandIn, isGreeting, positionIn } from './commands.ts';
+import {
+  choicesOf,
+  type DialogueContext,
+  type DialogueEvent,
+  idle,
+  type Move,
+  withPerson,
+} from './dialogue.ts';
+import { askNext, open, typedAs } from './draft.ts';
+import {
+  type ChatInput,
+  type ChatState,
+  type Choice,
+  type Draft,
+  severities,
+  severityNames,
+} from './rules.ts';
+
+const maxDescription = 8_000;
+const alwaysOffered: readonly string[] = ['open', 'status', 'person', 'menu'];
+
+const say = (state: ChatState, text: string): Move => ({ state, replies: [{ text }] });
+
+const draftOf = ({ draft }: ChatState, { key }: DialogueContext): Draft =>
+  draft ?? { id: key, text: '', files: [] };
+
+const extended = (draft: Draft, text: string, files: MessageAttachment[] = []): Draft => ({
+  ...draft,
+  text: shorten(`${draft.text}\n${text}`.trim(), maxDescription),
+  files: [...draft.files, ...files].slice(0, maxAttachments),
+});
+
+const isDrafting = ({ step }: ChatState): boolean => step !== 'idle' && step !== 'person';
+
+/** The choice that the input picks, by its id, its number or its label. */
+export const choiceIn = ({ step, choices }: ChatState, input: ChatInput): Choice | undefined => {
+  if ('choice' in input) return choices.find(({ id }) => id === input.choice);
+  // A number may be the answer to an agent's question.
+  const position = step === 'person' ? undefined : positionIn(input.text);
+  const typed = input.text.trim().toLowerCase();
+  return position === undefined
+    ? choices.find(({ label }) => label.toLowerCase() === typed)
+    : choices[position];
+};
+
+const handOver = (state: ChatState, context: DialogueContext): Move => {
+  const { step, draft, ticket } = state;
+  if (step === 'person') return { state, replies: [] };
+  // Without a new question, the user means the ticket that they have just dealt with.
+  if (ticket && !draft)
+    return {
+      state,
+      replies: [],
+      action: { kind: 'append', purpose: 'handover', ticket, text: '', files: [] },
+    };
+  return open(state, 'handover', draftOf(state, context), { urgency: 'normal' }, context);
+};
+
+const choose = (state: ChatState, id: string, context: DialogueContext): Move => {
+  const { t } = context;
+  const draft = draftOf(state, context);
+  const [kind, value = ''] = id.split(/:(.*)/s);
+  switch (kind) {
+    case 'open':
+      return askNext(state, draft, context);
+    case 'status':
+      return { state, replies: [], action: { kind: 'status' } };
+    case 'person':
+      return handOver(state, context);
+    case 'site':
+    case 'module':
+      return askNext(state, { ...draft, [kind]: value }, context);
+    case 'impact': {
+      const name = severityNames.find((one) => one === value) ?? 'user';
+      return open(state, name === 'down' ? 'emergency' : 'ticket', draft, severities[name], context);
+    }
+    case 'add': {
+      const { text, files } = draft;
+      return {
+        state,
+        replies: [],
+        action: { kind: 'append', purpose: 'addition', ticket: value, text, files },
+      };
+    }
+    case 'talk':
+      return say(withPerson({ ticket: value }, t), t('talking', { no: value }));
+    default:
+      return say(idle(state, t), t('anythingElse'));
+  }
+};
+
+/** Free text while a ticket is being drafted: a name that was asked for, or more of the description. */
+const continueDraft = (
+  state: ChatState,
+  text: string,
+  files: MessageAttachment[],
+  context: DialogueContext,
+): Move => {
+  const { sites, t } = context;
+  const draft = extended(draftOf(state, context), '', files);
+  const modules = sites.find(({ id }) => id === draft.site)?.modules ?? [];
+  const place = typedAs(text, state.step === 'site' ? sites : state.step === 'module' ? modules : []);
+  // A sentence that also names the place belongs to the description.
+  const isOnlyName = place?.names.some((name) => text.length <= name.length + 4);
+  const described = isOnlyName ? draft : extended(draft, text);
+  const move = askNext(state, place ? { ...described, [state.step]: place.id } : described, context);
+  const keptFiles = files.length > 0 && move.state.step !== 'describe';
+  return keptFiles ? { ...move, replies: [{ text: t('keptFiles') }, ...move.replies] } : move;
+};
+
+const readIdle = (
+  state: ChatState,
+  text: string,
+  files: MessageAttachment[],
+  context: DialogueContext,
+): Move => {
+  const { t, key } = context;
+  const { ticket } = state;
+  if (files.length > 0)
+    return ticket && !state.draft
+      ? { state, replies: [], action: { kind: 'append', purpose: 'addition', ticket, text, files } }
+      : askNext(state, extended(draftOf(state, context), text, files), context);
+  if (isCourtesy(text)) return say(idle(state, t), t('welcome'));
+  if (isGreeting(text)) return say(idle(state, t), t('greeting'));
+  if (positionIn(text) !== undefined) return say(state, t('notOffered'));
+  const [no] = ticketNumbersIn(text);
+  const isOnlyNumber = no !== undefined && /^\W*t-?\d+\W*$/i.test(text.normalize('NFKC'));
+  if (asksForStatus(text) || isOnlyNumber)
+    return { state: idle(state, t), replies: [], action: { kind: 'status', no } };
+  const asked = { ...state, draft: { id: key, text, files } };
+  return {
+    state: asked,
+    replies: [],
+    action: no ? { kind: 'status', no } : { kind: 'search', question: text },
+  };
+};
+
+const read = (state: ChatState, input: ChatInput, context: DialogueContext): Move => {
+  const chosen = choiceIn(state, input)?.id;
+  if ('choice' in input)
+    return chosen || alwaysOffered.includes(input.choice)
+      ? choose(state, input.choice, context)
+      : say(state, context.t('notOffered'));
+  const { text, files = [] } = input;
+  if (chosen) return choose(state, chosen, context);
+  const { step, ticket } = state;
+  const pass: Move = {
+    state,
+    replies: [],
+    action: { kind: 'append', purpose: 'message', ticket, text, files },
+  };
+  if (isEmergency(text)) {
+    if (context.hasEmergency)
+      return step === 'person'
+        ? pass
+        : { ...pass, action: { kind: 'append', purpose: 'handover', ticket, text, files } };
+    const before = isDrafting(state) ? state.draft : undefined;
+    // No urgency: the inbound port then makes it a P1, whatever the contract's matrix says.
+    const draft = { ...before, id: context.key, text, files: [...(before?.files ?? []), ...files] };
+    return open(state, 'emergency', draft, {}, context);
+  }
+  const command = files.length > 0 ? undefined : commandIn(text);
+  if (step === 'person') return command && command !== 'person' ? choose(state, command, context) : pass;
+  // "Printing fails, get me a person" also says what is wrong.
+  if (command === 'person' && /[^\s,.;!，。；！]{2}[,.;!，。；！]\s*\S{2}/.test(text))
+    return handOver({ ...state, draft: extended(draftOf(state, context), text) }, context);
+  if (command) return choose(state, command, context);
+  return (isDrafting(state) ? continueDraft : readIdle)(state, text, files, context);
+};
+
+const delivered = (
+  state: ChatState,
+  { purpose, inbound, ticket }: Extract<DialogueEvent, { kind: 'delivered' }>,
+  { t }: DialogueContext,
+): Move => {
+  if (purpose === 'message') return { state: { ...state, ticket: ticket?.no ?? state.ticket }, replies: [] };
+  if (!ticket) return say(withPerson({ waiting: state.waiting ?? inbound }, t), t('waiting'));
+  const about = { ticket: ticket.no };
+  switch (purpose) {
+    case 'ticket':
+      return say(idle(about, t), t('opened', ticket));
+    case 'addition':
+      return say(idle(about, t), t('added', ticket));
+    case 'emergency':
+      return say(withPerson(about, t), t('emergency', ticket));
+    case 'handover':
+      return say(withPerson(about, t), t('handedOver', ticket));
+  }
+};
+
+export const reduce = (state: ChatState, event: DialogueEvent, context: DialogueContext): Move => {
+  const { t } = context;
+  const addTo = (no: string | undefined): Choice[] =>
+    no ? [{ id: `add:${no}`, label: t('choice.add', { no }) }] : [];
+  switch (event.kind) {
+    case 'input':
+      return read(state, event, context);
+    case 'articles': {
+      const { articles } = event;
+      const others = [...choicesOf(t, 'open'), ...addTo(state.ticket), ...choicesOf(t, 'person')];
+      if (articles.length === 0) return say({ ...state, choices: others }, t('unknown'));
+      const choices = [...choicesOf(t, 'solved'), ...others];
+      return { state: { ...state, choices }, replies: [{ text: t('found'), articles }] };
+    }
+    case 'statuses': {
+      const { text, open: no } = event;
+      if (state.step === 'person') return say(state, text);
+      if (isDrafting(state)) {
+        const move = askNext(state, draftOf(state, context), context);
+        return { ...move, replies: [{ text }, ...move.replies] };
+      }
+      const talk = no ? [{ id: `talk:${no}`, label: t('choice.talk', { no }) }] : [];
+      const choices = [...(state.draft ? addTo(no) : talk), ...idle(state, t).choices];
+      return say({ ...state, choices }, text);
+    }
+    case 'delivered':
+      return delivered(state, event, context);
+  }
+};

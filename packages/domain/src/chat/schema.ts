@@ -1,0 +1,32 @@
+import { z } from 'zod';
+import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
+import { text } from '../record/schema.ts';
+import { withoutControls } from '../text/rules.ts';
+import { type ChatInput, chatLimits } from './rules.ts';
+
+export const chatMessage = closed({
+  text: text(chatLimits.characters).optional(),
+  choice: text(120).optional().describe('The id of one of the chat’s `choices`'),
+})
+  .refine((body) => (body.text === undefined) !== (body.choice === undefined), {
+    path: ['text'],
+    ...rule('chat.textOrChoice'),
+  })
+  .transform(({ text = '', choice }): ChatInput => (choice ? { choice } : { text: withoutControls(text) }));
+
+const optional = <S extends z.ZodType>(schema: S) =>
+  z.preprocess((value) => (value === null || value === '' ? undefined : value), schema.optional());
+
+/** The claims of the token that an ERP signs for the widget. The customer is the channel's, never a claim. */
+export const widgetClaims = z.object({
+  sub: z.union([text(100), z.int().transform(String)]),
+  name: text(100),
+  email: optional(z.email().max(254)),
+  phone: optional(text(40)),
+  site: optional(text(64)),
+  module: optional(text(64)),
+  screen: optional(text(200)),
+  locale: optional(text(35)),
+});
+export type WidgetClaims = z.infer<typeof widgetClaims>;

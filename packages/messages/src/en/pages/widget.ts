@@ -1,0 +1,16 @@
+export const widget = {
+  'title': 'Service desk',
+  'open': 'Open the service desk chat',
+  'openUnread': 'Open the service desk chat: new reply',
+  'close': 'Close the chat',
+  'log': 'Conversation',
+  'message': 'Message',
+  'placeholder': 'Ask a question or describe the problem',
+  'send': 'Send',
+  'user': 'You',
+  'assistant': 'Assistant',
+  'agent': 'Service desk',
+  'automated': 'Automated assistant',
+  'withPerson': 'With a person',
+  'offline': 'The service desk cannot be reached. Please try again.',
+} as const;

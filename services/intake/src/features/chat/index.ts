@@ -1,0 +1,1 @@
+export { requireOwnKey } from './widget-key.ts';

@@ -1,0 +1,24 @@
+/** Runs one module's checks at one site for a self-diagnosis. Its id is `diagnosis/{tenant}/{id}`. */
+import type { CheckRun, Finding } from '@perennial/domain/diagnosis/rules';
+import { proxyActivities, workflowInfo } from '@temporalio/workflow';
+import type { TicketActivities } from '../ticket/activities.ts';
+
+const fromChecks = async ({ tenant, site, module }: CheckRun): Promise<Finding[]> => {
+  const { taskQueue, workflowId } = workflowInfo();
+  const { runChecks } = proxyActivities<TicketActivities>({
+    taskQueue: taskQueue.replace(/-flow$/, '-io'),
+    startToCloseTimeout: '3m',
+    // A retry would load a site that may already be in trouble.
+    retry: { maximumAttempts: 1 },
+    priority: { fairnessKey: tenant.slice(0, 64) },
+  });
+  const results = await runChecks({ tenant, site, module, workflowId, attempt: 1 });
+  return results.map(({ check = '', ...result }) => ({ source: 'check', id: check, ...result }));
+};
+
+/** Another source of findings, such as a site's monitors, is one more entry here, behind `patched()`. */
+const sources = [fromChecks];
+
+export async function diagnosis(run: CheckRun): Promise<Finding[]> {
+  return (await Promise.all(sources.map((source) => source(run)))).flat();
+}
