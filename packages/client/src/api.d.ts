@@ -5,7 +5,6 @@ export type Operations = {
   'delete /v1/channels/{id}': { query: { reason?: string }; response: Channel };
   'delete /v1/identity-providers/{name}': { query: { reason?: string }; response: IdentityProvider };
   'delete /v1/keys/{id}': { query: { reason?: string }; response: ApiKey };
-  'delete /v1/on-call/{id}/overrides': { query: { from: string; to: string; person: string }; response: OnCallSchedule };
   'delete /v1/registers/{name}/{id}': { query: { reason?: string }; response: RegisterRow };
   'delete /v1/secrets/{name}': { query: { reason?: string }; response: Secret };
   'delete /v1/senders/{id}': { query: { reason?: string }; response: SenderLink };
@@ -226,6 +225,7 @@ export type Operations = {
   'post /v1/migrations/{no}/throttle': { body: { lanes?: number; rowsPerSecond?: number; off?: boolean; note?: string }; response: Migration };
   'post /v1/on-call/feed': { response: OnCallFeed };
   'post /v1/on-call/{id}/overrides': { body: { from: string; to: string; person: string; reason?: string }; response: OnCallSchedule };
+  'post /v1/on-call/{id}/overrides/cancel': { body: { from: string; to: string; person: string; reason?: string }; response: OnCallSchedule };
   'post /v1/on-call/{id}/swaps': { body: { shifts: [{ from: string; to: string; person: string }, { from: string; to: string; person: string }]; reason?: string }; response: OnCallSchedule };
   'post /v1/oversight': { body: { contract: string; period: string; ticket: string; verdict: 'in-order' | 'finding'; note: string }; response: TicketReview };
   'post /v1/people/{id}/confirm': { body: { account?: string; reason: string }; response: { person: string; account: string } };

@@ -14,6 +14,7 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
   blockers: ['reason'],
   blocker: ['reason'],
   heldUp: ['reason', 'what'],
+  health: ['error'],
   tables: ['reason'],
   rejections: ['message'],
   reasons: ['message'],

@@ -54,6 +54,7 @@ const nobodys = new Set([
   // A body that does not do: nothing is looked up.
   'PUT /v1/identity-providers/:name',
   'PUT /v1/channels/:id',
+  ...['overrides', 'overrides/cancel', 'swaps'].map((name) => `POST /v1/on-call/:id/${name}`),
   'DELETE /v1/registers/:name/:id',
   'POST /v1/releases/:id/withdraw',
 ]);
@@ -115,6 +116,7 @@ const samples = (): Record<string, string> => ({
   '/v1/credits/:id': acme.credit,
   '/v1/contracts/:id': 'acme-secret',
   '/v1/calendars/:id': 'cn-office',
+  '/v1/on-call/:id': 'night',
   '/v1/runs/:id': acme.run,
   '/v1/keys/:id': acme.keyId,
   '/v1/security-events/:id': event,

@@ -153,7 +153,15 @@ export const createIntake = ({ softChecks = {}, ...deps }: IntakeOptions): App =
   addSealMetrics(metrics, store.seals);
   // Must run before authentication: CORS preflight requests carry no credentials.
   app.use('/codec/*', fromTemporalUi(urls));
-  for (const feature of ['migrations', 'upgrades', 'releases', 'registers', 'calendars', 'people'])
+  for (const feature of [
+    'migrations',
+    'upgrades',
+    'releases',
+    'registers',
+    'calendars',
+    'people',
+    'channels',
+  ])
     app.use(`/v1/${feature}/*`, translateFindings);
   const { identity } = deps;
   const findKey = noticingBadKeys(store.keys.find, onRefused, now);

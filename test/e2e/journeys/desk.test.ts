@@ -9,4 +9,5 @@ describe('identity', async () => void (await import('../desk/identity.ts')));
 describe('passkeys', async () => void (await import('../desk/passkey.ts')));
 describe('Temporal UI', async () => void (await import('../desk/temporal-ui.ts')));
 describe('tickets', async () => void (await import('../desk/ticket.ts')));
+describe('email', async () => void (await import('../desk/email.ts')));
 describe('ticket import', async () => void (await import('../desk/ticket-import.ts')));

@@ -1,7 +1,7 @@
 /** Reads a report that a mail was not delivered: a DSN (RFC 3464), or the free text that many servers send instead. */
 import { oneLine } from '@perennial/domain/text/rules';
 import { hasNullSender } from './automatic.ts';
-import { first, idsIn, unescapeHex } from './headers.ts';
+import { decodeHeader, first, idsIn, unescapeHex } from './headers.ts';
 import { contentOf, leavesOf, type Part, textOf } from './mime.ts';
 
 export type Bounce = {
@@ -44,7 +44,7 @@ const returnedHeaders = (root: Part, parts: Part[]): Bounce['returned'] => {
   return {
     ...(delivery ? { delivery } : {}),
     messageIds: ids.flatMap(idsIn),
-    subject: field(copy, 'Subject'),
+    subject: decodeHeader(field(copy, 'Subject')),
   };
 };
 

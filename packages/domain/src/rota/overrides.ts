@@ -12,11 +12,13 @@ const yearMs = 366 * 86_400_000;
 const maxOverrides = 500;
 const instant = z.iso.datetime({ offset: true });
 
-export const periodFields = { from: instant, to: instant, person: registerId };
-export const period = closed(periodFields).refine(({ from, to }) => Date.parse(to) > Date.parse(from), {
-  path: ['to'],
-  ...rule('input.afterFrom', { from: 'from' }),
-});
+export const period = closed({ from: instant, to: instant, person: registerId }).refine(
+  ({ from, to }) => Date.parse(to) > Date.parse(from),
+  {
+    path: ['to'],
+    ...rule('input.afterFrom', { from: 'from' }),
+  },
+);
 export type Period = z.infer<typeof period>;
 
 /** Who makes the change. Somebody who does not manage rotas can only give away or take over duty of their own rota. */

@@ -3,10 +3,10 @@ import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import type { TenancyRow } from './migration-rows.ts';
 
 const period = { from: '2026-01-06T00:00:00Z', to: '2026-01-07T00:00:00Z', person: 'li.wei' };
-const onRota = (method: string, name: string, query = '', body?: object): TenancyRow => ({
-  route: `${method} /v1/on-call/:id/${name}`,
-  path: () => `/v1/on-call/night/${name}${query}`,
-  ...(body && { call: { body } }),
+const onRota = (name: string, body: object): TenancyRow => ({
+  route: `POST /v1/on-call/:id/${name}`,
+  path: () => `/v1/on-call/night/${name}`,
+  call: { body },
   bohai: [403],
   other: [404],
 });
@@ -21,9 +21,9 @@ export const mailTenancyRows: TenancyRow[] = [
   },
   { route: 'GET /v1/on-call', path: () => '/v1/on-call', bohai: [403], other: [200] },
   { route: 'POST /v1/on-call/feed', path: () => '/v1/on-call/feed', bohai: [403], other: [403] },
-  onRota('POST', 'overrides', '', period),
-  onRota('POST', 'swaps', '', { shifts: [period, period] }),
-  onRota('DELETE', 'overrides', `?${new URLSearchParams(period)}`),
+  onRota('overrides', period),
+  onRota('swaps', { shifts: [period, period] }),
+  onRota('overrides/cancel', period),
 ];
 
 const ownDuty = { none: 'people arrange their own duty; the audit trail shows who changed what' };
@@ -33,5 +33,5 @@ export const mailReasons = {
   'POST /v1/on-call/feed': { none: 'a person replaces their own calendar address' },
   'POST /v1/on-call/:id/overrides': ownDuty,
   'POST /v1/on-call/:id/swaps': ownDuty,
-  'DELETE /v1/on-call/:id/overrides': ownDuty,
+  'POST /v1/on-call/:id/overrides/cancel': ownDuty,
 };

@@ -2,6 +2,7 @@
 import type { Action } from '@perennial/domain/access/matrix';
 import {
   IconBook,
+  IconCalendarTime,
   IconChartBar,
   IconClipboardList,
   IconContract,
@@ -44,6 +45,7 @@ const sections = {
       needs: 'major-incident.read',
       key: 'i',
     },
+    { name: 'onCall', to: '/on-call', icon: IconCalendarTime, needs: 'on-call.read', key: 'o' },
     { name: 'knowledge', to: '/knowledge', icon: IconBook, needs: 'article.read', key: 'n' },
     {
       name: 'savedReplies',

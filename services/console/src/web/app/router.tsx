@@ -137,6 +137,12 @@ const savedReplies = createRoute({
   component: lazyRouteComponent(() => import('../features/saved-reply/page.tsx'), 'SavedRepliesPage'),
 });
 
+const onCall = createRoute({
+  getParentRoute: () => root,
+  path: '/on-call',
+  component: lazyRouteComponent(() => import('../features/on-call/page.tsx'), 'OnCallPage'),
+});
+
 const contracts = createRoute({
   getParentRoute: () => root,
   path: '/contracts',
@@ -185,6 +191,7 @@ export const router = createRouter({
     majorIncidents,
     majorIncident,
     savedReplies,
+    onCall,
     search,
     work,
     triage,

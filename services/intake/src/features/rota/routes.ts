@@ -1,14 +1,7 @@
 import { may } from '@perennial/domain/access/policy';
 import { notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
-import {
-  addOverride,
-  type Changer,
-  endOverride,
-  period,
-  periodFields,
-  swapShifts,
-} from '@perennial/domain/rota/overrides';
+import { addOverride, type Changer, endOverride, period, swapShifts } from '@perennial/domain/rota/overrides';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { readBody, readQuery } from '@perennial/service-kit/body';
@@ -26,7 +19,6 @@ const query = z.strictObject({ days: z.coerce.number().int().min(1).max(366).def
 const reason = reasonText.optional();
 const overrideBody = period.safeExtend({ reason });
 const swapBody = z.strictObject({ shifts: z.tuple([period, period]), reason });
-const endQuery = z.strictObject(periodFields);
 
 const changerOf = (scope: Scope): Changer => ({
   person: scope.actor.id,
@@ -104,17 +96,17 @@ export const rotaRoutes: Routes = (app, deps) => {
     },
   });
   route(app, {
-    method: 'delete',
-    path: '/v1/on-call/:id/overrides',
+    method: 'post',
+    path: '/v1/on-call/:id/overrides/cancel',
     permission: 'on-call.change',
     summary: 'Cancel an override',
     description: 'One that has begun ends now.',
     tag,
-    query: endQuery,
+    body: overrideBody,
     response: scheduleSchema,
     handle: async (c) => {
-      const [{ scope }, id, given] = [c.var, c.req.param('id'), readQuery(c, endQuery)];
-      const reason = 'On-call override cancelled';
+      const [{ scope }, id] = [c.var, c.req.param('id')];
+      const { reason = 'On-call override cancelled', ...given } = await readBody(c, overrideBody);
       return c.json(
         await change(scope, {
           id,

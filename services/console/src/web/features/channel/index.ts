@@ -1,1 +1,2 @@
+export { CopyField } from './copy-field.tsx';
 export { Channels } from './tab.tsx';

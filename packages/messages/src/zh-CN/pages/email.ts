@@ -1,0 +1,36 @@
+import type { email as en } from '../../en/pages/email.ts';
+import type { Translation } from '../../translate.ts';
+
+export const email = {
+  'mailbox.imap.kind': '邮箱（IMAP）',
+  'mailbox.imap.about': '实时收取邮箱中的新邮件，不会改动邮箱里的任何内容。',
+  'mailbox.gateway.kind': '邮件网关',
+  'mailbox.gateway.about': '由邮件服务器或服务商把每封邮件推送给本系统。保存后，请在该渠道上创建 API 密钥。',
+  'mailbox.address': '服务邮箱地址',
+  'mailbox.addressHint': '客户向此地址发信，回信也会发到这里。',
+  'mailbox.host': 'IMAP 服务器',
+  'mailbox.port': '端口',
+  'mailbox.security': '加密方式',
+  'mailbox.security.none': '不加密',
+  'mailbox.user': '用户名',
+  'mailbox.userHint': '默认为邮箱地址。',
+  'mailbox.password': '密码或授权码',
+  'mailbox.passwordHint': 'QQ 邮箱、网易邮箱和 Gmail 需填写授权码。使用 OAuth2 时留空。',
+  'mailbox.tokenUrl': 'OAuth2 令牌地址',
+  'mailbox.tokenUrlHint': 'Microsoft 365 和 Google 用它代替密码。',
+  'mailbox.clientId': '客户端 ID',
+  'mailbox.clientSecret': '客户端密钥',
+  'mailbox.scope': '授权范围（scope）',
+  'mailbox.refreshToken': '刷新令牌',
+  'mailbox.options': '其他选项',
+  'mailbox.folder': '文件夹',
+  'mailbox.importSince': '同时收取此日期以来的邮件',
+  'mailbox.trusted': '可信邮件服务器',
+  'mailbox.trustedHint':
+    '贵公司邮件服务器写在 Authentication-Results 邮件头开头的名称，多个用逗号分隔。不填则只能通过 DKIM 签名验证发件人。',
+  'mailbox.plus': '该邮箱也能收到发往 name+tag@… 的邮件',
+  'mailbox.plusHint': '开启后回信地址会带上工单标识。网易和腾讯邮箱不支持。',
+  'mailbox.url': '邮件推送地址',
+  'mailbox.urlHint': 'Content-Type 为 message/rfc822，密钥放在 Bearer 认证头中。',
+  'mailbox.keyHint': '该密钥只能提交邮件，有效期一年，可在“API 密钥”中吊销。',
+} satisfies Translation<typeof en>;

@@ -1,0 +1,38 @@
+import type { onCall as en } from '../../en/pages/on-call.ts';
+import type { Translation } from '../../translate.ts';
+
+export const onCall = {
+  'onCall.empty': '还没有值班表',
+  'onCall.emptyHint': '值班表决定 P1 工单发生时呼叫谁。',
+  'onCall.setUp': '新增值班表',
+  'onCall.edit': '编辑值班表',
+  'onCall.now': '当前值班',
+  'onCall.next': '下一班',
+  'onCall.nobody': '无人值班',
+  'onCall.you': '我',
+  'onCall.until': '至 {time}',
+  'onCall.from': '{time} 起',
+  'onCall.start': '开始',
+  'onCall.end': '结束',
+  'onCall.gap':
+    '{reason, select, deactivated {{person} 已停用} unreachable {{person} 没有联系方式} other {无人值班}}',
+  'onCall.gapPeriod': '{from} 至 {to} 的呼叫将无人接收。',
+  'onCall.cover': '安排替班',
+  'onCall.override': '替班',
+  'onCall.overrideTitle': '安排替班',
+  'onCall.overrideHint': '保存后会通知值班有变动的人员。',
+  'onCall.overrideBadge': '替班',
+  'onCall.cancel': '取消替班',
+  'onCall.cancelHint': '取消后恢复原定值班人。换班由两条替班组成，需分别取消。',
+  'onCall.swap': '换班',
+  'onCall.swapGive': '换出的班次',
+  'onCall.swapTake': '换入的班次',
+  'onCall.save': '保存',
+  'onCall.subscribe': '订阅日历',
+  'onCall.subscribeTitle': '在日历中订阅值班',
+  'onCall.subscribeHint': '生成一个私密地址，可在 Outlook、苹果日历等程序中订阅。此前生成的地址将失效。',
+  'onCall.subscribeCreate': '生成地址',
+  'onCall.feedMine': '我的班次',
+  'onCall.feedAll': '全部班次',
+  'onCall.feedOnce': '请立即复制，关闭后不再显示。',
+} satisfies Translation<typeof en>;
