@@ -74,7 +74,7 @@ export const screensOf = ({
       above('/admin?tab=keys', '#content button[data-variant=filled]'),
     ],
   ],
-  ['customer', pages('/', '/tickets/T-1006')],
+  ['customer', pages('/', '/chat', '/diagnosis', '/visits', '/tickets/T-1006')],
 ];
 
 export const nameOf = ({ at, open }: Screen): string =>

@@ -11,6 +11,7 @@ import { readJson, writeJson } from '../process/files.ts';
 import type { Addresses, Demo, DemoPeople } from '../ready.ts';
 import { postArticles } from './articles.ts';
 import { demoCalendar, demoDrafts } from './contracts.ts';
+import { seedFieldSupport } from './field-support.ts';
 import { seedHistory } from './history/seed.ts';
 import { postImprovements } from './improvements.ts';
 import { createDemoKeys } from './keys.ts';
@@ -117,6 +118,7 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
       await playStories(post, demoStories(now));
       await postImprovements(post, now);
       await postArticles(post);
+      if (target.history) await seedFieldSupport(store, scope, post);
       remember({ played: true });
     }
     return { keys: begun.keys, sites, people };

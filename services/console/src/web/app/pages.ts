@@ -13,10 +13,13 @@ import {
   IconInbox,
   IconLayoutKanban,
   IconMailOpened,
+  IconMapPin,
   IconMessageBolt,
+  IconMessageCircle,
   IconPackage,
   IconRocket,
   IconSettings,
+  IconStethoscope,
   IconTicket,
   type TablerIcon,
 } from '@tabler/icons-react';
@@ -46,6 +49,9 @@ const sections = {
       key: 'i',
     },
     { name: 'onCall', to: '/on-call', icon: IconCalendarTime, needs: 'on-call.read', key: 'o' },
+    { name: 'chat', to: '/chat', icon: IconMessageCircle, needs: 'self-service.use', key: 'h' },
+    { name: 'diagnosis', to: '/diagnosis', icon: IconStethoscope, needs: 'self-service.use', key: 'd' },
+    { name: 'visits', to: '/visits', icon: IconMapPin, needs: 'field-work.read', key: 'f' },
     { name: 'knowledge', to: '/knowledge', icon: IconBook, needs: 'article.read', key: 'n' },
     {
       name: 'savedReplies',

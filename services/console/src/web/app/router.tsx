@@ -25,6 +25,7 @@ import { TurnedAway } from './access-error.tsx';
 import { adminRoutes } from './admin-routes.ts';
 import { HomePage } from './home.tsx';
 import { Shell } from './shell.tsx';
+import { supportRoutes } from './support-routes.ts';
 
 const root = createRootRouteWithContext<{ queryClient: typeof queryClient }>()({
   // Every page needs the current user.
@@ -208,6 +209,7 @@ export const router = createRouter({
     admin,
     ...articleRoutes(root),
     ...adminRoutes(root),
+    ...supportRoutes(root),
   ]),
   context: { queryClient },
   // Drops search parameters that a route does not declare.

@@ -3,6 +3,7 @@ import { useAliyunKinds } from './kinds/aliyun.ts';
 import { useEmailGatewayKind, useImapKind } from './kinds/email.tsx';
 import { usePhoneKind } from './kinds/phone.tsx';
 import { useWecomKinds } from './kinds/wecom.tsx';
+import { useWidgetKind } from './kinds/widget.tsx';
 
 /** Every kind of channel, in the order of the menu. */
 export const useKinds = (): Partial<Record<Channel['kind'], KindView>> => ({
@@ -11,4 +12,5 @@ export const useKinds = (): Partial<Record<Channel['kind'], KindView>> => ({
   ...useWecomKinds(),
   cti: usePhoneKind(),
   ...useAliyunKinds(),
+  widget: useWidgetKind(),
 });

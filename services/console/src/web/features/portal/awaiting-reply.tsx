@@ -6,6 +6,7 @@ import { Link } from '@tanstack/react-router';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
+import { useFieldRequests } from '../field-work/index.ts';
 
 type Tickets = NonNullable<ReturnType<typeof useAnswers>['data']>['items'];
 
@@ -20,10 +21,11 @@ const awaited = (tickets: Tickets): Tickets =>
 export const Answers = () => {
   const t = useT();
   const { data, error, refetch } = useAnswers();
+  const requests = useFieldRequests();
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   const tickets = awaited(data.items);
-  if (tickets.length === 0)
+  if (tickets.length + requests.length === 0)
     return (
       <Text size="sm" c="dimmed">
         {t('portal.nothingToAnswer')}
@@ -31,6 +33,7 @@ export const Answers = () => {
     );
   return (
     <Stack gap="sm">
+      {requests}
       {tickets.map(({ no, title, state }) => (
         <Card key={no} withBorder padding="sm" component="article" aria-label={`${no} ${title}`}>
           <Group gap="xs">

@@ -33,6 +33,12 @@ export const PortalPage = () => {
             <Button component={Link} to="/knowledge" variant="default">
               {t('portal.searchKnowledge')}
             </Button>
+            <Button component={Link} to="/diagnosis" variant="default">
+              {t('page.diagnosis')}
+            </Button>
+            <Button component={Link} to="/chat" variant="default">
+              {t('page.chat')}
+            </Button>
             <Button component={Link} to="/tickets/new">
               {t('portal.newTicket')}
             </Button>

@@ -1,5 +1,6 @@
 import { useMe } from '../../../api/me.ts';
 import { SimilarRecords } from '../../article/index.ts';
+import { SupportPanel } from '../../field-work/index.ts';
 import type { TicketDetail } from '../queries.ts';
 import { Clocks } from './clocks.tsx';
 import { Properties } from './facts.tsx';
@@ -16,6 +17,7 @@ export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
       <Clocks ticket={ticket} />
       <People ticket={ticket} />
       <PagingHistory ticket={ticket} />
+      <SupportPanel ticket={ticket} />
       <LinkedTickets ticket={ticket} />
       {isStaff ? (
         <SimilarRecords no={ticket.no} solved={ticket.state === 'resolved' || ticket.state === 'closed'} />

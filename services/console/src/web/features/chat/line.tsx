@@ -1,0 +1,46 @@
+import { Anchor, Paper, Text } from '@mantine/core';
+import type { ChatLine } from '@perennial/client/client';
+import { Link } from '@tanstack/react-router';
+import { useSelfServiceT } from '../../i18n/self-service.ts';
+import { Instant } from '../../parts/instant.tsx';
+import classes from './chat.module.css';
+
+/** Every second part is a ticket's number. */
+const withLinks = (text: string) =>
+  text.split(/\b(T-\d{4,})(?![\w-])/).map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: a line never changes
+      <Anchor key={i} component={Link} to={`/tickets/${part}`} inherit underline="always">
+        {part}
+      </Anchor>
+    ),
+  );
+
+export const Line = ({ line: { from, name, at, text, articles = [] } }: { line: ChatLine }) => {
+  const s = useSelfServiceT();
+  return (
+    <div className={classes.line} data-from={from}>
+      <Text size="xs" c="dimmed">
+        {name ? <b translate="no">{name}</b> : s(`chat.${from}`)}{' '}
+        {at && from !== 'assistant' ? <Instant at={at} /> : null}
+      </Text>
+      <p className={classes.bubble} translate="no">
+        {from === 'user' ? text : withLinks(text)}
+      </p>
+      {articles.map(({ no, title, excerpt }) => (
+        <Paper key={no} withBorder px="sm" py={8} translate="no">
+          <Anchor component={Link} to={`/knowledge/${no}`} fw={600} inherit>
+            {no} {title}
+          </Anchor>
+          {excerpt ? (
+            <Text size="sm" mt={4} lineClamp={12}>
+              {excerpt}
+            </Text>
+          ) : null}
+        </Paper>
+      ))}
+    </div>
+  );
+};

@@ -1,0 +1,122 @@
+/** The chat in the portal. */
+import { Badge, Button, Group, Text, Textarea } from '@mantine/core';
+import type { Chat } from '@perennial/client/client';
+import { chatLimits } from '@perennial/domain/chat/rules';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { api, background } from '../../api/client.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { useSelfServiceT } from '../../i18n/self-service.ts';
+import { Refusal } from '../../parts/form/form.tsx';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import classes from './chat.module.css';
+import { Line } from './line.tsx';
+
+const queryKey = ['chat'];
+const pollMs = 4_000;
+
+type Message = { text: string } | { choice: string };
+
+const useSend = (onSent: (message: Message) => void) => {
+  const client = useQueryClient();
+  // A retry of the same message reuses its key.
+  const unsent = useRef<{ body: string; key: string }>(undefined);
+  return useMutation({
+    mutationFn: (body: Message) => {
+      if (unsent.current?.body !== JSON.stringify(body))
+        unsent.current = { body: JSON.stringify(body), key: crypto.randomUUID() };
+      return api.post('/v1/chat/messages', { body, idempotencyKey: unsent.current.key });
+    },
+    onSuccess: async (chat, message) => {
+      unsent.current = undefined;
+      await client.cancelQueries({ queryKey });
+      client.setQueryData(queryKey, chat);
+      onSent(message);
+    },
+  });
+};
+
+const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: Chat }) => {
+  const [t, s] = [useT(), useSelfServiceT()];
+  const [text, setText] = useState('');
+  const log = useRef<HTMLDivElement>(null);
+  const input = useRef<HTMLTextAreaElement>(null);
+  const { mutate, isPending, error } = useSend((message) => {
+    if ('text' in message) setText('');
+    input.current?.focus();
+  });
+  const last = lines.at(-1)?.id;
+  useEffect(() => {
+    // To the start of the newest line, which may be a long article.
+    const line = log.current?.lastElementChild;
+    if (last && line)
+      log.current?.scrollBy(
+        0,
+        line.getBoundingClientRect().top - log.current.getBoundingClientRect().top - 8,
+      );
+  }, [last]);
+  const send = (message: Message): void => {
+    if (!isPending) mutate(message);
+  };
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (text.trim() !== '') send({ text });
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    // Enter also confirms a word in a Chinese input method. Safari reports that by its key code alone.
+    if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing && event.keyCode !== 229)
+      submit(event);
+  };
+  return (
+    <div className={classes.page}>
+      <PageTitle title={t('page.chat')}>
+        <Badge variant="light" color={withPerson ? 'teal' : 'gray'}>
+          {withPerson ? [s('chat.withPerson'), ticket].filter(Boolean).join(' · ') : s('chat.automated')}
+        </Badge>
+      </PageTitle>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which must work by keyboard */}
+      <div ref={log} className={classes.log} role="log" aria-label={s('chat.log')} tabIndex={0}>
+        {lines.map((line) => (
+          <Line key={line.id} line={line} />
+        ))}
+      </div>
+      <Group gap={6} translate="no">
+        {choices.map(({ id, label }) => (
+          <Button key={id} size="xs" radius="xl" variant="default" onClick={() => send({ choice: id })}>
+            {label}
+          </Button>
+        ))}
+      </Group>
+      {error ? <Refusal error={error} /> : null}
+      <form onSubmit={submit}>
+        <Group gap="xs" align="flex-end" wrap="nowrap">
+          <Textarea
+            {...{ ref: input, value: text, onKeyDown, readOnly: isPending, maxLength: chatLimits.characters }}
+            flex={1}
+            rows={2}
+            aria-label={s('chat.message')}
+            placeholder={s('chat.placeholder')}
+            onChange={(event) => setText(event.currentTarget.value)}
+          />
+          <Button type="submit" loading={isPending}>
+            {s('chat.send')}
+          </Button>
+        </Group>
+        <Text size="xs" c="dimmed" mt={6}>
+          {s('chat.kept', { days: chatLimits.keepDays })}
+        </Text>
+      </form>
+    </div>
+  );
+};
+
+export const ChatPage = () => {
+  const { data, error, refetch } = useQuery({
+    queryKey,
+    queryFn: ({ signal }) => api.get('/v1/chat', { signal, headers: background }),
+    refetchInterval: ({ state }) => (state.data?.withPerson || state.data?.ticket ? pollMs : false),
+  });
+  if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
+  return <Conversation chat={data} />;
+};

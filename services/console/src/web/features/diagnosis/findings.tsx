@@ -1,0 +1,47 @@
+import { Code, Group, Stack, Text } from '@mantine/core';
+import type { Diagnosis } from '@perennial/client/client';
+import { IconCircleCheck, IconCircleX, IconHelpCircle } from '@tabler/icons-react';
+import { useDiagnosisT } from '../../i18n/self-service.ts';
+
+export const verdictColors = { 'fault': 'red', 'no-fault': 'teal', 'inconclusive': 'yellow' } as const;
+
+const looks = {
+  pass: [IconCircleCheck, 'teal'],
+  fail: [IconCircleX, 'red'],
+  inconclusive: [IconHelpCircle, 'gray'],
+} as const;
+
+const Evidence = ({ text }: { text: string | undefined }) =>
+  text ? (
+    <Code block fz="xs" translate="no" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+      {text}
+    </Code>
+  ) : null;
+
+/** The API gives a check's id and evidence to staff only. */
+export const Findings = ({ diagnosis: { findings, failed } }: { diagnosis: Diagnosis }) => {
+  const d = useDiagnosisT();
+  return (
+    <Stack gap={6}>
+      {findings.map(({ kind, result, id, evidence }, i) => {
+        const [Icon, color] = looks[result];
+        return (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a result never changes
+          <Stack key={i} gap={4}>
+            <Group gap={6} wrap="nowrap">
+              <Icon size={17} stroke={1.75} color={`var(--mantine-color-${color}-text)`} aria-hidden />
+              <Text size="sm" flex={1}>
+                {d(`kind.${kind}`)} <span translate="no">{id}</span>
+              </Text>
+              <Text size="sm" c="dimmed">
+                {d(`result.${result}`)}
+              </Text>
+            </Group>
+            {result === 'pass' ? null : <Evidence text={evidence} />}
+          </Stack>
+        );
+      })}
+      <Evidence text={failed} />
+    </Stack>
+  );
+};

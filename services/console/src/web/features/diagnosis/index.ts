@@ -1,0 +1,1 @@
+export { DiagnosisEvidence } from './evidence.tsx';

@@ -1,0 +1,2 @@
+export { SupportPanel } from './panel.tsx';
+export { useFieldRequests } from './requests.tsx';

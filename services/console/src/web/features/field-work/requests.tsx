@@ -1,0 +1,63 @@
+/** For the portal's home page: the remote sessions and reports that wait for the customer. */
+import { Anchor, Badge, Card, Group, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { ReactNode } from 'react';
+import { useFieldT } from '../../i18n/field-support.ts';
+import { Failed } from '../../parts/state.tsx';
+import { sessionsQuery, visitsQuery } from './queries.ts';
+import { SessionActions } from './session.tsx';
+
+type RequestProps = { to: string; name: string; badge: string; children: ReactNode };
+
+const Request = ({ to, name, badge, children }: RequestProps) => (
+  <Card
+    withBorder
+    padding="sm"
+    component="article"
+    aria-label={`${name} ${badge}`}
+    style={{ overflowWrap: 'anywhere' }}
+  >
+    <Group gap="xs">
+      <Anchor component={Link} to={to} fw={600} size="sm" data-row>
+        {name}
+      </Anchor>
+      <Badge size="sm" color="orange" variant="light">
+        {badge}
+      </Badge>
+    </Group>
+    {children}
+  </Card>
+);
+
+/** One card for each. */
+export const useFieldRequests = (): ReactNode[] => {
+  const f = useFieldT();
+  const sessions = useQuery(sessionsQuery({ state: 'requested' }));
+  const visits = useQuery(visitsQuery({ state: 'reported' }));
+  const error = sessions.error ?? visits.error;
+  return [
+    ...(error ? [<Failed key="error" error={error} />] : []),
+    ...(sessions.data?.items ?? []).map((session) => (
+      <Request
+        key={session.id}
+        to={`/tickets/${session.ticket}`}
+        name={session.ticket}
+        badge={f('session.name')}
+      >
+        <Text size="sm">{f('session.asks', { engineer: session.engineerName, tool: session.tool })}</Text>
+        <Text size="sm" c="dimmed" translate="no">
+          {session.purpose}
+        </Text>
+        <SessionActions session={session} />
+      </Request>
+    )),
+    ...(visits.data?.items ?? []).map(({ id, purpose }) => (
+      <Request key={id} to={`/visits/${id}`} name={id} badge={f('visit.toSign')}>
+        <Text size="sm" translate="no">
+          {purpose}
+        </Text>
+      </Request>
+    )),
+  ];
+};

@@ -1,0 +1,165 @@
+/** The chat, its widget, self-diagnosis, remote sessions and visits. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { barriersOn, overflowOf } from '../browser/look-over.ts';
+import { createTicket } from './records.ts';
+import type { Its } from './world.ts';
+
+const numberIn = (text: string): string => /T-\d+/.exec(text)?.[0] ?? '';
+const button = (page: Pick<Page, 'getByRole'>, name: string) =>
+  page.getByRole('button', { name, exact: true });
+
+const expectUsable = async (page: Page): Promise<void> =>
+  expect([await barriersOn(page), await overflowOf(page)]).toEqual([[], 0]);
+
+export const supportJourneys = (its: Its): void => {
+  test('in the portal’s chat a customer gets an article, opens a ticket, and asks for its status', async () => {
+    const { visits, ticket } = its();
+    await visits.become('customer');
+    const page = await visits.open('/chat');
+    const log = page.getByRole('log');
+    const say = async (text: string, answer: RegExp): Promise<string> => {
+      await typeInto(page, page.getByRole('textbox', { name: 'Message' }), text);
+      await page.keyboard.press('Enter');
+      return log.getByText(answer).last().textContent();
+    };
+    await say('What does PRD-1107 mean?', /Refresh routing/);
+    await say('The finance ledger shows last year', /no reliable answer/);
+    await press(page, button(page, 'Open a ticket'));
+    await press(page, button(page, 'Acme 苏州仓库'));
+    await button(page, 'Critical work is blocked').waitFor();
+    const no = numberIn(await say('3', /I have opened ticket/));
+    expect(await ticket(no)).toMatchObject({
+      channel: 'chatbot',
+      site: 'acme-suzhou',
+      module: 'finance',
+      level: 'P2',
+    });
+    await press(page, button(page, 'My tickets'));
+    await log.getByText(new RegExp(`^${no} .*P2`)).waitFor();
+    await expectUsable(page);
+  });
+
+  test('the widget on another site opens a P1 with the ERP’s context, and shows the agent’s reply', async () => {
+    const { visits, stack, ticket, post, desk } = its();
+    const { console: origin } = stack.ready;
+    const signingKey = 'a-key-of-the-journey-with-32-characters';
+    const sample = join(import.meta.dirname, '../../../packages/cli/examples/widget-page.mjs');
+    const erp = spawn(process.execPath, [
+      sample,
+      `${origin}/hooks/widget/demo-vendor/erp/widget.js`,
+      signingKey,
+      '0',
+    ]);
+    onTestFinished(() => void erp.kill());
+    const url = String((await once(erp.stdout, 'data'))[0]).trim();
+    await visits.become('administrator');
+    const { page } = desk;
+    const data = {
+      kind: 'widget',
+      name: 'ERP',
+      settings: { customer: 'acme', origins: [url] },
+      credentials: { signingKey },
+    };
+    expect(
+      (await page.request.put(`${origin}/v1/channels/erp`, { data, headers: { Origin: origin } })).ok(),
+    ).toBe(true);
+    await page.context().clearCookies();
+
+    await page.goto(url);
+    const frame = page.frameLocator('iframe');
+    await frame.getByRole('button', { name: 'Open the service desk chat' }).press('Enter');
+    const say = async (text: string, answer: RegExp): Promise<string> => {
+      await frame.getByRole('textbox').fill(text);
+      await frame.getByRole('textbox').press('Enter');
+      return frame.getByText(answer).last().textContent();
+    };
+    await frame.getByText(/automated assistant\. Ask/).waitFor();
+    const no = numberIn(await say('The system is down', /emergency ticket/));
+    expect(await ticket(no)).toMatchObject({
+      ...{ level: 'P1', site: 'acme-shanghai', module: 'inventory' },
+      description: expect.stringContaining('SO-20417'),
+    });
+    await post(`/v1/tickets/${no}/updates`, { text: 'We are restarting the database', visibility: 'public' });
+    await say('status', new RegExp(`^${no} .*P1`, 'm'));
+    await frame.getByText('We are restarting the database').waitFor();
+    const inner = page.frames()[1];
+    expect(await barriersOn(inner as unknown as Page)).toEqual([]);
+    await post(`/v1/tickets/${no}/cancel`, { reason: 'A journey' });
+
+    // The same page under another name is another origin.
+    const refusal = page.waitForEvent('console', (message) => message.text().includes('frame-ancestors'));
+    await page.goto(url.replace('127.0.0.1', 'localhost'));
+    await refusal;
+    expect(await page.locator('iframe').isVisible()).toBe(false);
+    await page.goto('about:blank');
+    desk.faults.splice(0, Infinity, ...desk.faults.filter((fault) => !fault.includes('frame-ancestors')));
+  });
+
+  test('self-diagnosis runs the checks on a worker, and opens a ticket whose evidence staff see', async () => {
+    const { visits, ticket } = its();
+    await visits.become('customer');
+    const page = await visits.open('/diagnosis');
+    await choose(page, page.getByRole('combobox', { name: 'Site' }), 'Acme 上海工厂');
+    await choose(page, page.getByRole('combobox', { name: 'Module' }), 'Finance');
+    await page.getByRole('radio', { name: 'Quantities or amounts are wrong' }).press('Space');
+    await press(page, button(page, 'Run the checks'));
+    await page.getByRole('status').getByText('The checks found no fault').waitFor();
+    const form = await openDialog(page, button(page, 'Open a ticket with this result'));
+    await press(page, button(form, 'Open the ticket'));
+    await form.waitFor({ state: 'detached' });
+    const no = numberIn(await page.getByRole('region', { name: 'Ticket' }).getByRole('link').textContent());
+    expect(await ticket(no)).toMatchObject({ channel: 'self-diagnosis', module: 'finance' });
+    await expectUsable(page);
+    await visits.become('agent');
+    await visits.open(`/tickets/${no}`);
+    await page.getByRole('region', { name: 'Self-diagnosis' }).getByText('finance-answers').waitFor();
+  });
+
+  test('a customer allows a remote session, and signs a visit’s report on the engineer’s phone', async () => {
+    const { visits, ticket, post } = its();
+    const no = await createTicket(its(), { type: 'incident', impact: 'module', urgency: 'high' });
+    await post(`/v1/tickets/${no}/remote-sessions`, { tool: 'ToDesk', purpose: 'Read the log' });
+    await visits.become('customer');
+    const page = await visits.open('/');
+    const request = page.getByRole('article', { name: no });
+    await press(page, button(request, 'Allow'));
+    await request.waitFor({ state: 'detached' });
+    await post(`/v1/remote-sessions/${no}-R1/start`, {});
+    await post(`/v1/remote-sessions/${no}-R1/end`, { summary: 'The scanner is broken' });
+
+    await visits.become('engineer');
+    await visits.open(`/tickets/${no}`);
+    const form = await openDialog(page, button(page, 'Dispatch an engineer'));
+    await choose(page, form.getByRole('combobox', { name: 'Engineer' }), '吴涛');
+    await form.getByRole('textbox', { name: 'Checklist' }).fill('Replace the scanner');
+    await press(page, button(form, 'Dispatch an engineer'));
+    await page.getByRole('link', { name: 'Visit V1' }).waitFor();
+
+    const size = page.viewportSize();
+    onTestFinished(async () => void (size && (await page.setViewportSize(size))));
+    await page.setViewportSize({ width: 390, height: 844 });
+    await visits.open(`/visits/${no}-V1`);
+    await press(page, button(page, 'Check in'));
+    await page.getByRole('radio', { name: 'Done', exact: true }).press('Space');
+    await page.getByRole('textbox', { name: 'What was done' }).fill('Replaced it');
+    await expectUsable(page);
+    await press(page, button(page, 'Check out'));
+    const signing = await openDialog(page, button(page, 'Customer signs here'));
+    await signing.getByRole('textbox').fill('王芳');
+    await press(page, button(signing, 'Sign the report'));
+    await signing.getByText('Sign in the box first.').waitFor();
+    await signing.getByRole('img').click();
+    await press(page, button(signing, 'Sign the report'));
+    await signing.waitFor({ state: 'detached' });
+    await page.getByText(/Signed by 王芳 on the engineer’s device/).waitFor();
+    await expectUsable(page);
+    const { clocks, work } = await ticket(no);
+    expect(clocks.find(({ name }) => name === 'arrival')?.state).toBe('met');
+    expect(work.map(({ source }) => source)).toEqual([`${no}-R1`, `${no}-V1`]);
+  });
+};
