@@ -16,7 +16,8 @@ export const chatLimits = {
   keepDays: 90,
   /** Of the turns that are shown, and that a transcript can hold. */
   turns: 50,
-  /** After this long without a message, a half-finished ticket is dropped and a handover ends. */
+  /** After this long without a message, the last question is forgotten, a half-finished ticket dropped, a handover ended. */
+  questionMs: 30 * minute,
   draftMs: day,
   handoverMs: 3 * day,
 } as const;

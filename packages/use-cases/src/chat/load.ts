@@ -64,6 +64,7 @@ export const loadChat = async (deps: Deps, chat: Chat): Promise<Loaded> => {
       if (isWaiting) return withPerson({ waiting: last.state.waiting }, t);
     }
     if (quietMs >= chatLimits.draftMs) return idle({}, t);
+    if (step === 'idle' && quietMs >= chatLimits.questionMs) return idle({ ticket: ticket?.no }, t);
     return isWithPerson ? idle({}, t) : { ...last.state, ticket: ticket?.no };
   };
   const state = stateNow();

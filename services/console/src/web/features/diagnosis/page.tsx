@@ -42,7 +42,7 @@ const Start = () => {
       ({ id, modules: installed }): Field => ({ ...moduleField(installed), when: ({ site }) => site === id }),
     ),
     {
-      ...{ kind: 'choice', name: 'symptom', label: s('diagnosis.symptom') },
+      ...{ kind: 'radios', name: 'symptom', label: s('diagnosis.symptom') },
       choices: symptoms.map((value) => ({ value, label: d(`symptom.${value}`) })),
     },
     { kind: 'line', name: 'note', label: s('diagnosis.note'), optional: true },

@@ -52,7 +52,7 @@ const OpenTicket = ({ diagnosis: { id, verdict } }: { diagnosis: Diagnosis }) =>
       submit={s('diagnosis.submit')}
       form={{
         fields: [
-          { kind: 'choice', name: 'severity', label: c('askImpact'), choices, initially: 'user' },
+          { kind: 'radios', name: 'severity', label: c('askImpact'), choices, initially: 'user' },
           { kind: 'text', name: 'text', label: s('diagnosis.more'), optional: true },
         ],
         bodyOf: (values) => given(values, 'severity', 'text'),

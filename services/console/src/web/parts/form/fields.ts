@@ -49,6 +49,8 @@ export type Field = Common &
     | { kind: 'file'; accept: string; onFile: (file: File | null) => void }
     /** `choice` shows all options at once; `pick` is a searchable list; `many` is one with a value per line. */
     | { kind: 'choice' | 'pick' | 'many'; choices: readonly Choice[] }
+    /** As `choice`, for many or long options: one on each line. */
+    | { kind: 'radios'; choices: readonly Choice[] }
     /** All must be ticked. The value is the ticked ones, one per line. */
     | { kind: 'checks'; choices: readonly Choice[] }
   );

@@ -7,6 +7,7 @@ import {
   Loader,
   MultiSelect,
   PasswordInput,
+  Radio,
   SegmentedControl,
   Select,
   Stack,
@@ -175,6 +176,16 @@ export const FieldInput = (props: Props) => {
           </Text>
         )}
       </Stack>
+    );
+  if (field.kind === 'radios')
+    return (
+      <Radio.Group label={field.label} error={fault} {...{ required, value, onChange }}>
+        <Stack gap="sm" mt="xs">
+          {field.choices.map((choice) => (
+            <Radio key={choice.value} required={required} {...choice} />
+          ))}
+        </Stack>
+      </Radio.Group>
     );
   if (field.kind === 'checks')
     return (
