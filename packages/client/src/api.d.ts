@@ -67,6 +67,7 @@ export type Operations = {
   'get /v1/major-incidents': { query: { state?: 'open' | 'resolved'; limit?: number; cursor?: string }; response: { items: MajorIncident[]; nextCursor?: string } };
   'get /v1/major-incidents/{no}': { response: MajorIncident };
   'get /v1/me': { response: Me };
+  'get /v1/me/preferred-channel': { response: { channel: 'email' | 'wecom' | 'sms'; available: ('email' | 'wecom' | 'sms')[] } };
   'get /v1/migrations': { query: { state?: 'ready' | 'running' | 'paused' | 'blocked' | 'closed' | 'rolled-back' | 'aborted'; site?: string; customer?: string; open?: 'true' | 'false'; limit?: number; cursor?: string }; response: { items: Migration[]; nextCursor?: string } };
   'get /v1/migrations/{no}': { response: MigrationDetail };
   'get /v1/migrations/{no}/later-writes': { query: { table?: string; state?: 'carried' | 'held' | 'listed'; limit?: number; cursor?: string }; response: { items: LaterWrite[]; nextCursor?: string } };
@@ -202,6 +203,7 @@ export type Operations = {
   'post /v1/major-incidents': { body: { title: string; summary?: string }; response: MajorIncident };
   'post /v1/major-incidents/{no}': { body: { title?: string; summary?: string; state?: 'open' | 'resolved'; reason: string }; response: MajorIncident };
   'post /v1/major-incidents/{no}/updates': { body: { text?: string; attachments?: (string | { sha256: string; name: string })[]; visibility?: 'public' | 'internal'; mentions?: string[]; seenSeq?: number }; response: BulkResult };
+  'post /v1/me/preferred-channel': { body: { channel: 'email' | 'wecom' | 'sms' }; response: { channel: 'email' | 'wecom' | 'sms'; available: ('email' | 'wecom' | 'sms')[] } };
   'post /v1/migrations': { body: { plan: string | Record<string, unknown>; ticket?: string }; response: OpenedMigration };
   'post /v1/migrations/check': { body: { plan: string | Record<string, unknown> }; response: MigrationCheck };
   'post /v1/migrations/draft': { body: { name?: string; site: string; source: { kind: 'postgres' | 'mysql'; connection: string; schema?: string; encoding?: 'utf-8' | 'gb18030' | 'gbk' | 'latin1'; timeZone?: string } | { kind: 'files'; connection: string; encoding?: 'utf-8' | 'gb18030' | 'gbk' | 'latin1'; timeZone?: string }; target: { kind: 'postgres'; connection: string; schema?: string }; include?: string[]; exclude?: string[]; createTarget?: boolean; loadOnly?: boolean }; response: { text: string } };

@@ -414,6 +414,19 @@ const table: Row[] = [
   { route: 'GET /v1/system', path: () => '/v1/system', bohai: [403], other: [200] },
   // The caller's own, and a key without a person has none.
   { route: 'GET /v1/me', path: () => '/v1/me', bohai: [200], other: [200] },
+  {
+    route: 'GET /v1/me/preferred-channel',
+    path: () => '/v1/me/preferred-channel',
+    bohai: [200],
+    other: [200],
+  },
+  {
+    route: 'POST /v1/me/preferred-channel',
+    path: () => '/v1/me/preferred-channel',
+    call: { body: { channel: 'email' } },
+    bohai: [404],
+    other: [404],
+  },
   { route: 'GET /v1/sessions', path: () => '/v1/sessions', bohai: [200], other: [403] },
   { route: 'DELETE /v1/sessions/:id', path: () => '/v1/sessions/some', bohai: [404], other: [403] },
   {
@@ -449,6 +462,8 @@ const open = [
   ...widgetRoutes,
   ...['GET /healthz', 'GET /readyz', 'GET /metrics', 'GET /openapi.json', 'GET /docs'],
   'POST /agents/:tenant/:id/messages',
+  'GET /hooks/wecom/:tenant/:channel',
+  'POST /hooks/wecom/:tenant/:channel',
   'GET /hooks/on-call/:token/:file',
   'POST /hooks/cti/:tenant/:id/:token',
 ];

@@ -1,5 +1,6 @@
 import { type Measured, type Part, runParts, type Say } from '../part.ts';
 import { mailBacklog, mailLatency } from './mail.ts';
+import { firstPage, wecomCallbacks } from './wecom.ts';
 import { inWorld, type World } from './world.ts';
 
 /** Each part gets a stack of its own, so that none meets the tickets that another has left open. */
@@ -9,4 +10,14 @@ const alone =
     inWorld((world) => part(world, reps, say));
 
 export const channels = (reps: number, say: Say): Promise<Measured> =>
-  runParts({ mailLatency: alone(mailLatency), mailBacklog }, undefined, reps, say);
+  runParts(
+    {
+      mailLatency: alone(mailLatency),
+      mailBacklog,
+      wecomCallbacks: alone(wecomCallbacks),
+      firstPage: alone(firstPage),
+    },
+    undefined,
+    reps,
+    say,
+  );

@@ -8,6 +8,8 @@ export const sharedStack = (): Promise<TestStack> => {
   starting ??= startStack({
     services: true,
     disposable: true,
+    // For the journeys' local providers.
+    serviceEnv: { PERENNIAL_WEBHOOK_ALLOW: '127.0.0.1' },
     seed: (addresses, dir) => seedDemo({ ...addresses, dir }),
   });
   return starting;

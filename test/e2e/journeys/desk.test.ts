@@ -11,3 +11,5 @@ describe('Temporal UI', async () => void (await import('../desk/temporal-ui.ts')
 describe('tickets', async () => void (await import('../desk/ticket.ts')));
 describe('email', async () => void (await import('../desk/email.ts')));
 describe('ticket import', async () => void (await import('../desk/ticket-import.ts')));
+// Last: it kills the worker and changes who is on call.
+describe('WeCom and paging', async () => void (await import('../desk/wecom.ts')));

@@ -17,7 +17,7 @@ import { namesOf } from './names-of.ts';
 import { recipientsOf } from './recipients.ts';
 
 export type ExpandDeps = {
-  store: Pick<Store, 'registers' | 'contracts' | 'channels' | 'pagings'>;
+  store: Pick<Store, 'registers' | 'contracts' | 'channels' | 'pagings' | 'inbound'>;
   now: () => number;
   /** Where programs read a ticket, and where people do. */
   intakeUrl: string;

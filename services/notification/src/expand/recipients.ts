@@ -9,7 +9,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Recipient } from '@perennial/store/delivery/notify';
 import type { Store } from '@perennial/store/ports';
 
-export type Registers = Pick<Store, 'registers'>;
+export type Registers = Pick<Store, 'registers' | 'inbound'>;
 
 const groupOf = ({ group, context }: TicketRecord) =>
   Object.values(context.routing).find((g) => g?.id === group) ?? context.routing.default;
@@ -43,8 +43,19 @@ const idIn = (event: TicketEvent, key: string): string | undefined => {
   return typeof value === 'string' ? value : undefined;
 };
 
-const replyRoute = ({ kind }: TicketEvent, { replyTo }: TicketRecord): Route | undefined =>
-  replyTo?.channel === 'wecom-kf' && !chatWorthy.has(kind) ? undefined : replyTo;
+const replyRoute = async (
+  { inbound }: Registers,
+  scope: Scope,
+  { kind }: TicketEvent,
+  record: TicketRecord,
+): Promise<Route | undefined> => {
+  const { replyTo } = record;
+  if (replyTo?.channel !== 'wecom-kf') return replyTo;
+  const first = kind === 'opened' && record.inbound ? await inbound.get(scope, record.inbound) : undefined;
+  // The chat assistant, which vouches for its user, has confirmed the ticket itself.
+  const isConfirmed = first?.from.identity !== undefined && !first.adoption;
+  return chatWorthy.has(kind) && !isConfirmed ? replyTo : undefined;
+};
 
 export const recipientsOf = async (
   store: Registers,
@@ -61,7 +72,7 @@ export const recipientsOf = async (
         {
           id: 'requester',
           contacts: { email: record.requester.email },
-          replyTo: replyRoute(event, record),
+          replyTo: await replyRoute(store, scope, event, record),
           locale,
         },
       ];

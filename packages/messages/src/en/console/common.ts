@@ -95,6 +95,7 @@ export const common = {
   'shell.toggleTheme': 'Toggle dark mode',
   'shell.otherLanguage': '中文',
   'shell.account': 'Account and signatures',
+  'shell.notifications': 'Notifications',
   'shell.signOut': 'Sign out',
 
   'duration.days': '{d} d',

@@ -15,5 +15,8 @@ export const wecom = {
   'wecom.signIn.secondFactor':
     'Sign in with your password and set up a second factor before you sign in with WeCom.',
   'wecom.signIn.locked': 'Your account is locked after failed sign-ins. Try again later.',
+  'preferredChannel.noPerson': 'This API key belongs to no person, so it gets no notifications.',
+  'preferredChannel.unavailable':
+    'This channel is not set up, or your profile has no address for it. Ask an administrator.',
   'paging.notRunning': 'Nobody is being paged for ticket {no}.',
 } as const;

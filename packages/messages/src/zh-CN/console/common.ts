@@ -98,6 +98,7 @@ export const common = {
   'shell.toggleTheme': '切换浅色/深色模式',
   'shell.otherLanguage': 'English',
   'shell.account': '账号与签名',
+  'shell.notifications': '通知方式',
   'shell.signOut': '退出登录',
 
   'duration.days': '{d} 天',

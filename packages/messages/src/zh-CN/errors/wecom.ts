@@ -13,5 +13,7 @@ export const wecom = {
   'wecom.signIn.unknown': '您的企业微信账号未关联有效账户。请联系管理员在人员信息中填写企业微信账号。',
   'wecom.signIn.secondFactor': '请先使用密码登录并设置双重验证，再通过企业微信登录。',
   'wecom.signIn.locked': '多次登录失败，账户已锁定。请稍后再试。',
+  'preferredChannel.noPerson': '该 API 密钥未关联人员，不会收到通知。',
+  'preferredChannel.unavailable': '该通知方式尚未配置，或您的人员信息中缺少对应的联系方式。请联系管理员。',
   'paging.notRunning': '工单 {no} 当前没有进行中的呼叫。',
 } satisfies Translation<typeof en>;

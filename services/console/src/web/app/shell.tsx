@@ -15,6 +15,7 @@ import {
 } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import {
+  IconBell,
   IconContrast,
   IconKeyboard,
   IconLogout,
@@ -37,12 +38,16 @@ import classes from './shell.module.css';
 
 const Palette = lazy(async () => ({ default: (await import('./palette.tsx')).Palette }));
 const KeysHelp = lazy(async () => ({ default: (await import('./keys-help.tsx')).KeysHelp }));
+const PreferredChannel = lazy(async () => ({
+  default: (await import('./preferred-channel.tsx')).PreferredChannel,
+}));
 
 const icon = { 'size': 17, 'stroke': 1.75, 'aria-hidden': true };
 
 const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
   const t = useT();
   const me = useMe();
+  const [choosing, choice] = useDisclosure();
   return (
     <Menu position="bottom-end">
       <Menu.Target>
@@ -63,6 +68,9 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
         <Menu.Item component="a" href="/sign-in" leftSection={<IconUserShield {...icon} />}>
           {t('shell.account')}
         </Menu.Item>
+        <Menu.Item onClick={choice.open} leftSection={<IconBell {...icon} />}>
+          {t('shell.notifications')}
+        </Menu.Item>
         <Menu.Item onClick={onHelp} leftSection={<IconKeyboard {...icon} />}>
           {t('common.keyboardShortcuts')}
         </Menu.Item>
@@ -70,6 +78,11 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
           {t('shell.signOut')}
         </Menu.Item>
       </Menu.Dropdown>
+      {choosing ? (
+        <Suspense>
+          <PreferredChannel onClose={choice.close} />
+        </Suspense>
+      ) : null}
     </Menu>
   );
 };

@@ -7,6 +7,7 @@ import { oidcExchangeRoute } from './routes/oidc-exchange.ts';
 import { passkeyRegisterRoutes } from './routes/passkey-register.ts';
 import { passkeySignInRoutes } from './routes/passkey-sign-in.ts';
 import { passkeyRoutes } from './routes/passkeys.ts';
+import { preferredChannelRoutes } from './routes/preferred-channel.ts';
 import { identityProviderRoutes } from './routes/providers.ts';
 import { sessionRoutes } from './routes/sessions.ts';
 import { signInRoute } from './routes/sign-in.ts';
@@ -25,4 +26,9 @@ export const signInRoutes: AuthRoutes[] = [
   passkeyRoutes,
 ];
 
-export const identityRoutes: Routes[] = [sessionRoutes, meRoute, identityProviderRoutes];
+export const identityRoutes: Routes[] = [
+  sessionRoutes,
+  meRoute,
+  preferredChannelRoutes,
+  identityProviderRoutes,
+];

@@ -136,3 +136,23 @@ test('the test buttons pass, or say what to correct without showing a secret', a
   expect(notAllowed).not.toContain(corp.secret);
   await w.store.channels.remove(vendor, 'tested', 'test');
 });
+
+test('people choose their own channel, among those that can reach them', async () => {
+  const { secret } = await w.store.keys.create(vendor, {
+    role: 'agent',
+    person: 'ann',
+    name: 'ann',
+    expiresAt: w.clock.now + 1,
+  });
+  const choose = (channel: string) =>
+    w.as(undefined, 'POST', '/v1/me/preferred-channel', {
+      body: { channel },
+      headers: { authorization: `Bearer ${secret}` },
+    });
+  expect((await choose('sms')).status).toBe(422);
+  expect((await choose('wecom')).json).toEqual({ channel: 'wecom', available: ['email', 'wecom'] });
+  expect(await w.store.registers.get(vendor, 'people', 'ann')).toMatchObject({
+    preferredChannel: 'wecom',
+    contacts: { wecom: 'Ann' },
+  });
+});

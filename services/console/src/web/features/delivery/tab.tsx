@@ -3,12 +3,13 @@
 import { Badge, Group, Select, Stack, Text, TextInput } from '@mantine/core';
 import type { Delivery, Query } from '@perennial/client/client';
 import { labelOrId } from '@perennial/messages/labels';
+import { pagingMessages } from '@perennial/messages/paging';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
@@ -50,7 +51,9 @@ const Replay = ({ delivery: { id } }: { delivery: Delivery }) => {
 
 export const Deliveries = () => {
   const locale = useLocale();
-  const eventName = (event: string): string => labelOrId(locale, 'ticketEvent', event);
+  const names = useMessages(pagingMessages);
+  const eventName = (event: string): string =>
+    event === 'page' ? names('paging.title') : labelOrId(locale, 'ticketEvent', event);
   const nameOf = useNameOf();
   const t = useT();
   const { can } = useMe();
@@ -150,7 +153,11 @@ export const Deliveries = () => {
                 </>
               ),
           ],
-          [t('common.channel'), ({ channel }) => (channel === 'email' ? t('channel.email') : channel)],
+          [
+            t('common.channel'),
+            ({ channel, tried = [] }) =>
+              [...tried, { channel }].map((one) => names(`paging.channel.${one.channel}`)).join(' → '),
+          ],
           [
             t('common.state'),
             ({ state: now, attempts }) => (
@@ -160,7 +167,7 @@ export const Deliveries = () => {
               </Badge>
             ),
           ],
-          [t('delivery.lastError'), ({ lastError }) => lastError],
+          [t('delivery.lastError'), ({ lastError, tried }) => lastError ?? tried?.at(-1)?.error],
           ...(can('delivery.replay')
             ? [
                 [
