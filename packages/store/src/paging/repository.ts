@@ -16,8 +16,8 @@ export type PagingProgress = Pick<Paging, 'round' | 'nextAt'> & {
 };
 
 export interface PagingRepository {
-  /** Pages the person on call about a message in the triage inbox, once for each message. Tickets start their own. */
-  start(tenant: string, about: { kind: 'triage'; id: string; title: string }): Promise<void>;
+  /** Pages the person on call about an inbound message, once. A P1 starts its own paging. */
+  start(tenant: string, about: PageSubject & { title: string; message?: string }): Promise<void>;
   /** Stops the running paging of a subject, or the one with an id. By default the scope's actor has acknowledged it. */
   end(scope: Scope, which: PageSubject | string, how?: PageEnding): Promise<void>;
   get(job: Job): Promise<Paging | undefined>;
@@ -40,11 +40,11 @@ const pagingOf = ({ _id, state, dueAt, rev, ...paging }: PagingRow): Paging => p
 export const pagingRepository = (store: StoreContext): PagingRepository => {
   const { rows, transact, now } = store;
   return {
-    start: (tenant, { title, kind, id }) =>
+    start: (tenant, { title, kind, id, message = id }) =>
       transact((session) =>
         startPaging(store, session, {
           tenant,
-          id: `triage-${encodeURIComponent(id)}`,
+          id: `triage-${encodeURIComponent(message)}`,
           subject: { kind, id },
           title,
         }),

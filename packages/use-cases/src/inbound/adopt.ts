@@ -119,5 +119,6 @@ export const adoptInbound = async (
   const adopted =
     waiting && (await store.inbound.adopt(scope, id, await adoptionOf(store, scope, waiting, body)));
   if (!adopted) throw notFound(msg('inbound.notFound', { id }));
+  if (adopted.pagedAt) await store.pagings.end(scope, { kind: 'triage', id });
   return concludeAdoption(store, scope, await processInbound(deps, adopted), body.remember);
 };

@@ -1,4 +1,5 @@
 /** Carries out the decision about one stored message, and records the outcome. Safe to repeat. */
+
 import { DomainError, httpStatus } from '@perennial/domain/errors';
 import { isEmergency } from '@perennial/domain/inbound/read-text';
 import {
@@ -15,6 +16,7 @@ import { answer, reportFlood } from './answers.ts';
 import { recordBounce } from './bounce.ts';
 import { type Decision, decide } from './decide.ts';
 import { type InboundDeps, senderScope, vendorScope } from './deps.ts';
+import { pageEmergency } from './page.ts';
 import { statusText, ticketStatuses } from './status.ts';
 import { appendTo, openFrom } from './to-ticket.ts';
 
@@ -107,5 +109,10 @@ export const processInbound = async (deps: InboundDeps, stored: InboundMessage):
     if (!isRefusal(e)) throw e;
     return toTriage(message, 'refused', e.message);
   });
-  return inbound.finish(message, { ...result, ...(decision.sender && { sender: decision.sender }) }, answers);
+  const paged = (await pageEmergency(deps.store, message, result)) && { pagedAt: deps.now() };
+  return inbound.finish(
+    message,
+    { ...result, ...paged, ...(decision.sender && { sender: decision.sender }) },
+    answers,
+  );
 };

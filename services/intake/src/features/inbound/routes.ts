@@ -92,6 +92,8 @@ export const inboundRoutes: Routes = (app, deps) => {
       const [{ scope }, id] = [c.var, c.req.param('id')];
       if (!(await store.inbound.get(scope, id))) throw missing(id);
       const dismissed = await store.inbound.dismiss(scope, id, await readBody(c, dismissBody));
+      for (const one of dismissed)
+        if (one.pagedAt) await store.pagings.end(scope, { kind: 'triage', id: one.id });
       return c.json({ dismissed: dismissed.length });
     },
   });

@@ -98,3 +98,33 @@ test('a deactivated person is no longer a known sender', async () => {
   );
   expect((await box.receive({ address: 'left@acme.example' })).outcome).toBe('triage');
 });
+
+test('an unverified emergency pages at a limited rate, until somebody handles it', async () => {
+  const { store, scopeOf } = box.world;
+  const outage = (address) => box.receive({ address, verified: false, subject: 'The system is down' });
+  const pagings = (kind, id) => store.pagings.list(scopeOf('lead'), { kind, id });
+  const senders = [
+    'a@example.org',
+    'a@example.org',
+    'wang.fang@acme.example',
+    'b@example.org',
+    'c@example.org',
+  ];
+  const messages = [];
+  for (const address of senders) messages.push(await outage(address));
+  expect(messages.map(({ pagedAt }) => pagedAt !== undefined)).toEqual([true, false, true, true, false]);
+
+  const [adopted, , { ticket }, dismissed] = messages;
+  const all = async () => [
+    ...(await pagings('triage', adopted.id)),
+    ...(await pagings('ticket', ticket)),
+    ...(await pagings('triage', dismissed.id)),
+  ];
+  expect((await all()).map(({ ended }) => ended)).toEqual([undefined, undefined, undefined]);
+  expect((await box.ticket((await adopt(adopted, { customer: 'acme' })).json.ticket)).level).toBe('P1');
+  await box.li.post(`/tickets/${ticket}/acknowledge`);
+  await box.li.post(`/inbound/${dismissed.id}/dismiss`, { reason: 'a hoax' });
+  expect((await all()).map(({ ended }) => ended?.by)).toEqual(['li.wei', 'li.wei', 'li.wei']);
+  box.world.clock.now += 3_600_001;
+  expect((await outage('c@example.org')).pagedAt).toBeDefined();
+});

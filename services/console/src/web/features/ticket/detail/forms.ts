@@ -21,7 +21,10 @@ import {
 import type { TicketDetail } from '../queries.ts';
 
 export type FormContext = {
-  ticket: Pick<TicketDetail, 'type' | 'clocks' | 'changeRecord' | 'assignee' | 'group' | 'level'>;
+  ticket: Pick<
+    TicketDetail,
+    'type' | 'site' | 'module' | 'clocks' | 'changeRecord' | 'assignee' | 'group' | 'level'
+  >;
   /** The user's name. */
   me: string;
   clockName: (name: string) => string;
