@@ -80,7 +80,7 @@ test('a customer reports an outage with a picture in WeChat, asks for its status
     level: 'P1',
     attachments: [expect.any(String)],
   });
-  expect(await say({ text: `${no} 进度` })).toContain(no);
+  expect(await say({ text: '查询工单' })).toContain(no);
   const reply = await next(() =>
     asAgent(`/v1/tickets/${no}/updates`, { text: '正在重启应用服务器', visibility: 'public' }),
   );
