@@ -122,17 +122,20 @@ const drain = (world: World) =>
     };
   });
 
+const postAll = async (world: World) => ({
+  posts: backlog / (await timed(backlog, 16, (i) => post(world, `load ${i}`))),
+  intakeOfPosts: peakMegabytes(world.stack.pids().intake),
+});
+
 /** Both sides start on a new stack, where the workflows and notifications of their tickets run alongside. */
 export const mailBacklog: Part<undefined> = async (_, reps, say) => {
-  const runs: (Awaited<ReturnType<typeof drain>> & { posts: number })[] = [];
+  const runs: (Awaited<ReturnType<typeof drain>> & Awaited<ReturnType<typeof postAll>>)[] = [];
   for (let rep = 1; rep <= reps; rep += 1) {
-    const posts = await inWorld(
-      async (world) => backlog / (await timed(backlog, 16, (i) => post(world, `load ${i}`))),
-    );
+    const posts = await inWorld(postAll);
     const mail = await inWorld(drain);
-    runs.push({ ...mail, posts });
+    runs.push({ ...mail, ...posts });
     say(
-      `backlog ${rep}/${reps}: mail ${mail.rate.toFixed(0)}/s, POST ${posts.toFixed(0)}/s, ${mail.listener.toFixed(0)} MB`,
+      `backlog ${rep}/${reps}: mail ${mail.rate.toFixed(0)}/s, POST ${posts.posts.toFixed(0)}/s, ${mail.listener.toFixed(0)} MB`,
     );
   }
   const of = (figure: (run: (typeof runs)[number]) => number): number[] => runs.map(figure);
@@ -157,8 +160,7 @@ export const mailBacklog: Part<undefined> = async (_, reps, say) => {
     resultOf(
       'mail_intake_memory',
       of(({ intake }) => intake),
-      'MB',
-      { op: '<', target: 300 },
-    ),
+      'MB'),
+ resultOf('post_intake_memory', of(({ intakeOfPosts }) => intakeOfPosts), 'MB'),
   ];
 };

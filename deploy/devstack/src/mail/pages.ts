@@ -13,6 +13,7 @@ header{display:flex;flex-wrap:wrap;gap:.75rem;align-items:center;justify-content
 a{color:var(--link)}.soft,th{color:var(--soft);font-size:.85rem}
 .button{background:#1d5fbf;color:#fff;border:0;border-radius:6px;padding:.45rem 1rem;font:inherit;text-decoration:none;cursor:pointer;justify-self:start}
 table{border-collapse:collapse;width:100%}td,th{text-align:left;padding:.45rem .6rem .45rem 0;border-bottom:1px solid var(--line)}
+@media(min-width:40rem){td+td{white-space:nowrap}}
 pre,iframe{width:100%;border:1px solid var(--line);border-radius:6px;padding:1rem}pre{white-space:pre-wrap}iframe{height:22rem;background:#fff}
 form{display:grid;gap:.8rem;max-width:42rem}label>span{display:block;font-size:.85rem;color:var(--soft)}
 input:not([type=checkbox]),textarea{width:100%;font:inherit;padding:.4rem .55rem;border:1px solid var(--line);border-radius:6px}`;

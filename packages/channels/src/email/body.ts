@@ -10,6 +10,10 @@ export type MailFile = { name: string; inline: boolean; content: () => Uint8Arra
 
 /** Characters. The original has the rest. */
 const maxText = 100_000;
+const maxMarkup = 1_000_000;
+const maxEmbedded = 50;
+
+const dataUrl = /(?<=src=["'])data:image\/(png|jpeg|gif|webp|bmp);base64,([^"'<>]+)/gi;
 
 const extensions: Record<string, string> = {
   'application/ms-tnef': 'dat',
@@ -82,21 +86,25 @@ export const readBody = (root: Part, fold: boolean, charset?: string): Folded & 
     const inline = id !== undefined && part.type.startsWith('image/');
     return { id, name: nameOf(part, i, charset), inline, content: () => contentOf(part) };
   });
-  const image = (src: string): string | undefined => {
-    const [prefix, kind] = /^data:image\/(png|jpeg|gif|webp|bmp);base64,/i.exec(src) ?? [];
-    const id = src.replace(/^cid:/i, '');
-    const known = files.find((file) => file.id === id);
-    if (known || !prefix || files.length >= 100) return known?.name;
-    const name = `image-${files.length + 1}.${kind}`;
-    files.push({ id, name, inline: true, content: () => Buffer.from(src.slice(prefix.length), 'base64') });
-    return name;
+  const image = (src: string): string | undefined => files.find(({ id }) => id === src.replace(/^cid:/i, ''))?.name;
+  const embedded = new Map<string, string>();
+  /** Makes a file of an image that is embedded in the HTML, and returns its `cid:` URL. */
+  const extract = (_: string, kind: string, data: string): string => {
+    const id = embedded.get(data) ?? `image-${files.length + 1}.${kind.toLowerCase()}`;
+    if (!embedded.has(data) && embedded.size < maxEmbedded) {
+      embedded.set(data, id);
+      files.push({ id, name: id, inline: true, content: () => Buffer.from(data, 'base64') });
+    }
+    return `cid:${id}`;
   };
   const render = (chosen: Part[]): Folded => {
+    let room = maxMarkup;
     const texts = chosen.map((part) => {
       const text = textOf(part);
-      return part.type === 'text/html' || looksLikeHtml(text)
-        ? htmlToText(text, image, maxText)
-        : withoutEntities(text);
+      if (part.type !== 'text/html' && !looksLikeHtml(text)) return withoutEntities(text);
+      const markup = text.replace(dataUrl, extract).slice(0, room);
+      room -= markup.length;
+      return htmlToText(markup, image, maxText);
     });
     const text = tidy(texts.join('\n\n'));
     return fold ? foldQuotes(text) : { text };

@@ -31,7 +31,7 @@ const isHidden = (tag: string, { style = '', hidden }: Attributes): boolean =>
   invisible.has(tag) || hidden !== undefined || /display\s*:\s*none/i.test(style);
 
 /** The parser slows down with the depth, and no real mail comes near it. */
-const maxDepth = 2_000;
+const maxDepth = 1_000;
 
 type Element = {
   hidden: boolean;

@@ -132,6 +132,8 @@ const operations = (client: ImapFlow): Pick<Mailbox, 'list' | 'fetchStarts' | 'f
         );
         if (!found) throw new Error(`mail ${uid} disappeared while it was fetched`);
         last = found.source?.copy(whole, length) ?? 0;
+        // Frees the socket's buffers, which V8 would let pile up.
+        globalThis.gc?.({ type: 'minor' });
       }
       return whole.subarray(0, length);
     },

@@ -12,7 +12,7 @@ const simplified = (line: string): string =>
     .trim();
 
 const original =
-  'original( message| mail| email)?|replied message|reply message|原始[邮郵]件|原始訊息|原邮件|[邮郵]件原件|回复的原邮件|原始邮件信息|ursprüngliche nachricht|message d.origine|mensaje original|元のメッセージ';
+  'original( message| mail| email)?|replied message|reply message|原始[邮郵]件|原始訊息|原始消息|原始邮件内容|原邮件|[邮郵]件原件|回复的原邮件|原始邮件信息|ursprüngliche nachricht|message d.origine|mensaje original|元のメッセージ';
 const ruledSeparator = new RegExp(`^[-_=—]{2,} *(${original}) *[-_=—]{2,}`, 'i');
 const bareSeparator = new RegExp(`^(${original})$`, 'i');
 const rule = /^[-_=—─]{5,}$/;

@@ -137,6 +137,7 @@ describe('bodies and files', () => {
       `${from}Content-Type: multipart/mixed; boundary=x\r\n\r\n--b\r\nContent-Type: text/plain\r\n\r\nhello\r\n--b--`,
     ],
     ['no parts', `${from}Content-Type: multipart/mixed; boundary=b\r\n\r\nhello`],
+    ['spaces on the empty line', `${from}Content-Transfer-Encoding: base64 \r\n  \r\n${b64('hello')} `],
     ['no empty line', `${from}hello`],
     ['a stray line among the headers', `Subject: a\r\nb\r\n${from}\r\nhello`],
     [

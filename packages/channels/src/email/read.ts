@@ -1,4 +1,5 @@
 /** Reads a raw mail. Pure: it neither stores nor looks up anything. */
+import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
 import { createHash } from 'node:crypto';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { oneLine } from '@perennial/domain/text/rules';
@@ -97,7 +98,7 @@ const readParts = (root: Part, own: readonly string[]): Mail => {
   const isReply =
     references.length > 0 ||
     replyPrefix.test(plainSubject) ||
-    /\bT-\d+/i.test(plainSubject) ||
+    ticketNumbersIn(plainSubject).length > 0 ||
     [...to, ...cc, ...deliveredTo].some((address) => tokenIn(address) !== undefined);
   const body = readBody(root, isReply && !forwardPrefix.test(plainSubject), charset);
   const bounce = readBounce(root, {

@@ -50,10 +50,13 @@ export const putAttachment =
     const known = await rows.attachments.findOne({ _id });
     if (known && isOwner(known, owner)) return metaFor(known, owner);
     const chunks = Math.ceil(bytes.length / chunkBytes);
+    const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
     // The same bytes always land in the same chunks: a repeat after a crash writes over what is there.
     for (let i = 0; i < chunks && !known; i += 1) {
-      const part = Buffer.from(bytes.subarray(i * chunkBytes, (i + 1) * chunkBytes));
+      const part = whole.subarray(i * chunkBytes, (i + 1) * chunkBytes);
       await rows.chunks.replaceOne({ _id: `${_id}/${i}` }, { bytes: part }, { upsert: true });
+      // The driver copies each chunk twice, and V8 lets 64 MB of such copies pile up. Only notification exposes `gc`.
+      if (chunks > 1) globalThis.gc?.({ type: 'minor' });
     }
     const named = name === undefined ? {} : { name };
     return transact(async (session): Promise<Attachment> => {

@@ -1,4 +1,5 @@
 /** Turns a raw mail into an inbound message, and stores its files. The same for IMAP and for gateways. */
+import { release } from '@perennial/channels/email/release';
 import { type Mail, readEnvelope, readMail } from '@perennial/channels/email/read';
 import { tokenIn } from '@perennial/channels/email/trace';
 import { isVerified, type ResolveTxt } from '@perennial/channels/email/verify';
@@ -53,10 +54,9 @@ const storeFiles = async ({ store }: MailDeps, tenant: string, { files }: Mail) 
   const attachments: MessageAttachment[] = [];
   const leftOut: string[] = [];
   for (const { name, content } of files.toSorted((a, b) => Number(a.inline) - Number(b.inline))) {
-    const stored =
-      attachments.length < maxAttachments
-        ? await storeFile(store, tenant, { bytes: content(), name })
-        : undefined;
+    const bytes = attachments.length < maxAttachments ? content() : undefined;
+    const stored = bytes && (await storeFile(store, tenant, { bytes, name }));
+    if (bytes) release(bytes);
     if (!stored) leftOut.push(name);
     else if (!attachments.some(({ sha256 }) => sha256 === stored.sha256)) attachments.push(stored);
   }

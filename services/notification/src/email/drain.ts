@@ -1,4 +1,5 @@
 /** Reads the new mail of one mailbox into the inbound queue. The cursor moves in the transaction that stores the mail. */
+import { release } from '@perennial/channels/email/release';
 import { type Listed, type Mailbox, sliceBytes } from '@perennial/channels/email/imap';
 import { maxMailBytes } from '@perennial/domain/channel/kinds/email';
 import type { ChannelConfig } from '@perennial/domain/channel/schema';
@@ -73,7 +74,9 @@ const draftsOf = async (
     if (mail.size > maxMailBytes) return [await draft(mail, start, 'tooLarge')];
     return inTurn(async () => {
       const raw = await mailbox.fetchRest(mail.uid, start, maxMailBytes);
-      return [await (raw.length > maxMailBytes ? draft(mail, start, 'tooLarge') : draft(mail, raw))];
+      const made = await (raw.length > maxMailBytes ? draft(mail, start, 'tooLarge') : draft(mail, raw));
+      release(raw);
+      return [made];
     });
   });
   return (await Promise.all(drafts)).flat();

@@ -1,4 +1,6 @@
 /** The listener against a real Dovecot and a real store. */
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
@@ -16,7 +18,8 @@ import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type ListenDeps, type Pace, runMailboxes } from './listen.ts';
 
-const store = openStore({ uri: freshDatabase(), masterKey: randomBytes(32) });
+const [uri, masterKey] = [freshDatabase(), randomBytes(32)];
+const store = openStore({ uri, masterKey });
 let dovecot: Dovecot;
 let vendors = 0;
 
@@ -157,6 +160,19 @@ describe.skipIf(!hasDovecot)('a mailbox', () => {
     await stop();
     await eventually(v.subjects).toEqual(['one']);
     expect(v.drafts()[0]?.fault).toBeUndefined();
+  });
+
+  test('a mail that a killed process had fetched is stored by the next one, once', async () => {
+    const v = aVendor();
+    v.deliver('one');
+    await v.put({ importSince: '2020-01-01' });
+    const script = join(import.meta.dirname, 'testing/killed-listener.ts');
+    const child = spawn(process.execPath, [script, uri, masterKey.toString('hex')], { stdio: 'inherit' });
+    onTestFinished(() => void child.kill());
+    expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
+    v.run();
+    await v.connected();
+    expect(v.offered).toEqual(['one']);
   });
 
   test('oversize, broken and unfetchable mail goes to triage and blocks nothing', async () => {

@@ -1,3 +1,4 @@
+import { release } from '@perennial/channels/email/release';
 import { maxMailBytes } from '@perennial/domain/channel/kinds/email';
 import { DomainError } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
@@ -63,6 +64,7 @@ export const inboundEmailRoute: Routes = (app, deps) => {
       const own = channels.map(({ settings }) => settings.address);
       const raw = await readRaw(c.req.raw);
       const draft = await draftOfMail(deps, { tenant, channel, own, raw, receivedAt: c.var.receivedAt });
+      release(raw);
       const { outcome = 'triage', ticket } = await receiveInbound(deps, tenant, draft);
       if (channel) await deps.store.channels.report(channel);
       return c.json({
