@@ -24,7 +24,11 @@ export const services: NodeProcess[] = [
     nodeArgs: ['--max-semi-space-size=16', '--heap-growing-percent=40'],
   },
   // Mail passes through as bytes outside the heap, which only a collection frees.
-  { name: 'notification', main: 'services/notification/src/main.ts', nodeArgs: ['--max-semi-space-size=2', '--heap-growing-percent=20', '--expose-gc'] },
+  {
+    name: 'notification',
+    main: 'services/notification/src/main.ts',
+    nodeArgs: ['--max-semi-space-size=2', '--heap-growing-percent=20', '--expose-gc'],
+  },
   { name: 'reporting', main: 'services/reporting/src/main.ts' },
   { name: 'console', main: 'services/console/src/main.ts' },
   // What a workflow task leaves behind dies young: room for it, or the collector copies it from one half to the other.

@@ -160,7 +160,12 @@ export const mailBacklog: Part<undefined> = async (_, reps, say) => {
     resultOf(
       'mail_intake_memory',
       of(({ intake }) => intake),
-      'MB'),
- resultOf('post_intake_memory', of(({ intakeOfPosts }) => intakeOfPosts), 'MB'),
+      'MB',
+    ),
+    resultOf(
+      'post_intake_memory',
+      of(({ intakeOfPosts }) => intakeOfPosts),
+      'MB',
+    ),
   ];
 };

@@ -5,7 +5,7 @@ import { type Part, typeParameter } from './mime.ts';
 
 /** It must be set off from the rest, so that a complaint about auto-replies is not taken for one. */
 const autoSubject =
-  /^[[【(]? ?(自[动動](回[复復覆]|答[复覆]|应答)|(qq|网易)?邮箱自动回复|(休假|假期|外出)自动回复|已读|已讀|已阅读|read(?=:)|not read(?=:)|auto(?=:)|auto(matic|mated)?[ _-]?(reply|response)|out of (the )?office( auto[ -]?reply| reply)?|abwesenheitsnotiz|automatische antwort|réponse automatique|respuesta automática|自動(返信|応答)) ?([:\]】)]|- |$)|[[【(](自[动動]回[复覆]|auto[ -]?reply)[\]】)]$/i;
+  /^[[【(]? ?(自[动動](回[复復覆]|答[复覆]|应答)|(qq|网易)?邮箱自动回复|(休假|假期|外出)自动回复|auto(matic|mated)?[ _-]?(reply|response)|out of (the )?office( auto[ -]?reply| reply)?|abwesenheitsnotiz|automatische antwort|réponse automatique|respuesta automática|自動(返信|応答)) ?([:\]】)]|- |$)|[[【(](自[动動]回[复覆]|auto[ -]?reply)[\]】)]$/i;
 
 const autoHeaders = ['x-autoreply', 'x-autorespond', 'x-autoresponder', 'x-auto-reply', 'x-qq-auto-reply'];
 

@@ -86,7 +86,8 @@ export const readBody = (root: Part, fold: boolean, charset?: string): Folded & 
     const inline = id !== undefined && part.type.startsWith('image/');
     return { id, name: nameOf(part, i, charset), inline, content: () => contentOf(part) };
   });
-  const image = (src: string): string | undefined => files.find(({ id }) => id === src.replace(/^cid:/i, ''))?.name;
+  const image = (src: string): string | undefined =>
+    files.find(({ id }) => id === src.replace(/^cid:/i, ''))?.name;
   const embedded = new Map<string, string>();
   /** Makes a file of an image that is embedded in the HTML, and returns its `cid:` URL. */
   const extract = (_: string, kind: string, data: string): string => {

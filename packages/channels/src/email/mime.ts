@@ -15,7 +15,13 @@ export type Part = {
   children: Part[];
 };
 
-const limits = { depth: 20, parts: 1_000, headerBytes: 512 * 1024, fieldBytes: 32 * 1024, textBytes: 1024 * 1024 };
+const limits = {
+  depth: 20,
+  parts: 1_000,
+  headerBytes: 512 * 1024,
+  fieldBytes: 32 * 1024,
+  textBytes: 1024 * 1024,
+};
 
 export class UnreadableMail extends Error {}
 
@@ -28,7 +34,8 @@ const lineEnd = (bytes: Buffer, from: number): number => {
 
 const fieldStart = /^([!-9;-~]{1,100})[ \t]*:/;
 
-const continued = (value: string, line: string): string => (value.length < limits.fieldBytes ? `${value}${line}` : value);
+const continued = (value: string, line: string): string =>
+  value.length < limits.fieldBytes ? `${value}${line}` : value;
 
 /** Reads at most `limits.headerBytes`. A line that is no field starts the body, unless more fields follow it. */
 export const splitHeaders = (bytes: Buffer): Pick<Part, 'headers' | 'body'> => {
@@ -42,7 +49,8 @@ export const splitHeaders = (bytes: Buffer): Pick<Part, 'headers' | 'body'> => {
   for (; at < Math.min(bytes.length, limits.headerBytes); at = lineEnd(bytes, at)) {
     const line = lineAt(at);
     const continues = (): boolean => fieldStart.test(lineAt(lineEnd(bytes, at)));
-    if (line === '' || (line.trim() === '' && !continues())) return { headers, body: bytes.subarray(lineEnd(bytes, at)) };
+    if (line === '' || (line.trim() === '' && !continues()))
+      return { headers, body: bytes.subarray(lineEnd(bytes, at)) };
     const [label, name] = fieldStart.exec(line) ?? [];
     if (label && name) {
       values = headers.get(name.toLowerCase()) ?? [];
@@ -123,7 +131,10 @@ const fromBase64 = (body: Buffer): Buffer => {
 
 /** Some programs label plain text as base64. */
 const isMostlyBase64 = (body: Buffer): boolean => {
-  const sample = body.toString('latin1', 0, 200).replace(/\s*\n\s*/g, '').trim();
+  const sample = body
+    .toString('latin1', 0, 200)
+    .replace(/\s*\n\s*/g, '')
+    .trim();
   return sample.replace(/[\w+/=-]/g, '').length * 10 <= sample.length;
 };
 
@@ -157,7 +168,9 @@ const unflow = (text: string, deleteSpace: boolean): string => {
 
 export const textOf = (part: Part): string => {
   // HTML may be long because it embeds images.
-  const bytes = contentOf(part.type === 'text/html' ? part : { ...part, body: part.body.subarray(0, limits.textBytes) });
+  const bytes = contentOf(
+    part.type === 'text/html' ? part : { ...part, body: part.body.subarray(0, limits.textBytes) },
+  );
   const inHtml = () =>
     /<meta[^<>]{1,200}charset=["']?([\w-]+)/i.exec(bytes.toString('latin1', 0, 2_048))?.[1];
   const text = decodeText(bytes, typeParameter(part, 'charset') || inHtml()).replace(/\r{1,2}\n?/g, '\n');

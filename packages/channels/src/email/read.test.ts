@@ -226,6 +226,7 @@ describe('mail from programs', () => {
     ['Auto-Submitted: no', undefined],
     ['X-Auto-Response-Suppress: DR, OOF, AutoReply', undefined],
     [`Subject: ${utf8('自动回复功能无法使用')}`, undefined],
+    ['Subject: Read: timeout on the lot table', undefined],
     ['Subject: Out of office calendar is wrong', undefined],
     ['Precedence: list\r\nList-Post: <mailto:support@vendor.example>', undefined],
   ])('%s', (header, kind) => {

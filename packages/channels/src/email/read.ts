@@ -1,6 +1,7 @@
 /** Reads a raw mail. Pure: it neither stores nor looks up anything. */
-import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
+
 import { createHash } from 'node:crypto';
+import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { automaticKind } from './automatic.ts';

@@ -59,7 +59,7 @@ const gapReasonOf = (person: Person | undefined): GapReason | undefined => {
   return isReachable(person) || person.contacts.phone || person.contacts.wecom ? undefined : 'unreachable';
 };
 
-/** The periods in which a page would reach nobody. */
+/** The periods without a person on call who can be reached. */
 export const gapsIn = (shifts: readonly Shift[], people: ReadonlyMap<string, Person>): Gap[] => {
   const gaps: Gap[] = [];
   for (const { override: _, ...shift } of shifts) {

@@ -1,6 +1,7 @@
 /** Turns a raw mail into an inbound message, and stores its files. The same for IMAP and for gateways. */
-import { release } from '@perennial/channels/email/release';
+
 import { type Mail, readEnvelope, readMail } from '@perennial/channels/email/read';
+import { release } from '@perennial/channels/email/release';
 import { tokenIn } from '@perennial/channels/email/trace';
 import { isVerified, type ResolveTxt } from '@perennial/channels/email/verify';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';

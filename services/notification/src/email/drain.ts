@@ -1,6 +1,7 @@
 /** Reads the new mail of one mailbox into the inbound queue. The cursor moves in the transaction that stores the mail. */
-import { release } from '@perennial/channels/email/release';
+
 import { type Listed, type Mailbox, sliceBytes } from '@perennial/channels/email/imap';
+import { release } from '@perennial/channels/email/release';
 import { maxMailBytes } from '@perennial/domain/channel/kinds/email';
 import type { ChannelConfig } from '@perennial/domain/channel/schema';
 import { DomainError } from '@perennial/domain/errors';

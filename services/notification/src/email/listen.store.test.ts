@@ -1,11 +1,13 @@
 /** The listener against a real Dovecot and a real store. */
+
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { connect, createServer, type Server } from 'node:net';
+import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { demoTenant, seedRegisters } from '@perennial/devstack/demo/seed';
 import { imapKind, maxMailBytes } from '@perennial/domain/channel/kinds/email';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -13,9 +15,11 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { unavailable } from '@perennial/store/core/outage';
 import { openStore } from '@perennial/store/open';
 import { type Dovecot, dovecotPassword, hasDovecot, startDovecot } from '@perennial/testkit/channels/dovecot';
+import { inboundContract } from '@perennial/testkit/channels/inbound-contract';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { drainInbound } from '@perennial/use-cases/inbound/drain';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { type ListenDeps, type Pace, runMailboxes } from './listen.ts';
 
 const [uri, masterKey] = [freshDatabase(), randomBytes(32)];
@@ -32,8 +36,7 @@ const listening = async (server: Server): Promise<number> => {
 };
 
 /** A vendor of its own, with a mailbox named after it. */
-const aVendor = () => {
-  const tenant = `v${++vendors}`;
+const aVendor = (tenant = `v${++vendors}`) => {
   const scope = { tenant, actor: systemActor, requestId: 'test' };
   const ref = { tenant, id: 'support' };
   /** What the queue got, once each, in order. */
@@ -225,6 +228,37 @@ describe.skipIf(!hasDovecot)('a mailbox', () => {
     await v.put(settings);
     v.run({ allow });
     await eventually(async () => (await v.health())?.error).toMatch(error);
+  });
+
+  describe('with the port', () => {
+    const logger = createLogger('test', 'silent');
+    const deps = {
+      store,
+      logger,
+      now: Date.now,
+      wake: () => {},
+      command: () => Promise.reject(new Error('no workflow')),
+    };
+    let v: ReturnType<typeof aVendor>;
+    const submit = async (from: string, text: string, id: string): Promise<void> => {
+      const before = v.offered.length;
+      v.deliver('', {}, rawMail({ from, text, subject: text, headers: { 'Message-ID': `<${id}@x>` } }));
+      await eventually(async () => v.offered.length).toBe(before + 1);
+      await drainInbound(deps);
+    };
+    beforeAll(async () => void (await seedRegisters(store, 'http://intake', Date.now())));
+    beforeEach(async () => {
+      v = aVendor(demoTenant);
+      await v.put();
+      v.run();
+      await v.connected();
+      await submit('sun.lei@bohai.example', 'Only for Bohai', 'bohai');
+    });
+    inboundContract('IMAP', () => ({
+      ...{ channel: 'email', store, tenant: demoTenant, customer: 'acme', foreignTicket: 'T-1001' },
+      submit: ({ id, text, from }) =>
+        submit(from === 'known' ? 'wang.fang@acme.example' : 'who@else.example', text, id),
+    }));
   });
 
   test('logs in with an OAuth2 token', async () => {

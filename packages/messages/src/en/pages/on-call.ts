@@ -13,7 +13,7 @@ export const onCall = {
   'onCall.end': 'End',
   'onCall.gap':
     '{reason, select, deactivated {{person} is deactivated} unreachable {{person} has no contact details} other {Nobody is on call}}',
-  'onCall.gapPeriod': 'A page reaches nobody from {from} to {to}.',
+  'onCall.gapPeriod': 'From {from} to {to}',
   'onCall.cover': 'Cover the gap',
   'onCall.override': 'Add override',
   'onCall.overrideTitle': 'Put somebody on call',

@@ -16,7 +16,7 @@ export const onCall = {
   'onCall.end': '结束',
   'onCall.gap':
     '{reason, select, deactivated {{person} 已停用} unreachable {{person} 没有联系方式} other {无人值班}}',
-  'onCall.gapPeriod': '{from} 至 {to} 的呼叫将无人接收。',
+  'onCall.gapPeriod': '{from} 至 {to}',
   'onCall.cover': '安排替班',
   'onCall.override': '替班',
   'onCall.overrideTitle': '安排替班',

@@ -10,6 +10,11 @@ const accept: typeof store.inbound.accept = (tenant, drafts, cursor) => {
   return store.inbound.accept(tenant, drafts, cursor);
 };
 runMailboxes(
-  { store: { ...store, inbound: { ...store.inbound, accept } }, now: Date.now, logger: createLogger('test', 'silent'), allow: ['127.0.0.1'] },
+  {
+    store: { ...store, inbound: { ...store.inbound, accept } },
+    now: Date.now,
+    logger: createLogger('test', 'silent'),
+    allow: ['127.0.0.1'],
+  },
   { reloadMs: 30, leaseMs: 300 },
 );

@@ -101,7 +101,7 @@ export const Rota = ({ schedule }: { schedule: OnCallSchedule }) => {
           <Table.Tbody>
             {shifts.map(({ from, to, person, override }) => (
               <Table.Tr key={from}>
-                <Table.Td>
+                <Table.Td miw={90}>
                   <Group gap={6}>
                     <Who person={person} />
                     {override ? (

@@ -75,7 +75,7 @@ export const useImapKind = (): KindView => {
         kind: 'line',
         name: 'settings.user',
         label: s('mailbox.user'),
-        placeholder: s('mailbox.userHint'),
+        hint: s('mailbox.userHint'),
         optional,
         half,
       },
