@@ -153,7 +153,7 @@ export const supportJourneys = (its: Its): void => {
     await signing.getByRole('textbox').fill('王芳');
     await press(page, button(signing, 'Sign the report'));
     await signing.getByText('Sign in the box first.').waitFor();
-    await signing.getByRole('img').click();
+    await signing.getByRole('img', { name: 'Signature' }).click();
     await press(page, button(signing, 'Sign the report'));
     await signing.waitFor({ state: 'detached' });
     await page.getByText(/Signed by 王芳 on the engineer’s device/).waitFor();

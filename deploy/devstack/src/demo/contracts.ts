@@ -79,14 +79,10 @@ const annual = (year: number): ContractDraft => {
   // The demo migration and upgrade can be run any number of times, so they are billed beyond the limit, not refused.
   for (const service of ['maintenance', 'migration'])
     Object.assign(file.services[service], { atZero: 'bill', rate: 2_000_000 });
+  // A phase's level replaces the contract's, so each gets the clock. Phases share levels through YAML anchors.
   for (const [level, target] of Object.entries({ P1: '4h', P2: '8h' }))
-    file.levels[level].clocks.push({
-      name: 'arrival',
-      goal: 'manual',
-      startsOn: 'attached',
-      target,
-      hours: '24x7',
-    });
+    for (const terms of new Set([file, ...file.phases].map(({ levels }) => levels?.[level])))
+      terms?.clocks.push({ name: 'arrival', goal: 'manual', startsOn: 'attached', target, hours: '24x7' });
   return sound(name, checkContract({ ...file, id: 'acme-service' })).contract;
 };
 

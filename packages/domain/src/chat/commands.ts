@@ -31,7 +31,8 @@ const patterns = {
     /^我?(?:想要?|要|需要)?(?:(?:提交?|新建|创建|建|开|报)一?[个张]?新?(?:工单|单|问题|故障)|报修|报障)$/,
   ],
   status: [/^(?:status|(?:my )?tickets|查询?(?:我的)?工单|我的工单|(?:查询?)?(?:工单)?(?:进度|状态)|查询)$/],
-  menu: [/^(?:menu|cancel|back|exit|quit|start over|never ?mind|菜单|取消|返回|退出|算了|重新开始)$/],
+  menu: [/^(?:menu|菜单)$/],
+  cancel: [/^(?:cancel|back|exit|quit|start over|never ?mind|取消|返回|退出|算了|重新开始)$/],
 };
 
 export type Command = keyof typeof patterns;

@@ -132,7 +132,7 @@ test.each([
 
 test('after a handover the assistant is silent, and a number is a message', () => {
   const state = withPerson({ ticket: 'T-1001' }, t);
-  for (const text of ['1', 'hello', 'How do I reset my password?', '转人工', 'thanks'])
+  for (const text of ['1', 'hello', 'How do I reset my password?', '转人工', 'thanks', '取消'])
     expect(play([text], {}, state)).toMatchObject({
       replies: [],
       action: { kind: 'append', purpose: 'message', text },

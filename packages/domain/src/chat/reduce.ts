@@ -165,7 +165,8 @@ const read = (state: ChatState, input: ChatInput, context: DialogueContext): Mov
     return open(state, 'emergency', draft, {}, context);
   }
   const command = files.length > 0 ? undefined : commandIn(text);
-  if (step === 'person') return command && command !== 'person' ? choose(state, command, context) : pass;
+  // After a handover, "cancel" may be the answer to an agent's question.
+  if (step === 'person' && (!command || command === 'person' || command === 'cancel')) return pass;
   // "Printing fails, get me a person" also says what is wrong.
   if (command === 'person' && /[^\s,.;!，。；！]{2}[,.;!，。；！]\s*\S{2}/.test(text))
     return handOver({ ...state, draft: extended(draftOf(state, context), text) }, context);

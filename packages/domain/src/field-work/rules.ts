@@ -25,7 +25,8 @@ export type FieldWork = {
   purpose: string;
   openedAt: number;
   rev: number;
-  cancelled?: { at: number; reason: string };
+  /** Without a reason, it ended with its ticket. */
+  cancelled?: { at: number; reason?: string };
   /** Whether the time worked reached the ticket. Absent until the ticket has answered. */
   timeLogged?: boolean;
   /** Hashes of the Idempotency-Keys and bodies of the requests that were carried out. */

@@ -25,7 +25,7 @@ const common = {
   engineerName: z.string(),
   purpose: z.string(),
   openedAt: instant,
-  cancelled: z.object({ at: instant, reason: z.string() }).optional(),
+  cancelled: z.object({ at: instant, reason: z.string().optional() }).optional(),
   timeLogged: z
     .boolean()
     .optional()

@@ -256,3 +256,13 @@ test('a withdrawn consent ends the time that counts, and a declined session cann
   expect((await declined.step('record-consent', { name: 'Chen', via: 'phone' })).status).toBe(409);
   expect((await declined.step('start')).status).toBe(409);
 });
+
+test('a session that has not started ends with its ticket', async () => {
+  const { no, step } = await aSession();
+  await ok(step('consent', {}, customer));
+  await ok(desk.li.post(`/tickets/${no}/cancel`, { reason: 'Solved itself' }));
+  expect((await step('start')).status).toBe(409);
+  const { store, clock } = desk.world;
+  await resendFieldWork({ store, now: () => clock.now });
+  expect((await customer.get(`/remote-sessions/${no}-R1`)).json.state).toBe('cancelled');
+});

@@ -1,7 +1,14 @@
 /** Sends the commands that remote sessions and visits have queued for their tickets. */
+
 import { DomainError, httpStatus } from '@perennial/domain/errors';
-import { arrivalClock, type FieldWork, type QueuedCommand } from '@perennial/domain/field-work/rules';
+import {
+  arrivalClock,
+  type FieldWork,
+  type QueuedCommand,
+  type RemoteSession,
+} from '@perennial/domain/field-work/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { isEnded } from '@perennial/domain/ticket/rules';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { UseCaseDeps } from '@perennial/use-cases/deps';
 import { envelopeOf } from '@perennial/use-cases/ticket/envelope';
@@ -58,12 +65,28 @@ export const sendCommands = async <R extends FieldWork>(
   return updated ?? record;
 };
 
-/** Sends what an outage or a crash left queued. */
+/** A consent must not outlive its ticket, nor a request stay in the customer's portal. */
+const cancelUnusedSessions = async ({ store, now }: Deps): Promise<void> => {
+  const isUnused = ({ state }: RemoteSession): boolean => state === 'requested' || state === 'consented';
+  for (const { tenant, id, ticket } of (await store.remoteSessions.allOpen()).filter(isUnused)) {
+    const scope: Scope = { tenant, actor: systemActor, requestId: id };
+    const found = await store.tickets.get(scope, ticket);
+    if (!found || !isEnded(found.record.state)) continue;
+    await store.remoteSessions.update(scope, id, (old) =>
+      isUnused(old)
+        ? { record: { ...old, state: 'cancelled', cancelled: { at: now() } }, action: 'cancel' }
+        : undefined,
+    );
+  }
+};
+
+/** Sends what an outage or a crash left queued, and cancels the unused sessions of ended tickets. */
 export const resendFieldWork = async (deps: Deps): Promise<false> => {
   const resend = async <R extends FieldWork>(records: RecordRepository<R>): Promise<void> => {
     for (const record of await records.allOpen()) await sendCommands(deps, records, record);
   };
   await resend(deps.store.visits);
   await resend(deps.store.remoteSessions);
+  await cancelUnusedSessions(deps);
   return false;
 };

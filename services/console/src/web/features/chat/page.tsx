@@ -48,13 +48,15 @@ const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: 
   });
   const last = lines.at(-1)?.id;
   useEffect(() => {
+    const [box, line] = [log.current, log.current?.lastElementChild];
+    if (!last || !box || !line) return undefined;
     // To the start of the newest line, which may be a long article.
-    const line = log.current?.lastElementChild;
-    if (last && line)
-      log.current?.scrollBy(
-        0,
-        line.getBoundingClientRect().top - log.current.getBoundingClientRect().top - 8,
-      );
+    const scroll = (): void =>
+      box.scrollBy(0, line.getBoundingClientRect().top - box.getBoundingClientRect().top - 8);
+    scroll();
+    // A Chinese font arrives late, and changes the height of every line.
+    document.fonts.addEventListener('loadingdone', scroll);
+    return () => document.fonts.removeEventListener('loadingdone', scroll);
   }, [last]);
   const send = (message: Message): void => {
     if (!isPending) mutate(message);

@@ -13,7 +13,14 @@ const looks = {
 
 const Evidence = ({ text }: { text: string | undefined }) =>
   text ? (
-    <Code block fz="xs" translate="no" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
+    <Code
+      block
+      tabIndex={0}
+      mah={120}
+      fz="xs"
+      translate="no"
+      style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}
+    >
       {text}
     </Code>
   ) : null;

@@ -147,7 +147,9 @@ export const VisitPage = () => {
       <PageTitle title={id} own>
         <VisitState state={state} />
       </PageTitle>
-      {cancelled ? <Alert color="gray">{f('visit.cancelled', { reason: cancelled.reason })}</Alert> : null}
+      {cancelled?.reason ? (
+        <Alert color="gray">{f('visit.cancelled', { reason: cancelled.reason })}</Alert>
+      ) : null}
       {dispute && state === 'disputed' ? (
         <Alert color="red">{f('visit.disputed', { name: dispute.name, reason: dispute.reason })}</Alert>
       ) : null}

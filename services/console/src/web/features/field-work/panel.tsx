@@ -41,7 +41,13 @@ const lines = {
   write: (text: string) => text.split('\n').filter((line) => line.trim() !== ''),
 };
 
-const AddButtons = ({ ticket: { no, title, assignee } }: { ticket: TicketDetail }) => {
+const AddButtons = ({
+  ticket: { no, title, assignee },
+  isDispatched,
+}: {
+  ticket: TicketDetail;
+  isDispatched: boolean;
+}) => {
   const f = useFieldT();
   const purpose = { kind: 'line', name: 'purpose', label: f('purpose'), initially: title } as const;
   const time = { kind: 'instant', optional: true, half: true } as const;
@@ -63,6 +69,7 @@ const AddButtons = ({ ticket: { no, title, assignee } }: { ticket: TicketDetail 
       />
       <DialogButton
         label={f('visit.dispatch')}
+        disabled={isDispatched}
         form={formOf(
           { kind: 'entry', of: 'people', name: 'engineer', label: f('engineer'), initially: assignee },
           purpose,
@@ -103,7 +110,12 @@ const FieldWork = ({ ticket }: { ticket: TicketDetail }) => {
       {visits.data?.items.map((visit) => (
         <VisitLine key={visit.id} visit={visit} />
       ))}
-      {mayAdd ? <AddButtons ticket={ticket} /> : null}
+      {mayAdd ? (
+        <AddButtons
+          ticket={ticket}
+          isDispatched={visits.data?.items.some(({ state }) => state === 'dispatched') ?? false}
+        />
+      ) : null}
     </Stack>
   );
 };

@@ -44,7 +44,7 @@ export const Report = ({
             {f('visit.report')}
           </Title>
           <Text size="sm" c="dimmed" translate="no">
-            {me.vendorName} · {report.visit}
+            {[me.vendorName, report.visit].filter(Boolean).join(' · ')}
           </Text>
         </div>
         <Facts
