@@ -20,6 +20,8 @@ const patterns = {
     new RegExp(
       `\\b(?:talk|speak|chat) (?:to|with) ${human}\\b|\\b(?:connect|transfer|put) me (?:through )?(?:to|with) ${human}\\b`,
     ),
+    new RegExp(`^(?:contact|is there) ${human}$|^(?:(?:can|could) ${human} )?call me(?: back)?$`),
+    /^(?:有没?有?|叫个?)(?:人工|真人|客服|人来)吗?$|^我要投诉$/,
     // 人工 alone also means labour, as in 人工成本.
     /^(?:我?(?:想要?|要|需要)?(?:找|转接?|联系|呼叫|接)?个?)(?:人工|客服|真人|工程师|技术支持|人)+(?:服务|在吗)?$/,
     /(?:转接?|找|我要)人工(?!成本|费|工时|工资|单价)|人工(?:客服|服务(?!费))|[找转]个?(?:真人|客服)|[和跟]真?人(?:说|聊|沟通)/,
@@ -28,9 +30,13 @@ const patterns = {
     new RegExp(
       `^(?:${wish} (?:to )?)?(?:open|create|raise|submit|file|log|report|new) (?:a |an )?(?:new |support )?(?:ticket|problem|issue|bug|incident|case)$`,
     ),
-    /^我?(?:想要?|要|需要)?(?:(?:提交?|新建|创建|建|开|报)一?[个张]?新?(?:工单|单|问题|故障)|报修|报障)$/,
+    /^(?:i|we) have an? (?:problem|issue)$|^我?有个?问题要?反馈$/,
+    /^我?(?:想要?|要|需要|怎么|如何)?(?:(?:提交?|新建|创建|建|开|报)一?[个张]?新?(?:工单|单|问题|故障)|报修|报障)$/,
   ],
-  status: [/^(?:status|(?:my )?tickets|查询?(?:我的)?工单|我的工单|(?:查询?)?(?:工单)?(?:进度|状态)|查询)$/],
+  status: [
+    /^(?:list (?:my )?tickets|where is my ticket|我有哪些工单|我的(?:工单|单子)处理好?了吗)$/,
+    /^(?:status|(?:my )?tickets|查询?(?:我的)?工单|我的工单|(?:查询?)?(?:工单)?(?:进度|状态)|查询)$/,
+  ],
   menu: [/^(?:menu|菜单)$/],
   cancel: [/^(?:cancel|back|exit|quit|start over|never ?mind|取消|返回|退出|算了|重新开始)$/],
 };

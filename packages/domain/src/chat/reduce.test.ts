@@ -78,6 +78,12 @@ test.each([
     '系统卡死了，谁都进不去',
     '服务器宕了',
     '系统没反应',
+    'ERP登录不上',
+    '系统全挂',
+    '系统坏了',
+    'erp is not available',
+    'Nothing works',
+    'all users are locked out',
     '系统无法连接',
   ],
 ])('"%s" opens an emergency at once, at any step', (text) => {
@@ -102,7 +108,14 @@ test.each([
     "I can't access the ERP's price list",
     'the label printer is broken',
   ],
-  ...['如果系统宕机怎么办', '昨天系统挂了，要一份报告', '打印机用不了', '系统没有提示'],
+  ...[
+    '如果系统宕机怎么办',
+    '昨天系统挂了，要一份报告',
+    '打印机用不了',
+    '系统没有提示',
+    '系统挂起了我的订单',
+    'nothing works in the price filter',
+  ],
 ])('"%s" is no emergency', (text) => {
   expect(play([text]).action?.kind).toBe('search');
 });
@@ -115,6 +128,9 @@ test.each([
   'agent',
   'Can I speak to a real person?',
   'human please',
+  '有没有人工',
+  'contact support',
+  'can someone call me',
   'I need a human',
 ])('"%s" reaches a person at any step', (text) => {
   for (const before of [[], ['1'], ['1', 'It hangs'], ['1', 'It hangs', '1', '1']])
