@@ -1,6 +1,8 @@
 /** What the senders share that use a vendor's own account at a provider. */
+
 import type { ChannelConfig, ChannelKind, OpenChannel } from '@perennial/domain/channel/schema';
 import type { KfSlot, SendSlot } from '@perennial/domain/notice/limits';
+import { english } from '@perennial/messages/message';
 import type { Asking, GuardedFetch } from './guarded-fetch.ts';
 import { DeliveryFailed, RateLimited } from './port.ts';
 
@@ -29,8 +31,7 @@ export const withChannel = async <K extends ChannelKind>(
 ): Promise<void> => {
   const id = named ?? (await channels.enabled(kind, tenant))[0]?.id;
   const channel = id === undefined ? undefined : await channels.open({ tenant, id }, kind);
-  if (!channel?.enabled)
-    throw new DeliveryFailed(`No channel of the kind ${kind} is set up and enabled`, { retryable: false });
+  if (!channel?.enabled) throw new DeliveryFailed(english('sender.notSetUp', { kind }), { retryable: false });
   const ref = { tenant, id: channel.id };
   try {
     await use(channel);
@@ -49,7 +50,7 @@ export const withinLimit = async (
 ): Promise<void> => {
   const waitMs = await sendSlots.take(slot);
   if (waitMs > 0)
-    throw new RateLimited(`The recipient's rate limit is reached for ${Math.ceil(waitMs / 1000)} s`, waitMs);
+    throw new RateLimited(english('sender.limit', { seconds: Math.ceil(waitMs / 1000) }), waitMs);
   try {
     await send();
   } catch (e) {
@@ -72,7 +73,7 @@ export const request = async (fetch: GuardedFetch, url: URL, asking?: Asking): P
   } catch (e) {
     const cause = e instanceof Error && e.cause instanceof Error ? e.cause : e;
     const reason = (cause instanceof Error ? cause.message : String(cause)).replaceAll(url.search || '?', '');
-    throw accountFailure(`The request to ${url.host} failed: ${reason}`, true);
+    throw accountFailure(english('sender.request', { host: url.host, reason }), true);
   }
 };
 

@@ -15,6 +15,7 @@ const storedFields: Readonly<Record<string, readonly string[]>> = {
   blocker: ['reason'],
   heldUp: ['reason', 'what'],
   health: ['error'],
+  attempts: ['error'],
   tables: ['reason'],
   rejections: ['message'],
   reasons: ['message'],

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { english } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { GuardedFetch } from '../guarded-fetch.ts';
 import { DeliveryFailed, RateLimited } from '../port.ts';
@@ -12,7 +13,8 @@ const result = z.object({ Code: z.string(), Message: z.string().default('') });
 
 const failureOf = (code: string, message: string): DeliveryFailed => {
   // A signature error quotes the whole request after its first sentence.
-  const reason = `Aliyun error ${code}: ${message.split(/\. |\n/)[0]?.slice(0, 200)}`;
+  const [first = ''] = message.split(/\. |\n/);
+  const reason = english('sender.aliyun', { code, reason: first.slice(0, 200) });
   // Aliyun does not say which limit. The shortest is a minute.
   if (code.endsWith('_LIMIT_CONTROL')) return new RateLimited(reason, 60_000);
   if (code === 'isv.MOBILE_NUMBER_ILLEGAL') return new DeliveryFailed(reason, { retryable: false });
@@ -33,6 +35,6 @@ export const aliyunApi =
     });
     const response = await request(fetch, url, { method: 'POST', headers });
     const { data } = result.safeParse(await jsonOf(response));
-    if (!data) throw accountFailure(`Aliyun sent an unexpected response (HTTP ${response.status})`, true);
+    if (!data) throw accountFailure(english('sender.response', { status: response.status }), true);
     if (data.Code !== 'OK') throw failureOf(data.Code, data.Message);
   };

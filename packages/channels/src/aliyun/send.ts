@@ -1,5 +1,7 @@
 /** SMS and voice calls. They carry an approved template and the number of what they are about, never free text. */
+
 import type { OpenChannel } from '@perennial/domain/channel/schema';
+import { english } from '@perennial/messages/message';
 import { parsePhoneNumberFromString } from 'libphonenumber-js';
 import { type Channel, DeliveryFailed, type Message } from '../port.ts';
 import { type ProviderStore, withChannel, withinLimit } from '../provider.ts';
@@ -14,8 +16,7 @@ const refuse = (reason: string): never => {
 /** As Aliyun takes it: a mainland number as it is dialled there, any other with its country code. */
 const dialled = (phone: string): string => {
   const number = parsePhoneNumberFromString(phone, 'CN');
-  if (!number?.isValid())
-    return refuse(`${JSON.stringify(phone)} is not a phone number; correct the contact`);
+  if (!number?.isValid()) return refuse(english('sender.phone', { phone: JSON.stringify(phone) }));
   if (number.countryCallingCode !== '86') return number.number.slice(1);
   return /^1[3-9]/.test(number.nationalNumber) ? number.nationalNumber : `0${number.nationalNumber}`;
 };
@@ -35,8 +36,7 @@ export const sendSms = (
   const parameters = {
     PhoneNumbers: address,
     SignName: signName,
-    TemplateCode:
-      (page ? pageTemplate : noticeTemplate) ?? refuse('The SMS channel has no template for notifications'),
+    TemplateCode: (page ? pageTemplate : noticeTemplate) ?? refuse(english('sender.noTemplate')),
     TemplateParam: variablesOf(message),
   };
   return withinLimit(store, { tenant, budget: page ? 'sms-page' : 'sms-notice', address, key }, () =>
@@ -56,7 +56,7 @@ export const placeCall = (
   const parameters = {
     CalledNumber: address,
     ...(callerNumber && { CalledShowNumber: callerNumber }),
-    TtsCode: page ? pageTemplate : refuse('Only pages are sent by voice'),
+    TtsCode: page ? pageTemplate : refuse(english('sender.noTemplate')),
     TtsParam: variablesOf(message),
     PlayTimes: '3',
   };

@@ -1,8 +1,10 @@
 /** Messages to the vendor's staff through the self-built app. */
+
 import { createHash } from 'node:crypto';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import { oneLine } from '@perennial/domain/text/rules';
 import { mailMessages } from '@perennial/messages/mail';
+import { english } from '@perennial/messages/message';
 import { z } from 'zod';
 import { type Channel, DeliveryFailed, type Message } from '../port.ts';
 import { type ProviderStore, withChannel, withinLimit } from '../provider.ts';
@@ -54,7 +56,7 @@ export const sendByApp = async (
 ): Promise<void> => {
   const { tenant, to, key, page } = message;
   if (!userId.test(to))
-    throw new DeliveryFailed(`${JSON.stringify(to)} is not a WeCom user ID; correct the contact`, {
+    throw new DeliveryFailed(english('sender.wecom.userId', { id: JSON.stringify(to) }), {
       retryable: false,
     });
   const body = {
@@ -67,10 +69,7 @@ export const sendByApp = async (
   await withinLimit(store, { tenant, budget, address: to.toLowerCase(), key }, async () => {
     const result = await api.call(app, 'message/send', { body }, sent).catch(unlessErrcode(taskIdInUse));
     if (result?.invaliduser || result?.unlicenseduser)
-      throw new DeliveryFailed(
-        "WeCom did not deliver it: the user is unknown, unlicensed or outside the app's visible range",
-        { retryable: false },
-      );
+      throw new DeliveryFailed(english('sender.wecom.81013'), { retryable: false });
   });
 };
 

@@ -1,5 +1,7 @@
 /** Reads what has arrived in a WeChat customer service account. */
+
 import type { OpenChannel } from '@perennial/domain/channel/schema';
+import { english, type Message, msg } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { WecomApi } from './api.ts';
 import { WecomFailed } from './errors.ts';
@@ -56,11 +58,11 @@ const pageSchema = z.object({
 const fromCustomer = 3;
 const badToken = 95007;
 
-const failReasons: Record<number, string> = {
-  4: "the customer's last message is more than 48 hours old",
-  5: 'the chat has ended',
-  6: "five messages have been sent since the customer's last one",
-  10: 'the customer refuses messages',
+const failReasons: Record<number, Message> = {
+  4: msg('sender.wecom.95002'),
+  5: msg('sender.wecom.95013'),
+  6: msg('sender.wecom.95001'),
+  10: msg('sender.wechat.refused'),
 };
 
 const messageOf = (item: Item): KfMessage[] => {
@@ -78,7 +80,8 @@ const messageOf = (item: Item): KfMessage[] => {
 const failureOf = ({ event }: Item): KfFailure[] => {
   if (event?.event_type !== 'msg_send_fail') return [];
   const { external_userid: user = '', fail_msgid: msgid = '', fail_type: type = 0 } = event;
-  return [{ user, msgid, reason: `WeChat did not deliver it: ${failReasons[type] ?? `fail_type ${type}`}` }];
+  const reason = failReasons[type]?.message ?? `fail_type ${type}`;
+  return [{ user, msgid, reason: english('sender.wechat', { reason }) }];
 };
 
 /** A page can be empty although `hasMore` is set. `token` comes from a callback, and lifts a tight rate limit. */

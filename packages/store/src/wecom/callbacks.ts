@@ -6,6 +6,8 @@ import { hashOf } from '../core/hash.ts';
 import type { KfSync } from './row.ts';
 
 export interface WecomCallbackRepository {
+  /** The ids of the people who have this WeCom user id, in any case. */
+  peopleWith(tenant: string, userId: string): Promise<string[]>;
   isHandled(signature: string): Promise<boolean>;
   handled(signature: string, expiresAt: number): Promise<void>;
   /** Makes the account's sync due now. */
@@ -22,6 +24,10 @@ const keyOf = ({ tenant, id }: ChannelRef): string => `${tenant}/${id}`;
 const answerOf = (signature: string) => ({ _id: hashOf(`wecom ${signature}`) });
 
 export const wecomCallbackRepository = ({ rows, now }: StoreContext): WecomCallbackRepository => ({
+  peopleWith(tenant, userId) {
+    const pattern = new RegExp(`^${userId.replace(/\W/g, '\\$&')}$`, 'i');
+    return rows.registers.distinct('id', { tenant, 'register': 'people', 'row.contacts.wecom': pattern });
+  },
   isHandled: async (signature) => (await rows.usedAnswers.findOne(answerOf(signature))) !== null,
   async handled(signature, expiresAt) {
     await rows.usedAnswers.updateOne(

@@ -1,5 +1,5 @@
 /** One attempt to page one person on one channel. */
-import { type Channel, DeliveryFailed, RateLimited } from '@perennial/channels/port';
+import { type Channel, RateLimited } from '@perennial/channels/port';
 import { addressOn } from '@perennial/domain/notice/channel';
 import type { PageAttempt, PageChannel, Paging } from '@perennial/domain/paging/rules';
 import type { Person } from '@perennial/domain/register/schema';
@@ -51,9 +51,10 @@ export const sendPage = async (
     });
     return { result: 'sent', waits: true };
   } catch (e) {
-    if (!(e instanceof DeliveryFailed)) throw e;
-    deps.logger.warn({ tenant, paging: id, channel, error: e.message }, 'failed to send the page');
-    if (!(e instanceof RateLimited)) return { result: 'failed', error: e.message, waits: false };
+    // Whatever is wrong with one channel, even credentials that cannot be read, must not stop the others.
+    const error = e instanceof Error ? e.message : String(e);
+    deps.logger.warn({ tenant, paging: id, channel, error }, 'failed to send the page');
+    if (!(e instanceof RateLimited)) return { result: 'failed', error, waits: false };
     // Otherwise the second P1 of a flood would run through the whole chain at once.
     return { result: 'limited', waits: (e.retryAfterMs ?? 0) <= justPagedMs };
   }

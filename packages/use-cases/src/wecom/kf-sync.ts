@@ -87,10 +87,13 @@ const syncPage = async (deps: KfSyncDeps, account: Account, sync: KfSync): Promi
         });
   const drafts: InboundDraft[] = [];
   for (const failure of failures) drafts.push(...(await handleFailure(deps, account, failure)));
+  let receivedAt = 0;
   for (const message of messages) {
     const { id: externalId, user: address } = message;
     const name = names?.get(address);
-    const receivedAt = Math.min(message.at || now(), now());
+    const at = Math.min(message.at || now(), now());
+    // WeCom's times are whole seconds, and messages are processed in the order of this one.
+    receivedAt = Math.max(receivedAt + 1, at);
     drafts.push({
       ...{ channel: 'wecom', source, externalId, receivedAt },
       from: { address, verified: true, ...(name && { name }) },
@@ -98,7 +101,7 @@ const syncPage = async (deps: KfSyncDeps, account: Account, sync: KfSync): Promi
       ...(await contentOf(deps, account, message, sync.failures < maxFileFailures)),
     });
     // Before the message is stored, so that its answer finds the chat open.
-    await store.kfChats.heard(account, { ...message, at: receivedAt });
+    await store.kfChats.heard(account, { ...message, at });
   }
   await store.inbound.accept(tenant, drafts, cursor === undefined ? undefined : { source, value: cursor });
   return hasMore && cursor !== before;

@@ -1,5 +1,7 @@
 /** Finds who takes an escalation step: the first of its audiences who exists, can be written to and is not asleep. */
+
 import type { StepRequest, TicketActivities } from '@perennial/definitions/ticket/activities';
+import { isReachable } from '@perennial/domain/notice/channel';
 import { onCall } from '@perennial/domain/register/on-call';
 import { isQuiet } from '@perennial/domain/register/quiet';
 import { roleCode } from '@perennial/domain/register/roles';
@@ -50,7 +52,7 @@ const idsOf = async (deps: CallDeps, scope: Scope, to: StepAudience, r: StepRequ
 const obstacle = (person: Person | undefined, { at, level }: StepRequest): string | undefined => {
   if (!person) return 'not in the register';
   if (person.deactivatedAt !== undefined) return 'deactivated';
-  if (person.contacts.email === undefined) return 'has no address';
+  if (!isReachable(person)) return 'has no address';
   return isQuiet(person, level, at) ? 'quiet hours' : undefined;
 };
 

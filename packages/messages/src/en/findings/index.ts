@@ -26,6 +26,7 @@ import { rollout } from './rollout.ts';
 import { row } from './row.ts';
 import { run } from './run.ts';
 import { scope } from './scope.ts';
+import { sender } from './sender.ts';
 import { site } from './site.ts';
 import { smoke } from './smoke.ts';
 import { source } from './source.ts';
@@ -63,6 +64,7 @@ export const findings = {
   ...row,
   ...run,
   ...scope,
+  ...sender,
   ...site,
   ...smoke,
   ...source,

@@ -4,6 +4,7 @@ import { placeCall, sendSms } from '@perennial/channels/aliyun/send';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { english } from '@perennial/messages/message';
 import type { IntakeDeps } from '../../deps.ts';
 
 /** Sends a real page, because nothing less shows that the signature and the template are approved. */
@@ -15,10 +16,7 @@ export const checkAliyun = async (
   const to =
     channel.settings.testPhone ??
     (await store.registers.get(scope, 'people', scope.actor.id))?.contacts.phone;
-  if (!to)
-    throw new Error(
-      "Nothing was sent. Enter a test number in the channel's settings, or a phone number in your profile",
-    );
+  if (!to) throw new Error(english('sender.noTestPhone'));
   const api = aliyunApi(guardedFetch({ allow }), now);
   const message = { tenant: scope.tenant, key: randomUUID(), to, about: 'T-0000', page: true } as const;
   await (channel.kind === 'aliyun-sms'

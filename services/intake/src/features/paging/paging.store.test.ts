@@ -146,6 +146,10 @@ test('while the providers are down for an hour, each person gets email at once; 
   expect((await w.store.channels.list(vendor)).map(({ health }) => health.error)).toEqual(
     Array.from({ length: 3 }, () => expect.stringContaining('HTTP 502')),
   );
+  const inChinese = await w.as('agent', 'GET', `/v1/tickets/${no}/pagings`, {
+    headers: { 'accept-language': 'zh-CN' },
+  });
+  expect(inChinese.text).toContain('无法识别的响应（HTTP 502）');
   w.wecom.state.isDown = false;
   await run(60 * minute, no);
   expect(w.wecom.messages.map(({ to }) => to)).toContain('ann');
@@ -177,7 +181,7 @@ test('a number gets five calls an hour and twenty a day, however it is written',
         text: '',
         thread: '',
       })
-      .catch((e: Error) => expect(e.message).toContain("recipient's rate limit"));
+      .catch((e: Error) => expect(e.message).toContain('recipient’s rate limit'));
   for (let i = 0; i < 60; i += 1) {
     await call(i);
     if (i === 11) expect(w.aliyun.sent).toHaveLength(5);

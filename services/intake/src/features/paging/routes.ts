@@ -2,6 +2,7 @@ import { DomainError } from '@perennial/domain/errors';
 import { attemptResults, pageChannels, pageEndings } from '@perennial/domain/paging/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { translateFindings } from '@perennial/service-kit/language';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
@@ -43,6 +44,7 @@ const listOf = async (store: Store, scope: Scope, no: string) => {
 };
 
 export const pagingRoutes: Routes = (app, { store }) => {
+  app.use('/v1/tickets/:no/pagings/*', translateFindings);
   route(app, {
     method: 'get',
     path: '/v1/tickets/:no/pagings',

@@ -122,8 +122,12 @@ test('the test buttons pass, or say what to correct without showing a secret', a
   for (const channel of [app, kf, robot]) expect(await tested(channel)).toContain('passed');
   for (const channel of [sms, voice])
     expect(await tested(channel, { testPhone: '13900000000' })).toContain('passed');
-  expect(await tested(app, {}, { secret: 'x' })).toContain('the secret is wrong');
-  expect(await tested(app, { agentId: 1 })).toContain('the agent ID is wrong');
+  expect(await tested(app, {}, { secret: 'x' })).toContain('The secret is wrong');
+  const inChinese = await w.as('administrator', 'GET', '/v1/channels', {
+    headers: { 'accept-language': 'zh-CN' },
+  });
+  expect(inChinese.text).toContain('企业微信错误 40001：Secret 错误。');
+  expect(await tested(app, { agentId: 1 })).toContain('The agent ID is wrong');
   expect(await tested(kf, { openKfId: 'x' })).toContain(corp.openKfId);
   expect(await tested(robot, {}, { key: 'x' })).toContain('key is wrong');
   expect(await tested(sms)).toContain('Nothing was sent');

@@ -1,9 +1,11 @@
 /** The test buttons of the WeCom channels. */
+
 import { randomUUID } from 'node:crypto';
 import { wecomApi } from '@perennial/channels/wecom/api';
 import { sendByRobot } from '@perennial/channels/wecom/robot';
 import type { OpenChannel } from '@perennial/domain/channel/schema';
 import { mailMessages } from '@perennial/messages/mail';
+import { english } from '@perennial/messages/message';
 import { z } from 'zod';
 import type { IntakeDeps } from '../../deps.ts';
 
@@ -18,7 +20,7 @@ export const checkWecomApp = async (app: OpenChannel<'wecom-app'>, deps: IntakeD
     { query },
     z.object({ close: z.number().default(0) }),
   );
-  if (close !== 0) throw new Error('The app is disabled in WeCom');
+  if (close !== 0) throw new Error(english('sender.wecom.disabled'));
 };
 
 const accounts = z.object({ account_list: z.array(z.object({ open_kfid: z.string(), name: z.string() })) });
@@ -35,7 +37,7 @@ export const checkWecomKf = async (account: OpenChannel<'wecom-kf'>, deps: Intak
   if (account_list.some(({ open_kfid }) => open_kfid === openKfId))
     return deps.store.wecomCallbacks.requestSync(account);
   const known = account_list.map(({ open_kfid, name }) => `${open_kfid} (${name})`).join(', ');
-  throw new Error(`No customer service account has the ID ${openKfId}. The accounts are: ${known || 'none'}`);
+  throw new Error(english('sender.wecom.noAccount', { id: openKfId, detail: known || '-' }));
 };
 
 export const checkWecomRobot = (robot: OpenChannel<'wecom-robot'>, deps: IntakeDeps): Promise<void> => {

@@ -76,6 +76,12 @@ test('text, pictures and files arrive in order across empty pages; what cannot b
   ]);
 });
 
+test('messages of the same second keep their order', async () => {
+  for (const text of 'abc') await w.post(w.wecom.kf.write(user, { text }), 'kf');
+  await syncAfter(1_000);
+  expect((await texts()).join('')).toBe('abc');
+});
+
 test('a kill between callback and sync, or between fetch and store, loses and doubles nothing', async () => {
   await syncAfter();
   await say({ text: 'one' });

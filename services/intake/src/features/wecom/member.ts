@@ -1,7 +1,6 @@
 import { rolesAt } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
 import { type Actor, isCustomerRole, type Scope } from '@perennial/domain/scope/rules';
-import { everyItem } from '@perennial/store/every-item';
 import type { IntakeDeps } from '../../deps.ts';
 
 /**
@@ -13,12 +12,10 @@ export const memberOf = async (
   scope: Scope,
   userId: string,
 ): Promise<{ person: Person; actor: Actor } | undefined> => {
-  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
-  const [person, other] = people.filter(
-    ({ contacts, customer, deactivatedAt }) =>
-      contacts.wecom?.toLowerCase() === userId.toLowerCase() &&
-      customer === undefined &&
-      deactivatedAt === undefined,
+  const ids = await store.wecomCallbacks.peopleWith(scope.tenant, userId);
+  const people = await store.registers.getMany(scope, 'people', ids);
+  const [person, other] = [...people.values()].filter(
+    ({ customer, deactivatedAt }) => customer === undefined && deactivatedAt === undefined,
   );
   if (!person || other) return undefined;
   const [grants, training] = await Promise.all([

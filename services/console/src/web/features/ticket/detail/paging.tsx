@@ -37,7 +37,7 @@ const usePagings = (no: string): readonly Paging[] =>
     refetchInterval: ({ state }) => (state.data?.items.some(({ ended }) => !ended) ? 3_000 : false),
   }).data?.items ?? [];
 
-export const PagingBanner = ({ ticket: { no } }: { ticket: TicketDetail }) => {
+export const PagingBanner = ({ ticket: { no, next } }: { ticket: TicketDetail }) => {
   const [s, nameOf, client] = [useMessages(pagingMessages), useNameOf(), useQueryClient()];
   const { can } = useMe();
   const running = usePagings(no).find(({ ended }) => !ended);
@@ -57,7 +57,8 @@ export const PagingBanner = ({ ticket: { no } }: { ticket: TicketDetail }) => {
             : s('paging.starting')}{' '}
           {last && running.nextAt ? <When at={running.nextAt} /> : null}
         </Text>
-        {can('command:acknowledge') ? (
+        {/* The ticket's own Acknowledge button does the same, where it has one. */}
+        {can('command:acknowledge') && !next.includes('acknowledge') ? (
           <Button size="xs" variant="default" loading={isPending} onClick={() => mutate()}>
             {s('paging.acknowledge')}
           </Button>

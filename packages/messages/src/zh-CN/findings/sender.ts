@@ -1,0 +1,33 @@
+import type { sender as en } from '../../en/findings/sender.ts';
+import type { Translation } from '../../translate.ts';
+
+export const sender = {
+  'sender.wecom': '企业微信错误 {code}：{reason}',
+  'sender.wecom.40001': 'Secret 错误。',
+  'sender.wecom.40013': '企业 ID 错误。',
+  'sender.wecom.40056': 'AgentId 错误。',
+  'sender.wecom.48002': '应用无权调用该接口。',
+  'sender.wecom.50001': '控制台域名不是应用的可信域名。',
+  'sender.wecom.60020': '请将本服务器的公网地址加入应用的企业可信 IP。',
+  'sender.wecom.93000': '机器人的 Webhook 地址错误，或机器人已被移出群聊。',
+  'sender.wecom.95000': '客服账号 ID 错误。',
+  'sender.wecom.301002': '该 Secret 属于其他应用。',
+  'sender.wecom.81013': '成员不存在、未开通许可或不在应用可见范围内。',
+  'sender.wecom.95001': '客户上一条消息之后已发送 5 条消息。',
+  'sender.wecom.95002': '距客户上一条消息已超过 48 小时。',
+  'sender.wecom.95013': '微信会话已结束。',
+  'sender.wecom.95018': '会话正在企业微信中排队或由人工接待。',
+  'sender.wecom.userId': '{id} 不是有效的企业微信账号。请修改人员信息。',
+  'sender.wecom.disabled': '应用已在企业微信中停用。',
+  'sender.wecom.noAccount': '不存在 ID 为 {id} 的客服账号。现有账号：{detail}',
+  'sender.wechat': '微信未能送达消息：{reason}',
+  'sender.wechat.refused': '客户已拒收消息。',
+  'sender.aliyun': '阿里云错误 {code}：{reason}',
+  'sender.phone': '{phone} 不是有效的电话号码。请修改人员信息。',
+  'sender.noTemplate': '该渠道未配置通知模板。',
+  'sender.noTestPhone': '未发送。请在渠道设置中填写测试号码，或在您的人员信息中填写手机号。',
+  'sender.notSetUp': '没有已配置并启用的 {kind} 渠道。',
+  'sender.limit': '该接收人已达发送频率上限。请在 {seconds} 秒后重试。',
+  'sender.request': '请求 {host} 失败：{reason}',
+  'sender.response': '服务商返回了无法识别的响应（HTTP {status}）。',
+} satisfies Translation<typeof en>;
