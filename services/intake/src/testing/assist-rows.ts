@@ -94,10 +94,12 @@ const report = {
 
 export const assistReasons = {
   ...Object.fromEntries(
-    ['POST /v1/chat/messages', 'POST /v1/diagnoses', 'POST /v1/diagnoses/:id/ticket'].map((route) => [
-      route,
-      { none: 'a customer’s request' },
-    ]),
+    [
+      ...widgetRoutes.filter((route) => route.startsWith('POST')),
+      'POST /v1/chat/messages',
+      'POST /v1/diagnoses',
+      'POST /v1/diagnoses/:id/ticket',
+    ].map((route) => [route, { none: 'a customer’s request' }]),
   ),
   ...Object.fromEntries(
     Object.entries(steps).flatMap(([path, names]) => [
