@@ -77,7 +77,7 @@ test('a ticket is opened, answered, continued and queried by mail, and a bounce 
     no,
   );
   await write('/new', { subject: `${no} 进度`, text: '' });
-  expect((await mailWith('效期标签缺少批号')).subject).toContain(no);
+  expect((await mailWith('效期标签缺少批号')).text).toContain(no);
 
   const report = rawMail({
     from: 'mailer-daemon@acme.example',

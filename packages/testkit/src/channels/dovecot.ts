@@ -101,7 +101,6 @@ export const startDovecot = async () => {
     master = spawn(program, ['-F', '-c', join(dir, 'dovecot.conf')], {
       uid,
       gid,
-      detached: true,
       stdio: ['ignore', 'ignore', 'inherit'],
     });
     while (!(await accepts(port))) {
@@ -109,15 +108,13 @@ export const startDovecot = async () => {
       await wait(20);
     }
   };
-  /** Like a crash: open connections end too. */
+  /** Open connections end too. */
   const stop = async (): Promise<void> => {
     const ending = master;
     master = undefined;
-    if (ending?.pid === undefined || ending.exitCode !== null) return;
-    process.kill(-ending.pid, 'SIGKILL');
+    if (!ending || ending.exitCode !== null) return;
+    ending.kill();
     await once(ending, 'exit');
-    while (await accepts(port)) await wait(20);
-    rmSync(join(dir, 'run', 'master.pid'), { force: true });
   };
   const maildir = (user: string): string => {
     const home = join(dir, 'home', user);
