@@ -72,6 +72,8 @@ export type IntakeDeps = InboundDeps & {
   siteAllow?: readonly SiteAllow[];
   /** How often a site agent's long poll checks for tasks, in ms. Default 1000. */
   lookMs?: number;
+  /** How long a click on a WeCom card waits for the ticket's workflow, in ms. Default: until it answers. */
+  clickWaitMs?: number;
   urls: Urls;
   /** Absent where only API keys are taken. */
   identity?: Identity;

@@ -126,6 +126,8 @@ const deps: IntakeOptions = {
   anchors,
   resolveTxt: systemDns(),
   webhookAllow: env.PERENNIAL_WEBHOOK_ALLOW,
+  // WeCom callbacks are to be answered within a second.
+  clickWaitMs: 400,
   siteAllow: env.PERENNIAL_SITE_ALLOW,
   now: Date.now,
   logger,

@@ -7,6 +7,7 @@ import {
 } from '@perennial/testkit/channels/fake-wecom/callbacks';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openProviderWorld, type ProviderWorld, vendor } from '../../testing/provider-world.ts';
+import { handleClick } from './click.ts';
 
 let w: ProviderWorld;
 
@@ -69,6 +70,12 @@ test('a click acknowledges once: its replay reaches no workflow, but the retry o
   expect(await w.post(callback)).toMatchObject({ status: 200, text: '' });
   expect(await click('bob', `ticket:${no}`)).toBe('Acknowledged');
   expect(w.given).toHaveLength(2);
+});
+
+test('a click does not wait for a slow workflow, and does not claim that it has answered', async () => {
+  const urls = { self: '', namespace: '' };
+  const stalled = { ...w.deps, urls, clickWaitMs: 0, command: () => new Promise(() => {}) };
+  expect(await handleClick(stalled, vendor, 'ann', `ticket:${await openP3()}`)).toBeUndefined();
 });
 
 test.each(['stranger', 'gone', 'no-role', 'auditor', 'twin'])('%s cannot acknowledge', async (user) => {

@@ -75,11 +75,10 @@ const handle = async (
   }
   if (channel.kind !== 'wecom-app' || !user) return undefined;
   if (AgentID !== undefined && AgentID !== String(channel.settings.agentId)) throw refusal('receiver');
-  if (Event === 'template_card_event')
-    return {
-      MsgType: 'update_button',
-      Button: { ReplaceName: await handleClick(deps, scope, user, rest.EventKey ?? '') },
-    };
+  if (Event === 'template_card_event') {
+    const ReplaceName = await handleClick(deps, scope, user, rest.EventKey ?? '');
+    return ReplaceName === undefined ? undefined : { MsgType: 'update_button', Button: { ReplaceName } };
+  }
   if (MsgType === 'event' || !MsgId) return undefined;
   const person = (await memberOf(deps, scope, user))?.person;
   if (MsgType !== 'text')
