@@ -6,9 +6,20 @@ import type { Recipient } from '@perennial/store/delivery/notify';
 import type { Delivery, NoticeRow, Store } from '@perennial/store/ports';
 
 /** No conversation: a group may have members who have no account. */
-const robotEvents = new Set<EventKind>(['opened', 'releveled', 'clock-breached', 'escalated', 'resolved', 'reopened', 'cancelled']);
+const robotEvents = new Set<EventKind>([
+  'opened',
+  'releveled',
+  'clock-breached',
+  'escalated',
+  'resolved',
+  'reopened',
+  'cancelled',
+]);
 
-export const robotsOf = async ({ channels }: Pick<Store, 'channels'>, { tenant, event, record }: NoticeRow): Promise<Recipient[]> => {
+export const robotsOf = async (
+  { channels }: Pick<Store, 'channels'>,
+  { tenant, event, record }: NoticeRow,
+): Promise<Recipient[]> => {
   if (!robotEvents.has(event.kind)) return [];
   const group = record.group ?? record.context.routing.default?.id;
   // A robot that reported a P1 also reports that it was lowered.
@@ -18,11 +29,22 @@ export const robotsOf = async ({ channels }: Pick<Store, 'channels'>, { tenant, 
     .map(({ id, settings }) => ({ id, contacts: { 'wecom-robot': id }, locale: settings.locale }));
 };
 
-const callsForAction = new Set<EventKind>(['opened', 'assigned', 'releveled', 'clock-warning', 'clock-breached', 'escalated']);
+const callsForAction = new Set<EventKind>([
+  'opened',
+  'assigned',
+  'releveled',
+  'clock-warning',
+  'clock-breached',
+  'escalated',
+]);
 
-export const cardOf = ({ event, record }: NoticeRow, url: string): NonNullable<Delivery['payload']['card']> => ({
+export const cardOf = (
+  { event, record }: NoticeRow,
+  url: string,
+): NonNullable<Delivery['payload']['card']> => ({
   url,
-  ...(callsForAction.has(event.kind) && record.next.includes('acknowledge') && { acknowledge: `ticket:${record.no}` }),
+  ...(callsForAction.has(event.kind) &&
+    record.next.includes('acknowledge') && { acknowledge: `ticket:${record.no}` }),
 });
 
 /** Returns a function that limits a member of staff to email while they are being paged, so that their phone rings once. */
