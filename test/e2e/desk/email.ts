@@ -88,7 +88,7 @@ test('a ticket is opened, answered, continued and queried by mail, and a bounce 
     outcome: 'bounce',
     ticket: no,
   });
-  const { items } = await asAgent(`/v1/tickets/${no}/events`);
+  const { items } = await asAgent(`/v1/tickets/${no}/timeline`);
   expect(
     items.filter(({ kind }: { kind: string }) => ['message-received', 'delivery-failed'].includes(kind)),
   ).toMatchObject([
