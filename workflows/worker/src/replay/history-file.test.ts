@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -62,12 +62,19 @@ test('a history on disk says nothing of the machine that recorded it, and otherw
   expect(read?.events[0]?.eventTime).toEqual({ seconds: '1767574800', nanos: 5 });
 });
 
-test('recording again leaves no file of a path that is gone', () => {
+test('recording again adds the new histories and leaves the old ones as they are', () => {
   const to = folder();
   const text = textOf(historyOf(recorded));
   writeHistories(new Map([['old', text]]), to);
-  writeHistories(new Map([['new', text]]), to);
-  expect(readdirSync(to)).toEqual(['new.history.json']);
+  writeHistories(
+    new Map([
+      ['new', text],
+      ['old', 'again'],
+    ]),
+    to,
+  );
+  expect(readdirSync(to)).toEqual(['new.history.json', 'old.history.json']);
+  expect(readFileSync(join(to, 'old.history.json'), 'utf8')).toBe(text);
 });
 
 test('the runs of one path are numbered', () => {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { jobKinds } from '@perennial/domain/background/rules';
 import { testReplays } from '../testing/flow-replays.ts';
 
-const names = [...jobKinds, 'drift-check', 'digests', 'reminders', 'shipped-holidays'];
+const names = [...jobKinds, 'drift-check', 'digests', 'reminders', 'shipped-holidays', 'diagnosis'];
 
 testReplays({
   folder: join(import.meta.dirname, 'histories'),

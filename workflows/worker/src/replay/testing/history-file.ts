@@ -1,5 +1,5 @@
 /** Recorded histories on disk: one event per line, without what says which machine recorded them. */
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import proto, { type temporal } from '@temporalio/proto';
 
@@ -45,11 +45,13 @@ export const textOf = (history: History): string => {
 /** What a replay takes. */
 export const historyOf = (recorded: RecordedHistory): History => History.fromObject(recorded);
 
-/** Replaces the whole folder: what no path records any more is gone. */
+/** Adds only the missing files: a history of an earlier release must stay as it was recorded. */
 export const writeHistories = (texts: Map<string, string>, to = folder): void => {
-  rmSync(to, { recursive: true, force: true });
   mkdirSync(to, { recursive: true });
-  for (const [name, text] of texts) writeFileSync(join(to, `${name}${ending}`), text);
+  for (const [name, text] of texts) {
+    const file = join(to, `${name}${ending}`);
+    if (!existsSync(file)) writeFileSync(file, text);
+  }
 };
 
 export const readHistories = (from = folder): Map<string, RecordedHistory> =>

@@ -35,6 +35,7 @@ try {
     ...{ trackMigrationIssue: scripted('migration-issue'), sendChangeNotice: scripted('change-notice') },
     ...{ checkDrift: done, queueDigests: done, addShippedHolidays: done, warnOfHolidayData: done },
     ...{ remindOfAssessments: done, remindOfRegulations: done, remindOfImprovements: done },
+    runChecks: async () => [],
   };
   const base = { connection: await NativeConnection.connect({ address }), namespace };
   const flow = await Worker.create({ ...base, taskQueue, workflowBundle: await bundleWorkflows() });
@@ -54,6 +55,9 @@ try {
       await client.workflow.start(type, { workflowId: type, taskQueue });
       await record(type, type);
     }
+    const args = [{ tenant: 'north', site: 'acme-shanghai', module: 'inventory' }];
+    await client.workflow.start('diagnosis', { workflowId: 'diagnosis', taskQueue, args });
+    await record('diagnosis', 'diagnosis');
   };
   await flow.runUntil(io.runUntil(play));
   writeHistories(texts, join(import.meta.dirname, '../histories'));

@@ -1,4 +1,5 @@
 /** Signals, other types of ticket, and a run that hands over to the next. */
+import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aCommand, customer } from '@perennial/testkit/flow/command';
 import type { Path } from '../path.ts';
 import { openTicket, type Played, waitFor } from '../played.ts';
@@ -51,6 +52,24 @@ export const messages: Path[] = [
         estimate: { hours: 6, note: 'one list' },
         group: 'reports',
       });
+      return ticket;
+    },
+  },
+  {
+    name: 'moved-answered-and-bounced',
+    shows: ['triaged', 'message-received', 'cc-changed', 'delivery-failed'],
+    play: async (stage) => {
+      const ticket = await openTicket(stage, { level: 'P3' });
+      const { record, terms } = aTicket({ level: 'P3' });
+      const place = { site: 'acme-suzhou', module: 'quality', context: record.context, terms };
+      await ticket.say('triage', { class: 'data', place });
+      const replyTo = { channel: 'wecom-kf', address: 'wm1' } as const;
+      await ticket.say(
+        'messages',
+        { text: 'lot 7', inbound: { id: '1', via: 'wecom', cc: ['qa@acme.example'], replyTo } },
+        { actor: customer },
+      );
+      await ticket.say('delivery-failed', { recipient: 'qa@acme.example', error: '550' });
       return ticket;
     },
   },
