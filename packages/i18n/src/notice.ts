@@ -87,7 +87,7 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
     heldOn: text(data.on),
     channel: labelOf('channel', data.channel),
     from: text(data.from),
-    recipient: text(data.recipient),
+    failure: [text(data.recipient), text(data.error)].filter(Boolean).join(': '),
     rollback: text(data.rollback),
     replacement: text(data.replacement),
     steps: steps.join('\n'),
@@ -132,6 +132,7 @@ type Detail =
   | 'added'
   | 'removed'
   | 'other'
+  | 'failure'
   | 'files';
 
 /** The values shown below a headline. Only these reach the reader, whatever else the event carries. */
@@ -153,7 +154,7 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
   'linked': ['other'],
   'unlinked': ['other'],
   'merged': ['other'],
-  'delivery-failed': ['words'],
+  'delivery-failed': ['failure'],
   'resumed': ['words'],
   'fix-proposed': ['words'],
   'approval-requested': ['words'],

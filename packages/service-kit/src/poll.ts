@@ -1,4 +1,4 @@
-/** The one polling loop. Only the start relay, the dispatcher, the sealer and the search indexer poll. */
+/** The one polling loop. Periodic work belongs on a Temporal Schedule, unless it must react within a second. */
 import { setTimeout as wait } from 'node:timers/promises';
 
 export type PollOptions = {

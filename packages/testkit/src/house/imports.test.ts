@@ -45,7 +45,7 @@ describe('a violating file is red', () => {
     ['intake', 'src/features/a/x.ts', `import { b } from '../b/find.ts';`, /through its index.ts/],
     ['intake', 'src/x.ts', `import { a } from '@perennial/testkit/stack/start';`, /only tests may/],
     ['intake', 'src/x.ts', `import { a } from '@perennial/definitions/ticket/workflow';`, /contract.ts only/],
-    ['intake', 'src/x.ts', `import { a } from '@perennial/channels/email';`, /intake may import/],
+    ['intake', 'src/x.ts', `import { a } from '@perennial/connectors/registry';`, /intake may import/],
     ['intake', 'src/x.ts', `import mongoose from 'mongoose';`, /only store may/],
     ['intake', 'src/x.ts', `import { z } from 'zod';`, /name it in services\/intake\/package.json/],
     [

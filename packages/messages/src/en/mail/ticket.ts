@@ -82,7 +82,7 @@ export const ticket = {
   'ticket.cc-changed': '{actor} changed the CC list.',
   'ticket.linked': '{actor} linked a ticket.',
   'ticket.unlinked': '{actor} removed a link.',
-  'ticket.delivery-failed': 'A notification could not be delivered to {recipient}.',
+  'ticket.delivery-failed': 'A notification could not be delivered.',
   'ticket.major-incident-changed': "{actor} changed the ticket's major incident.",
   'ticket.merged': '{actor} merged another ticket into this one.',
   'ticket.mergedInto': 'Ticket {no} was merged into {into}. Work continues there.',
@@ -90,6 +90,7 @@ export const ticket = {
   'ticket.mentioned': '{actor} mentioned you.',
   'detail.added': 'Added: {value}',
   'detail.removed': 'Removed: {value}',
+  'detail.failure': '{value}',
   'detail.other': 'Ticket: {value}',
   'detail.files': 'Attachments: {value}',
 } as const;

@@ -81,7 +81,7 @@ export const ticket = {
   'ticket.cc-changed': '{actor} 修改了抄送列表。',
   'ticket.linked': '{actor} 关联了工单。',
   'ticket.unlinked': '{actor} 取消了工单关联。',
-  'ticket.delivery-failed': '发给 {recipient} 的通知未能送达。',
+  'ticket.delivery-failed': '有一条通知未能送达。',
   'ticket.major-incident-changed': '{actor} 修改了工单所属的重大事件。',
   'ticket.merged': '{actor} 将另一张工单合并到本工单。',
   'ticket.mergedInto': '工单 {no} 已合并到 {into}，后续进展请查看该工单。',
@@ -89,6 +89,7 @@ export const ticket = {
   'ticket.mentioned': '{actor} 提到了您。',
   'detail.added': '添加：{value}',
   'detail.removed': '移除：{value}',
+  'detail.failure': '{value}',
   'detail.other': '工单：{value}',
   'detail.files': '附件：{value}',
 } satisfies Translation<typeof en>;
