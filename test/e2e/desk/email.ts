@@ -77,7 +77,7 @@ test('a ticket is opened, answered, continued and queried by mail, and a bounce 
     no,
   );
   await write('/new', { subject: `${no} 进度`, text: '' });
-  expect((await mailWith('效期标签缺少批号')).text).toContain(no);
+  expect((await mailWith(`${no} 效期标签缺少批号（P3）：`)).subject).toBe('您的工单进度');
 
   const report = rawMail({
     from: 'mailer-daemon@acme.example',
