@@ -1,3 +1,4 @@
+import { agentChecks } from '@perennial/connectors/probe/agent-checks';
 import { serveAgent } from '@perennial/connectors/upgrade/agent/serve';
 import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
 import { localShell } from '@perennial/connectors/upgrade/shell/local';
@@ -5,11 +6,12 @@ import type { AgentConfig } from '@perennial/domain/upgrade/agent/schema';
 
 /** Steps run in `folder` of this machine, whose `.perennial` is their journal. */
 export const startAgent = (
-  { folder, env = {}, secrets = {}, facts, ...config }: AgentConfig,
+  { folder, env = {}, secrets = {}, facts, checks: own, ...config }: AgentConfig,
   log: (line: string) => void,
 ): { stop: () => Promise<void> } => {
   const seen = { env: { ...env, ...secrets }, secrets: Object.values(secrets) };
   const target = journalTarget(localShell(), { folder, facts, ...seen });
   log(`agent ${config.id} is polling ${config.url} for steps to run in ${folder}`);
-  return serveAgent({ config, fetch, now: Date.now, target, log });
+  const checks = own && agentChecks({ ...own, folder, ask: target.ask, log });
+  return serveAgent({ config, fetch, now: Date.now, target, checks, log });
 };

@@ -18,6 +18,7 @@ import { changeRepository } from './change/repository.ts';
 import { changeNoticeRepository } from './change-notice/repository.ts';
 import { channelRepository } from './channel/repository.ts';
 import { chatRepository } from './chat/repository.ts';
+import { checkSetRepository } from './check-set/repository.ts';
 import { contractRepository } from './contract/repository.ts';
 import { openClient } from './core/client.ts';
 import { collectionsOf } from './core/collections.ts';
@@ -177,6 +178,7 @@ export const openStore = (options: StoreOptions): Store => {
     decodes: guarded(decodeLog(context)),
     identity: identityStore(context),
     erasures: guarded(erasureRepository(context)),
+    checkSets: guarded(checkSetRepository(context)),
     calls: guarded(callRepository(context)),
     channels: guarded(channelRepository(context, wrapping)),
     inbound: guarded(inboundRepository(context)),

@@ -19,6 +19,7 @@ import type { ChangeRepository } from './change/port.ts';
 import type { ChangeNoticeRepository } from './change-notice/port.ts';
 import type { ChannelRepository } from './channel/port.ts';
 import type { ChatRepository } from './chat/repository.ts';
+import type { CheckSetRepository } from './check-set/repository.ts';
 import type { ContractRepository } from './contract/port.ts';
 import type { Page } from './core/page.ts';
 import type { CreditRepository } from './credit/port.ts';
@@ -198,6 +199,7 @@ export interface Store extends RecordRepositories {
   identity: IdentityStore;
   erasures: ErasureRepository;
   secrets: SecretRepository;
+  checkSets: CheckSetRepository;
   calls: CallRepository;
   channels: ChannelRepository;
   inbound: InboundRepository;

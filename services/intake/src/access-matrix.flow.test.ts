@@ -103,6 +103,7 @@ afterAll(() => world.close());
 /** What stands for each parameter, by the path it is in. */
 const samples = (): Record<string, string> => ({
   '/v1/tickets/:no': acme.no,
+  '/v1/check-sets/:no': acme.checkSet,
   '/v1/inbound/:id': acme.inbound.message,
   '/v1/senders/:id': acme.inbound.sender,
   '/v1/calls/:id': acme.inbound.call,

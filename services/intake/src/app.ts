@@ -27,6 +27,7 @@ import { changeNoticeRoutes } from './features/change-notice/routes.ts';
 import { channelRoutes } from './features/channel/routes.ts';
 import { chatRoutes } from './features/chat/routes.ts';
 import { widgetRoutes } from './features/chat/widget.ts';
+import { checkSetRoutes } from './features/check-set/routes.ts';
 import { fromTemporalUi, temporalUiOrigins } from './features/codec/cors.ts';
 import { codecRoutes } from './features/codec/routes.ts';
 import { contractRoutes } from './features/contract/routes.ts';
@@ -83,6 +84,7 @@ const routes: Routes[] = [
   inboundRoutes,
   channelRoutes,
   callRoutes,
+  checkSetRoutes,
   callWebhook,
   ticketImportRoutes,
   attachmentRoutes,

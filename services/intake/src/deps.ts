@@ -4,6 +4,7 @@ import type { JobRef } from '@perennial/domain/migration/job/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { HoldUp, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { SiteAllow } from '@perennial/domain/net/allow';
+import type { CheckRequest, ProbeResult, ScheduledResult } from '@perennial/domain/probe/rules';
 import type { UpgradeCommand } from '@perennial/domain/upgrade/run/commands/rules';
 import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
@@ -50,6 +51,13 @@ export type UpgradeDeps = {
 
 /** What intake's routes need. */
 export type IntakeDeps = InboundDeps & {
+  /** Has a worker run a check once. Throws DomainErrors. */
+  tryCheck?: (request: CheckRequest) => Promise<ProbeResult>;
+  /** Stores what a site agent's scheduled checks found. Results may repeat, and arrive late or out of order. */
+  onCheckResults?: (
+    of: { tenant: string; site: string },
+    results: readonly ScheduledResult[],
+  ) => Promise<void>;
   /** Without it nobody can sign. */
   approvals?: ApprovalDeps;
   /** Without it, migrations are read-only. */

@@ -26,6 +26,7 @@ import { watchHoldUps } from '@perennial/temporal/hold-ups';
 import { runDiagnosis } from '@perennial/temporal/run-diagnosis';
 import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { startJob } from '@perennial/temporal/start-job';
+import { tryCheck } from '@perennial/temporal/try-check';
 import { listWorkers } from '@perennial/temporal/workers';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
 import { converse } from '@perennial/use-cases/chat/converse';
@@ -121,6 +122,7 @@ const deps: IntakeOptions = {
   },
   runDiagnosis: (run, waitMs) => runDiagnosis(client, run, waitMs),
   converse: (message, sender) => converse(deps, message, sender),
+  tryCheck: (request) => tryCheck(client, request),
   command,
   master,
   anchors,

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Acme, seedAcme } from './testing/acme.ts';
 import { articleTenancyRows } from './testing/article-rows.ts';
 import { assistTenancyRows, widgetRoutes } from './testing/assist-rows.ts';
+import { checkSetTenancyRows } from './testing/check-set-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { inboundTenancyRows } from './testing/inbound-rows.ts';
@@ -107,6 +108,7 @@ const table: Row[] = [
   ...fleetRows,
   ...articleTenancyRows,
   ...searchRows,
+  ...checkSetTenancyRows,
   ...mailTenancyRows,
   ...inboundTenancyRows,
   ...assistTenancyRows,

@@ -9,6 +9,7 @@ import { sealReport } from '@perennial/activities/migration/seal-report';
 import { answerMigrationJob } from '@perennial/activities/migration-job/answer';
 import { jobHandlers } from '@perennial/activities/migration-job/handlers';
 import { origin } from '@perennial/activities/origin';
+import { runCheckAt } from '@perennial/activities/probe/run-check';
 import { reportActivities } from '@perennial/activities/quarterly-report/create';
 import { restoreHoldActivities, unlessHeld } from '@perennial/activities/recovery/restore-hold';
 import { selfHealing } from '@perennial/activities/recovery/self-healing';
@@ -18,6 +19,7 @@ import { ticketActivities } from '@perennial/activities/ticket/create';
 import { upgradeSteps } from '@perennial/activities/upgrade/create';
 import { upgradeRecords } from '@perennial/activities/upgrade/record';
 import type { ConnectorHost } from '@perennial/connectors/ports';
+import type { CheckRequest } from '@perennial/domain/probe/rules';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { Store } from '@perennial/store/ports';
 import type { DataConverter } from '@temporalio/common';
@@ -97,6 +99,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
         ...io,
         ...backgroundActivities({ store: deps.store, now: Date.now, logger: deps.logger }, deps.paging),
         ...unlessHeld(store, 'migration', migrationSteps(steps)),
+        tryCheck: (request: CheckRequest) => runCheckAt({ store, connectors }, request),
         sealReport: sealReport(steps),
         answerMigrationJob: answerJob,
         ...unlessHeld(store, 'upgrade', { ...siteSteps(upgrading), ...upgradeSteps(upgrading) }),

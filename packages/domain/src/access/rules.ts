@@ -109,6 +109,8 @@ export const procedures = [
   'approval.execute',
   'key.manage',
   'hook.alert',
+  'check-set.read',
+  'check-set.propose',
   'inbound.read',
   'inbound.triage',
   /** Submit a received mail, as a gateway does. */
@@ -223,6 +225,8 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'approval.execute': staff,
   'key.manage': ['administrator', 'security-administrator'],
   'hook.alert': staff,
+  'check-set.read': [...readers, 'administrator', 'auditor'],
+  'check-set.propose': ['engineer', 'lead'],
   'inbound.read': staff,
   'inbound.triage': staff,
   'inbound.email': staff,

@@ -135,4 +135,11 @@ export const policies = {
     ],
     deadline: { afterMs: 5 * day, outcome: 'escalate', to: 'project-manager' },
   },
+  /** What only the customer can decide, such as which checks may run at their site. */
+  'customer': {
+    ...shared,
+    id: 'customer',
+    seats: [{ role: 'customer-owner', count: 1 }],
+    deadline: { afterMs: 14 * day, outcome: 'reject' },
+  },
 } as const satisfies Record<PolicyId, ApprovalPolicy>;

@@ -42,6 +42,10 @@ export const siteRow = closed({
   modules: z.array(registerId).max(100).default([]),
   /** Where automated SQL checks connect: a named secret, `secret:NAME` or `env:NAME`. */
   connection: secretName.optional(),
+  /** A role that can only read, for monitors and health checks. Default: `connection`. */
+  readOnlyConnection: secretName.optional(),
+  /** The site agent that runs monitors and health checks. Without one, the worker does. */
+  checkAgent: registerId.optional(),
   /** Base address of the site's ERP, for HTTP probes. */
   url: webUrl.optional(),
   /** Base address of the Prometheus that watches the site. */

@@ -22,6 +22,7 @@ import type { ChangeRow } from '../change/row.ts';
 import type { ChangeNoticeRow } from '../change-notice/row.ts';
 import type { ChannelRow } from '../channel/row.ts';
 import type { ChatTurnRow } from '../chat/row.ts';
+import type { CheckSetRow } from '../check-set/row.ts';
 import type { Delivery, DeliveryState } from '../delivery/port.ts';
 import type { SendSlotRow } from '../delivery/send-slot-row.ts';
 import type { DiagnosisRow } from '../diagnosis/row.ts';
@@ -215,6 +216,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     erasures: ErasureRow;
     /** `{tenant}/{name}`; the value is wrapped by the master key. */
     calls: CallRow;
+    checkSets: CheckSetRow;
     channels: ChannelRow;
     inbound: InboundRow;
     senderLinks: SenderLinkRow;
@@ -394,6 +396,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   passkeys: db.collection('passkeys'),
   ceremonies: db.collection('ceremonies'),
   erasures: db.collection('erasures'),
+  checkSets: db.collection('checkSets'),
   calls: db.collection('calls'),
   channels: db.collection('channels'),
   inbound: db.collection('inbound'),

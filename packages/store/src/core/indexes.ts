@@ -113,6 +113,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   passkeys: [[{ tenant: 1, person: 1 }]],
   ceremonies: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   erasures: [[{ state: 1, dueAt: 1 }]],
+  checkSets: [[{ 'tenant': 1, 'set.site': 1, 'set.version': -1 }]],
   calls: [[{ 'tenant': 1, 'call.startedAt': -1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
   channels: [[{ tenant: 1 }]],
   inbound: [

@@ -204,6 +204,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   externalIdentities: { none: 'hashes; the person’s own are removed' },
   usedAnswers: { none: 'hashes, gone within minutes' },
   erasures: { none: 'its reasons are swept with its end; its terms are forgotten then' },
+  checkSets: { none: 'queries and scripts, which must keep their signed hash' },
   calls: { sweep: (row, { terms }) => (holds(row, terms) ? undefined : row) },
   channels: { none: 'settings of the vendor’s systems' },
   inbound: ofInbound,

@@ -8,7 +8,7 @@ import { StoreNotUsable } from './not-usable.ts';
 /**
  * Raise it with every change that needs `setUp` to run on existing stores, such as a new index.
  * 1: has no row in `storeInfo`. 2: has one. 3: has the search index, articles and imported tickets.
- * 4: has channels, inbound messages and field support.
+ * 4: has channels, inbound messages, field support and prevention.
  */
 export const storeFormat = 4;
 

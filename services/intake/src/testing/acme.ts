@@ -8,6 +8,7 @@ import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { seedArticle } from './article-rows.ts';
 import { seedAssist } from './assist-rows.ts';
 import { noteBreach } from './breach.ts';
+import { seedCheckSet } from './check-set-rows.ts';
 import { contractYaml, officeYaml } from './files.ts';
 import { seedInbound } from './inbound-rows.ts';
 import { openUpgrade } from './open-upgrade.ts';
@@ -152,6 +153,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     upgrade,
     change: opened.kind === 'conflict' ? 'none' : opened.record.no,
     notice,
+    checkSet: await seedCheckSet(world, word),
     inbound: await seedInbound(world, word),
     article: await seedArticle(world, word),
     records: { ...(await seedRecords(world, word)), ...(await seedAssist(world, ticket.json.no, word)) },

@@ -2,10 +2,12 @@
  * The agent at a site: asks for tasks, does what stands in the plan that was signed and nothing else, and tells how it went. It
  * may end at any time: what it has not answered is told to it again, and the journal of the site knows what was done.
  */
+
 import { setTimeout as wait } from 'node:timers/promises';
 import { refusalOfTask } from '@perennial/domain/upgrade/agent/judge';
 import type { AgentAnswer, AgentRefusal, AgentTask } from '@perennial/domain/upgrade/agent/rules';
 import type { AgentReply } from '@perennial/domain/upgrade/agent/schema';
+import type { AgentChecks } from '../../probe/agent-checks.ts';
 import { OrderRefused } from '../errors.ts';
 import type { UpgradeTarget } from '../ports.ts';
 import { ReplyRefused, type Said, type TalkOptions, talk } from './talk.ts';
@@ -13,6 +15,8 @@ import { ReplyRefused, type Said, type TalkOptions, talk } from './talk.ts';
 export type AgentOptions = TalkOptions & {
   /** The site itself, as its journal knows it. */
   target: UpgradeTarget;
+  /** Absent unless the agent's file switches checks on. */
+  checks?: AgentChecks | undefined;
   log: (line: string) => void;
   /** How long the vendor may keep a question for tasks; 8 s unless given. */
   waitMs?: number;
@@ -25,7 +29,7 @@ const longestRetryMs = 60_000;
 const messageOf = (e: unknown): string => (e instanceof Error ? e.message : String(e)).slice(0, 1_000);
 
 const carryOut = async (
-  target: UpgradeTarget,
+  { target, checks }: AgentOptions,
   { id, work }: AgentTask,
   signal: AbortSignal,
 ): Promise<AgentAnswer> => {
@@ -37,6 +41,13 @@ const carryOut = async (
         return { id, answer: await target.ask(work.question, { signal }) };
       case 'facts':
         return { id, facts: await target.facts({ signal }) };
+      case 'check': {
+        if (!checks) return { id, refused: "The agent's file has no `checks` section." };
+        const probed = await checks.run(work, signal);
+        return probed
+          ? { id, probed }
+          : { id, refused: `Check ${work.id} is not in the agent's signed set.`, notPlanned: true };
+      }
     }
   } catch (e) {
     // Ended with the agent: the task is told again to the next one.
@@ -46,22 +57,23 @@ const carryOut = async (
 };
 
 export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> } => {
-  const { target, log, waitMs = 8_000, retryMs = 1_000 } = options;
+  const { checks, log, waitMs = 8_000, retryMs = 1_000 } = options;
   const over = new AbortController();
   const { signal } = over;
   const working = new Map<string, Promise<void>>();
   const refused: AgentRefusal[] = [];
 
   /** Until the vendor has heard it. */
-  const say = async (said: Partial<Said>): Promise<AgentReply | undefined> => {
+  const say = async (said: Partial<Said>, withResults = false): Promise<AgentReply | undefined> => {
     for (let pause = retryMs; !signal.aborted; pause = Math.min(2 * pause, longestRetryMs)) {
       const told = refused.splice(0, 50);
       try {
-        return await talk(
-          options,
-          { working: [...working.keys()], answers: [], refused: told, ...said },
-          signal,
-        );
+        const report = checks && { ...checks.report(), ...(!withResults && { results: [] }) };
+        const message = { working: [...working.keys()], answers: [], refused: told, ...said };
+        const reply = await talk(options, report ? { ...message, checks: report } : message, signal);
+        checks?.confirm(report?.results ?? []);
+        if (reply.checkSet !== undefined) checks?.update(reply.checkSet);
+        return reply;
       } catch (e) {
         refused.unshift(...told);
         if (e instanceof ReplyRefused) refused.push(e.reason);
@@ -74,7 +86,7 @@ export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> }
 
   const answerOf = async (task: AgentTask, { plans }: AgentReply): Promise<AgentAnswer> => {
     const why = refusalOfTask(task, plans);
-    if (why === undefined) return carryOut(target, task, signal);
+    if (why === undefined) return carryOut(options, task, signal);
     log(`refused: ${why}`);
     return { id: task.id, refused: why, notPlanned: true };
   };
@@ -96,11 +108,24 @@ export const serveAgent = (options: AgentOptions): { stop: () => Promise<void> }
         if (reply && !working.has(task.id)) working.set(task.id, take(task, reply));
     }
   };
+  /** Results do not wait for the long poll, and one message at a time carries them. */
+  let sending: Promise<void> | undefined;
+  const sendResults = async (): Promise<void> => {
+    while (!signal.aborted && checks?.report().results.length) await say({}, true);
+  };
+  const send = (): void => {
+    sending ??= sendResults().finally(() => {
+      sending = undefined;
+    });
+  };
+  checks?.onResult(send);
+  send();
   const running = loop();
   return {
     stop: async () => {
       over.abort(new Error('the agent ends'));
-      await running;
+      checks?.stop();
+      await Promise.all([running, sending]);
       await Promise.all(working.values());
     },
   };

@@ -12,26 +12,32 @@ const silentMs = 45_000;
 
 export const agentSilent = english('site.agentSilent');
 
-/** `lookMs`: between two looks for the answer. */
-export const agentTarget = (box: AgentBox, lookMs = 500): UpgradeTarget => {
-  const answerTo = async (work: AgentWork, { signal, beat }: Waiting): Promise<AgentAnswer> => {
-    const id = randomUUID();
-    signal.throwIfAborted();
-    await box.give({ id, work });
-    for (;;) {
-      const { answer, silentMs: silence } = await box.look(id);
-      if (answer) return answer;
-      if (silence > silentMs) throw new SiteUnavailable(agentSilent);
-      beat?.();
-      await wait(lookMs, undefined, { signal }).catch(() => signal.throwIfAborted());
-    }
-  };
+/** Gives the agent a task and polls for its answer every `lookMs`. */
+export const askAgent = async (
+  box: AgentBox,
+  work: AgentWork,
+  { signal, beat }: Waiting,
+  lookMs = 500,
+): Promise<AgentAnswer> => {
+  const id = randomUUID();
+  signal.throwIfAborted();
+  await box.give({ id, work });
+  for (;;) {
+    const { answer, silentMs: silence } = await box.look(id);
+    if (answer) return answer;
+    if (silence > silentMs) throw new SiteUnavailable(agentSilent);
+    beat?.();
+    await wait(lookMs, undefined, { signal }).catch(() => signal.throwIfAborted());
+  }
+};
+
+export const agentTarget = (box: AgentBox, lookMs?: number): UpgradeTarget => {
   const heard = async <T>(
     work: AgentWork,
     waiting: Waiting,
     read: (answer: AgentAnswer) => T | undefined,
   ): Promise<T> => {
-    const answer = await answerTo(work, waiting);
+    const answer = await askAgent(box, work, waiting, lookMs);
     if (answer.refused !== undefined) throw new OrderRefused(answer.refused);
     const value = read(answer);
     if (value === undefined) throw new SiteUnavailable(answer.unavailable ?? english('site.agentUnexpected'));

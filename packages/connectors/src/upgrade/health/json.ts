@@ -1,6 +1,7 @@
 import { callSite } from '../../http/call.ts';
 import { shownUrl } from '../../http/target.ts';
-import type { ProbedSite } from './site.ts';
+
+export type Reach = { allow: readonly string[]; timeoutMs?: number };
 
 const parsed = (body: string): unknown => {
   try {
@@ -11,12 +12,12 @@ const parsed = (body: string): unknown => {
 };
 
 /** What a machine answers in JSON. Rejects with the reason for anything but a 200 with JSON in it. */
-export const readJson = async (url: URL, { deps }: ProbedSite): Promise<unknown> => {
+export const readJson = async (url: URL, { allow, timeoutMs = 10_000 }: Reach): Promise<unknown> => {
   const { status, body } = await callSite(url, {
     method: 'GET',
     headers: { 'accept': 'application/json', 'user-agent': 'perennial-check/1' },
-    timeoutMs: 10_000,
-    allow: deps.allow,
+    timeoutMs,
+    allow,
   });
   const answer = parsed(body);
   if (status !== 200) {

@@ -1,14 +1,18 @@
 import type { Measurement } from '@perennial/domain/upgrade/health/rules';
 import { english } from '@perennial/messages/message';
-import { fieldOf, readJson } from './json.ts';
+import { fieldOf, type Reach, readJson } from './json.ts';
 import type { ProbedSite } from './site.ts';
 
 /** An instant query. Only one finite number is a measurement: no series, several, or NaN are none. */
-export const measurePrometheus = async (query: string, site: ProbedSite): Promise<Measurement> => {
-  if (site.prometheus === undefined) throw new Error('the site names no Prometheus');
-  const url = new URL(`${site.prometheus.replace(/\/$/, '')}/api/v1/query`);
+export const queryPrometheus = async (
+  query: string,
+  base: string | undefined,
+  reach: Reach,
+): Promise<Measurement> => {
+  if (base === undefined) throw new Error('the site names no Prometheus');
+  const url = new URL(`${base.replace(/\/$/, '')}/api/v1/query`);
   url.searchParams.set('query', query);
-  const data = fieldOf(await readJson(url, site), 'data');
+  const data = fieldOf(await readJson(url, reach), 'data');
   const result = fieldOf(data, 'result');
   if (!Array.isArray(result)) throw new Error('Prometheus answered no result');
   const samples: unknown[] =
@@ -23,3 +27,6 @@ export const measurePrometheus = async (query: string, site: ProbedSite): Promis
     ? { value, evidence: english('health.prometheus', { value }) }
     : { evidence: english('health.prometheus', { value: String(value) }) };
 };
+
+export const measurePrometheus = (query: string, { prometheus, deps }: ProbedSite): Promise<Measurement> =>
+  queryPrometheus(query, prometheus, deps);

@@ -7,7 +7,7 @@ import type { ProbedSite } from './site.ts';
 /** Somebody else's judgement or figure: `{"pass": true}`, `{"value": 7}`, or both. `{site}` in the address is the site's id. */
 export const measureWebhook = async (address: string, site: ProbedSite): Promise<Measurement> => {
   const url = new URL(address.replaceAll('{site}', encodeURIComponent(site.id ?? '')));
-  const answer = await readJson(url, site);
+  const answer = await readJson(url, site.deps);
   const [value, pass] = [fieldOf(answer, 'value'), fieldOf(answer, 'pass')];
   const measured = typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
   const said = [

@@ -27,6 +27,8 @@ const strangers = (env: Record<string, string>): string[] =>
 export const refusalOfTask = ({ work }: AgentTask, shown: readonly ShownPlan[]): string | undefined => {
   // Its script is the agent's own.
   if (work.kind === 'facts') return undefined;
+  // Only an id, which the agent looks up in its signed check set.
+  if (work.kind === 'check') return undefined;
   const { planHash, env } = work.kind === 'execute' ? work.order : work.question;
   const plan = shown.find((one) => shownHash(one) === planHash);
   if (!plan) return `no plan ${planHash} was shown`;

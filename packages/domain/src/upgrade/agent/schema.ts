@@ -1,8 +1,10 @@
 /** What agents and the vendor take from each other, once its signature holds. */
+
 import { z } from 'zod';
 import { closed } from '../../input/closed.ts';
 import { rule } from '../../input/rule.ts';
 import { webUrl } from '../../input/web-url.ts';
+import { probeInputs, probeResult, scheduledResult } from '../../probe/schema.ts';
 import { reasonText } from '../../reason/schema.ts';
 import { registerId } from '../../register/schema.ts';
 import { sitePart, step } from '../plan/schema.ts';
@@ -32,6 +34,7 @@ const answer: z.ZodType<AgentAnswer> = z.strictObject({
       backupAt: z.number().optional(),
     })
     .optional(),
+  probed: probeResult.optional(),
   refused: z.string().max(1_000).optional(),
   notPlanned: z.boolean().optional(),
   unavailable: z.string().max(4_000).optional(),
@@ -49,6 +52,10 @@ export const agentMessage = z.strictObject({
   refused: z.array(z.enum(agentRefusals)).max(50),
   /** How long the vendor may wait for a task before it answers; absent: no tasks are wanted. */
   waitMs: z.int().min(0).max(8_000).optional(),
+  /** From an agent that runs checks: the hash of the set that it has, and its buffered results. */
+  checks: z
+    .strictObject({ setHash: sha256.optional(), results: z.array(scheduledResult).max(500) })
+    .optional(),
 });
 export type AgentMessage = z.infer<typeof agentMessage>;
 
@@ -76,6 +83,7 @@ const task: z.ZodType<AgentTask> = z.strictObject({
       }),
     }),
     z.strictObject({ kind: z.literal('facts') }),
+    z.strictObject({ kind: z.literal('check'), setHash: sha256, id: z.string(), inputs: probeInputs }),
   ]),
 });
 
@@ -84,6 +92,8 @@ export const agentReply = z.strictObject({
   to: id,
   tasks: z.array(task),
   plans: z.array(z.strictObject({ atSite: sitePart, rest: sha256 })),
+  /** The text of the signed check set, if the agent has another. Null: none is signed. */
+  checkSet: z.string().nullable().optional(),
 });
 export type AgentReply = z.infer<typeof agentReply>;
 
@@ -101,6 +111,8 @@ export const agentConfig = closed({
   secrets: env.optional(),
   /** Prints `version=...` and `backup=...`. */
   facts: z.string().optional(),
+  /** Switches checks on. `database` is the URL of a read-only role; with `onlySet`, no set of another hash is accepted. */
+  checks: closed({ database: z.string().min(1).optional(), onlySet: sha256.optional() }).optional(),
 });
 export type AgentConfig = z.infer<typeof agentConfig>;
 

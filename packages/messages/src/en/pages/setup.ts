@@ -225,6 +225,8 @@ export const setup = {
   'sites.url': 'ERP URL',
   'sites.version': 'Version shown on tickets',
   'sites.database': 'Database',
+  'sites.readOnlyConnection': 'Read-only connection, for monitors',
+  'sites.checkAgent': 'Site agent that runs the monitors',
   'sites.connection': 'Database connection, for checks',
   'sites.upgradesHint': 'Only needed if Perennial upgrades this site.',
   'sites.ring': 'Ring',

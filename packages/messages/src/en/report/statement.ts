@@ -15,6 +15,8 @@ export const statement = {
   'migration.rows':
     'I approve excluding {count, plural, one {# quarantined row} other {# quarantined rows}} of {no} from the new system ({tables}): {reason}',
   'migration.risk': 'I have reviewed this finding of {no} and accept the risk: {what}: {evidence}',
+  'checkSet':
+    'I have reviewed version {version} of the checks for site {site} ({no}, {n, plural, one {# check} other {# checks}}) and allow the vendor to run them there.',
   'overdraw':
     'I agree that under contract {contract} one ticket, migration, upgrade or regulation update takes {unit, select, hours {{n, plural, one {# hour} other {# hours}}} days {{n, plural, one {# day} other {# days}}} other {{n, plural, one {# unit} other {# units}}}} of {service} in {period}, although the entitlement does not cover it. This can be used once.',
   'quarterlyReport':

@@ -12,6 +12,7 @@ import { auditGrant } from './audit-grant.ts';
 import { auth } from './auth.ts';
 import { calendar } from './calendar.ts';
 import { change } from './change.ts';
+import { checkSet } from './check-set.ts';
 import { codec } from './codec.ts';
 import { contract } from './contract.ts';
 import { credit } from './credit.ts';
@@ -72,6 +73,7 @@ export const errors = {
   ...auth,
   ...calendar,
   ...change,
+  ...checkSet,
   ...codec,
   ...contract,
   ...credit,

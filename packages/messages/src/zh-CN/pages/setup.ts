@@ -220,6 +220,8 @@ export const setup = {
   'sites.url': 'ERP 访问地址',
   'sites.version': '工单中显示的版本',
   'sites.database': '数据库',
+  'sites.readOnlyConnection': '只读连接（用于监控）',
+  'sites.checkAgent': '执行监控的站点代理',
   'sites.connection': '数据库连接（用于自动检查）',
   'sites.upgradesHint': '仅在通过 Perennial 升级该站点时填写。',
   'sites.ring': '升级批次',

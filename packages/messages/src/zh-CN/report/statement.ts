@@ -14,6 +14,7 @@ export const statement = {
   'upgrade.pass-freeze': '同意按方案 {hash} 在冻结期内紧急升级：{title}。',
   'migration.rows': '同意 {no} 中被隔离的 {count} 行不迁入新系统（{tables}）。理由：{reason}',
   'migration.risk': '已知悉并接受 {no} 的以下验证结果：{what}：{evidence}',
+  'checkSet': '已审阅站点 {site} 的检查清单第 {version} 版（{no}，共 {n} 项），同意服务商在该站点执行。',
   'overdraw':
     '本人同意：合同 {contract} 的服务 {service} 在 {period} 期内，可为一项工作（工单、迁移、升级或法规更新）提供 {unit, select, hours {{n} 小时} days {{n} 天} other {{n} 次}}，即使合同额度已用完。本批准只可使用一次。',
   'quarterlyReport': '已审阅《{title}》{period} 季度评估报告（{hash}），同意发送给客户。',

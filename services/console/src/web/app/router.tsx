@@ -55,6 +55,12 @@ const triage = createRoute({
   component: lazyRouteComponent(() => import('../features/inbound/page.tsx'), 'TriagePage'),
 });
 
+const checkSet = createRoute({
+  getParentRoute: () => root,
+  path: '/check-sets/$no',
+  component: lazyRouteComponent(() => import('../features/check-set/page.tsx'), 'CheckSetPage'),
+});
+
 const approval = createRoute({
   getParentRoute: () => root,
   path: '/approvals/$no',
@@ -196,6 +202,7 @@ export const router = createRouter({
     search,
     work,
     triage,
+    checkSet,
     approval,
     migrations,
     migration,

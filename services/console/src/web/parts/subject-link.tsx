@@ -11,6 +11,7 @@ const pages: Record<string, string> = {
   release: '/releases/',
   regulation: '/regulations/',
   approval: '/approvals/',
+  checkset: '/check-sets/',
 };
 
 export const SubjectLink = ({ type, id }: { type: string; id: string }) =>

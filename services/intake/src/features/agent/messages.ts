@@ -2,7 +2,7 @@
 
 import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
-import type { Scope } from '@perennial/domain/scope/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { isSignedBy } from '@perennial/domain/upgrade/agent/keys';
 import {
   type AgentRefusal,
@@ -45,7 +45,7 @@ const plansOf = async (
   /** By hash, whether something is taken back by it, which needs nobody's leave. */
   const wanted = new Map<string, boolean>();
   for (const { work } of tasks) {
-    if (work.kind === 'facts') continue;
+    if (work.kind === 'facts' || work.kind === 'check') continue;
     const { planHash } = work.kind === 'execute' ? work.order : work.question;
     const isBack = work.kind === 'execute' && work.order.direction === 'undo';
     wanted.set(planHash, isBack || wanted.get(planHash) === true);
@@ -56,6 +56,22 @@ const plansOf = async (
     ),
   );
   return plans.flatMap((stored) => (stored ? [showPlan(stored.plan)] : []));
+};
+
+const runsChecks = async ({ registers }: Store, { tenant, site, id }: SiteAgent): Promise<boolean> =>
+  (await registers.get({ tenant, actor: systemActor, requestId: id }, 'sites', site))?.checkAgent === id;
+
+/** The signed check set, if the agent runs checks and has another. Agents of earlier releases refuse unknown fields. */
+const checkSetFor = async (
+  store: Store,
+  agent: SiteAgent,
+  { checks, waitMs }: AgentMessage,
+): Promise<Pick<AgentReply, 'checkSet'>> => {
+  if (!checks || waitMs === undefined) return {};
+  const set = (await runsChecks(store, agent))
+    ? await store.checkSets.signed(agent.tenant, agent.site)
+    : undefined;
+  return set?.hash === checks.setHash ? {} : { checkSet: set?.text ?? null };
 };
 
 export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
@@ -121,8 +137,16 @@ export const agentMessageRoute = (app: App, deps: MessageDeps): void => {
       for (const reason of message.refused) await note(reason, 'agent');
       for (const { notPlanned } of message.answers) if (notPlanned) await note('not-planned', 'agent');
       await store.agentTasks.answer(agent, message.answers);
+      const results = message.checks?.results ?? [];
+      if (results.length > 0 && (await runsChecks(store, agent))) await deps.onCheckResults?.(agent, results);
       const tasks = await tasksFor(agent, message);
-      const reply: AgentReply = { to: message.id, tasks, plans: await plansOf(store, agent, tasks) };
+      const plans = await plansOf(store, agent, tasks);
+      const reply: AgentReply = {
+        to: message.id,
+        tasks,
+        plans,
+        ...(await checkSetFor(store, agent, message)),
+      };
       const body = JSON.stringify(reply);
       return c.body(body, 200, { 'content-type': 'application/json', [signatureHeader]: sign(body) });
     },

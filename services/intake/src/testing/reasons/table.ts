@@ -5,6 +5,7 @@ import { postedCommands } from '@perennial/domain/ticket/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { articleReasons } from '../article-rows.ts';
 import { assistReasons } from '../assist-rows.ts';
+import { checkSetReasons } from '../check-set-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
 import { inboundReasons } from '../inbound-rows.ts';
 import { mailReasons } from '../mail-rows.ts';
@@ -412,6 +413,7 @@ export const reasonTable: Record<string, Row> = {
   },
   ...fleetReasons,
   ...articleReasons,
+  ...checkSetReasons,
   ...inboundReasons,
   ...assistReasons,
 };

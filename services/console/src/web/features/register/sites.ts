@@ -161,6 +161,15 @@ export const sites = (context: Context): Description<'sites'> => {
         optional,
         half,
       },
+      {
+        kind: 'line',
+        name: 'readOnlyConnection',
+        label: s('sites.readOnlyConnection'),
+        placeholder: 'secret:NAME',
+        optional,
+        half,
+      },
+      { kind: 'line', name: 'checkAgent', label: s('sites.checkAgent'), optional, half },
       ...upgradeFields(context),
     ],
     columns: [

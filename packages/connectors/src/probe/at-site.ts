@@ -1,0 +1,65 @@
+/** Runs a check at a site, from the worker or through the site's agent. */
+
+import { isInSet, needsSignature } from '@perennial/domain/probe/check-set';
+import type { CheckSetContent, ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import type { AgentWork } from '@perennial/domain/upgrade/agent/rules';
+import { reasonOf } from '../errors.ts';
+import type { ConnectorHost } from '../ports.ts';
+import { askAgent } from '../upgrade/agent/target.ts';
+import { openTarget, targetHostOf } from '../upgrade/open-target.ts';
+import type { ProbeSite } from './port.ts';
+import { type ProbeOptions, refusal, runProbe } from './run.ts';
+
+export type CheckedSite = {
+  tenant: string;
+  site: Site;
+  /** Returns the check set that the customer has signed. Called only for a check that needs it. */
+  signed: () => Promise<{ hash: string; content: CheckSetContent } | undefined>;
+};
+
+export const notSigned = 'The customer has not signed a check set that contains this check.';
+
+const probeSiteOf = (connectors: ConnectorHost, { tenant, site }: CheckedSite): ProbeSite => {
+  const host = targetHostOf(connectors, { tenant, site: site.id });
+  const { url, prometheus, target, readOnlyConnection: name = site.connection } = site;
+  return {
+    ...{ url, prometheus, allow: host.allow },
+    database: async () => {
+      if (name === undefined) throw new Error(`Site ${site.id} has no readOnlyConnection`);
+      return { url: await host.resolveSecret(name), trusted: name.startsWith('env:') };
+    },
+    ask: async (question, waiting) => {
+      if (!target || target.kind === 'agent')
+        throw new Error(`Site ${site.id} needs a checkAgent, or a script target, to run a script`);
+      const opened = await openTarget(target, host);
+      return opened.ask(question, waiting).finally(opened.close);
+    },
+  };
+};
+
+/** Rejects only if `signal` aborts, or if the signed set cannot be read. */
+export const runSiteCheck = async (
+  connectors: ConnectorHost,
+  of: CheckedSite,
+  check: Pick<SiteCheck, 'id' | 'probe'>,
+  options: ProbeOptions = {},
+): Promise<ProbeResult> => {
+  const { tenant, site } = of;
+  if (!needsSignature(site, check)) return runProbe(check.probe, probeSiteOf(connectors, of), options);
+  const set = await of.signed();
+  if (!set || !isInSet(set.content, check)) return refusal(notSigned);
+  if (site.checkAgent === undefined) return runProbe(check.probe, probeSiteOf(connectors, of), options);
+  const box = connectors.agentBox?.({ tenant, site: site.id, agent: site.checkAgent });
+  if (!box) return refusal('This process cannot reach site agents.');
+  const { inputs = [], signal = new AbortController().signal, beat } = options;
+  const work: AgentWork = { kind: 'check', setHash: set.hash, id: check.id, inputs: [...inputs] };
+  return askAgent(box, work, { signal, ...(beat && { beat }) }).then(
+    ({ probed, refused, unavailable }) =>
+      probed ?? refusal(refused ?? unavailable ?? 'The agent returned no result.'),
+    (error: unknown) => {
+      signal.throwIfAborted();
+      return refusal(reasonOf(error));
+    },
+  );
+};

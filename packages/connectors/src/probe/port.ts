@@ -1,0 +1,20 @@
+import type { ProbeResult } from '@perennial/domain/probe/rules';
+import type { UpgradeTarget } from '../upgrade/ports.ts';
+
+/** What a probe may use of its site. */
+export type ProbeSite = {
+  url?: string | undefined;
+  prometheus?: string | undefined;
+  /** Internal hosts and networks that may be called. */
+  allow: readonly string[];
+  /** `trusted`: the operator named it, so it may be an internal address. */
+  database: () => Promise<{ url: string; trusted: boolean }>;
+  ask: UpgradeTarget['ask'];
+};
+
+export type Finding = Omit<ProbeResult, 'at' | 'tookMs'>;
+
+export const numberIn = (text: string | null | undefined): { value?: number } => {
+  const value = text === 't' ? 1 : text === 'f' ? 0 : text?.trim() ? Number(text) : Number.NaN;
+  return Number.isFinite(value) ? { value } : {};
+};

@@ -1,0 +1,22 @@
+export const checkSet = {
+  'title': 'Check set {no}, version {version}',
+  'about':
+    'Once the customer has signed it, these checks, and no others, may run on the site’s own machines.',
+  'url': 'ERP URL',
+  'prometheus': 'Prometheus URL',
+  'approval': 'Approval',
+  'change.added': 'New',
+  'change.changed': 'Changed',
+  'every': 'every {time}',
+  'onRequest': 'on request',
+  'how.http': 'HTTP',
+  'how.tcp': 'TCP port',
+  'how.certificate': 'Certificate',
+  'how.sql': 'Read-only SQL',
+  'how.promql': 'PromQL',
+  'how.command': 'Script',
+  'state.signed': 'The customer has signed this site’s checks:',
+  'state.pending': 'The site’s checks are waiting for the customer’s signature:',
+  'state.outdated': 'Some checks are new or have changed, and run only after the customer signs them.',
+  'propose': 'Request the signature',
+} as const;

@@ -1,0 +1,1 @@
+export { CheckSetStatus } from './status.tsx';
