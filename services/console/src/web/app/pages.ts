@@ -19,6 +19,7 @@ import {
   IconPackage,
   IconRocket,
   IconSettings,
+  IconShieldCheck,
   IconStethoscope,
   IconTicket,
   type TablerIcon,
@@ -62,6 +63,7 @@ const sections = {
     },
   ],
   delivery: [
+    { name: 'prevention', to: '/prevention', icon: IconShieldCheck, needs: 'check-set.read', key: 'p' },
     { name: 'changes', to: '/changes', icon: IconGitPullRequest, needs: 'change.read', key: 'c' },
     { name: 'releases', to: '/releases', icon: IconPackage, needs: 'release.read', key: 'v' },
     { name: 'migrations', to: '/migrations', icon: IconDatabaseImport, needs: 'migration.read', key: 'm' },

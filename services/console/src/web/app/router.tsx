@@ -61,6 +61,14 @@ const checkSet = createRoute({
   component: lazyRouteComponent(() => import('../features/check-set/page.tsx'), 'CheckSetPage'),
 });
 
+const prevention = createRoute({
+  getParentRoute: () => root,
+  path: '/prevention',
+  validateSearch: ({ tab, site, id, view, period }: Record<string, unknown>) =>
+    textIn({ tab, site, id, view, period }),
+  component: lazyRouteComponent(() => import('../features/prevention/page.tsx'), 'PreventionPage'),
+});
+
 const approval = createRoute({
   getParentRoute: () => root,
   path: '/approvals/$no',
@@ -203,6 +211,7 @@ export const router = createRouter({
     work,
     triage,
     checkSet,
+    prevention,
     approval,
     migrations,
     migration,

@@ -1,0 +1,18 @@
+/** The tabs of the Prevention page. Each is loaded when it is opened. */
+import type { Action } from '@perennial/domain/access/matrix';
+import type { ComponentType } from 'react';
+
+/** In the order in which they are shown. */
+export const tabNames = [
+  ...(['status', 'monitors', 'availability', 'interfaces', 'healthChecks', 'capacity'] as const),
+  ...(['backups', 'drills', 'reviews', 'advisories', 'customizations'] as const),
+] as const;
+export type TabName = (typeof tabNames)[number];
+
+export type Tab = { needs: Action; content: ComponentType; for?: 'vendor' | 'customer' };
+
+export const tabs: { [Name in TabName]?: Tab } = {
+  // Monitoring
+  // Health checks and customizations
+  // Recovery and security
+};
