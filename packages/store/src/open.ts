@@ -45,6 +45,8 @@ import { migrationRepository } from './migration/repository.ts';
 import { migrationIssueRepository } from './migration-issue/repository.ts';
 import { migrationJobRepository } from './migration-job/repository.ts';
 import { migrationReportRepository } from './migration-report/repository.ts';
+import { monitorRepository } from './monitor/repository.ts';
+import { outageRepository } from './monitor/reviews.ts';
 import { noticeRepository } from './notice/repository.ts';
 import { numberGuard } from './number/guard.ts';
 import { oversightRepository } from './oversight/repository.ts';
@@ -178,6 +180,8 @@ export const openStore = (options: StoreOptions): Store => {
     decodes: guarded(decodeLog(context)),
     identity: identityStore(context),
     erasures: guarded(erasureRepository(context)),
+    monitors: guarded(monitorRepository(context, contractOf)),
+    outages: guarded(outageRepository(context)),
     checkSets: guarded(checkSetRepository(context)),
     calls: guarded(callRepository(context)),
     channels: guarded(channelRepository(context, wrapping)),

@@ -40,6 +40,8 @@ import type { MigrationRepository } from './migration/port.ts';
 import type { MigrationIssueRepository } from './migration-issue/port.ts';
 import type { MigrationJobRepository } from './migration-job/port.ts';
 import type { MigrationReportRepository } from './migration-report/port.ts';
+import type { MonitorRepository } from './monitor/repository.ts';
+import type { OutageRepository } from './monitor/reviews.ts';
 import type { NoticeRepository } from './notice/port.ts';
 import type { NumberGuardOptions } from './number/guard.ts';
 import type { OversightRepository } from './oversight/port.ts';
@@ -200,6 +202,8 @@ export interface Store extends RecordRepositories {
   erasures: ErasureRepository;
   secrets: SecretRepository;
   checkSets: CheckSetRepository;
+  monitors: MonitorRepository;
+  outages: OutageRepository;
   calls: CallRepository;
   channels: ChannelRepository;
   inbound: InboundRepository;

@@ -45,6 +45,7 @@ import { inboundRoutes } from './features/inbound/routes.ts';
 import { noticingBadKeys } from './features/key/refused-key.ts';
 import { keyRoutes } from './features/key/routes.ts';
 import { migrationRoutes } from './features/migration/routes.ts';
+import { monitoringRoutes } from './features/monitor/index.ts';
 import { oversightRoutes } from './features/oversight/routes.ts';
 import { pagingRoutes } from './features/paging/routes.ts';
 import { accountRoutes, personRoutes } from './features/people/routes.ts';
@@ -85,6 +86,7 @@ const routes: Routes[] = [
   channelRoutes,
   callRoutes,
   checkSetRoutes,
+  ...monitoringRoutes,
   callWebhook,
   ticketImportRoutes,
   attachmentRoutes,

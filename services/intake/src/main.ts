@@ -11,6 +11,7 @@ import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart } from '@perennial/service-kit/start-checks';
 import { fileAnchors } from '@perennial/store/audit/anchors';
 import { openAuthDatabase } from '@perennial/store/identity/auth-database';
+import { listeningEveryMs } from '@perennial/store/monitor/runs';
 import { openStore } from '@perennial/store/open';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { checkNamespace } from '@perennial/temporal/check-namespace';
@@ -31,6 +32,7 @@ import { listWorkers } from '@perennial/temporal/workers';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
 import { converse } from '@perennial/use-cases/chat/converse';
 import { drainInbound } from '@perennial/use-cases/inbound/drain';
+import { recordAgentResults } from '@perennial/use-cases/monitor/results';
 import { kfSyncWork } from '@perennial/use-cases/wecom/kf-sync';
 import { createIntake, type IntakeOptions } from './app.ts';
 import type { IntakeDeps } from './deps.ts';
@@ -122,6 +124,7 @@ const deps: IntakeOptions = {
   },
   runDiagnosis: (run, waitMs) => runDiagnosis(client, run, waitMs),
   converse: (message, sender) => converse(deps, message, sender),
+  onCheckResults: (of, results) => recordAgentResults(store, of, results),
   tryCheck: (request) => tryCheck(client, request),
   command,
   master,
@@ -153,6 +156,11 @@ const inbound = poll({
   intervalMs: 250,
   onError: (err) => logger.warn({ err }, 'failed to read the inbound queue; will retry'),
 });
+const listening = poll({
+  work: () => store.monitors.noteListening().then(() => false),
+  intervalMs: listeningEveryMs,
+  onError: (err) => logger.warn({ err }, 'failed to record that heartbeats can be received; will retry'),
+});
 const kfSync = poll({
   work: kfSyncWork({ ...deps, api: wecomApi(env.PERENNIAL_WEBHOOK_ALLOW), holder: randomUUID() }),
   intervalMs: 500,
@@ -171,6 +179,7 @@ serve({
   logger,
   onStopping: () => stopping.abort(),
   closers: [
+    listening.stop,
     kfSync.stop,
     inbound.stop,
     relay.stop,

@@ -12,6 +12,7 @@ import { fleetRows } from './testing/fleet-rows.ts';
 import { inboundTenancyRows } from './testing/inbound-rows.ts';
 import { mailTenancyRows } from './testing/mail-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
+import { monitorTenancyRows } from './testing/monitor-rows.ts';
 import { recordTenancyRows } from './testing/record-rows.ts';
 import { searchRows } from './testing/search-rows.ts';
 import { aBody } from './testing/tenant.ts';
@@ -109,6 +110,7 @@ const table: Row[] = [
   ...articleTenancyRows,
   ...searchRows,
   ...checkSetTenancyRows,
+  ...monitorTenancyRows,
   ...mailTenancyRows,
   ...inboundTenancyRows,
   ...assistTenancyRows,
@@ -468,6 +470,7 @@ const open = [
   'POST /hooks/wecom/:tenant/:channel',
   'GET /hooks/on-call/:token/:file',
   'POST /hooks/cti/:tenant/:id/:token',
+  'POST /hooks/heartbeat/:token',
 ];
 
 let world: World;

@@ -1,5 +1,7 @@
 /** What every process with workers is made of: store, Temporal, keys of payloads, health, and an end without haste. */
 
+import { runMonitoring } from '@perennial/activities/monitor/scheduler';
+import type { ConnectorHost } from '@perennial/connectors/ports';
 import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
 import { createGauge } from '@perennial/service-kit/metrics';
@@ -8,6 +10,7 @@ import { checkAtStart } from '@perennial/service-kit/start-checks';
 import { fileAnchors } from '@perennial/store/audit/anchors';
 import { openStore } from '@perennial/store/open';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
+import { commandTicket } from '@perennial/temporal/command-ticket';
 import { connectTemporal, temporalOptions } from '@perennial/temporal/connect';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
@@ -62,6 +65,17 @@ export const runProcess = async (
   );
   await loadKeys(store.dataKeys, logger);
   const connection = await NativeConnection.connect(connectionOptions);
+  const { client, connection: commands } = await connectTemporal({ lazy: true, dataConverter });
+  const connectors: ConnectorHost = {
+    resolveSecret: secretsFrom(store.secrets, env.PERENNIAL_ENV_ALLOW),
+    commands: env.PERENNIAL_COMMANDS,
+    siteAllow: env.PERENNIAL_SITE_ALLOW,
+    siteFolders: env.PERENNIAL_SITE_FOLDERS,
+    agentBox: ({ tenant, site, agent }) => ({
+      give: (task) => store.agentTasks.give(tenant, { agent, site }, task),
+      look: (task) => store.agentTasks.look(tenant, task),
+    }),
+  };
   const workers = await create({
     connection,
     namespace,
@@ -69,17 +83,17 @@ export const runProcess = async (
     store,
     logger,
     paging: { consoleUrl: env.CONSOLE_URL, allow: env.PERENNIAL_WEBHOOK_ALLOW },
-    connectors: {
-      resolveSecret: secretsFrom(store.secrets, env.PERENNIAL_ENV_ALLOW),
-      commands: env.PERENNIAL_COMMANDS,
-      siteAllow: env.PERENNIAL_SITE_ALLOW,
-      siteFolders: env.PERENNIAL_SITE_FOLDERS,
-      agentBox: ({ tenant, site, agent }) => ({
-        give: (task) => store.agentTasks.give(tenant, { agent, site }, task),
-        look: (task) => store.agentTasks.look(tenant, task),
-      }),
-    },
+    connectors,
   });
+  const monitoring =
+    name === 'worker'
+      ? runMonitoring({
+          ...{ store, connectors, logger, now: Date.now },
+          command: (workflowId, envelope) => commandTicket(client, workflowId, envelope),
+          // The relay runs in intake and finds new starts at its next poll.
+          wake: () => {},
+        })
+      : undefined;
   const running = Promise.all(workers.map((worker) => worker.run()));
   running.catch((err: unknown) => {
     logger.fatal({ err }, 'the worker failed and is stopping');
@@ -110,12 +124,14 @@ export const runProcess = async (
     port: env.PORT,
     logger,
     closers: [
+      async () => monitoring?.stop(),
       async () => {
         for (const worker of workers) if (worker.getState() === 'RUNNING') worker.shutdown();
         await running;
       },
       async () => sealer?.stop(),
       () => connection.close(),
+      () => commands.close(),
       () => temporal.connection.close(),
       () => store.close(),
     ],

@@ -3,6 +3,7 @@ import type { FieldFault } from '../errors.ts';
 import { faultsOf } from '../input/faults.ts';
 import { pairFaults } from '../input/pairs.ts';
 import { itemsOf, memberOf, salvage } from '../input/salvage.ts';
+import { availabilityClock } from '../monitor/rules.ts';
 import { counterpartFaults } from './counterpart/check.ts';
 import { creditFaults } from './credit/check.ts';
 import { feeAdjustmentFaults } from './fee-adjustment/check.ts';
@@ -34,7 +35,7 @@ const faultsAcross = (value: unknown): FieldFault[] => {
     ...serviceFaults(memberOf(value, 'services')),
     ...creditFaults(memberOf(value, 'credits'), {
       hasFee: top.given.has('annualFee'),
-      clocks: [...new Set(clocks)],
+      clocks: [...new Set([...clocks, ...(top.given.has('availability') ? [availabilityClock] : [])])],
     }),
     ...feeAdjustmentFaults(memberOf(value, 'feeAdjustment'), top.given.has('annualFee')),
     ...counterpartFaults(memberOf(value, 'counterparts')),

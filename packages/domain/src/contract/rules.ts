@@ -2,12 +2,14 @@
  * What a contract promises: as it is stored, and the part of it that travels with a ticket.
  * Dates are YYYY-MM-DD in the contract's time zone and both ends count; durations are ms, money minor units.
  */
+
 import type { PolicyId } from '../approval/rules.ts';
 import type { NoticePromiseOf } from '../change-notice/rules.ts';
 import type { CreditTerms } from '../credit/rules.ts';
 import type { ServiceClause, ServiceKey } from '../entitlement/rules.ts';
 import type { FeeFormula } from '../fee/rules.ts';
 import type { Money } from '../money/rules.ts';
+import type { AvailabilityTerms } from '../monitor/rules.ts';
 import type { Audience, NoticeChannel, NoticeTable } from '../notice/rules.ts';
 import type { ClockPolicy, Hours } from '../sla/policy/rules.ts';
 import type { FaultClass, Impact, Level, TicketType, Urgency } from '../ticket/rules.ts';
@@ -77,6 +79,8 @@ export type ContractOf<H> = {
   /** Replaces single rows of the default notice table. */
   notices?: Partial<NoticeTable>;
   services?: Record<ServiceKey, ServiceClause<H>>;
+  /** For each production site. */
+  availability?: AvailabilityTerms;
   credits?: CreditTerms;
   /** How next year's fee follows from the figures of the reports. */
   feeAdjustment?: FeeFormula;

@@ -144,6 +144,7 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
     to,
     timeZone,
     annualFee,
+    availability: contract.availability && present(contract.availability),
     matrix,
     levels: levelsTree(levels),
     phases: phases && keyed(phases, (phase) => phase.name, phaseTree),

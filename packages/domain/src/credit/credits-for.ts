@@ -9,7 +9,7 @@ import type { BreachFact, Credit, CreditClause, Evidence } from './rules.ts';
 export type CreditBasis = Pick<Contract, 'id' | 'version' | 'timeZone' | 'annualFee' | 'credits'>;
 
 const answers = ({ on }: CreditClause, breach: BreachFact): boolean =>
-  (on.clocks?.includes(breach.clock) ?? true) &&
+  (on.clocks?.includes(breach.clock) ?? breach.site === undefined) &&
   (on.levels?.includes(breach.level) ?? true) &&
   (on.modules?.includes(breach.module) ?? true);
 

@@ -29,6 +29,8 @@ export type CreditTerms = { clauses: CreditClause[]; caps: { month?: number; yea
 export type BreachFact = {
   id: string;
   ticket: string;
+  /** Set for a site's missed availability target, which only a clause that names its clock answers. */
+  site?: string;
   clock: string;
   level: Level;
   module: string;

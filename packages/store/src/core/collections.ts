@@ -47,6 +47,7 @@ import type { MigrationRow } from '../migration/row.ts';
 import type { IssueRow } from '../migration-issue/row.ts';
 import type { JobRow } from '../migration-job/row.ts';
 import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
+import { type MonitorRows, monitorCollections } from '../monitor/row.ts';
 import type { OversightRow } from '../oversight/row.ts';
 import type { PagingRow } from '../paging/row.ts';
 import type { QuarterlyRow } from '../quarterly-report/row.ts';
@@ -75,6 +76,7 @@ export type Queued = {
 export type AttachmentOwner = { customer: string; name?: string; createdAt: number };
 
 export type Rows = Record<RecordCollection, RecordRow> &
+  MonitorRows &
   ArticleRows & {
     /** One row. `keyCheck`: an empty value wrapped with the master key, to recognise that key. */
     storeInfo: { _id: 'store'; format: number; keyCheck?: string };
@@ -397,6 +399,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   ceremonies: db.collection('ceremonies'),
   erasures: db.collection('erasures'),
   checkSets: db.collection('checkSets'),
+  ...monitorCollections(db),
   calls: db.collection('calls'),
   channels: db.collection('channels'),
   inbound: db.collection('inbound'),

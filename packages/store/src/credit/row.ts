@@ -4,7 +4,7 @@ import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
 import { periodOf } from '@perennial/domain/entitlement/period';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { BreachRow, CreditRow } from '../core/collections.ts';
-import type { CreditRecord } from '../ports.ts';
+import type { CreditRecord } from './port.ts';
 
 export const creditKey = (tenant: string, id: string): string => `${tenant}/${id}`;
 

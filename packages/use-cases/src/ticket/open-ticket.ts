@@ -9,7 +9,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { firstClocks } from '@perennial/domain/sla/first-clocks';
 import { openRecord } from '@perennial/domain/ticket/open';
 import type { TicketOrigin, TicketRecord, TicketSnapshot } from '@perennial/domain/ticket/record/rules';
-import type { Level } from '@perennial/domain/ticket/rules';
+import type { FaultClass, Level } from '@perennial/domain/ticket/rules';
 import type { OpenTicket } from '@perennial/domain/ticket/schema';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
@@ -65,6 +65,7 @@ export type OpenRequest = OpenTicket &
     fingerprint?: string;
     run?: string;
     cc?: string[];
+    class?: FaultClass;
     /** An agent chose the impact and urgency of an unverified message. */
     confirmed?: true;
   };

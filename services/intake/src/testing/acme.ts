@@ -11,6 +11,7 @@ import { noteBreach } from './breach.ts';
 import { seedCheckSet } from './check-set-rows.ts';
 import { contractYaml, officeYaml } from './files.ts';
 import { seedInbound } from './inbound-rows.ts';
+import { seedMonitor } from './monitor-rows.ts';
 import { openUpgrade } from './open-upgrade.ts';
 import { seedRecords } from './record-rows.ts';
 import { aBody, aContract } from './tenant.ts';
@@ -139,6 +140,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     reading: { course: 'regulation-acme-udi', people: [] },
     ...{ author: change.author, openedAt: morning },
   });
+  await seedMonitor(world, word);
   const atSite = { id: 'acme-agent', site: 'acme-only', customer: 'acme' };
   await world.store.agents.register(world.scopeOf('lead'), atSite);
   const key = await world.as('administrator', 'GET', '/v1/keys');

@@ -8,7 +8,7 @@ import { duration, positiveMs } from '../duration/schema.ts';
 const minor = z.int().positive();
 
 /** Percent with up to three decimals; stored as an integer of thousandths. */
-const percent = z
+export const percent = z
   .number()
   .positive()
   .max(100)

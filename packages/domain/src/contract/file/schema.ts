@@ -1,13 +1,14 @@
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { timeZone } from '../../calendar/time-zone.ts';
+import { periods } from '../../entitlement/rules.ts';
 import { rule } from '../../input/rule.ts';
 import { audiences, contractChannels, eventKinds } from '../../notice/rules.ts';
 import { registerId } from '../../register/schema.ts';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '../../ticket/rules.ts';
 import { changeNoticeFile } from '../change-notice/schema.ts';
 import { counterpartFile } from '../counterpart/schema.ts';
-import { creditsFile } from '../credit/schema.ts';
+import { creditsFile, percent } from '../credit/schema.ts';
 import { isCurrency } from '../currency.ts';
 import { duration, positiveMs } from '../duration/schema.ts';
 import { feeAdjustmentFile } from '../fee-adjustment/schema.ts';
@@ -59,6 +60,13 @@ export const contractFile = z.strictObject({
     .partialRecord(z.enum(eventKinds), z.partialRecord(z.enum(audiences), z.enum(contractChannels)))
     .optional(),
   services: servicesFile.optional(),
+  availability: z
+    .strictObject({
+      target: percent,
+      per: z.enum(periods).default('month'),
+      weeklyWindows: z.boolean().optional(),
+    })
+    .optional(),
   credits: creditsFile.optional(),
   feeAdjustment: feeAdjustmentFile.optional(),
   counterparts: z.array(counterpartFile).max(200).optional(),

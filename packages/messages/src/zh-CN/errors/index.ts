@@ -30,6 +30,7 @@ import { input } from './input.ts';
 import { key } from './key.ts';
 import { list } from './list.ts';
 import { migration } from './migration.ts';
+import { monitor } from './monitor.ts';
 import { oversight } from './oversight.ts';
 import { person } from './person.ts';
 import { phase } from './phase.ts';
@@ -74,6 +75,7 @@ export const errors = {
   ...calendar,
   ...change,
   ...checkSet,
+  ...monitor,
   ...codec,
   ...contract,
   ...credit,

@@ -170,6 +170,9 @@ export const contractSchema = model('Contract', {
       }),
     )
     .optional(),
+  availability: z
+    .object({ target: z.number(), per: z.enum(periods), weeklyWindows: z.boolean().optional() })
+    .optional(),
   credits: z
     .object({
       clauses: z.array(creditClauseSchema),

@@ -9,6 +9,7 @@ import { checkSetReasons } from '../check-set-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
 import { inboundReasons } from '../inbound-rows.ts';
 import { mailReasons } from '../mail-rows.ts';
+import { monitorReasons } from '../monitor-rows.ts';
 import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
 import { fleetReasons } from './fleet.ts';
@@ -414,6 +415,7 @@ export const reasonTable: Record<string, Row> = {
   ...fleetReasons,
   ...articleReasons,
   ...checkSetReasons,
+  ...monitorReasons,
   ...inboundReasons,
   ...assistReasons,
 };

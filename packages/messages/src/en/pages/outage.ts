@@ -1,0 +1,28 @@
+export const outage = {
+  'requester': 'Monitoring',
+  'title': '{site}: {monitor} is down',
+  'titleLate': '{site}: {monitor} was down',
+  'levelReason': 'Level of the monitor "{monitor}"',
+  'levelLate': 'The outage had ended when it was reported',
+  'since': '"{monitor}" has been failing since {at}.',
+  'late':
+    '"{monitor}" failed from {from} to {to}. The results arrived afterwards, so nobody was paged. Please find the cause.',
+  'interface': 'Interface: {name} ({kind}). Owner: {owner}.',
+  'evidence': 'Evidence',
+  'diagnosis': 'First diagnosis',
+  'changes': 'Changes in the last 7 days',
+  'noChanges': 'None recorded.',
+  'hint':
+    '{kind, select, refused {The host answers, but nothing listens on the port. The service has probably stopped.} timeout {There was no answer in time. The service is overloaded or hangs, or the network is interrupted.} name {The host name cannot be resolved. Check DNS.} certificate {The certificate has expired, expires soon or is not accepted. Renew it.} status {The server answers, but not as expected. Check the application’s log.} heartbeat {The job failed or did not report. Check its scheduler and its log.} threshold {The site answers, but the measured value is beyond its threshold.} other {The probe failed. See the evidence.}}',
+  'dependents': 'These monitors depend on it and probably fail for the same reason: {names}.',
+  'working': 'Still working: {names}.',
+  'afterChange': 'The failure began within a day of change {no}.',
+  'more': 'Also failing:',
+  'again': 'Failed again at {at}:',
+  'cause': 'The probable cause is "{monitor}".',
+  'raised': 'A monitor of a higher level has failed as well',
+  'ended': 'The service recovered at {at}, after {duration}.',
+  'withdrawn': 'The failed monitors were disabled or removed at {at}. No recovery was observed.',
+  'duration': '{h, plural, =0 {} other {# h }}{m} min {s} s',
+  'comma': ', ',
+} as const;

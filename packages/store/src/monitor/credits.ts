@@ -1,0 +1,75 @@
+/** A missed availability target is a breach like any other, so its credits share the contract's caps. */
+
+import { localDate } from '@perennial/domain/contract/local-date';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Span } from '@perennial/domain/freeze/rules';
+import { availabilityClock } from '@perennial/domain/monitor/rules';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { appendAudit } from '../audit/append.ts';
+import type { BreachRow } from '../core/collections.ts';
+import type { StoreContext } from '../core/context.ts';
+import { creditEntry } from '../credit/audit-entry.ts';
+import { recompute } from '../credit/recompute.ts';
+import type { KnownContracts } from '../ticket/known-contracts.ts';
+
+export type JudgedPeriod = {
+  tenant: string;
+  contract: Contract;
+  site: string;
+  period: Span;
+  overrunMs: number;
+};
+
+/** A repeat changes nothing. If late results show that the target was met after all, the breach is withdrawn. */
+export const noteAvailability =
+  (store: StoreContext, contractOf: KnownContracts) =>
+  async ({ tenant, contract, site, period, overrunMs }: JudgedPeriod): Promise<void> => {
+    const { rows, transact, now } = store;
+    const [dueAt, ticket] = [period.to - 1, `${availabilityClock}.${site}`];
+    const lastDay = localDate(contract.timeZone, dueAt);
+    const _id = `${availabilityClock}/${tenant}/${site}/${lastDay}`;
+    const isCurrent = (old: BreachRow | null): boolean =>
+      old && old.fact.withdrawnAt === undefined ? old.fact.overrunMs === overrunMs : overrunMs <= 0;
+    if (isCurrent(await rows.breaches.findOne({ _id }))) return;
+    await transact(async (session) => {
+      const old = await rows.breaches.findOne({ _id }, { session });
+      if (isCurrent(old)) return;
+      const row: BreachRow =
+        old && overrunMs <= 0
+          ? { ...old, fact: { ...old.fact, withdrawnAt: now() } }
+          : {
+              ...{
+                _id,
+                tenant,
+                customer: contract.customer,
+                contract: contract.id,
+                version: contract.version,
+              },
+              ...{ ticket, seq: Number(lastDay.replaceAll('-', '')), year: lastDay.slice(0, 4), ...old },
+              fact: {
+                id: _id,
+                ticket,
+                site,
+                clock: availabilityClock,
+                level: 'P1',
+                module: '',
+                dueAt,
+                overrunMs,
+                at: now(),
+              },
+            };
+      const written = await recompute(store, session, row, contractOf, { breaches: [row] });
+      await rows.breaches.replaceOne({ _id }, row, { session, upsert: true });
+      const by = {
+        at: new Date(now()).toISOString(),
+        actor: { id: systemActor.id, kind: systemActor.kind },
+        cause: { requestId: _id },
+      };
+      if (written.length > 0)
+        await appendAudit(
+          rows,
+          session,
+          written.map((one) => creditEntry(one.old, one.row, by)),
+        );
+    });
+  };

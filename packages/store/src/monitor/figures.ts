@@ -1,0 +1,54 @@
+/** Monitoring figures for health checks and quarterly reports. Null: nothing was measured. */
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Span } from '@perennial/domain/freeze/rules';
+import { availabilityOf } from '@perennial/domain/monitor/intervals';
+import { monitorLimits } from '@perennial/domain/monitor/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { availabilityAt, contractAvailability, type Sources, sitesOf } from './availability.ts';
+
+/** `responseMs`: the mean of the site's HTTP monitors. */
+export const siteHealth = async (store: Sources, scope: Scope, id: string, range: Span, now = Date.now()) => {
+  const site = await store.registers.get(scope, 'sites', id);
+  const [found] = await availabilityAt(store, scope, site ? [site] : [], range, { now });
+  const monitors = await store.monitors.list(scope.tenant, site ? [id] : []);
+  const hasSamples = range.from > now - monitorLimits.resultsKeptMs;
+  let [totalMs, timed] = [0, 0];
+  for (const monitor of monitors.filter(({ settings }) => settings.probe.how === 'http')) {
+    const parts = hasSamples
+      ? (await store.monitors.samples(monitor, range)).flatMap(({ verdict, tookMs }) =>
+          verdict === 'unknown' ? [] : { totalMs: tookMs, timed: 1 },
+        )
+      : await store.monitors.rollUps(monitor, range);
+    for (const part of parts) [totalMs, timed] = [totalMs + part.totalMs, timed + part.timed];
+  }
+  return {
+    availabilityPct: found?.percent ?? null,
+    unknownMs: found?.unknownMs ?? 0,
+    ...(found?.target !== undefined && { targetPct: found.target }),
+    responseMs: timed > 0 ? Math.round(totalMs / timed) : null,
+  };
+};
+
+/** Over the contract's production sites together. */
+export const monitoringFigures = async (
+  store: Sources,
+  scope: Scope,
+  contract: Contract,
+  period: Span,
+  now = Date.now(),
+) => {
+  const sites = await contractAvailability(store, scope, contract, period, now);
+  const { percent, unknownMs } = availabilityOf(sites.flatMap(({ intervals }) => intervals));
+  const all = await store.outages.within(
+    scope.tenant,
+    (await sitesOf(store, scope, contract.customer)).map(({ id }) => id),
+    period,
+  );
+  const interfaceFailures = all.filter((one) => one.interface !== undefined).length;
+  return {
+    availabilityPct: percent ?? null,
+    unknownMs,
+    outages: all.length - interfaceFailures,
+    interfaceFailures,
+  };
+};

@@ -1,0 +1,156 @@
+/** What customers see too: availability and current status. Probes and their evidence are left out. */
+import { instantOf, localAt } from '@perennial/domain/calendar/zone';
+import type { Span } from '@perennial/domain/freeze/rules';
+import { availabilityOf, clip, overlay } from '@perennial/domain/monitor/intervals';
+import type { Monitor, Outage } from '@perennial/domain/monitor/rules';
+import { registerId } from '@perennial/domain/register/id';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { readQuery } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { availabilityAt, sitesOf } from '@perennial/store/monitor/availability';
+import type { Routes } from '../../deps.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { currentState, maintenanceIn, rangeOf, rangeQuery, siteOf, tag } from './read.ts';
+import { availabilityList, siteAvailabilitySchema, statusSchema } from './responses.ts';
+
+const dayMs = 86_400_000;
+const listQuery = rangeQuery.extend({ customer: registerId.optional() });
+
+const named = ({ id, name, customer }: Site) => ({ site: id, name, customer });
+
+const outageView = (monitors: readonly Monitor[]) => (outage: Outage) => ({
+  ...outage,
+  monitors: outage.monitors.map((id) => monitors.find((one) => one.id === id)?.settings.name ?? id),
+});
+
+const lastDays = (timeZone: string, now: number): Span[] => {
+  const today = Math.floor(localAt(timeZone, now) / dayMs);
+  const startOf = (day: number) => instantOf(timeZone, day * dayMs);
+  return Array.from({ length: 30 }, (_, i) => ({
+    from: startOf(today - 29 + i),
+    to: startOf(today - 28 + i),
+  }));
+};
+
+export const availabilityRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  /** A period is in the time zone of the customer's contract, as its credits are. */
+  const zonesOf = async (scope: Scope) => {
+    const contracts = await store.contracts.list(scope);
+    const zones = new Map(
+      contracts.toSorted((a, b) => a.from.localeCompare(b.from)).map((one) => [one.customer, one.timeZone]),
+    );
+    return (site: Site): string => zones.get(site.customer) ?? site.timeZone;
+  };
+  route(app, {
+    method: 'get',
+    path: '/v1/availability',
+    permission: 'availability.read',
+    summary: 'List the availability of the monitored sites',
+    description: 'Default: the last 30 days.',
+    tag,
+    query: listQuery,
+    response: availabilityList,
+    handle: async (c) => {
+      const [{ scope }, now, { customer, ...asked }] = [c.var, deps.now(), readQuery(c, listQuery)];
+      const [sites, zoneOf] = await Promise.all([sitesOf(store, scope), zonesOf(scope)]);
+      const wanted = sites.filter((site) => (customer ?? site.customer) === site.customer);
+      const rangeIn = (zone: string) => rangeOf(asked, zone, now, 30 * dayMs);
+      const range = rangeIn(wanted[0] ? zoneOf(wanted[0]) : 'Asia/Shanghai');
+      const found = await Promise.all(
+        [...Map.groupBy(wanted, zoneOf)].map(([zone, some]) =>
+          availabilityAt(store, scope, some, rangeIn(zone), { now }),
+        ),
+      );
+      const items = found.flat().map(({ intervals: _, ...one }) => ({ ...one, ...named(one.site) }));
+      return c.json(toResponse(availabilityList, { ...range, items }));
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/sites/:id/availability',
+    permission: 'availability.read',
+    summary: 'Get a site’s availability with the intervals behind it',
+    description: 'Default: the last 30 days.',
+    tag,
+    query: rangeQuery,
+    response: siteAvailabilitySchema,
+    handle: async (c) => {
+      const [{ scope }, now] = [c.var, deps.now()];
+      const site = await siteOf(deps, scope, c.req.param('id'));
+      const range = rangeOf(readQuery(c, rangeQuery), (await zonesOf(scope))(site), now, 30 * dayMs);
+      const [[found = { ...availabilityOf([]), intervals: [] }], outages, monitors] = await Promise.all([
+        availabilityAt(store, scope, [site], range, { now }),
+        store.outages.within(scope.tenant, [site.id], range),
+        store.monitors.list(scope.tenant, [site.id]),
+      ]);
+      return c.json(
+        toResponse(siteAvailabilitySchema, {
+          ...found,
+          ...named(site),
+          ...range,
+          outages: outages.map(outageView(monitors)),
+        }),
+      );
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/status',
+    permission: 'availability.read',
+    summary: 'List the current status of the monitored sites',
+    tag,
+    response: list(statusSchema),
+    handle: async (c) => {
+      const [{ scope }, now] = [c.var, deps.now()];
+      const sites = await sitesOf(store, scope);
+      const ids = sites.map(({ id }) => id);
+      const [all, history, maintenance, outages] = await Promise.all([
+        store.monitors.list(scope.tenant, ids),
+        availabilityAt(store, scope, sites, { from: now - 31 * dayMs, to: now }, { now }),
+        maintenanceIn(deps, scope, sites, { from: now - dayMs, to: now + 14 * dayMs }),
+        store.outages.within(scope.tenant, ids, { from: Infinity, to: Infinity }),
+      ]);
+      const bySite = Map.groupBy(
+        all.filter(({ settings }) => settings.enabled),
+        ({ site }) => site,
+      );
+      const daysIn = new Map(
+        [...new Set(sites.map(({ timeZone }) => timeZone))].map((zone) => [zone, lastDays(zone, now)]),
+      );
+      const items = sites.flatMap((site) => {
+        const [own, spans] = [bySite.get(site.id), maintenance.get(site.id)];
+        if (!own) return [];
+        const monitors = own.map((one) => ({
+          id: one.id,
+          ...one.settings,
+          ...currentState(one, spans, now),
+        }));
+        // A monitor that does not count towards availability can only degrade the site.
+        const hasCounted = monitors.some(({ availability }) => availability);
+        const states = monitors.flatMap(({ availability, state }) =>
+          availability || !hasCounted
+            ? state
+            : state === 'down' || state === 'degraded'
+              ? ('degraded' as const)
+              : [],
+        );
+        const { intervals = [], target } = history.find((one) => one.site === site) ?? {};
+        const days = (daysIn.get(site.timeZone) ?? []).map((day) => ({
+          ...day,
+          ...availabilityOf(clip(intervals, day)),
+        }));
+        return {
+          ...{ ...named(site), monitors, target, days },
+          state: overlay(states.map((state) => ({ from: 0, to: 1, state })))[0]?.state ?? 'unknown',
+          percent: availabilityOf(clip(intervals, { from: days[0]?.from ?? now, to: now })).percent,
+          outages: outages.filter((one) => one.site === site.id).map(outageView(own)),
+          nextMaintenance: spans?.find(({ to }) => to > now),
+        };
+      });
+      return c.json(toResponse(list(statusSchema), { items }));
+    },
+  });
+};

@@ -1,0 +1,127 @@
+import { invalidField } from '@perennial/domain/errors';
+import { monitorStates } from '@perennial/domain/monitor/rules';
+import { monitorBody, withDefaults } from '@perennial/domain/monitor/schema';
+import { registerId } from '@perennial/domain/register/id';
+import { msg } from '@perennial/messages/message';
+import { parseJson, readBody, readQuery } from '@perennial/service-kit/body';
+import { readReason } from '@perennial/service-kit/reason';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { sitesOf } from '@perennial/store/monitor/availability';
+import { type SavedMonitor, saveMonitors } from '@perennial/use-cases/monitor/save';
+import { z } from 'zod';
+import type { IntakeDeps, Routes } from '../../deps.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { monitorAt, monitorViews, siteOf, tag } from './read.ts';
+import { monitorSchema, savedSchema } from './responses.ts';
+
+const path = '/v1/sites/:id/monitors/:monitor';
+
+const listQuery = z.strictObject({ site: registerId.optional(), state: z.enum(monitorStates).optional() });
+
+export const checkedId = (id: string): string =>
+  parseJson(z.object({ id: registerId }), JSON.stringify({ id })).id;
+
+export const savedView = ({ urls }: IntakeDeps, { token, ...saved }: SavedMonitor) => ({
+  ...saved,
+  heartbeatUrl: token && `${urls.self}/hooks/heartbeat/${token}`,
+});
+
+/** The only entry of a list. */
+const only = <T>([item]: readonly T[]): T => {
+  if (item === undefined) throw new Error('the list is empty');
+  return item;
+};
+
+export const monitorRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  route(app, {
+    method: 'get',
+    path: '/v1/monitors',
+    permission: 'monitor.read',
+    summary: 'List monitors with their states',
+    tag,
+    query: listQuery,
+    response: list(monitorSchema),
+    handle: async (c) => {
+      const [{ scope }, { site, state }] = [c.var, readQuery(c, listQuery)];
+      const sites = site === undefined ? await sitesOf(store, scope) : [await siteOf(deps, scope, site)];
+      const views = await monitorViews(
+        deps,
+        scope,
+        sites,
+        await store.monitors.list(
+          scope.tenant,
+          sites.map(({ id }) => id),
+        ),
+      );
+      return c.json(
+        toResponse(list(monitorSchema), { items: views.filter((one) => (state ?? one.state) === one.state) }),
+      );
+    },
+  });
+  route(app, {
+    method: 'get',
+    path,
+    permission: 'monitor.read',
+    summary: 'Get a monitor',
+    tag,
+    response: monitorSchema,
+    handle: async (c) => {
+      const { site, monitor } = await monitorAt(deps, c.var.scope, c.req.param());
+      return c.json(
+        toResponse(monitorSchema, only(await monitorViews(deps, c.var.scope, [site], [monitor]))),
+      );
+    },
+  });
+  route(app, {
+    method: 'put',
+    path,
+    permission: 'monitor.write',
+    summary: 'Create or replace a monitor',
+    description: 'The probe is tried first. A monitor that is saved here no longer follows its template.',
+    tag,
+    body: monitorBody,
+    reason: 'if changed',
+    response: savedSchema,
+    handle: async (c) => {
+      const site = await siteOf(deps, c.var.scope, c.req.param('id'));
+      const put = [
+        { id: checkedId(c.req.param('monitor')), settings: withDefaults(await readBody(c, monitorBody)) },
+      ];
+      const saved = await saveMonitors(deps, c.var.scope, site, { put, reason: readReason(c) });
+      return c.json(toResponse(savedSchema, savedView(deps, only(saved))));
+    },
+  });
+  route(app, {
+    method: 'delete',
+    path,
+    permission: 'monitor.write',
+    summary: 'Remove a monitor',
+    description: 'Past availability does not change.',
+    tag,
+    reason: 'always',
+    response: savedSchema,
+    handle: async (c) => {
+      const { site, monitor } = await monitorAt(deps, c.var.scope, c.req.param());
+      await store.monitors.save(c.var.scope, site, { remove: [monitor.id], reason: readReason(c) });
+      return c.json({ id: monitor.id, change: 'removed' as const });
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: `${path}/token`,
+    permission: 'monitor.write',
+    summary: 'Replace a heartbeat’s URL',
+    tag,
+    response: savedSchema,
+    handle: async (c) => {
+      const { site, monitor } = await monitorAt(deps, c.var.scope, c.req.param());
+      const { id, settings } = monitor;
+      if (settings.probe.how !== 'heartbeat')
+        throw invalidField('', 'notHeartbeat', msg('monitor.notHeartbeat', { id }));
+      const saved = await store.monitors.save(c.var.scope, site, { rotate: [id], reason: undefined });
+      return c.json(toResponse(savedSchema, savedView(deps, only(saved))));
+    },
+  });
+};
