@@ -52,6 +52,7 @@ import { numberGuard } from './number/guard.ts';
 import { oversightRepository } from './oversight/repository.ts';
 import { pagingRepository } from './paging/repository.ts';
 import type { Store, StoreOptions } from './ports.ts';
+import { protectionRepository } from './protection/repository.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
 import { recordRepositories } from './record/repository.ts';
 import { registerRepository } from './register/repository.ts';
@@ -182,6 +183,7 @@ export const openStore = (options: StoreOptions): Store => {
     erasures: guarded(erasureRepository(context)),
     monitors: guarded(monitorRepository(context, contractOf)),
     outages: guarded(outageRepository(context)),
+    protection: guarded(protectionRepository(context, records, meter)),
     checkSets: guarded(checkSetRepository(context)),
     calls: guarded(callRepository(context)),
     channels: guarded(channelRepository(context, wrapping)),

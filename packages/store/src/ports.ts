@@ -46,6 +46,7 @@ import type { NoticeRepository } from './notice/port.ts';
 import type { NumberGuardOptions } from './number/guard.ts';
 import type { OversightRepository } from './oversight/port.ts';
 import type { PagingRepository } from './paging/repository.ts';
+import type { ProtectionRepository } from './protection/port.ts';
 import type { QuarterlyReportRepository } from './quarterly-report/port.ts';
 import type { RecordRepositories } from './record/repository.ts';
 import type { RegisterRepository } from './register/port.ts';
@@ -201,6 +202,7 @@ export interface Store extends RecordRepositories {
   identity: IdentityStore;
   erasures: ErasureRepository;
   secrets: SecretRepository;
+  protection: ProtectionRepository;
   checkSets: CheckSetRepository;
   monitors: MonitorRepository;
   outages: OutageRepository;

@@ -13,6 +13,11 @@ type Spec = IntervalSpec & {
 
 const schedules: Record<ScheduledTask | 'quarterly-reports', Spec> = {
   'drift-check': { every: '1m', summary: 'Compare installed versions with the version plans' },
+  'protection': {
+    every: '1m',
+    offset: '30s',
+    summary: 'Check backups, security reviews and patch deadlines',
+  },
   'digests': { every: '1m', summary: 'Queue the daily digests that are due' },
   'reminders': { every: '5m', atStart: true, summary: 'Queue the reminders that are due' },
   'shipped-holidays': {

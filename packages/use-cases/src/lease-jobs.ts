@@ -7,6 +7,8 @@ const batch = 16;
 
 /** Leases the due jobs of each kind. Their rows, written with the request, are the outbox of their workflows. */
 export const leaseJobs: Record<JobKind, (store: Store, now: number) => Promise<Job[]>> = {
+  'drill': ({ protection }, now) => protection.lease('drill', now, leaseMs, batch),
+  'security-review': ({ protection }, now) => protection.lease('security-review', now, leaseMs, batch),
   'paging': ({ pagings }, now) => pagings.lease(now, leaseMs, batch),
   'erasure': async ({ erasures }, now) =>
     (await erasures.lease(now, leaseMs, batch)).map(({ tenant, person }) => ({ tenant, id: person })),

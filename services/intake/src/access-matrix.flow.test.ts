@@ -15,6 +15,7 @@ type Side = (typeof sides)[number];
 
 /** Whose a named record is, where it is not the customer's. */
 const vendors = new Set([
+  'GET /v1/advisories/:id',
   'GET /v1/calendars/:id',
   'GET /v1/calendars/:id/ics',
   'GET /v1/calendars/:id/impact',

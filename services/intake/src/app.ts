@@ -49,6 +49,7 @@ import { monitoringRoutes } from './features/monitor/index.ts';
 import { oversightRoutes } from './features/oversight/routes.ts';
 import { pagingRoutes } from './features/paging/routes.ts';
 import { accountRoutes, personRoutes } from './features/people/routes.ts';
+import { protectionRoutes } from './features/protection/routes.ts';
 import { recordRoutes } from './features/record/routes.ts';
 import { registerRoutes } from './features/register/routes.ts';
 import { regulationRoutes } from './features/regulation/routes.ts';
@@ -86,6 +87,7 @@ const routes: Routes[] = [
   channelRoutes,
   callRoutes,
   checkSetRoutes,
+  protectionRoutes,
   ...monitoringRoutes,
   callWebhook,
   ticketImportRoutes,

@@ -13,6 +13,7 @@ import { inboundTenancyRows } from './testing/inbound-rows.ts';
 import { mailTenancyRows } from './testing/mail-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
 import { monitorTenancyRows } from './testing/monitor-rows.ts';
+import { protectionTenancyRows } from './testing/protection-rows.ts';
 import { recordTenancyRows } from './testing/record-rows.ts';
 import { searchRows } from './testing/search-rows.ts';
 import { aBody } from './testing/tenant.ts';
@@ -110,6 +111,7 @@ const table: Row[] = [
   ...articleTenancyRows,
   ...searchRows,
   ...checkSetTenancyRows,
+  ...protectionTenancyRows,
   ...monitorTenancyRows,
   ...mailTenancyRows,
   ...inboundTenancyRows,

@@ -14,9 +14,11 @@ export {
 } from './background/scheduled.ts';
 export { copyTable as 'copy-table' } from './copy-table/workflow.ts';
 export { diagnosis } from './diagnosis/workflow.ts';
+export { drill } from './drill/workflow.ts';
 export { migration } from './migration/workflow.ts';
 export { migrationJob as 'migration-job' } from './migration-job/workflow.ts';
 export { tryCheck as 'try-check' } from './probe/workflow.ts';
+export { protection, securityReview as 'security-review' } from './protection/workflows.ts';
 export { dueQuarterlyReports as 'due-quarterly-reports' } from './quarterly-report/due.ts';
 export { quarterlyReport as 'quarterly-report' } from './quarterly-report/workflow.ts';
 export { siteUpgrade as 'site-upgrade' } from './site-upgrade/workflow.ts';

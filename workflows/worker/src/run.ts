@@ -10,6 +10,7 @@ import { answerMigrationJob } from '@perennial/activities/migration-job/answer';
 import { jobHandlers } from '@perennial/activities/migration-job/handlers';
 import { origin } from '@perennial/activities/origin';
 import { runCheckAt } from '@perennial/activities/probe/run-check';
+import { protectionActivities } from '@perennial/activities/protection/create';
 import { reportActivities } from '@perennial/activities/quarterly-report/create';
 import { restoreHoldActivities, unlessHeld } from '@perennial/activities/recovery/restore-hold';
 import { selfHealing } from '@perennial/activities/recovery/self-healing';
@@ -97,6 +98,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       taskQueue: queues.io,
       activities: {
         ...io,
+        ...protectionActivities({ store: deps.store, now: Date.now, logger: deps.logger }, connectors),
         ...backgroundActivities({ store: deps.store, now: Date.now, logger: deps.logger }, deps.paging),
         ...unlessHeld(store, 'migration', migrationSteps(steps)),
         tryCheck: (request: CheckRequest) => runCheckAt({ store, connectors }, request),

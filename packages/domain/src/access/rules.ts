@@ -113,6 +113,15 @@ export const procedures = [
   'monitor.write',
   /** And the status of sites. */
   'availability.read',
+  /** Backup policies and drills of sites. */
+  'recovery.read',
+  'recovery.write',
+  'recovery.report',
+  /** Security reviews, incidents and advisories of sites. */
+  'site-security.read',
+  'site-security.write',
+  'site-security.decide',
+  'site-security.incident',
   'check-set.read',
   'check-set.propose',
   'inbound.read',
@@ -232,6 +241,15 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'monitor.read': authors,
   'monitor.write': ['engineer', 'lead', 'administrator'],
   'availability.read': [...readers, 'administrator'],
+  'recovery.read': [...readers, 'administrator', 'auditor'],
+  'recovery.write': ['engineer', 'lead'],
+  // A site's backup job has a customer's key, which reaches no other customer.
+  'recovery.report': [...anyone, 'customer-owner'],
+  'site-security.read': [...staff, ...signers, 'administrator', 'auditor'],
+  'site-security.write': ['engineer', 'lead'],
+  // The vendor may prepare the decisions. Only the owner's signature makes them count.
+  'site-security.decide': ['engineer', 'lead', 'customer-owner'],
+  'site-security.incident': staff,
   'check-set.read': [...readers, 'administrator', 'auditor'],
   'check-set.propose': ['engineer', 'lead'],
   'inbound.read': staff,

@@ -7,6 +7,8 @@ export const jobKinds = [
   'sla-recalculation',
   'migration-issue',
   'change-notice',
+  'drill',
+  'security-review',
 ] as const;
 export type JobKind = (typeof jobKinds)[number];
 
@@ -26,4 +28,4 @@ export const jobDone: JobProgress = { status: 'Done' };
 export const wakeSignal = 'wake';
 
 /** Periodic work. Each name is also the id of its Schedule. */
-export type ScheduledTask = 'drift-check' | 'digests' | 'reminders' | 'shipped-holidays';
+export type ScheduledTask = 'protection' | 'drift-check' | 'digests' | 'reminders' | 'shipped-holidays';

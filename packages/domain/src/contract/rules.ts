@@ -87,6 +87,8 @@ export type ContractOf<H> = {
   counterparts?: Counterpart[];
   /** How long ahead changes are told 变更预告. */
   changeNotice?: NoticePromiseOf<H>;
+  /** The targets of drills, as durations such as `15m`. */
+  recovery?: { rpo: string; rto: string };
 };
 
 /** Checked, its calendars not yet pinned to a version. */

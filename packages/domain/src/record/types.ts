@@ -1,8 +1,12 @@
+import { advisory, patchStatus } from '../advisory/record.ts';
+import { backupPolicy } from '../backup-policy/record.ts';
+import { drill } from '../drill/record.ts';
 import { remoteSession, visit } from '../field-work/record.ts';
 import { improvement } from '../improvement/record.ts';
 import { majorIncident } from '../major-incident/record.ts';
 import { regulation } from '../regulation/record.ts';
 import { savedReply } from '../saved-reply/record.ts';
+import { securityPolicy, securityReview } from '../security-review/record.ts';
 import { isStandard, type RecordType, type StandardType } from './define.ts';
 
 /** Every record type, by the name of its collection and of its repository in the store. */
@@ -12,6 +16,12 @@ export const recordTypes = {
   savedReplies: savedReply,
   majorIncidents: majorIncident,
   visits: visit,
+  backupPolicies: backupPolicy,
+  drills: drill,
+  securityPolicies: securityPolicy,
+  securityReviews: securityReview,
+  advisories: advisory,
+  patchStatuses: patchStatus,
   remoteSessions: remoteSession,
 };
 

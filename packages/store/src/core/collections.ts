@@ -50,6 +50,7 @@ import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
 import { type MonitorRows, monitorCollections } from '../monitor/row.ts';
 import type { OversightRow } from '../oversight/row.ts';
 import type { PagingRow } from '../paging/row.ts';
+import type { ProtectionJobRow } from '../protection/row.ts';
 import type { QuarterlyRow } from '../quarterly-report/row.ts';
 import type { RecordRow } from '../record/row.ts';
 import type { ReleaseRow } from '../release/row.ts';
@@ -219,6 +220,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     /** `{tenant}/{name}`; the value is wrapped by the master key. */
     calls: CallRow;
     checkSets: CheckSetRow;
+    protectionJobs: ProtectionJobRow;
     channels: ChannelRow;
     inbound: InboundRow;
     senderLinks: SenderLinkRow;
@@ -398,6 +400,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   passkeys: db.collection('passkeys'),
   ceremonies: db.collection('ceremonies'),
   erasures: db.collection('erasures'),
+  protectionJobs: db.collection('protectionJobs'),
   checkSets: db.collection('checkSets'),
   ...monitorCollections(db),
   calls: db.collection('calls'),

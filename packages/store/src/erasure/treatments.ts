@@ -183,6 +183,8 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   ...perRecordType(() => texts),
   // A signed report must keep its hash.
   visits: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
+  drills: { none: 'ids, scripts and measurements, which must keep their signed hash' },
+  securityReviews: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
   oversightReviews: texts,
   agents: ids,
   agentTasks: { none: 'scripts of a plan and what they printed, gone within a day' },
@@ -211,6 +213,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   monitorStates: ids,
   monitoredSites: ids,
   outages: ids,
+  protectionJobs: ids,
   checkSets: { none: 'queries and scripts, which must keep their signed hash' },
   calls: { sweep: (row, { terms }) => (holds(row, terms) ? undefined : row) },
   channels: { none: 'settings of the vendor’s systems' },

@@ -26,13 +26,16 @@ import { numberDrawer } from '../ticket/number.ts';
 import { modelsOn } from './model.ts';
 import { type RecordRow, sortPathOf } from './row.ts';
 
+/** More work for the transaction that saves a record. */
+type Also<R> = (session: Session, record: R) => Promise<void>;
+
 export interface RecordRepository<R> {
   /** Returns undefined for a record outside the scope, too. */
   get(scope: Scope, id: string): Promise<R | undefined>;
   /** Without `limit`, returns every match. */
   list(scope: Scope, query?: RecordQuery): Promise<Page<R>>;
   /** Returns the existing record if one has this id, or is open and has the same `unique` fields. */
-  create(scope: Scope, draft: Omit<R, 'tenant' | 'rev' | 'no'>, action?: string): Promise<R>;
+  create(scope: Scope, draft: Omit<R, 'tenant' | 'rev' | 'no'>, action?: string, also?: Also<R>): Promise<R>;
   /**
    * Stores the result of `edit` with its audit event and notifications, in one transaction. `edit` may run several
    * times, and returns undefined to change nothing. Returns undefined if the record is not found.
@@ -41,6 +44,7 @@ export interface RecordRepository<R> {
     scope: Scope,
     id: string,
     edit: (old: R) => (Edit<R> & { deliveries?: Delivery[] }) | undefined,
+    also?: Also<R>,
   ): Promise<R | undefined>;
   /** The open records of every tenant, for background jobs. */
   allOpen(): Promise<R[]>;
@@ -86,7 +90,11 @@ const recordRepository = <R extends StoredRecord>(
     return row ? recordOf(row) : undefined;
   };
 
-  const save = async (session: Session, scope: Scope, { record, action, ...noted }: Edit<R>): Promise<R> => {
+  const save = async (session: Session, scope: Scope, edit: Edit<R>, also?: Also<R>): Promise<R> => {
+    const { record: given, action, ...noted } = edit;
+    // MongoDB would store an undefined member as null.
+    const record: R = JSON.parse(JSON.stringify(given));
+    await also?.(session, record);
     const { tenant, customer, rev } = record;
     const id = idOf(type, record);
     const indexed = Object.fromEntries(indexes.map((field) => [field, fieldValue(record, field)]));
@@ -130,7 +138,7 @@ const recordRepository = <R extends StoredRecord>(
         row._id,
       ]);
     },
-    async create(scope, draft, action = 'opened') {
+    async create(scope, draft, action = 'opened', also = undefined) {
       const { tenant } = scope;
       const number = prefix && { no: `${prefix}${await nextNumber(tenant)}` };
       const record = { ...draft, ...number, tenant, rev: 1 } as unknown as R;
@@ -138,17 +146,18 @@ const recordRepository = <R extends StoredRecord>(
         ? { isOpen: true, ...equalTo(unique.map((field) => [field, fieldValue(record, field)])) }
         : { _id: `${tenant}/${idOf(type, record)}` };
       return transact(
-        async (session) => (await findOne(scope, same, session)) ?? save(session, scope, { record, action }),
+        async (session) =>
+          (await findOne(scope, same, session)) ?? save(session, scope, { record, action }, also),
       );
     },
-    update: (scope, id, edit) =>
+    update: (scope, id, edit, also) =>
       transact(async (session) => {
         const old = await findOne(scope, { _id: `${scope.tenant}/${id}` }, session);
         const edited = old && edit(old);
         if (!old || !edited) return old;
         const { deliveries = [], record, ...noted } = edited;
         await queueDeliveries(rows, session, deliveries);
-        return save(session, scope, { ...noted, record: { ...record, rev: old.rev + 1 } });
+        return save(session, scope, { ...noted, record: { ...record, rev: old.rev + 1 } }, also);
       }),
     allOpen: async () => (await (await model()).find({ isOpen: true }).sort({ _id: 1 }).lean()).map(recordOf),
   };

@@ -13,6 +13,7 @@ import { contractYaml, officeYaml } from './files.ts';
 import { seedInbound } from './inbound-rows.ts';
 import { seedMonitor } from './monitor-rows.ts';
 import { openUpgrade } from './open-upgrade.ts';
+import { seedProtection } from './protection-rows.ts';
 import { seedRecords } from './record-rows.ts';
 import { aBody, aContract } from './tenant.ts';
 import { morning, type World } from './world.ts';
@@ -158,6 +159,10 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     checkSet: await seedCheckSet(world, word),
     inbound: await seedInbound(world, word),
     article: await seedArticle(world, word),
-    records: { ...(await seedRecords(world, word)), ...(await seedAssist(world, ticket.json.no, word)) },
+    records: {
+      ...(await seedProtection(world, word)),
+      ...(await seedRecords(world, word)),
+      ...(await seedAssist(world, ticket.json.no, word)),
+    },
   };
 };

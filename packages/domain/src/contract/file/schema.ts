@@ -71,5 +71,6 @@ export const contractFile = z.strictObject({
   feeAdjustment: feeAdjustmentFile.optional(),
   counterparts: z.array(counterpartFile).max(200).optional(),
   changeNotice: changeNoticeFile.optional(),
+  recovery: z.strictObject({ rpo: duration, rto: duration }).optional(),
 });
 export type ContractFile = z.infer<typeof contractFile>;

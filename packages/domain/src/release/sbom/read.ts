@@ -8,7 +8,10 @@ import { rule } from '../../input/rule.ts';
 import { memberOf } from '../../input/salvage.ts';
 import type { Component } from './changes.ts';
 
-export type Sbom = { format: 'cyclonedx' | 'spdx'; specVersion: string; components: Component[] };
+/** `purl` is the whole package URL, with its version and qualifiers. */
+export type SbomComponent = Component & { purl?: string | undefined };
+
+export type Sbom = { format: 'cyclonedx' | 'spdx'; specVersion: string; components: SbomComponent[] };
 
 const name = z.string().trim().min(1, rule('release.componentName'));
 const version = z.string().optional();
@@ -20,10 +23,11 @@ const withoutVersion = (purl: string): string => {
   return at > whole.lastIndexOf('/') ? whole.slice(0, at) : whole;
 };
 
-const known = (purl: string | undefined, label: string, of = ''): Component => ({
+const known = (purl: string | undefined, label: string, of = ''): SbomComponent => ({
   id: purl === undefined ? label : withoutVersion(purl),
   name: label,
   version: of,
+  purl,
 });
 
 const part = z.object({
@@ -37,7 +41,7 @@ const part = z.object({
 });
 type Part = z.output<typeof part>;
 
-const flat = (parts: readonly Part[] = []): Component[] =>
+const flat = (parts: readonly Part[] = []): SbomComponent[] =>
   parts.flatMap(({ group, name: own, version: of, purl, components }) => [
     known(purl, group ? `${group}/${own}` : own, of),
     ...flat(components),
@@ -102,11 +106,18 @@ const parsed = (bytes: Uint8Array): unknown => {
 };
 
 /** Itself, or all of its faults at once. */
-export const readSbom = (bytes: Uint8Array): { sbom: Sbom } | { errors: FieldFault[] } => {
+export const readSbomWithPurls = (bytes: Uint8Array): { sbom: Sbom } | { errors: FieldFault[] } => {
   const value = parsed(bytes);
   const schema = [cyclonedx, spdx].find((_, i) => memberOf(value, i === 0 ? 'bomFormat' : 'spdxVersion'));
   const message = msg('release.notSbom');
   if (!schema) return { errors: [{ path: '', code: 'sbom', ...message }] };
   const read = schema.safeParse(value, { reportInput: true });
   return read.success ? { sbom: read.data } : { errors: faultsOf(read.error) };
+};
+
+/** The same, with only what two releases are compared by. */
+export const readSbom: typeof readSbomWithPurls = (bytes) => {
+  const read = readSbomWithPurls(bytes);
+  if ('errors' in read) return read;
+  return { sbom: { ...read.sbom, components: read.sbom.components.map(({ purl: _, ...rest }) => rest) } };
 };

@@ -37,6 +37,7 @@ import { phase } from './phase.ts';
 import { plan } from './plan.ts';
 import { problem } from './problem.ts';
 import { proof } from './proof.ts';
+import { protection } from './protection.ts';
 import { provider } from './provider.ts';
 import { reason } from './reason.ts';
 import { record } from './record.ts';
@@ -75,6 +76,7 @@ export const errors = {
   ...calendar,
   ...change,
   ...checkSet,
+  ...protection,
   ...monitor,
   ...codec,
   ...contract,

@@ -200,6 +200,7 @@ export const contractSchema = model('Contract', {
     })
     .optional(),
   counterparts: z.array(counterpartSchema).optional(),
+  recovery: z.object({ rpo: z.string(), rto: z.string() }).optional(),
   changeNotice: z
     .object({
       emergency: slaTargetSchema.optional(),

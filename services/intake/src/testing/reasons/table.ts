@@ -10,6 +10,7 @@ import { contractYaml, notice2027, officeYaml } from '../files.ts';
 import { inboundReasons } from '../inbound-rows.ts';
 import { mailReasons } from '../mail-rows.ts';
 import { monitorReasons } from '../monitor-rows.ts';
+import { protectionReasons } from '../protection-rows.ts';
 import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
 import { fleetReasons } from './fleet.ts';
@@ -415,6 +416,7 @@ export const reasonTable: Record<string, Row> = {
   ...fleetReasons,
   ...articleReasons,
   ...checkSetReasons,
+  ...protectionReasons,
   ...monitorReasons,
   ...inboundReasons,
   ...assistReasons,

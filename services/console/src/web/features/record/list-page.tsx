@@ -16,7 +16,13 @@ import { StateBadge, useLabel, useText } from './values.tsx';
 
 const route = getRouteApi('/records');
 
-const withOwnPages = ['major-incidents', 'saved-replies', 'visits', 'remote-sessions'];
+const withOwnPages = [
+  ...['backup-policies', 'drills', 'security-policies', 'security-reviews', 'advisories', 'patch-statuses'],
+  'major-incidents',
+  'saved-replies',
+  'visits',
+  'remote-sessions',
+];
 
 const RecordList = ({ type }: { type: RecordType }) => {
   const t = useT();

@@ -7,10 +7,13 @@ import type { Locale } from '@perennial/messages/translate';
 import { describeChange } from './change.ts';
 import type { Describe, Fact } from './facts.ts';
 import { describeMigration } from './migration.ts';
+import { describeDrill, describeReview } from './protection.ts';
 import { describeTicket } from './ticket.ts';
 import { describeUpgrade } from './upgrade.ts';
 
 const subjects: Record<string, [needs: Procedure, describe: Describe]> = {
+  drill: ['recovery.read', describeDrill],
+  review: ['site-security.read', describeReview],
   change: ['change.read', describeChange],
   upgrade: ['upgrade.read', describeUpgrade],
   migration: ['migration.read', describeMigration],

@@ -1,0 +1,52 @@
+import { labelsOf } from '../backup-policy/record.ts';
+import type { RecordType, StoredRecord } from '../record/define.ts';
+import type { OsvAdvisory } from './osv.ts';
+
+export type Advisory = StoredRecord & OsvAdvisory;
+
+export const closures = ['upgraded', 'withdrawn', 'revised'] as const;
+
+/** The time in which one vulnerability affected a site. */
+export type Exposure = {
+  advisory: string;
+  since: number;
+  dueAt: number;
+  /** What was installed when the site was last found affected. */
+  releases: string[];
+  closedAt?: number;
+  closure?: (typeof closures)[number];
+};
+
+/** Its id is the site's. */
+export type PatchStatus = StoredRecord & {
+  id: string;
+  customer: string;
+  exposures: Exposure[];
+  /** One ticket covers all open exposures. `reported` are the advisories that it names. */
+  ticket?: string | undefined;
+  reported: string[];
+  episodes: number;
+};
+
+const shared = {
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions: { read: 'site-security.read', write: 'site-security.write' },
+  sortBy: 'id',
+  isOpen: () => true,
+} as const;
+
+export const advisory: RecordType<Advisory> = {
+  ...shared,
+  name: 'advisory',
+  path: 'advisories',
+  labels: labelsOf('advisory'),
+};
+
+export const patchStatus: RecordType<PatchStatus> = {
+  ...shared,
+  name: 'patch-status',
+  path: 'patch-statuses',
+  labels: labelsOf('patchStatus'),
+};

@@ -1,0 +1,48 @@
+import { protection as en } from '@perennial/messages/en/records/protection';
+import { protection as zhCN } from '@perennial/messages/zh-CN/records/protection';
+import type { RecordType, StoredRecord } from '../record/define.ts';
+import type { PolicySettings } from './schema.ts';
+
+export type Backup = { id: string; finishedAt: number; ok: boolean; detail?: string | undefined };
+
+export type BackupEvidence = {
+  receivedAt: number;
+  /** The newest first. */
+  backups: Backup[];
+  /** When the first and the last good backup that were ever reported finished. */
+  firstAt?: number | undefined;
+  lastGoodAt?: number | undefined;
+  oldestKeptAt?: number | undefined;
+  encrypted?: boolean | undefined;
+  /** What pgBackRest says is wrong with the repository. */
+  error?: string | undefined;
+};
+
+/** Its id is the site's. */
+export type BackupPolicy = StoredRecord & {
+  id: string;
+  customer: string;
+  settings: PolicySettings;
+  evidence?: BackupEvidence;
+  /** Set while backups are late or failing. */
+  ticket?: string | undefined;
+  /** How many such tickets have ended. */
+  episodes: number;
+};
+
+export const labelsOf = (name: keyof typeof en): RecordType['labels'] => ({
+  en: en[name],
+  'zh-CN': zhCN[name],
+});
+
+export const backupPolicy: RecordType<BackupPolicy> = {
+  name: 'backup-policy',
+  path: 'backup-policies',
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions: { read: 'recovery.read', write: 'recovery.write' },
+  sortBy: 'id',
+  labels: labelsOf('backupPolicy'),
+  isOpen: () => true,
+};

@@ -1,0 +1,52 @@
+import { labelsOf } from '../backup-policy/record.ts';
+import type { DrillSettings } from '../backup-policy/schema.ts';
+import type { Metering } from '../entitlement/rules.ts';
+import type { RecordType, StoredRecord } from '../record/define.ts';
+import type { DrillResult, DrillState, DrillStep, Targets } from './rules.ts';
+
+/** All that the scripts are made of. */
+export type DrillPlan = DrillSettings & { stanza: string; timeZone: string };
+
+export type Drill = StoredRecord &
+  Metering & {
+    /** Such as `DR-1001`. */
+    no: string;
+    customer: string;
+    site: string;
+    siteName: string;
+    openedBy: string;
+    state: DrillState;
+    /** As they were when the drill was requested. */
+    plan: DrillPlan;
+    targets: Targets;
+    steps: DrillStep[];
+    cancelling?: true;
+    endedAt?: number;
+    result?: DrillResult;
+    /** A `DrillReport` as canonical JSON, and its SHA-256. */
+    report?: { text: string; hash: string };
+    ticket?: string;
+  };
+
+export type DrillReport = Pick<
+  Drill,
+  'no' | 'customer' | 'site' | 'siteName' | 'openedBy' | 'plan' | 'targets' | 'steps'
+> & {
+  result: DrillResult;
+  endedAt: number;
+};
+
+export const drill: RecordType<Drill> = {
+  name: 'drill',
+  path: 'drills',
+  idField: 'no',
+  prefix: 'DR-',
+  fields: { site: { kind: 'text', max: 100 } },
+  title: 'site',
+  permissions: { read: 'recovery.read', write: 'recovery.write' },
+  indexes: ['site', 'state'],
+  newestFirst: true,
+  unique: ['site'],
+  labels: labelsOf('drill'),
+  isOpen: ({ state }) => state === 'awaitingApproval' || state === 'running',
+};

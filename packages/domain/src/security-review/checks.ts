@@ -1,0 +1,98 @@
+/** The checks of a security review, and what their results mean. */
+import type { BackupPolicy } from '../backup-policy/record.ts';
+import type { ProbeResult, SiteCheck } from '../probe/rules.ts';
+import { defaultAccounts, defaultQueries } from './postgres.ts';
+import { type Account, type ReviewCheck } from './record.ts';
+import { maxAccounts, type SecuritySettings } from './schema.ts';
+
+export type ReviewQuery = { id: string; name?: string | undefined; query: string };
+
+const maxFindings = 200;
+
+export const queriesOf = (settings: SecuritySettings): ReviewQuery[] => {
+  const defaults = Object.entries(defaultQueries(settings)).map(([id, query]) => ({ id, query }));
+  return [...new Map([...defaults, ...(settings.checks ?? [])].map((one) => [one.id, one])).values()];
+};
+
+const sqlCheck = (id: string, name: string, query: string, maxRows: number): SiteCheck => ({
+  id,
+  name: `安全审查 Security review: ${name}`,
+  probe: { how: 'sql', query, maxRows, timeoutMs: 120_000 },
+});
+
+export const findingsCheck = ({ id, name = id, query }: ReviewQuery): SiteCheck =>
+  sqlCheck(`security/check/${id}`, name, query, maxFindings);
+
+export const accountsCheck = ({ accounts = defaultAccounts }: SecuritySettings): SiteCheck =>
+  sqlCheck('security/accounts', 'accounts', accounts, maxAccounts);
+
+export const reviewChecks = (settings: SecuritySettings): SiteCheck[] => [
+  accountsCheck(settings),
+  ...queriesOf(settings).map(findingsCheck),
+];
+
+const cell = (value: string | null | undefined, max = 200): string =>
+  (value ?? '').slice(0, max).toWellFormed();
+
+const checked = (id: string, findings: ReviewCheck['findings'], unknown?: string): ReviewCheck => ({
+  id,
+  outcome: findings.length > 0 ? 'failed' : unknown === undefined ? 'passed' : 'inconclusive',
+  findings,
+  unknown,
+});
+
+export const readFindings = (
+  { id, name }: ReviewQuery,
+  { outcome, rows, truncated, evidence }: ProbeResult,
+): ReviewCheck => {
+  if (outcome !== 'ok' || !rows) return { ...checked(id, [], evidence), name };
+  const findings = rows.flatMap(([subject, detail]) =>
+    subject === null ? [] : { subject: cell(subject), detail: cell(detail) },
+  );
+  const unknown = rows.filter(([subject]) => subject === null).map(([, detail]) => detail ?? 'NULL');
+  return {
+    ...checked(id, findings, unknown.length === 0 ? undefined : cell(unknown.join(' '), 1_000)),
+    name,
+    truncated,
+  };
+};
+
+export const backupEncryption = (policy: BackupPolicy | undefined): ReviewCheck => {
+  const { encrypted, backups } = policy?.evidence ?? {};
+  const findings = encrypted === false ? [{ subject: backups?.[0]?.id ?? '', detail: 'not encrypted' }] : [];
+  return checked(
+    'backup-encryption',
+    findings,
+    encrypted === undefined ? 'No backup report says whether backups are encrypted.' : undefined,
+  );
+};
+
+/** A list that is cut off or empty is no basis for a signature, so it gives no accounts. */
+export const readAccounts = (
+  { outcome, rows = [], truncated, evidence }: ProbeResult,
+  checks: readonly ReviewCheck[],
+  revokedBefore: ReadonlyMap<string, string>,
+): { accounts: Account[]; check: ReviewCheck } => {
+  const named = new Map(
+    rows.flatMap(([name, detail]) => (name ? [[cell(name), cell(detail)] as const] : [])),
+  );
+  const fault =
+    outcome !== 'ok'
+      ? evidence
+      : truncated
+        ? `There are more than ${maxAccounts} accounts.`
+        : named.size === 0
+          ? 'The query returned no accounts.'
+          : undefined;
+  if (fault !== undefined) return { accounts: [], check: checked('revoked-accounts', [], fault) };
+  const stillThere = [...revokedBefore].filter(([name]) => named.has(name));
+  const check = checked(
+    'revoked-accounts',
+    stillThere.map(([subject, detail]) => ({ subject, detail })),
+  );
+  const flagsOf = (name: string) =>
+    [...checks, check]
+      .filter(({ findings }) => findings.some(({ subject }) => subject === name))
+      .map(({ id }) => id);
+  return { check, accounts: [...named].map(([name, detail]) => ({ name, detail, flags: flagsOf(name) })) };
+};

@@ -1,0 +1,26 @@
+import type { Job } from '@perennial/domain/background/rules';
+import type { Drill } from '@perennial/domain/drill/record';
+import type { Edit } from '@perennial/domain/record/lifecycle';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { SecurityReview } from '@perennial/domain/security-review/record';
+import type { ProtectionJobKind } from './row.ts';
+
+type Draft<R> = Omit<R, 'tenant' | 'rev' | 'no'>;
+
+export interface ProtectionRepository {
+  /** Returns the site's open drill if it has one. @throws EntitlementsRefused */
+  openDrill(scope: Scope, draft: Draft<Drill>): Promise<Drill>;
+  /** A drill that passed or failed draws its unit; any other returns it. */
+  endDrill(
+    scope: Scope,
+    no: string,
+    edit: (old: Drill) => Edit<Drill> | undefined,
+  ): Promise<Drill | undefined>;
+  /** Returns the site's open review if it has one. */
+  openReview(scope: Scope, draft: Draft<SecurityReview>): Promise<SecurityReview>;
+  lease(kind: ProtectionJobKind, now: number, leaseMs: number, limit: number): Promise<Job[]>;
+  /** Sets when the workflow is next woken, or started again if it was lost. */
+  wakeAt(kind: ProtectionJobKind, job: Job, dueAt: number): Promise<void>;
+  /** The workflow has finished. */
+  settle(kind: ProtectionJobKind, job: Job): Promise<void>;
+}

@@ -1,0 +1,65 @@
+/** Opens and ends drills and security reviews, with their workflow starts and the contract's units. */
+import type { Job } from '@perennial/domain/background/rules';
+import type { Drill } from '@perennial/domain/drill/record';
+import { ticketWork } from '@perennial/domain/entitlement/service-of';
+import type { SecurityReview } from '@perennial/domain/security-review/record';
+import type { StoreContext } from '../core/context.ts';
+import { leaseRows } from '../core/queue.ts';
+import type { Session } from '../core/transaction.ts';
+import type { Meter } from '../entitlement/meter.ts';
+import type { RecordRepositories } from '../record/repository.ts';
+import type { ProtectionRepository } from './port.ts';
+import type { ProtectionJobKind } from './row.ts';
+
+const work = ticketWork('request', 'drill');
+
+const idOf = (kind: ProtectionJobKind, { tenant, id }: Job): string => `${kind}/${tenant}/${id}`;
+
+export const protectionRepository = (
+  { rows: { protectionJobs: jobs, counters }, transact, now }: StoreContext,
+  { drills, securityReviews }: RecordRepositories,
+  meter: Meter,
+): ProtectionRepository => {
+  const queue = async (
+    session: Session,
+    kind: ProtectionJobKind,
+    { tenant, no }: { tenant: string; no: string },
+  ) => {
+    await jobs.insertOne(
+      { _id: idOf(kind, { tenant, id: no }), tenant, kind, no, state: 'queued', dueAt: now() },
+      { session },
+    );
+  };
+  /** Two requests for one site conflict on this row, so that the second one finds the record of the first. */
+  const lock = async (session: Session, { tenant, site }: Drill | SecurityReview) => {
+    const _id = `${tenant}/protection/${site}/opened`;
+    await counters.updateOne({ _id }, { $inc: { value: 1 } }, { session, upsert: true });
+  };
+  return {
+    openDrill: (scope, draft) =>
+      drills.create(scope, draft, 'requested', async (session, drill) => {
+        await lock(session, drill);
+        await meter.reserve(session, scope, drill, work, [drill.customer]);
+        await queue(session, 'drill', drill);
+      }),
+    endDrill: (scope, no, edit) =>
+      drills.update(scope, no, edit, (session, drill) => {
+        const customers = [drill.customer];
+        const served = drill.state === 'passed' || drill.state === 'failed' ? customers : [];
+        return meter.settle(session, drill, work, { customers, served });
+      }),
+    openReview: (scope, draft) =>
+      securityReviews.create(scope, draft, 'opened', async (session, review) => {
+        await lock(session, review);
+        await queue(session, 'security-review', review);
+      }),
+    lease: async (kind, at, leaseMs, limit) =>
+      (await leaseRows(jobs, transact, at, leaseMs, limit, { kind })).map(({ tenant, no }) => ({
+        tenant,
+        id: no,
+      })),
+    wakeAt: async (kind, job, dueAt) =>
+      void (await jobs.updateOne({ _id: idOf(kind, job) }, { $set: { dueAt } })),
+    settle: async (kind, job) => void (await jobs.deleteOne({ _id: idOf(kind, job) })),
+  };
+};

@@ -1,0 +1,29 @@
+import type { OsvAdvisory } from '@perennial/domain/advisory/osv';
+import { invalidField } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import type { UseCaseDeps } from '../deps.ts';
+import { trackPatches } from './track.ts';
+
+const max = 5_000;
+
+/** A known advisory is replaced only by one that was modified later. */
+export const importAdvisories = async (deps: UseCaseDeps, scope: Scope, given: readonly OsvAdvisory[]) => {
+  const { advisories } = deps.store;
+  const known = new Set((await advisories.list(scope)).items.map(({ id }) => id));
+  if (new Set([...known, ...given.map(({ id }) => id)]).size > max)
+    throw invalidField('', 'tooMany', msg('advisory.tooMany', { max }));
+  const counts = { added: 0, updated: 0, unchanged: 0 };
+  for (const osv of given) {
+    const found = await advisories.create(scope, { ...osv, openedAt: deps.now() }, 'imported');
+    const isNewer = found.modifiedAt < osv.modifiedAt;
+    if (isNewer)
+      await advisories.update(scope, osv.id, (old) =>
+        old.modifiedAt < osv.modifiedAt ? { record: { ...old, ...osv }, action: 'updated' } : undefined,
+      );
+    counts[isNewer ? 'updated' : known.has(osv.id) ? 'unchanged' : 'added'] += 1;
+    known.add(osv.id);
+  }
+  await trackPatches(deps, scope.tenant);
+  return counts;
+};

@@ -1,0 +1,73 @@
+import type { DrillEnd } from '@perennial/definitions/drill/contract';
+import type { Job } from '@perennial/domain/background/rules';
+import { reportApproval } from '@perennial/domain/drill/approvals';
+import { stepsOf } from '@perennial/domain/drill/checks';
+import { type Drill, type DrillReport, drill as type } from '@perennial/domain/drill/record';
+import { resultOf } from '@perennial/domain/drill/rules';
+import { textHash } from '@perennial/domain/migration/report/hash';
+import { canonicalText } from '@perennial/domain/probe/check-set';
+import { recovery as en } from '@perennial/messages/en/pages/recovery';
+import { recovery as zhCN } from '@perennial/messages/zh-CN/pages/recovery';
+import type { UseCaseDeps } from '../deps.ts';
+import { draftOf, requestSignature } from '../protection/signature.ts';
+import { openFindingTicket, systemScope } from '../protection/ticket.ts';
+
+const ended = (old: Drill, endedAt: number): Drill => {
+  const { no, customer, site, siteName, openedBy, plan, targets, steps } = old;
+  const result = resultOf(stepsOf(plan), steps, targets);
+  // Cancelling hides neither a failure nor a copy that may still be there.
+  const isCancelled = old.cancelling && result.findings.join() === 'incomplete';
+  if (old.state === 'awaitingApproval' || isCancelled) return { ...old, state: 'cancelled', endedAt };
+  const report: DrillReport = {
+    no,
+    customer,
+    site,
+    siteName,
+    openedBy,
+    plan,
+    targets,
+    steps,
+    result,
+    endedAt,
+  };
+  const text = canonicalText(report);
+  return { ...old, state: result.outcome, endedAt, result, report: { text, hash: textHash(text) } };
+};
+
+/** Freezes the report, asks for its signatures, and opens a ticket unless the drill passed. Safe to repeat. */
+export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> => {
+  const { store, now } = deps;
+  const scope = systemScope(job.tenant);
+  const drill = await store.protection.endDrill(scope, job.id, (old) => {
+    if (!type.isOpen(old)) return undefined;
+    const record = ended(old, now());
+    return { record, action: 'ended', changes: [{ path: '/state', old: old.state, new: record.state }] };
+  });
+  if (drill?.report && drill.result) {
+    const { no, siteName: site, report, steps } = drill;
+    const { outcome, findings } = drill.result;
+    const wanted = reportApproval(drill, report.hash);
+    const hash = report.hash.slice(0, 12);
+    await requestSignature(
+      deps,
+      draftOf(wanted, `${site} · ${no}`, (t) => t('drill.report', { no, site, outcome, hash }), now()),
+    );
+    if (outcome !== 'passed' && drill.ticket === undefined) {
+      const ticket = await openFindingTicket(deps, scope, {
+        ...{ key: `drill/${no}`, site: drill.site, source: no, level: outcome === 'failed' ? 'P2' : 'P3' },
+        title: (t) => t('drill.title', { no }),
+        text: (t) => t('drill.text', { site }),
+        lines: [
+          ...findings.map((finding) => `${zhCN[`finding.${finding}`]} / ${en[`finding.${finding}`]}`),
+          ...steps.filter((step) => step.outcome !== 'passed').map(({ id, detail }) => `${id}: ${detail}`),
+        ],
+      });
+      await store.drills.update(scope, no, (old) => ({
+        record: { ...old, ticket },
+        action: 'ticket-opened',
+      }));
+    }
+  }
+  await store.protection.settle('drill', job);
+  return { state: drill?.state ?? 'cancelled', rpoMs: drill?.result?.rpoMs, rtoMs: drill?.result?.rtoMs };
+};

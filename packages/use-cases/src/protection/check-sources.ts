@@ -1,0 +1,16 @@
+import { drillChecks, planOf } from '@perennial/domain/drill/checks';
+import type { SiteCheck } from '@perennial/domain/probe/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { reviewChecks } from '@perennial/domain/security-review/checks';
+import type { Store } from '@perennial/store/ports';
+
+/** The scripts of the site's drills, and the queries of its security reviews. */
+export const protectionChecks = async (store: Store, scope: Scope, site: Site): Promise<SiteCheck[]> => {
+  const [backups, security] = await Promise.all([
+    store.backupPolicies.get(scope, site.id),
+    store.securityPolicies.get(scope, site.id),
+  ]);
+  const plan = backups && planOf(backups.settings, site);
+  return [...(plan ? drillChecks(plan) : []), ...(security ? reviewChecks(security.settings) : [])];
+};

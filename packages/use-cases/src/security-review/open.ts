@@ -1,0 +1,43 @@
+import { dayMs } from '@perennial/domain/backup-policy/status';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { SecurityPolicy, SecurityReview } from '@perennial/domain/security-review/record';
+import type { UseCaseDeps } from '../deps.ts';
+import { systemScope } from '../protection/ticket.ts';
+
+/** Replaces a review whose accounts were never all decided. Returns one that is running or awaits its signature. */
+export const openReview = async (
+  { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
+  scope: Scope,
+  { id: site, customer }: SecurityPolicy,
+): Promise<SecurityReview> => {
+  for (const { no } of (await store.securityReviews.list(scope, { site, state: 'awaitingDecisions' })).items)
+    await store.securityReviews.update(scope, no, (old) =>
+      old.state === 'awaitingDecisions'
+        ? { record: { ...old, state: 'superseded' }, action: 'superseded' }
+        : undefined,
+    );
+  return store.protection.openReview(scope, {
+    site,
+    customer,
+    state: 'running',
+    checks: [],
+    accounts: [],
+    round: 0,
+    openedAt: now(),
+  });
+};
+
+/** The first review is due a day after the policy is set, which leaves time to sign its checks. */
+export const reviewDueAt = (
+  { settings, openedAt }: SecurityPolicy,
+  last: SecurityReview | undefined,
+): number => (last ? last.openedAt + settings.everyDays * dayMs : openedAt + dayMs);
+
+export const openDueReview = async (deps: UseCaseDeps, policy: SecurityPolicy): Promise<void> => {
+  const { store, now } = deps;
+  const scope = systemScope(policy.tenant);
+  const [last] = (await store.securityReviews.list(scope, { site: policy.id, limit: 1 })).items;
+  if (last?.state === 'running' || last?.state === 'awaitingSignature' || reviewDueAt(policy, last) > now())
+    return;
+  if (await store.contracts.inForce(scope, policy.customer, now())) await openReview(deps, scope, policy);
+};

@@ -1,0 +1,49 @@
+import { formatDuration } from '@perennial/i18n/duration';
+import { recoveryTexts, securityTexts } from '@perennial/messages/protection';
+import { decisionsHash } from '@perennial/use-cases/security-review/decide';
+import { type Describe, fact, siteName, superseded } from './facts.ts';
+
+export const describeDrill: Describe = async (store, scope, { subject }) => {
+  const drill = await store.drills.get(scope, subject.id);
+  if (!drill) return undefined;
+  const { plan, targets, result, state } = drill;
+  return (d, locale) => {
+    const t = recoveryTexts(locale);
+    const figure = (name: 'rpo' | 'rto') => {
+      const [ms, target] = [result?.[`${name}Ms`], formatDuration(targets[name].ms, locale)];
+      const measured =
+        ms === undefined ? result && t('notMeasured') : formatDuration(Math.ceil(ms / 1_000) * 1_000, locale);
+      return fact(t(name), measured, t(`target.${targets[name].source}`, { target }));
+    };
+    return [
+      ...fact(d('basis.sites'), drill.siteName),
+      ...fact(
+        t('state'),
+        t(`state.${state}`),
+        ...(result?.findings ?? []).map((finding) => t(`finding.${finding}`)),
+      ),
+      ...fact(t('field.scratch'), plan.scratch),
+      ...fact(t('backup'), result?.backup),
+      ...figure('rpo'),
+      ...figure('rto'),
+      ...fact(t('field.checks'), ...plan.checks.map(({ name }) => name)),
+    ];
+  };
+};
+
+/** Every account is listed, because the signature is for each. */
+export const describeReview: Describe = async (store, scope, { subject, record }) => {
+  const review = await store.securityReviews.get(scope, subject.id);
+  if (!review) return undefined;
+  if (decisionsHash(review) !== record.hash) return superseded;
+  const site = await siteName(store, scope, review.site);
+  return (d, locale) => [
+    ...fact(d('basis.sites'), site),
+    ...(['revoke', 'confirm'] as const).flatMap((wanted) =>
+      fact(
+        securityTexts(locale)(`decision.${wanted}`),
+        ...review.accounts.filter(({ decision }) => decision === wanted).map(({ name }) => name),
+      ),
+    ),
+  ];
+};

@@ -1,0 +1,160 @@
+/** Backup policies, and the evidence that sites send. */
+
+import { addEvidence, fromPgBackRest, fromPlain } from '@perennial/domain/backup-policy/evidence';
+import type { BackupPolicy } from '@perennial/domain/backup-policy/record';
+import { pgBackRestInfo, plainReport, policyShape } from '@perennial/domain/backup-policy/schema';
+import { backupProblems, backupStatus, dayMs } from '@perennial/domain/backup-policy/status';
+import { invalidField } from '@perennial/domain/errors';
+import { closed } from '@perennial/domain/input/closed';
+import { rule } from '@perennial/domain/input/rule';
+import { reasonText } from '@perennial/domain/reason/schema';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { parseJson } from '@perennial/service-kit/body';
+import { instant, model, page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { trackBackups } from '@perennial/use-cases/backup-policy/track';
+import { z } from 'zod';
+import type { IntakeDeps, Routes } from '../../deps.ts';
+import { readFileText } from '../../http/read-file.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { readPolicy, savePolicy, siteOf, sitesOf } from './sites.ts';
+
+const tag = 'Backups and drills';
+
+const policyBody = closed({ ...policyShape, reason: reasonText.optional() }).refine(
+  ({ drill, stanza }) => !drill || stanza !== undefined,
+  { path: ['stanza'], ...rule('recovery.needsStanza') },
+);
+
+const summary = {
+  site: z.string(),
+  siteName: z.string(),
+  state: z.enum([...backupProblems, 'ok', 'noPolicy']),
+  problems: z.array(z.enum(backupProblems)),
+  lastGoodAt: instant.optional(),
+  dueAt: instant.optional().describe('When the next good backup must have finished'),
+  ticket: z.string().optional(),
+  drillPassedAt: instant.optional(),
+  drillDueAt: instant.optional(),
+};
+
+const summarySchema = model('SiteBackupSummary', summary);
+
+const detailSchema = model('SiteBackups', {
+  ...summary,
+  policy: z.object(policyShape).optional(),
+  receivedAt: instant.optional(),
+  error: z.string().optional(),
+  backups: z.array(
+    z.object({ id: z.string(), finishedAt: instant, ok: z.boolean(), detail: z.string().optional() }),
+  ),
+});
+
+const viewOf = async (
+  { store, now }: IntakeDeps,
+  scope: Scope,
+  site: Site,
+  policy: BackupPolicy | undefined,
+) => {
+  const named = { site: site.id, siteName: site.name, backups: [] };
+  if (!policy) return { ...named, state: 'noPolicy' as const, problems: [] };
+  const { settings, evidence, ticket, openedAt } = policy;
+  const [passed] = (await store.drills.list(scope, { site: site.id, state: 'passed', limit: 1 })).items;
+  return {
+    ...{ ...named, ...evidence, ...backupStatus(policy, now()), ticket, policy: settings },
+    backups: evidence?.backups.slice(0, 50) ?? [],
+    drillPassedAt: passed?.endedAt,
+    drillDueAt: (passed?.endedAt ?? openedAt) + settings.drillEveryDays * dayMs,
+  };
+};
+
+export const backupRoutes: Routes = (app, deps) => {
+  const { store, now } = deps;
+  const { backupPolicies } = store;
+
+  route(app, {
+    method: 'get',
+    path: '/v1/site-backups',
+    permission: 'recovery.read',
+    summary: 'List the state of every site’s backups',
+    tag,
+    response: page(summarySchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const policies = new Map((await backupPolicies.list(scope)).items.map((one) => [one.id, one]));
+      const views = await Promise.all(
+        (await sitesOf(store, scope)).map((site) => viewOf(deps, scope, site, policies.get(site.id))),
+      );
+      return c.json({ items: views.map((view) => toResponse(summarySchema, view)) });
+    },
+  });
+
+  route(app, {
+    method: 'get',
+    path: '/v1/sites/:id/backups',
+    permission: 'recovery.read',
+    summary: 'Get a site’s backup policy, evidence and state',
+    tag,
+    response: detailSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const site = await siteOf(store, scope, c.req.param('id'));
+      return c.json(
+        toResponse(detailSchema, await viewOf(deps, scope, site, await backupPolicies.get(scope, site.id))),
+      );
+    },
+  });
+
+  route(app, {
+    method: 'put',
+    path: '/v1/sites/:id/backup-policy',
+    permission: 'recovery.write',
+    summary: 'Set a site’s backup policy',
+    description: 'A change needs a `reason`. A change of `drill` also needs a newly signed check set.',
+    tag,
+    body: policyBody,
+    response: detailSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const site = await siteOf(store, scope, c.req.param('id'));
+      const { reason, ...settings } = await readPolicy(c, policyBody);
+      const draft = { id: site.id, customer: site.customer, settings, episodes: 0, openedAt: now() };
+      const policy = await savePolicy(backupPolicies, scope, draft, reason);
+      return c.json(toResponse(detailSchema, await viewOf(deps, scope, site, policy)));
+    },
+  });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/sites/:id/backups',
+    permission: 'recovery.report',
+    summary: 'Report a site’s backups',
+    description:
+      'The body is one plain report, or the output of `pgbackrest info --output=json`. Repeats change nothing.',
+    tag,
+    body: z.union([plainReport, pgBackRestInfo]),
+    response: summarySchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const site = await siteOf(store, scope, c.req.param('id'));
+      const text = await readFileText(c);
+      const body = text.trimStart().startsWith('[')
+        ? parseJson(pgBackRestInfo, text)
+        : parseJson(plainReport, text);
+      const policy = await backupPolicies.update(scope, site.id, (old) => {
+        const report = Array.isArray(body) ? fromPgBackRest(body, old.settings.stanza) : fromPlain(body);
+        return {
+          record: { ...old, evidence: addEvidence(old.evidence, report, now()) },
+          action: 'evidence-received',
+        };
+      });
+      if (!policy) throw invalidField('', 'noPolicy', msg('recovery.noPolicy', { site: site.id }));
+      await trackBackups(deps, policy);
+      return c.json(
+        toResponse(summarySchema, await viewOf(deps, scope, site, await backupPolicies.get(scope, site.id))),
+      );
+    },
+  });
+};

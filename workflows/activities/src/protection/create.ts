@@ -1,0 +1,36 @@
+/** The activities of drills and security reviews, and the periodic work of backups and advisories. */
+import type { ConnectorHost } from '@perennial/connectors/ports';
+import type { JobStep } from '@perennial/definitions/background/contract';
+import type { DrillActivities } from '@perennial/definitions/drill/contract';
+import { commandTicket } from '@perennial/temporal/command-ticket';
+import type { UseCaseDeps } from '@perennial/use-cases/deps';
+import { endDrill } from '@perennial/use-cases/drill/end';
+import { loadDrill, type RunCheck, runDrillStep } from '@perennial/use-cases/drill/run';
+import { sweepProtection } from '@perennial/use-cases/protection/sweep';
+import { runReview } from '@perennial/use-cases/security-review/run';
+import { Context } from '@temporalio/activity';
+import { beating } from '../migration/beating.ts';
+import { runCheckAt } from '../probe/run-check.ts';
+
+export const protectionActivities = (
+  given: Pick<UseCaseDeps, 'store' | 'now' | 'logger'>,
+  connectors: ConnectorHost,
+): DrillActivities & { runSecurityReview: JobStep; sweepProtection: () => Promise<void> } => {
+  const deps: UseCaseDeps = {
+    ...given,
+    command: (workflowId, envelope) => commandTicket(Context.current().client, workflowId, envelope),
+    wake: () => {},
+  };
+  const run: RunCheck = (request, inputs) =>
+    runCheckAt({ store: deps.store, connectors }, request, {
+      inputs,
+      signal: Context.current().cancellationSignal,
+    });
+  return {
+    loadDrill: (job) => beating(() => loadDrill(deps, job)),
+    runDrillStep: (job, step) => beating(() => runDrillStep(deps, run, job, step)),
+    endDrill: (job) => beating(() => endDrill(deps, job)),
+    runSecurityReview: (job) => beating(() => runReview(deps, run, job)),
+    sweepProtection: () => beating(() => sweepProtection(deps)),
+  };
+};

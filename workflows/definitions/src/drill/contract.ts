@@ -1,0 +1,24 @@
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Job } from '@perennial/domain/background/rules';
+import type { DrillState, Outcome, PlannedStep, Targets } from '@perennial/domain/drill/rules';
+import type { Display } from '@perennial/domain/flow/display/rules';
+
+export type DrillProgress = {
+  site: string;
+  customer: string;
+  targets: Targets;
+  display: Display;
+  /** Set while the drill waits for it. */
+  approval?: ApprovalRecord | undefined;
+  /** Empty unless the drill is approved and has not ended. */
+  steps: PlannedStep[];
+};
+
+export type DrillEnd = { state: DrillState; rpoMs?: number | undefined; rtoMs?: number | undefined };
+
+export type DrillActivities = {
+  /** Undefined if the store has no such drill. */
+  loadDrill(job: Job): Promise<DrillProgress | undefined>;
+  runDrillStep(job: Job, step: string): Promise<Outcome>;
+  endDrill(job: Job): Promise<DrillEnd>;
+};
