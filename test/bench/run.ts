@@ -14,6 +14,7 @@ import type { Sizes } from './clocks/world.ts';
 import { console } from './console/subject.ts';
 import { faults } from './faults/subject.ts';
 import { migrate, migrateCases } from './migrate/subject.ts';
+import { monitoring } from './monitoring/subject.ts';
 import type { Measured, Say } from './part.ts';
 import { registers } from './registers/subject.ts';
 import { asJson, asTable, machineNow } from './report.ts';
@@ -45,6 +46,7 @@ const subjects: Record<
   faults,
   registers,
   channels,
+  monitoring,
   backup: (reps, say, { tickets }) => backup(reps, say, tickets),
   search: (reps, say, { tickets }) => search(reps, say, tickets),
   console: (reps, say, { tickets }) => console(reps, say, tickets),

@@ -17,6 +17,7 @@ import { addLogin } from './commands/identity/login.ts';
 import { addAccess } from './commands/identity/matrix.ts';
 import { addKeys } from './commands/key/index.ts';
 import { addMigrations } from './commands/migration/index.ts';
+import { addMonitors } from './commands/monitor/index.ts';
 import { addBackup } from './commands/operate/backup.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addVendor } from './commands/operate/vendor.ts';
@@ -51,6 +52,7 @@ const features: readonly AddCommands[] = [
   ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],
   ...[addReleases, addFreezes, addFleet, addRegulations, addAgents],
+  addMonitors,
   ...[addLogin, addPeople, addAccess, addKeys, addSecrets, addSecurityEvents, addAudit],
 ];
 

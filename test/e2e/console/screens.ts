@@ -38,6 +38,11 @@ export const screensOf = ({
     [
       ...pages('/', '/?lanes=customer', '/?wall=true', '/tickets', '/tickets?closed=true', '/tickets/new'),
       ...pages('/tickets/T-1005', '/tickets/T-1006', '/work', '/work?show=all'),
+      ...pages('/prevention?tab=status', '/prevention?tab=availability&site=acme-shanghai'),
+      ...[
+        adding('/prevention?tab=monitors'),
+        { at: '/prevention?tab=monitors&site=acme-shanghai&id=server' },
+      ],
       ...pages('/migrations', `/migrations/${migration}`, `/migrations/${migration}?tab=held`),
       ...pages(`/migrations/${migration}?tab=checks`, '/contracts', '/contracts/acme-service'),
       ...pages('/reports', '/reports?figure=sla-attainment', `/approvals/${approval}`),

@@ -15,6 +15,7 @@ import { seedFieldSupport } from './field-support.ts';
 import { seedHistory } from './history/seed.ts';
 import { postImprovements } from './improvements.ts';
 import { createDemoKeys } from './keys.ts';
+import { seedMonitors } from './monitors.ts';
 import { seedPeople } from './people.ts';
 import { postTo } from './post.ts';
 import { demoRegisters } from './registers.ts';
@@ -87,6 +88,7 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
       return { keys: before.keys, sites: before.sites, people: before.complete };
     const now = (known ? before.since : undefined) ?? Date.now();
     const sites = await seedRegisters(store, target.intake, now);
+    await seedMonitors(store, scope, reason);
     let begun: Begun = known
       ? { ...before, sites, since: now }
       : { keys: await createDemoKeys(store, now), sites, since: now };

@@ -31,6 +31,8 @@ export type BreachFact = {
   ticket: string;
   /** Set for a site's missed availability target, which only a clause that names its clock answers. */
   site?: string;
+  /** Of that target, such as `2026-03`. */
+  period?: string;
   clock: string;
   level: Level;
   module: string;

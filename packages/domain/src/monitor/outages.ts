@@ -1,6 +1,6 @@
 /** Decides which failures of a site's monitors are one outage, and when it has ended. */
 import type { Span } from '../freeze/rules.ts';
-import type { Level } from '../ticket/rules.ts';
+import { type Level, levels } from '../ticket/rules.ts';
 import { ancestorsOf } from './dependencies.ts';
 import { asMaintenance, type History, intervalsOf, overlay } from './intervals.ts';
 import type { Monitor, Outage } from './rules.ts';
@@ -29,7 +29,7 @@ const isFailing = ({ last, tracker }: Monitor, now: number): boolean =>
   last?.verdict === 'down' && now <= (tracker?.staleAt ?? 0);
 
 /** Down time outside maintenance. `isOpen`: a monitor is down, but it is too early to call that an outage. */
-const failuresOf = (monitor: Watched, { maintenance, from, now }: Situation) => {
+const failuresOf = (monitor: Watched, { maintenance, outages, from, now }: Situation) => {
   const { level, failAfter } = monitor.settings;
   if (level === 'none') return { failures: [], isOpen: false };
   const state = stateNow(monitor.tracker, now);
@@ -47,7 +47,8 @@ const failuresOf = (monitor: Watched, { maintenance, from, now }: Situation) => 
     if (isEdge && lastFailedAt < span.from + (failAfter - 1) * intervalOf(monitor.settings)) return [];
     return [{ from: span.from, to: span.to, monitor, level, isLive }];
   });
-  return { failures, isOpen: isDown && !failures.some(({ isLive }) => isLive) };
+  const isKnown = outages.some((one) => one.to === undefined && one.monitors.includes(monitor.id));
+  return { failures, isOpen: isDown && !isKnown && !failures.some(({ isLive }) => isLive) };
 };
 
 /** What may explain a failure: the monitor itself, and those it depends on that were not seen working since. */
@@ -87,12 +88,12 @@ const endOf = (outage: Outage, { monitors, now }: Situation): number | undefined
   return ends.some((at) => at > outage.from) ? Math.max(...ends) : now;
 };
 
-/** Returns the outages as they should be now. `isUndecided`: plan again soon, even without new results. */
-export const planOutages = (situation: Situation): { outages: Outage[]; isUndecided: boolean } => {
+/** Returns the outages as they should be now. `againInMs`: plan again then, even without new results. */
+export const planOutages = (situation: Situation): { outages: Outage[]; againInMs: number | undefined } => {
   const { monitors, now } = situation;
   const outages = structuredClone([...situation.outages]);
   const found = monitors.map((monitor) => failuresOf(monitor, situation));
-  let isUndecided = found.some(({ isOpen }) => isOpen);
+  let againInMs = found.some(({ isOpen }) => isOpen) ? 2_000 : undefined;
   for (const failure of found.flatMap(({ failures }) => failures).sort((a, b) => a.from - b.from)) {
     const { monitor, from, to, level, isLive } = failure;
     const { cause, unseen, ids } = suspectsOf(failure, situation);
@@ -117,20 +118,21 @@ export const planOutages = (situation: Situation): { outages: Outage[]; isUndeci
     const isJustDecided =
       monitor.tracker?.streaks.down?.n === monitor.settings.failAfter && now < decidedAt + dependencyWaitMs;
     if (cause === monitor && unseen.length > 0 && isJustDecided) {
-      isUndecided = true;
+      againInMs = 300;
       continue;
     }
-    const causeLevel = cause.settings.level === 'none' ? level : cause.settings.level;
     outages.push({
       ...{ tenant: monitor.tenant, site: monitor.site, id: `${monitor.id}/${from}`, cause: cause.id, from },
       monitors: [...new Set([cause.id, monitor.id])],
       ...(cause.settings.interface && { interface: cause.settings.interface.id }),
-      ...(isLive ? { level: causeLevel < level ? causeLevel : level } : { level: 'P3', to, late: true }),
+      ...(isLive
+        ? { level: levels.find((one) => one === level || one === cause.settings.level) ?? level }
+        : { level: 'P3', to, late: true }),
     });
   }
   for (const outage of outages) {
     const to = outage.to ?? endOf(outage, situation);
     if (to !== undefined) outage.to = to;
   }
-  return { outages, isUndecided };
+  return { outages, againInMs };
 };

@@ -2,6 +2,7 @@
 
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { periodOf } from '@perennial/domain/entitlement/period';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { availabilityClock } from '@perennial/domain/monitor/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
@@ -50,6 +51,7 @@ export const noteAvailability =
                 id: _id,
                 ticket,
                 site,
+                period: periodOf(contract.availability?.per ?? 'month', dueAt, contract.timeZone),
                 clock: availabilityClock,
                 level: 'P1',
                 module: '',

@@ -140,9 +140,7 @@ export const recordResults =
         const usable = inOrder(results.filter(({ at }) => at >= oldest && at <= newest));
         const { set, reviewFrom } = await add(rows, session, row, usable, writes);
         const isHeld = release !== undefined && release.lease === row.lease;
-        const update = isHeld
-          ? { $set: { ...set, dueAt: release.dueAt }, $unset: { lease: true as const } }
-          : { $set: set };
+        const update = { $set: { ...set, ...(isHeld && { dueAt: release.dueAt, lease: '' }) } };
         writes.monitors.push({ updateOne: { filter: { _id: row._id }, update } });
         if (reviewFrom !== undefined) await askReview(rows, session, row, reviewFrom, now() + reviewInMs);
       }

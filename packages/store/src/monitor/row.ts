@@ -14,6 +14,7 @@ export type MonitorRow = Monitor & {
   removed?: true;
   /** Its next run, or the end of a worker's lease. Absent while it is disabled. */
   dueAt?: number;
+  /** Empty or absent unless a worker holds it. */
   lease?: string;
   tokenHash?: string;
 };

@@ -41,7 +41,7 @@ export const monitorRuns = ({ rows, now }: StoreContext) => {
     async expedite(monitors: readonly MonitorRef[], unseenSince: number): Promise<void> {
       await rows.monitors.updateMany(
         {
-          ...{ _id: { $in: monitors.map(monitorKey) }, lease: { $exists: false }, dueAt: { $gt: now() } },
+          ...{ _id: { $in: monitors.map(monitorKey) }, lease: { $not: { $gt: '' } }, dueAt: { $gt: now() } },
           ...{ 'last.at': { $not: { $gte: unseenSince } }, 'last.verdict': { $ne: 'down' } },
         },
         { $set: { dueAt: now() } },
@@ -49,15 +49,12 @@ export const monitorRuns = ({ rows, now }: StoreContext) => {
     },
     /** Returns false for an unknown token. */
     async beat(token: string, beat: Beat): Promise<boolean> {
-      const row = await rows.monitors.findOneAndUpdate({ tokenHash: sha256(token) }, { $set: { beat } });
-      // At most one result a second, however often a job calls.
-      const dueAt = Math.max(now(), (row?.last?.at ?? 0) + 1_000);
-      if (row)
-        await rows.monitors.updateOne(
-          { _id: row._id, dueAt: { $gt: dueAt } },
-          { $set: { dueAt }, $unset: { lease: true } },
-        );
-      return row !== null;
+      const row = await rows.monitors.findOne({ tokenHash: sha256(token) });
+      if (!row) return false;
+      // At most one result a second, however often a job calls. A check that is running has missed this beat.
+      const due = row.settings.enabled && { dueAt: Math.max(now(), (row.last?.at ?? 0) + 1_000), lease: '' };
+      await rows.monitors.updateOne({ _id: row._id }, { $set: { beat, ...due } });
+      return true;
     },
     /** Since when heartbeats could be received without interruption. Undefined if they cannot be now. */
     listeningSince,

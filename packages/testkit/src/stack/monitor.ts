@@ -27,6 +27,11 @@ export const exempt: { readonly [name in Collection]?: string } = {
   sendSlots: 'counters of rate limits, which expire',
   kfChats: 'as sendSlots',
   kfSyncs: 'a queue: the messages that it fetches are in inbound',
+  monitorResults: 'measurements, which expire',
+  monitorRollUps: 'as monitorResults',
+  monitorStates: 'derived from monitorResults',
+  monitoredSites: 'a queue, and a copy of the windows that are audited with the site',
+  outages: 'derived from monitorStates; its ticket has its own trail',
   alerts: 'remembers the ticket of each alert, which has its own trail',
   drifts: 'remembers that a ticket was opened, which has its own trail',
   agentTasks: 'a mailbox: what is run at a site is audited with its upgrade',
@@ -55,6 +60,10 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
   channels: {
     fields: ['okAt', 'failedAt', 'error', 'cursor', 'holder', 'heldUntil'],
     why: 'the health, position and lease of a listener',
+  },
+  monitors: {
+    fields: ['dueAt', 'lease', 'tracker', 'last', 'lastFailure', 'beat'],
+    why: 'its lease and its latest results',
   },
   agents: { fields: ['seenAt'], why: 'as sessions' },
   sessions: { fields: ['seenAt'], why: 'when somebody was last there decides nothing that is recorded' },

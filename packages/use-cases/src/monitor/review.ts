@@ -34,13 +34,12 @@ export const reviewSite = async (
   ]);
   const terms = contractIn(contracts, site.customer, { from: now, to: now + 1 })?.availability;
   const maintenance = maintenanceAt(site, terms?.weeklyWindows ?? true);
-  const { outages, isUndecided } = planOutages({ monitors, outages: known, maintenance, from, now });
+  const { outages, againInMs } = planOutages({ monitors, outages: known, maintenance, from, now });
   for (const [i, outage] of outages.entries())
     if (canonicalText(outage) !== canonicalText(known[i] ?? {})) await store.outages.put(outage);
   const context = { deps, scope, site, monitors, outages: outages.toSorted((a, b) => a.from - b.from) };
   // Opening comes first because it needs no Temporal, unlike a note.
   for (const outage of context.outages) await openOutageTicket(context, outage);
   for (const outage of context.outages) await noteOnTicket(context, outage);
-  if (isUndecided) return maintenance.some((span) => span.from <= now && now + 3_000 < span.to) ? 3_000 : 500;
-  return outages.some(({ refused, to }) => refused && to === undefined) ? 60_000 : undefined;
+  return againInMs ?? (outages.some(({ refused, to }) => refused && to === undefined) ? 60_000 : undefined);
 };

@@ -8,6 +8,7 @@ import { credit } from './credit.ts';
 import { heading } from './heading.ts';
 import { identity } from './identity.ts';
 import { migration } from './migration.ts';
+import { monitor } from './monitor.ts';
 import { operate } from './operate.ts';
 import { record } from './record.ts';
 import { register } from './register.ts';
@@ -27,6 +28,7 @@ export const cli = {
   ...heading,
   ...identity,
   ...migration,
+  ...monitor,
   ...operate,
   ...record,
   ...register,

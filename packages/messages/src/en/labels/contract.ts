@@ -1,5 +1,6 @@
 export const contract = {
   'clock.acknowledge': 'Acknowledgement',
+  'clock.availability': 'Availability',
   'clock.response': 'First response',
   'clock.arrival': 'Arrival on site',
   'clock.workaround': 'Fix or workaround',

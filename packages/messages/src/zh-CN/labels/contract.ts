@@ -3,6 +3,7 @@ import type { Translation } from '../../translate.ts';
 
 export const contract = {
   'clock.acknowledge': '接单确认',
+  'clock.availability': '可用率',
   'clock.response': '首次响应',
   'clock.arrival': '到达现场',
   'clock.workaround': '修复或临时措施',

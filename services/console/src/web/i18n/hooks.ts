@@ -38,7 +38,7 @@ export const useLocalized = (): ((text: { zh: string; en: string }) => string) =
 export const useClockName = (): ((name: string) => string) => {
   const t = useT();
   return (name) => {
-    const known = clockNames.find((one) => one === name);
+    const known = [...clockNames, 'availability' as const].find((one) => one === name);
     return known ? t(`clock.${known}`) : name;
   };
 };

@@ -29,7 +29,7 @@ const breachOf = ({ credit }: CreditRecord) => {
 
 export const creditView = (record: CreditRecord, scope: Scope) => {
   const { id, customer, contract, version, ticket, month, currency, timeZone, credit } = record;
-  const { clock, level, module, overrunMs } = breachOf(record);
+  const { clock, level, module, overrunMs, site, period } = breachOf(record);
   return {
     id,
     state: credit.state,
@@ -37,6 +37,8 @@ export const creditView = (record: CreditRecord, scope: Scope) => {
     contract: { id: contract, version },
     clause: credit.clause,
     ticket,
+    site,
+    period,
     clock,
     level,
     module,

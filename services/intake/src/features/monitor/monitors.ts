@@ -3,14 +3,16 @@ import { monitorStates } from '@perennial/domain/monitor/rules';
 import { monitorBody, withDefaults } from '@perennial/domain/monitor/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { msg } from '@perennial/messages/message';
-import { parseJson, readBody, readQuery } from '@perennial/service-kit/body';
+import { parseJson, readQuery } from '@perennial/service-kit/body';
 import { readReason } from '@perennial/service-kit/reason';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { sitesOf } from '@perennial/store/monitor/availability';
 import { type SavedMonitor, saveMonitors } from '@perennial/use-cases/monitor/save';
+import type { Context } from 'hono';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
+import { readFileBody } from '../../http/read-file.ts';
 import { toResponse } from '../../http/to-response.ts';
 import { monitorAt, monitorViews, siteOf, tag } from './read.ts';
 import { monitorSchema, savedSchema } from './responses.ts';
@@ -21,6 +23,10 @@ const listQuery = z.strictObject({ site: registerId.optional(), state: z.enum(mo
 
 export const checkedId = (id: string): string =>
   parseJson(z.object({ id: registerId }), JSON.stringify({ id })).id;
+
+/** Reads a JSON or YAML body. */
+export const readSettings = async <S extends z.ZodType>(c: Context, schema: S): Promise<z.output<S>> =>
+  parseJson(schema, JSON.stringify((await readFileBody(c)).value ?? {}));
 
 export const savedView = ({ urls }: IntakeDeps, { token, ...saved }: SavedMonitor) => ({
   ...saved,
@@ -87,7 +93,7 @@ export const monitorRoutes: Routes = (app, deps) => {
     handle: async (c) => {
       const site = await siteOf(deps, c.var.scope, c.req.param('id'));
       const put = [
-        { id: checkedId(c.req.param('monitor')), settings: withDefaults(await readBody(c, monitorBody)) },
+        { id: checkedId(c.req.param('monitor')), settings: withDefaults(await readSettings(c, monitorBody)) },
       ];
       const saved = await saveMonitors(deps, c.var.scope, site, { put, reason: readReason(c) });
       return c.json(toResponse(savedSchema, savedView(deps, only(saved))));

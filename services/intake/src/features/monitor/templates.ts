@@ -14,7 +14,7 @@ import { applyTemplate } from '@perennial/use-cases/monitor/save';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { checkedId, savedView } from './monitors.ts';
+import { checkedId, readSettings, savedView } from './monitors.ts';
 import { siteOf, tag } from './read.ts';
 import { savedSchema, templateSchema } from './responses.ts';
 
@@ -65,7 +65,7 @@ export const templateRoutes: Routes = (app, deps) => {
     reason: 'if changed',
     response: templateSchema,
     handle: async (c) => {
-      const [id, body] = [checkedId(c.req.param('id')), await readBody(c, templateBody)];
+      const [id, body] = [checkedId(c.req.param('id')), await readSettings(c, templateBody)];
       const template = { ...body, id, monitors: body.monitors.map(withDefaults) };
       await store.monitors.putTemplate(c.var.scope, id, template, readReason(c));
       return c.json(toResponse(templateSchema, (await viewer(c.var.scope))(template)));

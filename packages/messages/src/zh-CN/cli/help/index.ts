@@ -4,6 +4,7 @@ import { common } from './common.ts';
 import { contract } from './contract.ts';
 import { identity } from './identity.ts';
 import { migration } from './migration.ts';
+import { monitor } from './monitor.ts';
 import { operate } from './operate.ts';
 import { register } from './register.ts';
 import { search } from './search.ts';
@@ -17,6 +18,7 @@ export const help = {
   ...contract,
   ...identity,
   ...migration,
+  ...monitor,
   ...operate,
   ...register,
   ...search,

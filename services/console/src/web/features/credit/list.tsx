@@ -10,6 +10,7 @@ import { Dialog } from '../../parts/dialog.tsx';
 import { useDuration } from '../../parts/duration.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Instant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { CreditEvidence } from './evidence.tsx';
@@ -56,10 +57,21 @@ const CreditCard = ({ credit }: { credit: Credit }) => {
         </Badge>
       </Group>
       <Text size="sm">
-        <Anchor component={Link} to={`/tickets/${credit.ticket}`} size="sm" underline="always">
-          {credit.ticket}
-        </Anchor>{' '}
-        · {credit.level} · {clockName(credit.clock)} ·{' '}
+        {credit.site === undefined ? (
+          <Anchor component={Link} to={`/tickets/${credit.ticket}`} size="sm" underline="always">
+            {credit.ticket}
+          </Anchor>
+        ) : (
+          <TextLink
+            to="/prevention"
+            search={{ tab: 'availability', site: credit.site, period: credit.period }}
+            size="sm"
+            underline="always"
+          >
+            {credit.site}
+          </TextLink>
+        )}{' '}
+        · {credit.period ?? credit.level} · {clockName(credit.clock)} ·{' '}
         {t('common.overdue', { time: duration(credit.overrunMs) })}
       </Text>
       <Group gap="xs" mt="xs">

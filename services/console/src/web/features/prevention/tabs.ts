@@ -1,5 +1,7 @@
 /** The tabs of the Prevention page. Each is loaded when it is opened. */
+
 import type { Action } from '@perennial/domain/access/matrix';
+import { lazyRouteComponent } from '@tanstack/react-router';
 import type { ComponentType } from 'react';
 
 /** In the order in which they are shown. */
@@ -13,6 +15,22 @@ export type Tab = { needs: Action; content: ComponentType; for?: 'vendor' | 'cus
 
 export const tabs: { [Name in TabName]?: Tab } = {
   // Monitoring
+  status: {
+    needs: 'availability.read',
+    content: lazyRouteComponent(() => import('../monitor/index.ts'), 'StatusTab'),
+  },
+  monitors: {
+    needs: 'monitor.read',
+    content: lazyRouteComponent(() => import('../monitor/index.ts'), 'MonitorsTab'),
+  },
+  availability: {
+    needs: 'availability.read',
+    content: lazyRouteComponent(() => import('../monitor/index.ts'), 'AvailabilityTab'),
+  },
+  interfaces: {
+    needs: 'monitor.read',
+    content: lazyRouteComponent(() => import('../monitor/index.ts'), 'InterfacesTab'),
+  },
   // Health checks and customizations
   // Recovery and security
 };

@@ -1,0 +1,144 @@
+/** Availability by site. Each figure links to the intervals behind it. */
+import { Badge, Button, Group, Stack, Text } from '@mantine/core';
+import type { Availability, StateInterval } from '@perennial/client/client';
+import { api } from '../../api/client.ts';
+import { type Column, DataTable } from '../../parts/data-table.tsx';
+import { useDuration } from '../../parts/duration.ts';
+import { Instant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
+import { Section } from '../../parts/section.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { useMonitorT } from './messages.ts';
+import { PeriodSelect, percentText, StateBadge, TicketLink, Timeline, worstFirst } from './parts.tsx';
+import { rangeQuery, useLive, useNavigate, useSearch } from './queries.ts';
+
+const shownIntervals = 300;
+
+const Target = ({ target, met }: Pick<Availability, 'target' | 'met'>) => {
+  const s = useMonitorT();
+  if (target === undefined) return null;
+  return (
+    <Group gap="xs" wrap="nowrap">
+      {percentText(s, target)}
+      {met === undefined ? null : (
+        <Badge variant="light" color={met ? 'gray' : 'red'} tt="none" miw="max-content">
+          {s(met ? 'met' : 'missed')}
+        </Badge>
+      )}
+    </Group>
+  );
+};
+
+const SiteIntervals = ({ site: id, period }: { site: string; period: string }) => {
+  const [s, duration, { view }, navigate] = [useMonitorT(), useDuration(), useSearch(), useNavigate()];
+  const { data, error, refetch } = useLive(['availability', id, period], (options) =>
+    api.get('/v1/sites/{id}/availability', { ...options, params: { id }, query: rangeQuery(period) }),
+  );
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  const wanted = data.intervals.filter(({ state }) => (view ?? state) === state).toReversed();
+  const outagesIn = ({ from, to, state }: StateInterval) =>
+    data.outages.filter(
+      (one) =>
+        state === 'down' &&
+        Date.parse(one.from) < Date.parse(to) &&
+        Date.parse(from) < Date.parse(one.to ?? to),
+    );
+  return (
+    <Section title={data.name} actions={<Target {...data} />}>
+      <Text fz={28} fw={600} lh={1}>
+        {percentText(s, data.percent)}
+      </Text>
+      <Timeline intervals={data.intervals} />
+      <Group gap={6}>
+        {[undefined, ...worstFirst].map((state) => (
+          <Button
+            key={state ?? ''}
+            size="compact-sm"
+            variant={state === view ? 'light' : 'default'}
+            aria-pressed={state === view}
+            onClick={() => void navigate({ search: (old) => ({ ...old, view: state }), replace: true })}
+          >
+            {state ? `${s('state', { state })} · ${duration(data[`${state}Ms`])}` : s('all')}
+          </Button>
+        ))}
+      </Group>
+      <DataTable
+        query={{ data: { items: wanted.slice(0, shownIntervals) } }}
+        keyOf={({ from }) => from}
+        none={s('noIntervals')}
+        columns={[
+          [s('status'), ({ state }) => <StateBadge state={state} />],
+          [s('from'), ({ from }) => <Instant at={from} />],
+          [s('to'), ({ to }) => <Instant at={to} />],
+          [s('duration'), ({ from, to }) => duration(Date.parse(to) - Date.parse(from))],
+          [
+            s('cause'),
+            (interval) =>
+              outagesIn(interval).map(({ from, monitors, ticket }) => (
+                <div key={`${from} ${monitors}`}>
+                  {monitors.join(', ')} <TicketLink no={ticket} />
+                </div>
+              )),
+          ],
+        ]}
+      />
+      {wanted.length > shownIntervals ? (
+        <Text size="xs" c="dimmed">
+          {s('firstOf', { n: shownIntervals, total: wanted.length })}
+        </Text>
+      ) : null}
+    </Section>
+  );
+};
+
+const SiteFigures = ({ period }: { period: string }) => {
+  const [s, duration] = [useMonitorT(), useDuration()];
+  const query = useLive(['availability', period], (options) =>
+    api.get('/v1/availability', { ...options, query: rangeQuery(period) }),
+  );
+  const link = ({ site }: Availability, text: string, view?: string) => (
+    <TextLink to="/prevention" search={{ tab: 'availability', site, period, view }} size="sm">
+      {text}
+    </TextLink>
+  );
+  return (
+    <DataTable
+      query={query}
+      keyOf={({ site }) => site}
+      none={s('noSites')}
+      how={s('noAvailabilityHow')}
+      columns={[
+        [s('site'), ({ name }) => name],
+        [s('availability'), (row) => link(row, percentText(s, row.percent))],
+        [s('target'), (row) => <Target {...row} />],
+        ...(['down', 'degraded', 'maintenance', 'unknown'] as const).map(
+          (state): Column<Availability> => [
+            s('state', { state }),
+            (row) => (row[`${state}Ms`] > 0 ? link(row, duration(row[`${state}Ms`]), state) : '–'),
+          ],
+        ),
+      ]}
+    />
+  );
+};
+
+export const AvailabilityTab = () => {
+  const [s, { site, period = '720h' }] = [useMonitorT(), useSearch()];
+  return (
+    <Stack>
+      <Group gap="md">
+        <PeriodSelect period={period} />
+        {site === undefined ? null : (
+          <TextLink to="/prevention" search={{ tab: 'availability', period }} size="sm">
+            {s('backToSites')}
+          </TextLink>
+        )}
+      </Group>
+      {site === undefined ? <SiteFigures period={period} /> : <SiteIntervals site={site} period={period} />}
+      <Text size="xs" c="dimmed">
+        {s('formula')}
+      </Text>
+    </Stack>
+  );
+};

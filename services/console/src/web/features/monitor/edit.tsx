@@ -1,0 +1,120 @@
+import { Alert, Stack, Text } from '@mantine/core';
+import type { Monitor, SavedMonitor } from '@perennial/client/client';
+import { useQuery } from '@tanstack/react-query';
+import { Fragment } from 'react';
+import { api, fetchAllPages, reasonHeader } from '../../api/client.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { bind, type Json } from '../../parts/form/bind.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Field } from '../../parts/form/fields.ts';
+import { Secret } from '../../parts/secret.tsx';
+import { type InterfaceChoices, monitorFields } from './fields.ts';
+import { useMonitorT } from './messages.ts';
+import { monitoringKey } from './queries.ts';
+
+export const asJson = (body: Json): Blob => new Blob([JSON.stringify(body)], { type: 'application/json' });
+
+export const useReasonField = (): Field => ({ kind: 'line', name: 'reason', label: useT()('common.reason') });
+
+/** What the user must know after saving: a secret URL, a failed trial, or a missing signature. */
+export const SavedNotes = ({ saved }: { saved: readonly SavedMonitor[] }) => {
+  const s = useMonitorT();
+  return (
+    <Stack gap="xs">
+      {saved.some(({ needsSignature }) => needsSignature) ? (
+        <Alert color="yellow">{s('needsSignature')}</Alert>
+      ) : null}
+      {saved.map(({ id, heartbeatUrl, trial }) => (
+        <Fragment key={id}>
+          {trial?.verdict === 'down' ? (
+            <Alert color="orange">{s('trialFailed', { id, evidence: trial.evidence })}</Alert>
+          ) : null}
+          {heartbeatUrl ? <Text size="sm">{s('heartbeatHow', { id })}</Text> : null}
+          {heartbeatUrl ? <Secret secret={heartbeatUrl} /> : null}
+        </Fragment>
+      ))}
+    </Stack>
+  );
+};
+
+const useInterfaceChoices = (enabled: boolean) =>
+  useQuery({
+    queryKey: ['interface-choices'],
+    enabled,
+    queryFn: async () => {
+      const [rows, calendars] = await Promise.all([
+        fetchAllPages((query) => api.get('/v1/registers/{name}', { params: { name: 'interfaces' }, query })),
+        api.get('/v1/calendars'),
+      ]);
+      const interfaces = rows.flatMap((row) =>
+        'site' in row && 'name' in row
+          ? { value: String(row.id), label: `${row.name} (${row.site})`, site: String(row.site) }
+          : [],
+      );
+      return {
+        interfaces,
+        calendars: calendars.items.map(({ id }) => ({ value: id, label: id })),
+      } satisfies InterfaceChoices;
+    },
+  }).data ?? { interfaces: [], calendars: [] };
+
+type Props = { monitor?: Monitor; site?: string | undefined; isInterface: boolean };
+
+export const EditMonitor = ({ monitor, site, isInterface }: Props) => {
+  const [t, s, choices, reasonField] = [
+    useT(),
+    useMonitorT(),
+    useInterfaceChoices(isInterface),
+    useReasonField(),
+  ];
+  const siteField: Field = { kind: 'entry', of: 'sites', name: 'site', label: s('site'), initially: site };
+  const idField: Field = { kind: 'line', name: 'id', label: s('id'), placeholder: 'erp-login', half: true };
+  const form = bind(
+    [
+      ...(monitor || isInterface ? [] : [siteField]),
+      { kind: 'line', name: 'name', label: t('common.name'), ...(!monitor && { half: true }) },
+      ...(monitor ? [] : [idField]),
+      ...monitorFields(s, isInterface ? choices : undefined),
+      ...(monitor ? [reasonField] : []),
+    ],
+    monitor?.settings,
+  );
+  return (
+    <DialogButton
+      label={s(monitor ? 'edit' : 'add')}
+      variant={monitor ? 'default' : 'filled'}
+      submit={s('save')}
+      form={{ fields: form.fields, bodyOf: (values) => ({ values, body: form.bodyOf(values) }) }}
+      send={({ values, body: { site: _, id: __, reason: _reason, ...settings } }) => {
+        const ofInterface = choices.interfaces.find(({ value }) => value === values['interface.id']);
+        const params = {
+          id: monitor?.site ?? ofInterface?.site ?? values.site ?? '',
+          monitor: monitor?.id ?? values.id?.trim() ?? '',
+        };
+        return api.put('/v1/sites/{id}/monitors/{monitor}', {
+          params,
+          body: asJson(settings),
+          headers: reasonHeader(values.reason),
+        });
+      }}
+      answer={(saved) =>
+        saved.heartbeatUrl || saved.needsSignature || saved.trial?.verdict === 'down' ? (
+          <SavedNotes saved={[saved]} />
+        ) : undefined
+      }
+      changes={[]}
+    />
+  );
+};
+
+type RemoveProps = { intro: string; remove: (headers: Record<string, string>) => Promise<unknown> };
+
+export const RemoveButton = ({ intro, remove }: RemoveProps) => (
+  <DialogButton
+    label={useMonitorT()('remove')}
+    intro={<Text size="sm">{intro}</Text>}
+    form={{ fields: [useReasonField()], bodyOf: ({ reason }) => reasonHeader(reason) }}
+    send={remove}
+    changes={monitoringKey}
+  />
+);

@@ -1,0 +1,93 @@
+/** The status page. Customers see their own sites. */
+import { Box, Group, SimpleGrid, Text } from '@mantine/core';
+import type { SiteStatus } from '@perennial/client/client';
+import { IconActivity } from '@tabler/icons-react';
+import { api } from '../../api/client.ts';
+import { useInstant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
+import { Section } from '../../parts/section.tsx';
+import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { useMonitorT } from './messages.ts';
+import { Ends, fillOf, percentText, type State, StateBadge, TicketLink, worstFirst } from './parts.tsx';
+import { useLive } from './queries.ts';
+
+/** A day shows its worst state, and is unknown if more of it is unknown than up. */
+const stateOfDay = ({
+  downMs,
+  degradedMs,
+  upMs,
+  unknownMs,
+  maintenanceMs,
+}: SiteStatus['days'][number]): State => {
+  if (downMs > 0) return 'down';
+  if (degradedMs > 0) return 'degraded';
+  if (upMs > unknownMs) return 'up';
+  return maintenanceMs > unknownMs ? 'maintenance' : 'unknown';
+};
+
+const SiteCard = ({ status }: { status: SiteStatus }) => {
+  const [s, instant] = [useMonitorT(), useInstant()];
+  const { site, name, state, percent, days, monitors, outages, nextMaintenance: next } = status;
+  return (
+    <Section title={name} actions={<StateBadge state={state} />}>
+      {outages.map(({ from, monitors, ticket }) => (
+        <Text key={`${from} ${monitors}`} size="sm">
+          {s('outageSince', { at: instant(from), monitors: monitors.join(', ') })} <TicketLink no={ticket} />
+        </Text>
+      ))}
+      <div>
+        <Group gap={2} grow wrap="nowrap" role="img" aria-label={s('timeline')}>
+          {days.map((day) => (
+            <Box
+              key={day.from}
+              h={28}
+              bdrs={2}
+              bg={fillOf(stateOfDay(day))}
+              title={`${instant(day.from)} · ${percentText(s, day.percent)}`}
+            />
+          ))}
+        </Group>
+        <Ends from={s('daysAgo')} to={s('today')} />
+      </div>
+      <TextLink to="/prevention" search={{ tab: 'availability', site }} size="sm" underline="always">
+        {s('last30', { percent: percentText(s, percent) })}
+      </TextLink>
+      <Group gap={6}>
+        {monitors.map(({ id, name, state }) => (
+          <StateBadge
+            key={id}
+            state={state}
+            label={state === 'up' ? name : `${name} · ${s('state', { state })}`}
+          />
+        ))}
+      </Group>
+      {next ? (
+        <Text size="xs" c="dimmed">
+          {s('nextMaintenance', { from: instant(next.from), to: instant(next.to) })}
+        </Text>
+      ) : null}
+    </Section>
+  );
+};
+
+export const StatusTab = () => {
+  const s = useMonitorT();
+  const { data, error, refetch } = useLive(['status'], (options) => api.get('/v1/status', options));
+  if (error) return <Failed error={error} retry={() => void refetch()} />;
+  if (!data) return <Loading />;
+  if (data.items.length === 0)
+    return (
+      <Empty title={s('noSites')} icon={IconActivity}>
+        {s('noSitesHow')}
+      </Empty>
+    );
+  return (
+    <SimpleGrid cols={{ base: 1, md: 2 }}>
+      {data.items
+        .toSorted((a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state))
+        .map((status) => (
+          <SiteCard key={status.site} status={status} />
+        ))}
+    </SimpleGrid>
+  );
+};
