@@ -63,18 +63,20 @@ export const countedSpans = ({ counted }: Pick<Monitor, 'counted'>, range: Span)
     range,
   );
 
-/** A site's intervals. Time in which no monitor counted is left out. */
-export const siteIntervals = (
-  histories: readonly History[],
-  maintenance: readonly Span[],
-  range: Span,
-  now: number,
-): StateInterval[] => {
+/**
+ * A site's intervals. Time in which no monitor counted is left out. A monitor that has never had a state, such as one
+ * that awaits the customer's signature, does not hide what the others see.
+ */
+export const siteIntervals = (histories: readonly History[], maintenance: readonly Span[], range: Span, now: number): StateInterval[] => {
   const watched = mergeIntervals(histories.flatMap((history) => countedSpans(history, range)));
+  const seen = histories.flatMap((history) => {
+    const from = Math.max(range.from, history.changes[0]?.at ?? range.to);
+    return countedSpans(history, { from, to: range.to }).map((span) => ({ history, ...span }));
+  });
+  const unseen = overlay([...watched.map((span) => ({ ...span, state: 'unknown' as const })), ...asMaintenance(seen)]);
   return overlay([
-    ...histories.flatMap((history) =>
-      countedSpans(history, range).flatMap((span) => intervalsOf(history, span, now)),
-    ),
+    ...seen.flatMap(({ history, ...span }) => intervalsOf(history, span, now)),
+    ...unseen.filter(({ state }) => state === 'unknown'),
     ...asMaintenance(watched.flatMap((span) => clip(maintenance, span))),
   ]);
 };

@@ -60,6 +60,11 @@ test('a site is down if any monitor is, and maintenance and unknown time are lef
   expect(availabilityOf([]).percent).toBeUndefined();
 });
 
+test('a monitor that has never reported makes a site unknown only if it is alone', () => {
+  const statesWith = (...texts) => drawn(siteIntervals(texts.map(historyOf), [], rangeOf('....'), rangeOf('....').to));
+  expect([statesWith('', '....'), statesWith('', '  ..'), statesWith('')]).toEqual(['....', '??..', '????']);
+});
+
 test('a target is missed by the first millisecond beyond its allowance', () => {
   const overrun = (downMs) => overrunOf({ upMs: 1_000_000 - downMs, degradedMs: 0, downMs }, 99.9);
   expect([overrun(1_000), overrun(1_001)]).toEqual([0, 1]);

@@ -2,7 +2,7 @@
 import { instantOf, localAt } from '@perennial/domain/calendar/zone';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { availabilityOf, clip, overlay } from '@perennial/domain/monitor/intervals';
-import type { Monitor, Outage } from '@perennial/domain/monitor/rules';
+import type { Monitor, MonitorState, Outage } from '@perennial/domain/monitor/rules';
 import { registerId } from '@perennial/domain/register/id';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -24,6 +24,17 @@ const outageView = (monitors: readonly Monitor[]) => (outage: Outage) => ({
   ...outage,
   monitors: outage.monitors.map((id) => monitors.find((one) => one.id === id)?.settings.name ?? id),
 });
+
+/** As in the site's intervals, except that a monitor which does not count towards availability can degrade it. */
+const siteState = (monitors: readonly { availability: boolean; state: MonitorState; since?: number }[]): MonitorState => {
+  const seen = monitors.filter(({ state, since }) => state !== 'unknown' || since !== undefined);
+  const hasCounted = monitors.some(({ availability }) => availability);
+  const states = seen.flatMap(({ availability, state }): MonitorState[] => {
+    if (availability || !hasCounted) return [state];
+    return state === 'down' || state === 'degraded' ? ['degraded'] : [];
+  });
+  return overlay(states.map((state) => ({ from: 0, to: 1, state })))[0]?.state ?? 'unknown';
+};
 
 const lastDays = (timeZone: string, now: number): Span[] => {
   const today = Math.floor(localAt(timeZone, now) / dayMs);
@@ -128,15 +139,6 @@ export const availabilityRoutes: Routes = (app, deps) => {
           ...one.settings,
           ...currentState(one, spans, now),
         }));
-        // A monitor that does not count towards availability can only degrade the site.
-        const hasCounted = monitors.some(({ availability }) => availability);
-        const states = monitors.flatMap(({ availability, state }) =>
-          availability || !hasCounted
-            ? state
-            : state === 'down' || state === 'degraded'
-              ? ('degraded' as const)
-              : [],
-        );
         const { intervals = [], target } = history.find((one) => one.site === site) ?? {};
         const days = (daysIn.get(site.timeZone) ?? []).map((day) => ({
           ...day,
@@ -144,7 +146,7 @@ export const availabilityRoutes: Routes = (app, deps) => {
         }));
         return {
           ...{ ...named(site), monitors, target, days },
-          state: overlay(states.map((state) => ({ from: 0, to: 1, state })))[0]?.state ?? 'unknown',
+          state: siteState(monitors),
           percent: availabilityOf(clip(intervals, { from: days[0]?.from ?? now, to: now })).percent,
           outages: outages.filter((one) => one.site === site.id).map(outageView(own)),
           nextMaintenance: spans?.find(({ to }) => to > now),

@@ -55,7 +55,7 @@ const probeFields = (s: MonitorT, kinds: readonly string[]): Field[] => [
   },
   { kind: 'line', name: 'probe.host', label: s('host'), hint: s('hostHint'), when: is('tcp', 'certificate') },
   { kind: 'number', name: 'probe.port', label: s('port'), when: is('tcp', 'certificate') },
-  { kind: 'source', name: 'probe.query', label: s('query'), hint: s('queryHint'), when: is('sql', 'promql') },
+  { kind: 'text', name: 'probe.query', label: s('query'), hint: s('queryHint'), when: is('sql', 'promql') },
   { kind: 'source', name: 'probe.script', label: s('script'), when: is('command') },
   { kind: 'number', name: 'everyMs', label: s('every'), codec: seconds, initially: '60', half: true },
   {
