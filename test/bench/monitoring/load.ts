@@ -83,6 +83,7 @@ export const underLoad: Part<Size> = async ({ few, sites: all, everyMs }, reps, 
   const posts = Math.ceil(everyMs / 1_500);
   await ticketLatency(fleet, posts / 2);
   const idle = await ticketLatency(fleet, posts);
+  const before = usageOf(fleet).megabytes;
   await growTo(few);
   const small = await watch(fleet, sites, everyMs);
   say(`${few} sites: p99 ${percentile(small.lateness, 99)} s late, ${small.megabytes.toFixed(0)} MB`);
@@ -109,6 +110,7 @@ export const underLoad: Part<Size> = async ({ few, sites: all, everyMs }, reps, 
       'MB',
       { op: '<', target: 400 },
     ),
+    resultOf('monitor_worker_memory_0_sites', [before], 'MB'),
     resultOf(`monitor_worker_memory_${few}_sites`, [small.megabytes], 'MB'),
     resultOf(
       'monitor_worker_cpu',

@@ -98,7 +98,9 @@ test('an outage opens a P1 beside a hanging probe, and its recovery is noted', a
     description: expect.stringContaining('503'),
   });
   plant.status = 200;
-  await eventually(async () => JSON.stringify(await api('GET', `${ticket}/timeline`))).toContain('alert-ended');
+  await eventually(async () => JSON.stringify(await api('GET', `${ticket}/timeline`))).toContain(
+    'alert-ended',
+  );
   expect((await api('GET', '/v1/sites/plant/availability')).downMs).toBeGreaterThan(0);
 }, 120_000);
 

@@ -134,7 +134,7 @@ const noticeTree = ({ hours, ...targets }: NoticePromiseOf<HoursRef>): Tree =>
 export const treeOf = (contract: ContractDraft): ContractTree => {
   const { id, customer, title, titleZh, from, to, timeZone, annualFee, matrix, levels, approval } = contract;
   const { phases, services, credits, feeAdjustment, counterparts, changeNotice, notices } = contract;
-  const { autoCloseAfterMs, reopenWithinMs } = contract;
+  const { autoCloseAfterMs, reopenWithinMs, availability } = contract;
   return present({
     id,
     customer,
@@ -144,7 +144,9 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
     to,
     timeZone,
     annualFee,
-    availability: contract.availability && present(contract.availability),
+    availability:
+      availability &&
+      `${availability.target}% per ${availability.per}${availability.weeklyWindows === false ? ', weekly windows not excused' : ''}`,
     matrix,
     levels: levelsTree(levels),
     phases: phases && keyed(phases, (phase) => phase.name, phaseTree),

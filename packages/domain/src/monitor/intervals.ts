@@ -67,13 +67,21 @@ export const countedSpans = ({ counted }: Pick<Monitor, 'counted'>, range: Span)
  * A site's intervals. Time in which no monitor counted is left out. A monitor that has never had a state, such as one
  * that awaits the customer's signature, does not hide what the others see.
  */
-export const siteIntervals = (histories: readonly History[], maintenance: readonly Span[], range: Span, now: number): StateInterval[] => {
+export const siteIntervals = (
+  histories: readonly History[],
+  maintenance: readonly Span[],
+  range: Span,
+  now: number,
+): StateInterval[] => {
   const watched = mergeIntervals(histories.flatMap((history) => countedSpans(history, range)));
   const seen = histories.flatMap((history) => {
     const from = Math.max(range.from, history.changes[0]?.at ?? range.to);
     return countedSpans(history, { from, to: range.to }).map((span) => ({ history, ...span }));
   });
-  const unseen = overlay([...watched.map((span) => ({ ...span, state: 'unknown' as const })), ...asMaintenance(seen)]);
+  const unseen = overlay([
+    ...watched.map((span) => ({ ...span, state: 'unknown' as const })),
+    ...asMaintenance(seen),
+  ]);
   return overlay([
     ...seen.flatMap(({ history, ...span }) => intervalsOf(history, span, now)),
     ...unseen.filter(({ state }) => state === 'unknown'),

@@ -61,7 +61,8 @@ test('a site is down if any monitor is, and maintenance and unknown time are lef
 });
 
 test('a monitor that has never reported makes a site unknown only if it is alone', () => {
-  const statesWith = (...texts) => drawn(siteIntervals(texts.map(historyOf), [], rangeOf('....'), rangeOf('....').to));
+  const statesWith = (...texts) =>
+    drawn(siteIntervals(texts.map(historyOf), [], rangeOf('....'), rangeOf('....').to));
   expect([statesWith('', '....'), statesWith('', '  ..'), statesWith('')]).toEqual(['....', '??..', '????']);
 });
 

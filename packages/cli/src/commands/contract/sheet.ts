@@ -170,6 +170,7 @@ export const contractSheet = (contract: Terms): string => {
       to: contract.to,
       timeZone: contract.timeZone,
       annualFee: feeOf(contract),
+      availability: contract.availability && `${contract.availability.target} %`,
       autoClose: formatTerm(contract.autoCloseAfterMs),
       reopenWithin: formatTerm(contract.reopenWithinMs),
       fixesNeedingApproval: joined(

@@ -26,7 +26,9 @@ const outageView = (monitors: readonly Monitor[]) => (outage: Outage) => ({
 });
 
 /** As in the site's intervals, except that a monitor which does not count towards availability can degrade it. */
-const siteState = (monitors: readonly { availability: boolean; state: MonitorState; since?: number }[]): MonitorState => {
+const siteState = (
+  monitors: readonly { availability: boolean; state: MonitorState; since?: number }[],
+): MonitorState => {
   const seen = monitors.filter(({ state, since }) => state !== 'unknown' || since !== undefined);
   const hasCounted = monitors.some(({ availability }) => availability);
   const states = seen.flatMap(({ availability, state }): MonitorState[] => {

@@ -52,6 +52,7 @@ export const ContractPage = () => {
           nameOf('customers', customer),
           `${from} – ${to}`,
           annualFee && money(annualFee.amount, annualFee.currency),
+          contract.availability && `${t('clock.availability')} ≥ ${contract.availability.target} %`,
         ]
           .filter(Boolean)
           .join(' · ')}

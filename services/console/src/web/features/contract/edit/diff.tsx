@@ -15,6 +15,7 @@ const clauses = [
     'to',
     'timeZone',
     'annualFee',
+    'availability',
     'currency',
     'matrix',
     'levels',

@@ -1,6 +1,8 @@
 /** The fields of the contract form, named by their path in the model. */
+
 import { policyIds } from '@perennial/domain/approval/rules';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
+import { availabilityClock } from '@perennial/domain/monitor/rules';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '@perennial/domain/ticket/rules';
 import { choicesOf, timeZones } from '../../../parts/form/choices.ts';
@@ -164,7 +166,7 @@ const moneyFields = ({ t, s, clocks }: Context): Field[] => {
           kind: 'many',
           name: 'on.clocks',
           label: s('terms.target'),
-          choices: clocks,
+          choices: [...clocks, { value: availabilityClock, label: t('clock.availability') }],
           optional,
         },
         {
@@ -225,6 +227,26 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
       quarter: true,
     },
     ...slaFields(context, file),
+    { kind: 'heading', name: 'uptime', label: t('clock.availability') },
+    {
+      kind: 'number',
+      name: 'availability.target',
+      label: s('terms.availability'),
+      placeholder: '99.9',
+      optional,
+      half,
+    },
+    {
+      ...{
+        kind: 'pick',
+        name: 'availability.per',
+        label: s('terms.availabilityPer'),
+        initially: 'month',
+        half,
+      },
+      choices: choicesOf(periods, (period) => s(`terms.period.${period}`)),
+      when: (values) => Boolean(values['availability.target']),
+    },
     { kind: 'heading', name: 'handling', label: s('terms.handling') },
     {
       kind: 'number',
