@@ -14,7 +14,7 @@ import type { Session } from '../core/transaction.ts';
 import { askReview } from './reviews.ts';
 import { type MonitorRow, partKey, partsFrom } from './row.ts';
 import { hourOf, packSamples, unpackSamples } from './samples.ts';
-import { writeChanges } from './states.ts';
+import { changeWrites } from './states.ts';
 
 export type Recording = MonitorRef & {
   results: MonitorResult[];
@@ -23,7 +23,12 @@ export type Recording = MonitorRef & {
 };
 
 type Writes = {
-  [N in 'monitors' | 'monitorResults' | 'monitorRollUps']: mongo.AnyBulkWriteOperation<Rows[N]>[];
+  [N in
+    | 'monitors'
+    | 'monitorResults'
+    | 'monitorRollUps'
+    | 'monitorStates'
+    | 'monitoredSites']: mongo.AnyBulkWriteOperation<Rows[N]>[];
 };
 
 const dayMs = 86_400_000;
@@ -110,7 +115,10 @@ const add = async (
     ),
   );
   const isChanged = changes.length > 0 || start.changes < old.changes;
-  if (isChanged) await writeChanges(rows, session, row, start.changes, changes);
+  if (isChanged)
+    writes.monitorStates.push(
+      ...(await changeWrites(rows, session, row, { kept: start.changes, stored: old.changes }, changes)),
+    );
   const last = inOrder([...(row.last ? [row.last] : []), ...results]).at(-1) ?? first;
   const lastFailure = inOrder([...(row.lastFailure ? [row.lastFailure] : []), ...results]).findLast(
     ({ verdict }) => verdict === 'down',
@@ -132,7 +140,13 @@ export const recordResults =
     transact(async (session) => {
       const byKey = new Map(recordings.map((one) => [monitorKey(one), one]));
       const found = await rows.monitors.find({ _id: { $in: [...byKey.keys()] } }, { session }).toArray();
-      const writes: Writes = { monitors: [], monitorResults: [], monitorRollUps: [] };
+      const writes: Writes = {
+        monitors: [],
+        monitorResults: [],
+        monitorRollUps: [],
+        monitorStates: [],
+        monitoredSites: [],
+      };
       // The hour that a result is merged into must not have expired.
       const [oldest, newest] = [now() - monitorLimits.resultsKeptMs + dayMs, now() + monitorLimits.aheadMs];
       for (const row of found.filter(({ removed, settings }) => !removed && settings.enabled)) {
@@ -142,11 +156,16 @@ export const recordResults =
         const isHeld = release !== undefined && release.lease === row.lease;
         const update = { $set: { ...set, ...(isHeld && { dueAt: release.dueAt, lease: '' }) } };
         writes.monitors.push({ updateOne: { filter: { _id: row._id }, update } });
-        if (reviewFrom !== undefined) await askReview(rows, session, row, reviewFrom, now() + reviewInMs);
+        if (reviewFrom !== undefined)
+          writes.monitoredSites.push(askReview(row, reviewFrom, now() + reviewInMs));
       }
-      if (writes.monitors.length > 0) await rows.monitors.bulkWrite(writes.monitors, { session });
-      if (writes.monitorResults.length > 0)
-        await rows.monitorResults.bulkWrite(writes.monitorResults, { session });
-      if (writes.monitorRollUps.length > 0)
-        await rows.monitorRollUps.bulkWrite(writes.monitorRollUps, { session });
+      const write = async <Row extends mongo.Document>(
+        to: mongo.Collection<Row>,
+        operations: mongo.AnyBulkWriteOperation<Row>[],
+      ) => operations.length > 0 && to.bulkWrite(operations, { session });
+      await write(rows.monitors, writes.monitors);
+      await write(rows.monitorResults, writes.monitorResults);
+      await write(rows.monitorRollUps, writes.monitorRollUps);
+      await write(rows.monitorStates, writes.monitorStates);
+      await write(rows.monitoredSites, writes.monitoredSites);
     });

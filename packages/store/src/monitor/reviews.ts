@@ -1,9 +1,7 @@
 /** The queue of sites whose outages need a review, and the outages themselves. */
 import type { Span } from '@perennial/domain/freeze/rules';
 import type { Outage } from '@perennial/domain/monitor/rules';
-import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
-import type { Session } from '../core/transaction.ts';
 
 type SiteRef = { tenant: string; site: string };
 
@@ -11,23 +9,18 @@ export type Review = SiteRef & { from: number; rev: number };
 
 const leaseMs = 15_000;
 
-export const askReview = async (
-  rows: Collections,
-  session: Session,
-  { tenant, site }: SiteRef,
-  from: number,
-  dueAt: number,
-): Promise<void> => {
-  await rows.monitoredSites.updateOne(
-    { _id: `${tenant}/${site}` },
-    {
+/** The write that queues a review of the states since `from`. */
+export const askReview = ({ tenant, site }: SiteRef, from: number, dueAt: number) => ({
+  updateOne: {
+    filter: { _id: `${tenant}/${site}` },
+    update: {
       $set: { tenant, site, 'review.dueAt': dueAt },
       $min: { 'review.from': from },
       $inc: { 'review.rev': 1 },
     },
-    { session, upsert: true },
-  );
-};
+    upsert: true,
+  },
+});
 
 export const outageRepository = ({ rows, now }: StoreContext) => ({
   /** Leases the next site that is due. */

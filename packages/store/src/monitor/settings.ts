@@ -142,7 +142,7 @@ export const monitorSettings = ({ rows, transact, now }: StoreContext) => ({
       }
       if (entries.length === 0) return saved;
       // Also makes two edits of one site conflict, so that each sees the other's dependencies.
-      await askReview(rows, session, { tenant, site }, at, at);
+      await rows.monitoredSites.bulkWrite([askReview({ tenant, site }, at, at)], { session });
       await appendAudit(rows, session, entries);
       return saved;
     }),

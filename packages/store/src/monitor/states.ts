@@ -1,9 +1,11 @@
 /** A monitor's state changes, in chunks, so that a year is a few rows. */
+
 import { type MonitorRef, type StateChange, verdicts } from '@perennial/domain/monitor/rules';
 import { monitorKey } from '@perennial/domain/monitor/schedule';
+import type { mongo } from 'mongoose';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
-import { partKey, partsFrom } from './row.ts';
+import { partKey, partsFrom, type StatesRow } from './row.ts';
 
 const chunkSize = 500;
 const never = Number.MAX_SAFE_INTEGER;
@@ -15,27 +17,27 @@ export const unpackChange = (packed: number): StateChange => ({
   state: verdicts[packed % 4] ?? 'unknown',
 });
 
-/** Replaces all but the first `kept` changes. */
-export const writeChanges = async (
+/** Returns the writes that replace all but the first `kept` of the `stored` changes. */
+export const changeWrites = async (
   { monitorStates }: Collections,
   session: Session,
   monitor: MonitorRef,
-  kept: number,
+  { kept, stored }: { kept: number; stored: number },
   changes: readonly StateChange[],
-): Promise<void> => {
+): Promise<mongo.AnyBulkWriteOperation<StatesRow>[]> => {
   const [key, first] = [monitorKey(monitor), Math.floor(Math.max(kept - 1, 0) / chunkSize)];
-  const stored = await monitorStates.findOne({ _id: partKey(key, first) }, { session });
-  const all = [...(stored?.changes ?? []).slice(0, kept - first * chunkSize), ...changes.map(pack)];
+  const [filter, keptInChunk] = [{ _id: partKey(key, first) }, kept - first * chunkSize];
+  if (kept > 0 && kept === stored && keptInChunk + changes.length <= chunkSize)
+    return [{ updateOne: { filter, update: { $push: { changes: { $each: changes.map(pack) } } } } }];
+  const old = kept > 0 ? await monitorStates.findOne(filter, { session }) : undefined;
+  const all = [...(old?.changes ?? []).slice(0, keptInChunk), ...changes.map(pack)];
   const startOf = (i: number) => Math.floor((all[i * chunkSize] ?? never * 4) / 4);
   const chunks = Array.from({ length: Math.ceil(all.length / chunkSize) }, (_, i) => ({
     ...{ _id: partKey(key, first + i), tenant: monitor.tenant, site: monitor.site, monitor: monitor.id },
     ...{ from: startOf(i), to: startOf(i + 1), changes: all.slice(i * chunkSize, (i + 1) * chunkSize) },
   }));
-  await monitorStates.bulkWrite(
-    [
-      { deleteMany: { filter: partsFrom(key, first) } },
-      ...chunks.map((document) => ({ insertOne: { document } })),
-    ],
-    { session },
-  );
+  return [
+    ...(stored > 0 ? [{ deleteMany: { filter: partsFrom(key, first) } }] : []),
+    ...chunks.map((document) => ({ insertOne: { document } })),
+  ];
 };

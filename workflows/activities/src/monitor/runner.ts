@@ -14,7 +14,8 @@ import { ownFaultFilter } from './own-fault.ts';
 
 export type RunnerDeps = Pick<UseCaseDeps, 'store' | 'now' | 'logger'> & { connectors: ConnectorHost };
 
-const limits = { perPoll: 200, running: 2_000, perWrite: 200 };
+/** `perWrite` keeps a transaction far within the store's time limit, also on a busy machine. */
+const limits = { perPoll: 200, running: 2_000, perWrite: 50 };
 
 export const monitorRunner = ({ store, connectors, now, logger }: RunnerDeps) => {
   const running = new Set<Promise<void>>();
