@@ -1,8 +1,10 @@
 /** The scheduler under load: lateness, memory, the cost to tickets, and the time from a failure to its ticket. */
+
 import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { nextRun } from '@perennial/domain/monitor/schedule';
 import { median, percentile, percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
+import { bundleWorkflows } from '@perennial/worker/bundle';
 import type { Part } from '../part.ts';
 import { post } from '../ticket/tickets.ts';
 import { addSite, type Fleet, monitorsPerSite, openFleet, scope } from './fleet.ts';
@@ -67,6 +69,8 @@ const failureToTicket = async ({ store, url, failedAt }: Fleet, site: string): P
 };
 
 export const underLoad: Part<Size> = async ({ few, sites: all, everyMs }, reps, say) => {
+  // An installed worker gets its workflows prebuilt. One that has to build them holds about 300 MB more for a while.
+  await bundleWorkflows();
   await using fleet = await openFleet(['intake', 'worker']);
   const monitors = Array.from({ length: monitorsPerSite }, (_, i) => ({
     everyMs,
