@@ -6,13 +6,16 @@ import { addApprovals } from './commands/approval/index.ts';
 import { addAttach } from './commands/attachment/index.ts';
 import { addAudit } from './commands/audit/index.ts';
 import { addCalendars } from './commands/calendar/index.ts';
+import { addCapacity } from './commands/capacity/index.ts';
 import { addChanges } from './commands/change/index.ts';
 import { addChangeNotices } from './commands/change-notice/index.ts';
 import { addContracts } from './commands/contract/index.ts';
 import { addCredits } from './commands/credit/index.ts';
+import { addCustomizations } from './commands/customization/index.ts';
 import { addDeliveries } from './commands/delivery/index.ts';
 import { addFreezes } from './commands/fleet/freeze.ts';
 import { addFleet } from './commands/fleet/index.ts';
+import { addHealthChecks } from './commands/health-check/index.ts';
 import { addLogin } from './commands/identity/login.ts';
 import { addAccess } from './commands/identity/matrix.ts';
 import { addKeys } from './commands/key/index.ts';
@@ -48,6 +51,7 @@ import { inertIo } from './output/inert.ts';
 const features: readonly AddCommands[] = [
   ...[addStack, addVendor, addBackup],
   ...[addTickets, addBoard, addSearch, addAttach, addDeliveries, addTicketImport],
+  ...[addHealthChecks, addCapacity, addCustomizations],
   ...[addRegisters, addCustomers, addWebhooks],
   ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],

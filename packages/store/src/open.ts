@@ -32,7 +32,7 @@ import { sendSlotRepository } from './delivery/send-slots.ts';
 import { diagnosisRepository } from './diagnosis/repository.ts';
 import { digestRepository } from './digest/repository.ts';
 import { driftRepository } from './drift/repository.ts';
-import { meterOf } from './entitlement/meter.ts';
+import { drawsOf, meterOf } from './entitlement/meter.ts';
 import { entitlementRepository } from './entitlement/repository.ts';
 import { erasureRepository } from './erasure/repository.ts';
 import { exportLog } from './export/log.ts';
@@ -53,7 +53,9 @@ import { oversightRepository } from './oversight/repository.ts';
 import { pagingRepository } from './paging/repository.ts';
 import type { Store, StoreOptions } from './ports.ts';
 import { protectionRepository } from './protection/repository.ts';
+import { preventionFigures } from './quarterly-report/prevention.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
+import { recordJobs } from './record/jobs.ts';
 import { recordRepositories } from './record/repository.ts';
 import { registerRepository } from './register/repository.ts';
 import { drawForRegulation } from './regulation/draw.ts';
@@ -124,7 +126,7 @@ export const openStore = (options: StoreOptions): Store => {
   const records = recordRepositories(context, client);
   const oversight = oversightRepository(context);
   const registers = registerRepository(context, wrapping);
-  return guarded<Store>({
+  const store: Store = guarded<Store>({
     tickets: guarded(tickets),
     ticketImports: guarded(ticketImportRepository(context)),
     search: guarded(searchRepository(context)),
@@ -152,6 +154,7 @@ export const openStore = (options: StoreOptions): Store => {
       quarterlyReportRepository(context, {
         ...{ calendars, changes, contracts, credits, entitlements },
         ...{ registers, improvements: records.improvements, oversight },
+        prevention: (...of) => preventionFigures(store, ...of),
       }),
     ),
     signatures: guarded(signatures),
@@ -169,6 +172,8 @@ export const openStore = (options: StoreOptions): Store => {
     wecomCallbacks: guarded(wecomCallbackRepository(context)),
     drifts: guarded(driftRepository(context)),
     ...records,
+    recordJobs: guarded(recordJobs(context)),
+    draws: drawsOf(meter),
     oversight: guarded(oversight),
     drawForRegulation: drawForRegulation(context, meter),
     agents: guarded(agentRepository(context, wrapping)),
@@ -208,4 +213,5 @@ export const openStore = (options: StoreOptions): Store => {
     },
     close: () => client.close(),
   });
+  return store;
 };

@@ -25,6 +25,8 @@ const schedules: Record<ScheduledTask | 'quarterly-reports', Spec> = {
     atStart: true,
     summary: "Add this release's public holidays to calendars",
   },
+  'health-check-plans': { every: '1m', summary: 'Schedule health checks, and escalate the missed ones' },
+  'capacity': { every: '1h', offset: '20m', summary: 'Collect each day’s capacity samples' },
   // Hourly, because a quarter ends at a different instant in each time zone.
   'quarterly-reports': {
     every: '1h',

@@ -22,6 +22,7 @@ import { auditGrantRoutes } from './features/audit-grant/routes.ts';
 import { calendarRoutes } from './features/calendar/routes.ts';
 import { callRoutes } from './features/call/routes.ts';
 import { callWebhook } from './features/call/webhook.ts';
+import { capacityRoutes } from './features/capacity/routes.ts';
 import { changeRoutes } from './features/change/routes.ts';
 import { changeNoticeRoutes } from './features/change-notice/routes.ts';
 import { channelRoutes } from './features/channel/routes.ts';
@@ -32,6 +33,7 @@ import { fromTemporalUi, temporalUiOrigins } from './features/codec/cors.ts';
 import { codecRoutes } from './features/codec/routes.ts';
 import { contractRoutes } from './features/contract/routes.ts';
 import { creditRoutes } from './features/credit/routes.ts';
+import { customizationRoutes } from './features/customization/routes.ts';
 import { diagnosisRoutes } from './features/diagnosis/routes.ts';
 import { docsRoutes } from './features/docs/routes.ts';
 import { inboundEmailPath, inboundEmailRoute } from './features/email/routes.ts';
@@ -39,6 +41,7 @@ import { entitlementRoutes } from './features/entitlement/routes.ts';
 import { fieldWorkRoutes } from './features/field-work/routes.ts';
 import { fleetRoutes } from './features/fleet/routes.ts';
 import { siteWindowsRoute } from './features/fleet/site-windows.ts';
+import { healthCheckRoutes } from './features/health-check/routes.ts';
 import type { AuthRoutes } from './features/identity/routes/auth-routes.ts';
 import { identityRoutes, signInRoutes } from './features/identity/routes.ts';
 import { inboundRoutes } from './features/inbound/routes.ts';
@@ -90,6 +93,9 @@ const routes: Routes[] = [
   protectionRoutes,
   ...monitoringRoutes,
   callWebhook,
+  healthCheckRoutes,
+  capacityRoutes,
+  customizationRoutes,
   ticketImportRoutes,
   attachmentRoutes,
   ...articleRoutes,

@@ -9,6 +9,7 @@ import { assistTenancyRows, widgetRoutes } from './testing/assist-rows.ts';
 import { checkSetTenancyRows } from './testing/check-set-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
+import { healthCheckTenancyRows } from './testing/health-check-rows.ts';
 import { inboundTenancyRows } from './testing/inbound-rows.ts';
 import { mailTenancyRows } from './testing/mail-rows.ts';
 import { migrationRows, type TenancyRow as Row } from './testing/migration-rows.ts';
@@ -109,6 +110,7 @@ const table: Row[] = [
   ...migrationRows,
   ...fleetRows,
   ...articleTenancyRows,
+  ...healthCheckTenancyRows,
   ...searchRows,
   ...checkSetTenancyRows,
   ...protectionTenancyRows,

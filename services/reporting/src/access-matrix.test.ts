@@ -30,6 +30,7 @@ const inputs: Record<string, object> = {
 const ofQuarter = '?contract=acme-2026&period=2026-Q1';
 const files = [
   ...reportFormats.flatMap((format) => [
+    [`/exports/health-check.${format}`, '?no=HC-1001'] as const,
     [`/exports/migration.${format}`, '?run=M-1001'] as const,
     [`/exports/quarterly.${format}`, ofQuarter] as const,
   ]),

@@ -1,4 +1,5 @@
 /** What this service needs of the store: it reads, and writes nothing but what left it as a file. */
+
 import type {
   CalendarRepository,
   ContractRepository,
@@ -13,6 +14,7 @@ import type {
   SealRepository,
   TicketRepository,
 } from '@perennial/store/ports';
+import type { RecordRepositories } from '@perennial/store/record/repository';
 
 export type ReportingStore = {
   tickets: Pick<TicketRepository, 'get' | 'list' | 'changedSince'>;
@@ -25,6 +27,7 @@ export type ReportingStore = {
   exports: ExportLog;
   migrationReports: Pick<MigrationReportRepository, 'read'>;
   quarterlyReports: Pick<QuarterlyReportRepository, 'read'>;
+  healthChecks: Pick<RecordRepositories['healthChecks'], 'get'>;
   oversight: Pick<OversightRepository, 'reviews'>;
   seals: Pick<SealRepository, 'checkpoint'>;
 };

@@ -6,6 +6,7 @@ import { declareRoute, requireDeclared } from '@perennial/service-kit/may-declar
 import { type Admission, guard } from '@perennial/service-kit/may-guard';
 import { Hono } from 'hono';
 import type { Printer } from './document/pdf.ts';
+import { healthCheckReport } from './exports/health-check.ts';
 import { migrationReport } from './exports/migration-report.ts';
 import { dataFormats, quarterlyData } from './exports/quarterly-data.ts';
 import { quarterlyReport } from './exports/quarterly-report.ts';
@@ -41,6 +42,8 @@ export const reportingRoutes = ({ store, print, now, stopping, onOutage, onError
   declareRoute(routes, 'get', '/exports/sla.xlsx', 'report.export');
   routes.get('/exports/sla.xlsx', slaXlsx({ store, now }));
   for (const format of reportFormats) {
+    declareRoute(routes, 'get', `/exports/health-check.${format}`, 'report.export');
+    routes.get(`/exports/health-check.${format}`, healthCheckReport(format, { store, print }));
     declareRoute(routes, 'get', `/exports/migration.${format}`, 'report.export');
     routes.get(`/exports/migration.${format}`, migrationReport(format, { store, print }));
     declareRoute(routes, 'get', `/exports/quarterly.${format}`, 'report.export');

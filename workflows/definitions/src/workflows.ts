@@ -1,7 +1,9 @@
 export { approval } from './approval/workflow.ts';
 export {
   changeNotice as 'change-notice',
+  customization,
   erasure,
+  healthCheck as 'health-check',
   migrationIssue as 'migration-issue',
   paging,
   slaRecalculation as 'sla-recalculation',
@@ -15,6 +17,11 @@ export {
 export { copyTable as 'copy-table' } from './copy-table/workflow.ts';
 export { diagnosis } from './diagnosis/workflow.ts';
 export { drill } from './drill/workflow.ts';
+export {
+  capacity,
+  dueHealthCheck as 'due-health-check',
+  healthCheckPlans as 'health-check-plans',
+} from './health-check/workflows.ts';
 export { migration } from './migration/workflow.ts';
 export { migrationJob as 'migration-job' } from './migration-job/workflow.ts';
 export { tryCheck as 'try-check' } from './probe/workflow.ts';

@@ -112,7 +112,15 @@ test('every Schedule runs its workflow, and a paused one stays paused when a wor
     contacts: { email: 'lei@example.com' },
   });
   await store.registers.put(scope, 'people', [lead], undefined);
-  const ids = ['drift-check', 'digests', 'reminders', 'shipped-holidays', 'quarterly-reports'];
+  const ids = [
+    'health-check-plans',
+    'capacity',
+    'drift-check',
+    'digests',
+    'reminders',
+    'shipped-holidays',
+    'quarterly-reports',
+  ];
   const handles = ids.map((id) => temporal.client.schedule.getHandle(id));
   await ensureSchedules(temporal, queues.flow);
   onTestFinished(async () => void (await Promise.all(handles.map((handle) => handle.delete()))));

@@ -2,6 +2,7 @@
 
 import { approvalActivities } from '@perennial/activities/approval/create';
 import { backgroundActivities, type PagingOptions } from '@perennial/activities/background/create';
+import { preventiveActivities } from '@perennial/activities/health-check/create';
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
 import type { StepDeps } from '@perennial/activities/migration/deps';
 import { recordActivities } from '@perennial/activities/migration/record';
@@ -102,6 +103,13 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
         ...backgroundActivities({ store: deps.store, now: Date.now, logger: deps.logger }, deps.paging),
         ...unlessHeld(store, 'migration', migrationSteps(steps)),
         tryCheck: (request: CheckRequest) => runCheckAt({ store, connectors }, request),
+        ...preventiveActivities({
+          store: deps.store,
+          connectors,
+          now: Date.now,
+          logger: deps.logger,
+          consoleUrl: deps.paging?.consoleUrl ?? '',
+        }),
         sealReport: sealReport(steps),
         answerMigrationJob: answerJob,
         ...unlessHeld(store, 'upgrade', { ...siteSteps(upgrading), ...upgradeSteps(upgrading) }),

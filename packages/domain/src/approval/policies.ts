@@ -135,6 +135,8 @@ export const policies = {
     ],
     deadline: { afterMs: 5 * day, outcome: 'escalate', to: 'project-manager' },
   },
+  /** A report that Perennial has drawn up, which an engineer reviews before the customer gets it. */
+  'engineer': { ...shared, id: 'engineer', meaning: 'reviewed', seats: [{ role: 'engineer', count: 1 }] },
   /** What only the customer can decide, such as which checks may run at their site. */
   'customer': {
     ...shared,

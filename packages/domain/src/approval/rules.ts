@@ -28,6 +28,7 @@ export const policyIds = [
   'fix',
   'document',
   'report',
+  'engineer',
   'customer',
 ] as const;
 export type PolicyId = (typeof policyIds)[number];

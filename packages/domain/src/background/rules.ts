@@ -7,6 +7,8 @@ export const jobKinds = [
   'sla-recalculation',
   'migration-issue',
   'change-notice',
+  'health-check',
+  'customization',
   'drill',
   'security-review',
 ] as const;
@@ -28,4 +30,11 @@ export const jobDone: JobProgress = { status: 'Done' };
 export const wakeSignal = 'wake';
 
 /** Periodic work. Each name is also the id of its Schedule. */
-export type ScheduledTask = 'protection' | 'drift-check' | 'digests' | 'reminders' | 'shipped-holidays';
+export type ScheduledTask =
+  | 'protection'
+  | 'drift-check'
+  | 'digests'
+  | 'reminders'
+  | 'shipped-holidays'
+  | 'health-check-plans'
+  | 'capacity';

@@ -2,6 +2,7 @@
  * The quarterly report 季度评估报告: the facts frozen at a period's end, and what is reckoned from them. Instants are epoch ms,
  * money minor units, so that the same facts are the same text.
  */
+
 import type { Attainment, Kept, Outcome } from '../attainment/rules.ts';
 import type { ChangeRecord } from '../change/rules.ts';
 import type { Contract } from '../contract/rules.ts';
@@ -13,6 +14,7 @@ import type { Money } from '../money/rules.ts';
 import type { Mark, Oversight, Review } from '../oversight/rules.ts';
 import type { ClockKind } from '../sla/policy/rules.ts';
 import type { FaultClass, Level, TicketChannel, TicketType } from '../ticket/rules.ts';
+import type { Prevention } from './prevention/rules.ts';
 
 /** Instants are epoch ms, spans ms. */
 export type TicketFact = {
@@ -119,6 +121,7 @@ export type QuarterFacts = {
   names?: QuarterNames;
   actions?: ActionFact[];
   reviews?: Review[];
+  prevention?: Prevention | undefined;
 };
 
 /**
@@ -189,6 +192,8 @@ export type QuarterlyReport = {
   /** By due day. */
   actions?: (ActionFact & { overdue: boolean })[];
   oversight?: Oversight;
+  /** Absent where no preventive work was recorded. */
+  prevention?: Prevention;
   /** Absent where the contract has no formula. */
   feeAdjustment?: FeeAdjustment;
 };

@@ -2,6 +2,7 @@ import { advisory, patchStatus } from '../advisory/record.ts';
 import { backupPolicy } from '../backup-policy/record.ts';
 import { drill } from '../drill/record.ts';
 import { remoteSession, visit } from '../field-work/record.ts';
+import { capacitySeries, customization, healthCheck, healthCheckPlan } from '../health-check/record.ts';
 import { improvement } from '../improvement/record.ts';
 import { majorIncident } from '../major-incident/record.ts';
 import { regulation } from '../regulation/record.ts';
@@ -15,6 +16,10 @@ export const recordTypes = {
   regulations: regulation,
   savedReplies: savedReply,
   majorIncidents: majorIncident,
+  healthChecks: healthCheck,
+  healthCheckPlans: healthCheckPlan,
+  capacitySeries,
+  customizations: customization,
   visits: visit,
   backupPolicies: backupPolicy,
   drills: drill,

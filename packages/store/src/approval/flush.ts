@@ -6,6 +6,7 @@ import { followApproval } from '../change/follow-approval.ts';
 import type { StoreContext } from '../core/context.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { requireContiguous, requireSameRecord } from '../flow/conflicts.ts';
+import { wakeSubject } from '../record/jobs.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import type { ApprovalRepository } from './port.ts';
 import { entriesOf, rowOf, streamOf } from './row.ts';
@@ -37,6 +38,7 @@ export const flushApproval =
         await rows.approvals.replaceOne({ _id }, set, { session });
       }
       if (!old || (old.rev <= row.rev && old.seq <= row.seq)) await followApproval(rows, session, record);
+      await wakeSubject(rows, session, record);
       await appendAudit(rows, session, entriesOf(record, missing, { workflowId, runId }), heads);
       for (const { kind, seq, at, actor, requestId = workflowId } of missing) {
         const watch = watched[kind];

@@ -25,6 +25,7 @@ export type Delivery = {
     | 'digest'
     | 'change-notice'
     | 'quarterly-report'
+    | 'health-check'
     | 'reminder'
     | 'answer'
     | 'page';

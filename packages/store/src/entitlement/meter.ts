@@ -1,4 +1,5 @@
 /** Counts migrations, upgrades and regulation updates: one unit per customer, in the caller's transaction. */
+
 import type { Contract } from '@perennial/domain/contract/rules';
 import { openHolding } from '@perennial/domain/entitlement/open-counter';
 import { unitsToApprove } from '@perennial/domain/entitlement/overdraw';
@@ -14,12 +15,18 @@ import type { Store } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { asFarAs } from './as-far-as.ts';
 import { type Cause, counterId, holdingId, isCounted, openBook, type Ticket } from './book.ts';
+import type { Draws } from './draws.ts';
 import { EntitlementsRefused } from './refused.ts';
 import { reserveEach } from './reserve.ts';
 import { refOf } from './settle.ts';
 import { isExempt, type Use, useAt, useForWork } from './use-of.ts';
 
-export type MeteredRun = Metering & { tenant: string; no: string; openedAt: number };
+export type MeteredRun = Metering & {
+  tenant: string;
+  no: string;
+  openedAt: number;
+  hours?: number | undefined;
+};
 
 export type Meter = {
   /** Returns the number of units reserved. @throws EntitlementsRefused naming every contract that has no unit left. */
@@ -49,8 +56,9 @@ const subjectOf = ({ tenant, no }: MeteredRun, { id, version, customer }: Contra
   contract: { id, version },
 });
 
-/** A run has no work log, so under a clause in hours it counts as one hour. */
-const oneUnit = ({ unit }: Use): number => unitsToApprove(unit, unit === 'hours' ? 0 : 1);
+/** A run has no work log, so under a clause in hours it counts as one hour, unless it names its hours. */
+const oneUnit = ({ unit }: Use, { hours = 0 }: MeteredRun): number =>
+  unit === 'hours' && hours > 0 ? hours * 3_600_000 : unitsToApprove(unit, unit === 'hours' ? 0 : 1);
 
 const payersOf = ({ metered, serviceRequest }: Metering, customers: string[]): string[] =>
   metered ? [...new Set(customers)].filter((customer) => customer !== serviceRequest?.customer) : [];
@@ -71,7 +79,15 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
       const reservations = found.flatMap((contract) => {
         const use = contract && useForWork(contract, work, run.openedAt);
         return use
-          ? [{ contract, record: subjectOf(run, contract), use, units: oneUnit(use), cause: causeOf(scope) }]
+          ? [
+              {
+                contract,
+                record: subjectOf(run, contract),
+                use,
+                units: oneUnit(use, run),
+                cause: causeOf(scope),
+              },
+            ]
           : [];
       });
       const { refused, entries } = await reserveEach(store, session, reservations);
@@ -112,7 +128,7 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
         const holding = row?.holding ?? openHolding(counter, subject.no);
         const counted = asFarAs(
           (units) => settle(counter, holding, units, use.clause.atZero),
-          draws ? oneUnit(use) : 0,
+          draws ? oneUnit(use, run) : 0,
         );
         book.enter(subject, use, counted, draws ? 'drawn' : 'released', causeOf(systemScope(run)));
       }
@@ -121,3 +137,14 @@ export const meterOf = (store: StoreContext, { contracts, contractOf }: Deps): M
     },
   };
 };
+
+export const drawsOf = (meter: Meter): Draws => ({
+  async reserve(session, scope, draw) {
+    await meter.reserve(session, scope, draw, draw.work, [draw.customer]);
+  },
+  settle: (session, draw, isServed) =>
+    meter.settle(session, draw, draw.work, {
+      customers: [draw.customer],
+      served: isServed ? [draw.customer] : [],
+    }),
+});

@@ -2,7 +2,14 @@ import type { Scope } from '@perennial/domain/scope/rules';
 
 /** One file that leaves the house. Of what it holds, how much and nothing else. */
 export type Export = {
-  what: 'audit-bundle' | 'drill-report' | 'sla-report' | 'migration-report' | 'quarterly-report' | 'tickets';
+  what:
+    | 'audit-bundle'
+    | 'drill-report'
+    | 'sla-report'
+    | 'migration-report'
+    | 'quarterly-report'
+    | 'health-check'
+    | 'tickets';
   /** `tar.gz`, `xlsx`, `csv`, `pdf`, `html`, `json`. */
   format: string;
   /** As it was asked for: `2026-Q3`; absent where the file is about no period. */

@@ -5,6 +5,7 @@ import type { ChangeRecord } from '@perennial/domain/change/rules';
 import { headOf } from '@perennial/domain/contract/head';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { isTold } from '@perennial/domain/quarterly-report/is-told';
+import type { Prevention } from '@perennial/domain/quarterly-report/prevention/rules';
 import { promiseFacts } from '@perennial/domain/quarterly-report/promise-facts';
 import type {
   ActionFact,
@@ -43,6 +44,11 @@ export type FactDeps = {
   registers: Pick<RegisterRepository, 'list'>;
   improvements: Pick<RecordRepositories['improvements'], 'list'>;
   oversight: Pick<OversightRepository, 'reviews'>;
+  prevention: (
+    scope: Scope,
+    contract: Contract,
+    period: { from: number; to: number },
+  ) => Promise<Prevention | undefined>;
 };
 
 type Of = { scope: Scope; contract: Contract; period: QuarterFacts['period']; until: number };
@@ -205,6 +211,7 @@ export const quarterFacts =
       changes: await changesOf(context, deps, of),
       actions: await actionsOf(deps, of),
       reviews: await deps.oversight.reviews(scope, { contract: contract.id, period: period.name }),
+      prevention: await deps.prevention(scope, contract, { from: period.from, to: until }),
       names: await namesOf(deps.registers, vendorOf(scope), contract.customer, tickets),
     };
   };

@@ -48,6 +48,8 @@ export const exempt: { readonly [name in Collection]?: string } = {
 
 /** Fields that may change without an audit event, where a collection's other ones may not. */
 export const exemptFields: { readonly [name in Collection]?: { fields: readonly string[]; why: string } } = {
+  healthChecks: { fields: ['dueAt'], why: 'the lease of its job, which is not part of the record' },
+  customizations: { fields: ['dueAt'], why: 'as healthChecks' },
   articles: { fields: ['article.remindedAt'], why: 'the reminder is in the delivery log' },
   erasures: {
     fields: ['round', 'step', 'after', 'dueAt', 'attempts', 'error', 'kept', 'accounts'],

@@ -10,6 +10,7 @@ import { seedAssist } from './assist-rows.ts';
 import { noteBreach } from './breach.ts';
 import { seedCheckSet } from './check-set-rows.ts';
 import { contractYaml, officeYaml } from './files.ts';
+import { seedHealthChecks } from './health-check-rows.ts';
 import { seedInbound } from './inbound-rows.ts';
 import { seedMonitor } from './monitor-rows.ts';
 import { openUpgrade } from './open-upgrade.ts';
@@ -162,6 +163,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     records: {
       ...(await seedProtection(world, word)),
       ...(await seedRecords(world, word)),
+      ...(await seedHealthChecks(world, word)),
       ...(await seedAssist(world, ticket.json.no, word)),
     },
   };

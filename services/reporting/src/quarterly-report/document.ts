@@ -1,6 +1,7 @@
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { preventionFacts } from '@perennial/i18n/quarterly-report/prevention';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../document/model.ts';
 import type { EarlierPeriod } from './earlier.ts';
@@ -24,6 +25,13 @@ const signOff = (_: QuarterlyReport, fmt: Formatter): Section => ({
   ],
 });
 
+const preventionSection = ({ prevention }: QuarterlyReport, { t, lang }: Formatter): Section | undefined =>
+  prevention && {
+    title: t('prevention'),
+    together: true,
+    blocks: [{ kind: 'facts', facts: preventionFacts(prevention, lang) }],
+  };
+
 type SectionOf = (report: QuarterlyReport, fmt: Formatter, previous?: EarlierPeriod) => Section | undefined;
 
 const sections: readonly SectionOf[] = [
@@ -32,6 +40,7 @@ const sections: readonly SectionOf[] = [
   breachesSection,
   faultsSection,
   channelsSection,
+  preventionSection,
   creditsSection,
   useSection,
   worthSection,

@@ -12,6 +12,7 @@ import type {
   StoredReport,
 } from '@perennial/store/ports';
 import type { ReportingStore } from '../ports.ts';
+import { aHealthCheck } from './a-health-check.ts';
 import { registersOf } from './registers.ts';
 
 type Row = { record: TicketRecord; position: number };
@@ -110,6 +111,10 @@ export const memoryStore = () => {
             (scope.customer === undefined || one.stored.report.customer === scope.customer),
         )?.stored;
       },
+    },
+    healthChecks: {
+      get: async ({ tenant, customer = 'acme' }, no) =>
+        tenant === 'north' && customer === 'acme' && no === aHealthCheck.no ? aHealthCheck : undefined,
     },
     quarterlyReports: {
       read: async (scope, { contract, period }) =>

@@ -8,6 +8,8 @@ export type JobActivities = Record<
   JobStep
 >;
 
+export type RecordJobActivities = Record<'stepHealthCheck' | 'followCustomization', JobStep>;
+
 /** Each covers all tenants and is safe to repeat. */
 export type ScheduledActivities = Record<
   | 'checkDrift'

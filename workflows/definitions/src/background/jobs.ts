@@ -9,13 +9,15 @@ import {
   setHandler,
   workflowInfo,
 } from '@temporalio/workflow';
-import type { JobActivities } from './contract.ts';
+import type { JobActivities, RecordJobActivities } from './contract.ts';
 import { activityOptions } from './options.ts';
 
 const wake = defineSignal(wakeSignal);
 
-const runJob = async (job: Job, activity: keyof JobActivities, summary: string): Promise<void> => {
-  const step = proxyActivities<JobActivities>(activityOptions(summary))[activity];
+type Steps = JobActivities & RecordJobActivities;
+
+const runJob = async (job: Job, activity: keyof Steps, summary: string): Promise<void> => {
+  const step = proxyActivities<Steps>(activityOptions(summary))[activity];
   let woken = false;
   setHandler(wake, () => {
     woken = true;
@@ -41,6 +43,12 @@ export const migrationIssue = (job: Job): Promise<void> =>
 
 export const changeNotice = (job: Job): Promise<void> =>
   runJob(job, 'sendChangeNotice', 'Queue the notifications that are due');
+
+export const healthCheck = (job: Job): Promise<void> =>
+  runJob(job, 'stepHealthCheck', 'Check the next site, or follow the signature');
+
+export const customization = (job: Job): Promise<void> =>
+  runJob(job, 'followCustomization', 'Follow the customer’s signature');
 
 export const paging = (job: Job): Promise<void> =>
   runJob(job, 'pageNext', 'Page on the next channel, unless somebody has acknowledged');

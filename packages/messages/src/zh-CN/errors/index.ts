@@ -24,6 +24,7 @@ import { entitlement } from './entitlement.ts';
 import { erasure } from './erasure.ts';
 import { file } from './file.ts';
 import { freeze } from './freeze.ts';
+import { healthCheck } from './health-check.ts';
 import { holidays } from './holidays.ts';
 import { inbound } from './inbound.ts';
 import { input } from './input.ts';
@@ -79,6 +80,7 @@ export const errors = {
   ...protection,
   ...monitor,
   ...codec,
+  ...healthCheck,
   ...contract,
   ...credit,
   ...customer,

@@ -48,6 +48,18 @@ const work = createRoute({
   component: lazyRouteComponent(() => import('../features/work/page.tsx'), 'WorkPage'),
 });
 
+const healthCheck = createRoute({
+  getParentRoute: () => root,
+  path: '/health-checks/$no',
+  component: lazyRouteComponent(() => import('../features/health-check/page.tsx'), 'HealthCheckPage'),
+});
+
+const customization = createRoute({
+  getParentRoute: () => root,
+  path: '/customizations/$no',
+  component: lazyRouteComponent(() => import('../features/customization/page.tsx'), 'CustomizationPage'),
+});
+
 const triage = createRoute({
   getParentRoute: () => root,
   path: '/triage',
@@ -210,6 +222,8 @@ export const router = createRouter({
     search,
     work,
     triage,
+    healthCheck,
+    customization,
     checkSet,
     prevention,
     approval,

@@ -1,5 +1,5 @@
 /** A report's sections and tables. */
-import { Stack, Table, Text, Title } from '@mantine/core';
+import { Group, Stack, Table, Text, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
 
 export type Cells = { key: string; cells: ReactNode[] };
@@ -34,11 +34,16 @@ export const Rows = ({ headings, rows, none, minWidth = 420 }: RowsProps) =>
     </Table.ScrollContainer>
   );
 
-export const Section = ({ title, children }: { title: string; children: ReactNode }) => (
+type SectionProps = { title: string; actions?: ReactNode; children: ReactNode };
+
+export const Section = ({ title, actions, children }: SectionProps) => (
   <Stack gap="xs" component="section">
-    <Title order={2} size="h5">
-      {title}
-    </Title>
+    <Group justify="space-between">
+      <Title order={2} size="h5">
+        {title}
+      </Title>
+      {actions}
+    </Group>
     {children}
   </Stack>
 );

@@ -10,6 +10,9 @@ const pages: Record<string, string> = {
   change: '/changes/',
   release: '/releases/',
   regulation: '/regulations/',
+  healthcheck: '/health-checks/',
+  customization: '/customizations/',
+  improvement: '/records/improvements/',
   approval: '/approvals/',
   checkset: '/check-sets/',
 };

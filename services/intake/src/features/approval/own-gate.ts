@@ -1,5 +1,7 @@
 import { changeGate } from '@perennial/domain/change/approval';
+import { customizationSubject } from '@perennial/domain/customization/rules';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { healthCheckSubject } from '@perennial/domain/health-check/rules';
 import { gates } from '@perennial/domain/migration/run/rules';
 import { upgradeGates } from '@perennial/domain/upgrade/run/phases/rules';
 import { type Message, msg } from '@perennial/messages/message';
@@ -17,5 +19,6 @@ export const ownCommand = ({ subject: { type }, gate }: Gate): Message | undefin
   if (type === 'migration' && gates.some((one) => one === gate)) return msg('approval.gateOfMigration');
   if (type === 'upgrade' && upgradeGates.some((one) => one === gate)) return msg('approval.gateOfUpgrade');
   if (type === 'change' && gate === changeGate) return msg('approval.gateOfChange');
+  if (type === healthCheckSubject || type === customizationSubject) return msg('customization.ownGate');
   return undefined;
 };

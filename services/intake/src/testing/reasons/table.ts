@@ -7,6 +7,7 @@ import { articleReasons } from '../article-rows.ts';
 import { assistReasons } from '../assist-rows.ts';
 import { checkSetReasons } from '../check-set-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
+import { healthCheckReasons } from '../health-check-rows.ts';
 import { inboundReasons } from '../inbound-rows.ts';
 import { mailReasons } from '../mail-rows.ts';
 import { monitorReasons } from '../monitor-rows.ts';
@@ -413,6 +414,7 @@ export const reasonTable: Record<string, Row> = {
       return { path, by: { secret: secretOf('qiu') }, fields, stream: `approval/${no}` };
     },
   },
+  ...healthCheckReasons,
   ...fleetReasons,
   ...articleReasons,
   ...checkSetReasons,

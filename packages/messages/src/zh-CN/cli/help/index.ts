@@ -2,6 +2,7 @@ import { approval } from './approval.ts';
 import { change } from './change.ts';
 import { common } from './common.ts';
 import { contract } from './contract.ts';
+import { healthCheck } from './health-check.ts';
 import { identity } from './identity.ts';
 import { migration } from './migration.ts';
 import { monitor } from './monitor.ts';
@@ -16,6 +17,7 @@ export const help = {
   ...change,
   ...common,
   ...contract,
+  ...healthCheck,
   ...identity,
   ...migration,
   ...monitor,

@@ -32,5 +32,17 @@ export const tabs: { [Name in TabName]?: Tab } = {
     content: lazyRouteComponent(() => import('../monitor/index.ts'), 'InterfacesTab'),
   },
   // Health checks and customizations
+  healthChecks: {
+    needs: 'health-check.read',
+    content: lazyRouteComponent(() => import('../health-check/index.ts'), 'HealthChecksTab'),
+  },
+  capacity: {
+    needs: 'health-check.read',
+    content: lazyRouteComponent(() => import('../capacity/index.ts'), 'CapacityTab'),
+  },
+  customizations: {
+    needs: 'customization.read',
+    content: lazyRouteComponent(() => import('../customization/index.ts'), 'CustomizationsTab'),
+  },
   // Recovery and security
 };

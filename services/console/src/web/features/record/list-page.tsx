@@ -17,6 +17,10 @@ import { StateBadge, useLabel, useText } from './values.tsx';
 const route = getRouteApi('/records');
 
 const withOwnPages = [
+  'health-checks',
+  'health-check-plans',
+  'capacity-forecasts',
+  'customizations',
   ...['backup-policies', 'drills', 'security-policies', 'security-reviews', 'advisories', 'patch-statuses'],
   'major-incidents',
   'saved-replies',

@@ -1,13 +1,16 @@
 /** The page of a contract's quarterly report. */
 
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
+import { preventionFacts } from '@perennial/i18n/quarterly-report/prevention';
 import { useMutation, usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useDirectory } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
+import { Facts } from '../../parts/facts.tsx';
 import { Instant, useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
+import { Section } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
 import { type Contract, contractsQuery } from '../contract/index.ts';
@@ -44,7 +47,7 @@ const Seal = ({ of }: { of: Of }) => {
 const Report = ({ of }: { of: Of }) => {
   const tReport = useReportT();
   const { can, customer } = useMe();
-  const formatInstant = useInstant();
+  const [formatInstant, locale] = [useInstant(), useLocale()];
   const { figure: open } = useSearch();
   const navigate = useNavigate();
   // Requested later, the definitions and names would share a batch with the slower query of earlier periods.
@@ -92,6 +95,13 @@ const Report = ({ of }: { of: Of }) => {
           <Faults report={report} />
           <Channels report={report} />
         </Grid.Col>
+        {report.prevention ? (
+          <Grid.Col span={{ base: 12, lg: 8 }}>
+            <Section title={tReport('prevention')}>
+              <Facts rows={preventionFacts(report.prevention, locale)} />
+            </Section>
+          </Grid.Col>
+        ) : null}
         <Grid.Col span={12}>
           <Fee report={report} />
         </Grid.Col>

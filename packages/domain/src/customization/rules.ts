@@ -1,0 +1,55 @@
+/** A small customization, from the request to the customer's signed acceptance. */
+
+/** `estimated` and `delivered` wait for the customer's signature. */
+export const customizationStates = [
+  'requested',
+  'estimated',
+  'approved',
+  'delivered',
+  'accepted',
+  'withdrawn',
+] as const;
+export type CustomizationState = (typeof customizationStates)[number];
+
+type Submitted = {
+  hours: number;
+  note: string;
+  by: { id: string; name: string };
+  at: number;
+  approval?: string | undefined;
+};
+
+export type Customization = {
+  tenant: string;
+  customer: string;
+  no: string;
+  site: string;
+  title: string;
+  description: string;
+  state: CustomizationState;
+  /** The service request that ordered it, and that draws in its place. */
+  ticket?: string | undefined;
+  /** `draw` names what it holds of the contract. */
+  estimate?: (Submitted & { product: string; dueOn: string; draw: string }) | undefined;
+  /** `worksWith`: the product versions with which it works. */
+  delivery?: (Submitted & { worksWith?: string | undefined }) | undefined;
+  /** Why the last estimate or delivery was not signed, or why it was withdrawn. */
+  remark?: string | undefined;
+  acceptedAt?: number;
+  openedAt: number;
+  openedBy: string;
+  rev: number;
+};
+
+export const customizationSubject = 'customization';
+
+/** The states in which each step is possible. */
+export const customizationSteps = {
+  estimate: ['requested', 'approved'],
+  deliver: ['approved'],
+  withdraw: ['requested', 'approved'],
+} as const satisfies Record<string, readonly CustomizationState[]>;
+export type CustomizationStep = keyof typeof customizationSteps;
+
+export const mayTake = (step: CustomizationStep, state: CustomizationState): boolean =>
+  customizationSteps[step].some((one) => one === state);

@@ -1,0 +1,47 @@
+import { z } from 'zod';
+import { riskClasses } from '../change/rules.ts';
+import { serviceRequestNo } from '../entitlement/schema.ts';
+import { closed } from '../input/closed.ts';
+import { rule } from '../input/rule.ts';
+import { reasonText } from '../reason/schema.ts';
+import { date, text } from '../record/schema.ts';
+import { registerId } from '../register/id.ts';
+import { interfaceRow } from '../register/schema.ts';
+import { range } from '../release/versions.ts';
+
+const hours = z.number().min(0.25).max(1_000).multipleOf(0.25);
+
+export const customizationBody = closed({
+  site: registerId,
+  title: text(150),
+  description: text(8_000),
+  ticket: serviceRequestNo,
+});
+
+export const estimateBody = closed({
+  hours,
+  product: registerId.describe('The installed product that it changes'),
+  dueOn: date,
+  note: text(4_000).describe('What will be delivered, and how it is accepted'),
+});
+
+export const deliveryBody = closed({
+  hours: hours.optional().describe('At most the approved estimate, which is the default'),
+  worksWith: range.optional().describe('The product versions with which it works'),
+  note: text(4_000),
+});
+
+export const withdrawalBody = closed({ reason: reasonText });
+
+export const interfaceChangeBody = closed({
+  kind: interfaceRow.shape.kind.optional().describe('Every interface of this kind'),
+  interfaces: z.array(registerId).min(1).max(200).optional(),
+  version: text(60).describe('The new protocol version. Interfaces that have it already are left out'),
+  risk: z.enum(riskClasses),
+  reason: reasonText,
+  impact: text(2_000),
+  rollbackPlan: text(4_000),
+}).refine(({ kind, interfaces }) => (kind === undefined) !== (interfaces === undefined), {
+  path: ['kind'],
+  ...rule('customization.kindOrInterfaces'),
+});

@@ -1,0 +1,33 @@
+import type { MetricUnit } from '../../metrics/rules.ts';
+
+/** The figures of the report's Prevention section, in their order. */
+export const preventionUnits = {
+  availabilityPct: 'percent',
+  unknownMs: 'duration',
+  outages: 'count',
+  interfaceFailures: 'count',
+  healthChecks: 'count',
+  healthChecksMissed: 'count',
+  findings: 'count',
+  findingsFollowedUp: 'count',
+  backups: 'count',
+  backupsFailed: 'count',
+  drillsPassed: 'count',
+  drillsFailed: 'count',
+  worstRpoMs: 'duration',
+  worstRtoMs: 'duration',
+  reviews: 'count',
+  advisoriesOpen: 'count',
+  customizations: 'count',
+  customizationMs: 'duration',
+} as const satisfies Record<string, MetricUnit>;
+export type PreventionFigure = keyof typeof preventionUnits;
+
+/** A figure that was not measured is absent. */
+export type Prevention = Partial<Record<PreventionFigure, number>>;
+
+export const preventionRows = (figures: Prevention): [PreventionFigure, number][] =>
+  (Object.keys(preventionUnits) as PreventionFigure[]).flatMap((name) => {
+    const value = figures[name];
+    return value === undefined ? [] : [[name, value]];
+  });

@@ -1,0 +1,50 @@
+/**
+ * Open records that a background job moves on. A row is due until it is leased, and again whenever it is saved, because
+ * saving drops `dueAt`, or when an approval of it changes.
+ */
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Job } from '@perennial/domain/background/rules';
+import { customizationSubject } from '@perennial/domain/customization/rules';
+import { healthCheckSubject } from '@perennial/domain/health-check/rules';
+import type { Collections } from '../core/collections.ts';
+import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+
+type JobCollection = 'healthChecks' | 'customizations';
+
+export interface RecordJobs {
+  lease(collection: JobCollection, now: number, leaseMs: number, batch: number): Promise<Job[]>;
+  /** Call it before reading the record, so that no change in between is missed. */
+  postpone(collection: JobCollection, job: Job, until: number): Promise<void>;
+}
+
+export const recordJobs = ({ rows }: StoreContext): RecordJobs => ({
+  async lease(collection, now, leaseMs, batch) {
+    const due = { isOpen: true, dueAt: { $not: { $gt: now } } };
+    const jobs: Job[] = [];
+    const found = await rows[collection].find(due, { projection: { tenant: 1 }, limit: batch }).toArray();
+    for (const { _id, tenant } of found) {
+      const leased = await rows[collection].updateOne({ _id, ...due }, { $set: { dueAt: now + leaseMs } });
+      if (leased.modifiedCount > 0) jobs.push({ tenant, id: _id.slice(tenant.length + 1) });
+    }
+    return jobs;
+  },
+  async postpone(collection, { tenant, id }, until) {
+    await rows[collection].updateOne({ _id: `${tenant}/${id}`, isOpen: true }, { $set: { dueAt: until } });
+  },
+});
+
+const collections = new Map<string, JobCollection>([
+  [healthCheckSubject, 'healthChecks'],
+  [customizationSubject, 'customizations'],
+]);
+
+export const wakeSubject = async (
+  rows: Collections,
+  session: Session,
+  { tenant, subject, state }: ApprovalRecord,
+): Promise<void> => {
+  const collection = collections.get(subject.type);
+  if (collection && state !== 'pending')
+    await rows[collection].updateOne({ _id: `${tenant}/${subject.id}` }, { $set: { dueAt: 0 } }, { session });
+};

@@ -1,0 +1,95 @@
+/** Runs a checklist at one site. */
+import { kindOf } from '@perennial/domain/capacity/rules';
+import { siteVersions } from '@perennial/domain/fleet/versions';
+import { probeOf } from '@perennial/domain/health-check/checklist';
+import {
+  inconclusive,
+  judgeAvailability,
+  judgeBackupAge,
+  judgeCapacity,
+  judgeProbe,
+  judgeResponseTime,
+  judgeTableGrowth,
+  judgeVersions,
+  type Verdict,
+} from '@perennial/domain/health-check/judge';
+import type {
+  ChecklistItem,
+  HealthCheck,
+  ItemResult,
+  SiteResult,
+} from '@perennial/domain/health-check/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { everyItem } from '@perennial/store/every-item';
+import { backupHealth } from '@perennial/store/protection/figures';
+import { collectAt, type ProbingDeps } from '../capacity/collect.ts';
+import { checkIdOf } from './check-source.ts';
+import { monitoringOf } from './evidence.ts';
+
+export const checkSite = async (
+  deps: ProbingDeps,
+  scope: Scope,
+  check: HealthCheck,
+  id: string,
+): Promise<SiteResult> => {
+  const { store, now } = deps;
+  const { tenant, contract, customer, checklist } = check;
+  const site = await store.registers.get(scope, 'sites', id);
+  if (site?.customer !== customer) {
+    const items = checklist.map((item) => ({ id: item.id, name: item.name, ...inconclusive('noValue') }));
+    return { site: id, name: id, checkedAt: now(), items };
+  }
+  await collectAt(
+    deps,
+    scope,
+    site,
+    checklist.some(({ resource }) => resource === 'database'),
+  );
+  const [monitoring, series, earlier] = await Promise.all([
+    monitoringOf(store, scope, id, { from: check.from, to: check.openedAt }),
+    store.capacitySeries.list(scope, { site: id }),
+    store.healthChecks.list(scope, { contract, limit: 20 }),
+  ]);
+  const before = earlier.items
+    .filter(({ no, state }) => no !== check.no && state !== 'rejected')
+    .flatMap(({ results }) => results.find((one) => one.site === id)?.items ?? []);
+
+  const judge = async (item: ChecklistItem): Promise<Verdict> => {
+    switch (item.kind) {
+      case 'availability':
+        return judgeAvailability(item, monitoring);
+      case 'response-time':
+        return judgeResponseTime(item, monitoring);
+      case 'capacity':
+        return judgeCapacity(
+          item,
+          series.items.filter(({ resource }) => kindOf(resource) === item.resource),
+          now(),
+        );
+      case 'backup-age':
+        return judgeBackupAge(item, await backupHealth(store, scope, id), now());
+      case 'version-drift': {
+        const plans = await everyItem((page) =>
+          store.registers.list(scope, 'version-plans', { ...page, where: { customer } }),
+        );
+        return judgeVersions(siteVersions(site, plans, now()));
+      }
+      default: {
+        const probe = probeOf(item, site.url);
+        if (!probe) return inconclusive('noHttps');
+        const result = await deps.runCheck({
+          tenant,
+          site: id,
+          check: { id: checkIdOf(contract, item.id), probe },
+        });
+        return item.kind === 'table-growth'
+          ? judgeTableGrowth(item, result, before.find((one) => one.id === item.id && one.sizes)?.sizes)
+          : judgeProbe(item, result);
+      }
+    }
+  };
+  // One after the other, so that the customer's database gets one query at a time.
+  const items: ItemResult[] = [];
+  for (const item of checklist) items.push({ id: item.id, name: item.name, ...(await judge(item)) });
+  return { site: id, name: site.name, checkedAt: now(), items };
+};

@@ -1,0 +1,94 @@
+/** A health check's job: one site per step, then the signature, then the report to the customer. */
+import { policies } from '@perennial/domain/approval/policies';
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { reportText } from '@perennial/domain/health-check/report';
+import { countOutcomes, type HealthCheck, healthCheckSubject } from '@perennial/domain/health-check/rules';
+import { textHash } from '@perennial/domain/migration/report/hash';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { healthCheckMessages } from '@perennial/messages/health-check';
+import { askOnce, decidingSignature } from '../approval/ask-once.ts';
+import type { ProbingDeps } from '../capacity/collect.ts';
+import { measureFinishedTunings } from './actions.ts';
+import { checkSite } from './check-site.ts';
+import { reportDeliveries } from './deliveries.ts';
+import { drawOf } from './open.ts';
+
+export type HealthCheckDeps = ProbingDeps & { consoleUrl: string };
+
+const askForSignature = async (deps: HealthCheckDeps, scope: Scope, check: HealthCheck): Promise<void> => {
+  const { store, now } = deps;
+  const { tenant, customer, no, customerName, results } = check;
+  const hash = textHash(reportText(check));
+  const words = { no, customer: customerName, ...countOutcomes(results) };
+  const approval = await askOnce(deps, {
+    ...{ tenant, customer, subject: { type: healthCheckSubject, id: no }, gate: 'report', openedAt: now() },
+    title: `${customerName} · ${no}`.slice(-200),
+    statement: {
+      'zh-CN': healthCheckMessages('zh-CN')('statement', words),
+      'en': healthCheckMessages('en')('statement', words),
+    },
+    record: { type: 'health-check', id: no, version: 1, hash },
+    policy: policies.engineer,
+    author: { id: systemActor.id, name: 'Perennial' },
+  });
+  await store.healthChecks.update(
+    scope,
+    no,
+    (old) =>
+      old.state === 'running'
+        ? {
+            record: { ...old, state: 'awaitingSignature', hash, approval },
+            action: 'finished',
+            changes: [{ path: '/hash', old: null, new: hash }],
+          }
+        : undefined,
+    (session) => store.draws.settle(session, drawOf(check), true),
+  );
+};
+
+const followSignature = async (deps: HealthCheckDeps, scope: Scope, check: HealthCheck): Promise<void> => {
+  const { store } = deps;
+  const approval = await store.approvals.get(scope, check.approval ?? '');
+  const signed = approval && approval.state !== 'pending' ? decidingSignature(approval) : undefined;
+  if (!approval || !signed) return;
+  const signature = { id: signed.id, name: signed.by.name, at: signed.at, reason: signed.reason };
+  const isSigned = approval.state === 'approved' && approval.record.hash === textHash(reportText(check));
+  const deliveries = isSigned ? await reportDeliveries(deps, scope, { ...check, signature }) : [];
+  await store.healthChecks.update(
+    scope,
+    check.no,
+    (old) => {
+      if (old.state !== 'awaitingSignature') return undefined;
+      return isSigned
+        ? { record: { ...old, state: 'sent', signature, sentTo: old.customer }, action: 'sent', deliveries }
+        : { record: { ...old, state: 'rejected', signature }, action: 'rejected' };
+    },
+    (session) => store.draws.settle(session, drawOf(check), isSigned),
+  );
+};
+
+export const stepHealthCheck = async (deps: HealthCheckDeps, job: Job): Promise<JobProgress> => {
+  const { store, now } = deps;
+  const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
+  await store.recordJobs.postpone('healthChecks', job, now() + 600_000);
+  const check = await store.healthChecks.get(scope, job.id);
+  if (!check) return jobDone;
+  if (check.state === 'awaitingSignature') await followSignature(deps, scope, check);
+  if (check.state !== 'running') {
+    await measureFinishedTunings(deps, scope, check);
+    return jobDone;
+  }
+  const done = check.results.length;
+  const site = check.sites[done];
+  if (site === undefined) {
+    await askForSignature(deps, scope, check);
+    return jobDone;
+  }
+  const result = await checkSite(deps, scope, check, site);
+  await store.healthChecks.update(scope, check.no, (old) =>
+    old.results.length === done
+      ? { record: { ...old, results: [...old.results, result] }, action: 'site-checked' }
+      : undefined,
+  );
+  return { status: `Checked ${done + 1} of ${check.sites.length} sites`, waitMs: 0 };
+};

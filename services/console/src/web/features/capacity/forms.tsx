@@ -1,0 +1,80 @@
+import type { CapacityForecast } from '@perennial/client/client';
+import { kindOf } from '@perennial/domain/capacity/rules';
+import { api, postForm } from '../../api/client.ts';
+import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Field } from '../../parts/form/fields.ts';
+import { useProbeFields } from '../health-check/index.ts';
+
+/** Forms take gigabytes, and the API bytes. */
+const factorOf = (resource: unknown): number => (kindOf(String(resource)) === 'users' ? 1 : 1e9);
+const scaled = (value: unknown, factor: number): number | undefined =>
+  value === undefined ? undefined : Number(value) * factor;
+
+/** Without a series, it adds one. */
+export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
+  const [s, r] = useHealthCheckT();
+  const probeFields = useProbeFields();
+  const place: Field[] = [
+    { kind: 'entry', of: 'sites', name: 'site', label: r('site') },
+    {
+      kind: 'line',
+      name: 'resource',
+      label: s('resource'),
+      hint: s('capacity.resourceHint'),
+      initially: 'disk',
+    },
+  ];
+  const fields: Field[] = [
+    ...(series ? [] : place),
+    { kind: 'number', name: 'limit', label: s('limit'), hint: s('capacity.unit'), optional: true },
+    { kind: 'number', name: 'leadDays', label: s('leadDays'), initially: '30' },
+    ...probeFields(s('capacity.probeHint')),
+  ];
+  const { site, resource, settings } = series ?? {};
+  const limit = settings?.limit && settings.limit / factorOf(resource);
+  return (
+    <DialogButton
+      label={s(series ? 'capacity.settings' : 'capacity.add')}
+      variant={series ? 'default' : 'filled'}
+      submit={s('save')}
+      form={bind(fields, { ...settings, site, resource, limit })}
+      send={({ site, resource, limit, ...body }) =>
+        api.put('/v1/sites/{id}/capacity/{resource}', {
+          params: { id: String(site), resource: String(resource) },
+          // A probe whose kind was cleared leaves its timeout behind.
+          body: {
+            ...body,
+            limit: scaled(limit, factorOf(resource)),
+            ...(!Object(body.probe).how && { probe: undefined }),
+          },
+        })
+      }
+      changes={['capacity']}
+    />
+  );
+};
+
+export const AddSample = ({ series: { site: id, resource } }: { series: CapacityForecast }) => {
+  const [s] = useHealthCheckT();
+  const fields: Field[] = [
+    { kind: 'number', name: 'value', label: s('used'), hint: s('capacity.unit') },
+    { kind: 'instant', name: 'at', label: s('capacity.at'), optional: true },
+    { kind: 'flag', name: 'replace', label: s('capacity.replace'), optional: true },
+  ];
+  return (
+    <DialogButton
+      label={s('capacity.sample')}
+      submit={s('save')}
+      form={bind(fields, undefined)}
+      send={({ value, at, replace }) =>
+        postForm('/v1/sites/{id}/capacity/{resource}/samples', {
+          params: { id, resource },
+          body: { samples: [{ at, value: scaled(value, factorOf(resource)) }], replace },
+        })
+      }
+      changes={['capacity']}
+    />
+  );
+};

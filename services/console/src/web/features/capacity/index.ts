@@ -1,0 +1,1 @@
+export { CapacityTab } from './tab.tsx';

@@ -1,0 +1,1 @@
+export { CustomizationsTab } from './tab.tsx';

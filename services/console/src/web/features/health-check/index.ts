@@ -1,0 +1,2 @@
+export { useProbeFields } from './probe-fields.ts';
+export { HealthChecksTab } from './tab.tsx';

@@ -1,0 +1,109 @@
+import type { HealthCheckPlan } from '@perennial/client/client';
+import { resourceKinds } from '@perennial/domain/capacity/rules';
+import { defaultPlan } from '@perennial/domain/health-check/checklist';
+import { intervals, itemKinds } from '@perennial/domain/health-check/rules';
+import { useQuery } from '@tanstack/react-query';
+import { api, fetchAllPages } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
+import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Field, Values } from '../../parts/form/fields.ts';
+import { Instant } from '../../parts/instant.tsx';
+import { Rows, Section } from '../../parts/report-table.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { contractsQuery } from '../contract/index.ts';
+import { useProbeFields } from './probe-fields.ts';
+
+const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined }) => {
+  const [s, r] = useHealthCheckT();
+  const probeFields = useProbeFields();
+  const { enabled, every, day, hour, graceDays, checklist } = plan ?? defaultPlan;
+  const isOwn = ({ kind }: Values): boolean => kind === 'probe';
+  const kinds = choicesOf(itemKinds, (kind) =>
+    kind === 'probe' || kind === 'capacity' ? s(`kind.${kind}`) : r(`item.${kind}`),
+  );
+  const columns: Field[] = [
+    { kind: 'line', name: 'id', label: s('plan.id'), quarter: true },
+    { kind: 'pick', name: 'kind', label: s('plan.kind'), choices: kinds, quarter: true },
+    { kind: 'number', name: 'min', label: s('plan.min'), optional: true, quarter: true },
+    { kind: 'number', name: 'max', label: s('plan.max'), optional: true, quarter: true },
+    {
+      kind: 'pick',
+      name: 'resource',
+      label: s('resource'),
+      choices: choicesOf(resourceKinds, (kind) => r(`item.${kind}`)),
+      when: ({ kind }) => kind === 'capacity',
+    },
+    { kind: 'line', name: 'name.zh', label: s('plan.nameZh'), optional: true, half: true, when: isOwn },
+    { kind: 'line', name: 'name.en', label: s('plan.nameEn'), optional: true, half: true, when: isOwn },
+    ...probeFields(undefined, (values) => isOwn(values) || values.kind === 'table-growth'),
+  ];
+  const fields: Field[] = [
+    {
+      kind: 'choice',
+      name: 'every',
+      label: s('plan.every'),
+      choices: choicesOf(intervals, (one) => r(`every.${one}`)),
+    },
+    { kind: 'number', name: 'day', label: s('plan.day'), hint: s('plan.dayHint'), half: true },
+    { kind: 'number', name: 'hour', label: s('plan.hour'), hint: s('plan.hourHint'), half: true },
+    { kind: 'number', name: 'graceDays', label: s('plan.graceDays') },
+    { kind: 'flag', name: 'enabled', label: s('plan.enabled'), optional: true },
+    { kind: 'rows', name: 'checklist', label: s('plan.checklist'), add: s('plan.addItem'), columns },
+  ];
+  return (
+    <DialogButton
+      size="compact-xs"
+      label={s(plan ? 'plan.edit' : 'plan.add')}
+      submit={s('save')}
+      form={bind(fields, { enabled, every, day, hour, graceDays, checklist })}
+      send={(body) => api.put('/v1/health-check-plans/{id}', { params: { id }, body })}
+      changes={[]}
+    />
+  );
+};
+
+export const Plans = () => {
+  const [s, r] = useHealthCheckT();
+  const [nameOf, mayWrite] = [useNameOf(), useMe().can('health-check.write')];
+  const contracts = useQuery(contractsQuery);
+  const plans = useQuery({
+    queryKey: ['health-checks', 'plans'],
+    queryFn: ({ signal }) => fetchAllPages((query) => api.get('/v1/health-check-plans', { query, signal })),
+  });
+  const error = contracts.error ?? plans.error;
+  if (!contracts.data || !plans.data) return error ? <Failed error={error} /> : <Loading />;
+  return (
+    <Section title={s('plans')}>
+      <Rows
+        headings={[
+          r('contract'),
+          r('customer'),
+          s('plan.every'),
+          s('plan.next'),
+          s('plan.missed'),
+          ...(mayWrite ? [s('plan.checklist')] : []),
+        ]}
+        none={s('plans.none')}
+        minWidth={640}
+        rows={contracts.data.map(({ id, customer }) => {
+          const plan = plans.data.find((one) => one.id === id);
+          const next = plan?.nextDueAt ? (
+            <Instant key="next" at={plan.nextDueAt} />
+          ) : (
+            plan && s('plan.paused')
+          );
+          const edit = mayWrite ? [<EditPlan key="edit" id={id} plan={plan} />] : [];
+          const every = plan ? r(`every.${plan.every}`) : s('plan.none');
+          return {
+            key: id,
+            cells: [id, nameOf('customers', customer), every, next, plan?.missed.length, ...edit],
+          };
+        })}
+      />
+    </Section>
+  );
+};

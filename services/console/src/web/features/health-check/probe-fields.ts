@@ -1,0 +1,20 @@
+import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import type { Field, Values } from '../../parts/form/fields.ts';
+
+/** The fields of a `probe` that is a query or a script. */
+export const useProbeFields = (): ((hint?: string, when?: (values: Values) => boolean) => Field[]) => {
+  const [s] = useHealthCheckT();
+  const choices = choicesOf(['sql', 'promql', 'command'], (how) => s(`probe.${how}`));
+  return (hint, when = () => true) => {
+    const uses =
+      (...kinds: string[]) =>
+      (values: Values) =>
+        when(values) && kinds.includes(values['probe.how'] ?? '');
+    return [
+      { kind: 'pick', name: 'probe.how', label: s('probe.how'), hint, choices, optional: true, when },
+      { kind: 'source', name: 'probe.query', label: s('probe.query'), when: uses('sql', 'promql') },
+      { kind: 'source', name: 'probe.script', label: s('probe.script'), when: uses('command') },
+    ];
+  };
+};

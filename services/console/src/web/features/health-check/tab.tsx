@@ -1,0 +1,105 @@
+import { Button, Group, Stack } from '@mantine/core';
+import { outcomes } from '@perennial/domain/health-check/rules';
+import { IconClipboardCheck } from '@tabler/icons-react';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { api, postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
+import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { Instant } from '../../parts/instant.tsx';
+import { Rows, Section } from '../../parts/report-table.tsx';
+import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { SubjectLink } from '../../parts/subject-link.tsx';
+import { contractsQuery } from '../contract/index.ts';
+import { CheckState } from './badge.tsx';
+import { Plans } from './plans.tsx';
+
+const Run = () => {
+  const [s, r] = useHealthCheckT();
+  const [nameOf, navigate] = [useNameOf(), useNavigate()];
+  const { data: contracts = [] } = useQuery(contractsQuery);
+  const choices = contracts.map(({ id, customer }) => ({
+    value: id,
+    label: `${nameOf('customers', customer)} · ${id}`,
+  }));
+  return (
+    <DialogButton
+      variant="filled"
+      label={s('run')}
+      intro={s('run.about')}
+      form={bind(
+        [
+          { kind: 'pick', name: 'contract', label: r('contract'), choices },
+          { kind: 'entries', of: 'sites', name: 'sites', label: s('run.sites'), optional: true },
+        ],
+        undefined,
+      )}
+      send={async (body, idempotencyKey) => {
+        const { no } = await postForm('/v1/health-checks', { body, idempotencyKey });
+        await navigate({ to: '/health-checks/$no', params: { no } });
+      }}
+      changes={['health-checks']}
+    />
+  );
+};
+
+export const HealthChecksTab = () => {
+  const [s, r] = useHealthCheckT();
+  const [nameOf, { can, customer }] = [useNameOf(), useMe()];
+  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
+    queryKey: ['health-checks', 'list'],
+    queryFn: ({ signal, pageParam }) =>
+      api.get('/v1/health-checks', { query: { limit: 20, ...pageParam }, signal }),
+    initialPageParam: {},
+    getNextPageParam: ({ nextCursor: cursor }): { cursor?: string } | undefined =>
+      cursor ? { cursor } : undefined,
+    staleTime: 0,
+  });
+  if (!data) return error ? <Failed error={error} /> : <Loading />;
+  const checks = data.pages.flatMap(({ items }) => items);
+  const run = can('health-check.write') ? <Run /> : null;
+  return (
+    <Stack gap="lg">
+      {checks.length === 0 ? (
+        <Empty title={s('empty')} icon={IconClipboardCheck} action={run}>
+          {s(customer === undefined ? 'empty.vendor' : 'empty.customer')}
+        </Empty>
+      ) : (
+        <Section title={s('reports')} actions={run}>
+          <Rows
+            headings={[
+              s('no'),
+              r('customer'),
+              s('started'),
+              s('state'),
+              ...outcomes.map((one) => r(`outcome.${one}`)),
+            ]}
+            none=""
+            minWidth={720}
+            rows={checks.map(({ no, customer, openedAt, state, counts }) => ({
+              key: no,
+              cells: [
+                <SubjectLink key="no" type="healthcheck" id={no} />,
+                nameOf('customers', customer),
+                <Instant key="at" at={openedAt} />,
+                <CheckState key="state" state={state} />,
+                ...outcomes.map((one) => counts[one]),
+              ],
+            }))}
+          />
+          {hasNextPage ? (
+            <Group>
+              <Button size="xs" variant="default" onClick={() => void fetchNextPage()}>
+                {s('older')}
+              </Button>
+            </Group>
+          ) : null}
+        </Section>
+      )}
+      <Plans />
+    </Stack>
+  );
+};
