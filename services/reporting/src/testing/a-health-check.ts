@@ -4,7 +4,7 @@ const at = Date.parse('2026-03-01T06:00:00+08:00');
 
 export const aHealthCheck: HealthCheck = {
   ...{
-    tenant: 'north',
+    tenant: 'demo-vendor',
     customer: 'acme',
     customerName: 'Acme',
     no: 'HC-1001',

@@ -114,7 +114,7 @@ export const memoryStore = () => {
     },
     healthChecks: {
       get: async ({ tenant, customer = 'acme' }, no) =>
-        tenant === 'north' && customer === 'acme' && no === aHealthCheck.no ? aHealthCheck : undefined,
+        tenant === 'demo-vendor' && customer === 'acme' && no === aHealthCheck.no ? aHealthCheck : undefined,
     },
     quarterlyReports: {
       read: async (scope, { contract, period }) =>
