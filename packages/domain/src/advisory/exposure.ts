@@ -4,7 +4,7 @@ import type { SecuritySettings } from '../security-review/schema.ts';
 import type { Verdict } from './match.ts';
 import type { OsvAdvisory } from './osv.ts';
 import type { Advisory, Exposure } from './record.ts';
-import { type Severity, severityOf } from './severity.ts';
+import { defaultPatchDays, type Severity, severityOf } from './severity.ts';
 
 /** The advisories that are aliases of each other, as one. */
 export type Vulnerability = Omit<OsvAdvisory, 'withdrawnAt'> & { withdrawn: boolean };
@@ -42,11 +42,9 @@ export const vulnerabilitiesOf = (advisories: readonly Advisory[]): Vulnerabilit
 export const isNamed = ({ id, aliases }: Pick<Vulnerability, 'id' | 'aliases'>, name: string): boolean =>
   id === name || aliases.includes(name);
 
-const defaultDays = { critical: 7, high: 30, medium: 90, low: 180 };
-
 const patchMs = (severity: Severity, days: SecuritySettings['patchDays']): number => {
   const rated = severity === 'unrated' ? 'high' : severity;
-  return (days?.[rated] ?? defaultDays[rated]) * dayMs;
+  return (days?.[rated] ?? defaultPatchDays[rated]) * dayMs;
 };
 
 type SiteFindings = {

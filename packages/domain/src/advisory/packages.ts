@@ -62,7 +62,7 @@ export const installedOf = ({ name, version, purl }: SbomComponent): Installed[]
   const { path, version: pinned, qualifiers } = readPurl(purl ?? '');
   const own = { name, version: (pinned || version).replace(/^go(?=\d)/, '') };
   if (path === '' || path.startsWith('generic/')) return [own];
-  const distro = /\d+(\.\d+)*/.exec(qualifiers.get('distro') ?? '')?.[0];
+  const distro = /\d+(\.\d+)*/.exec(qualifiers.get('distro') ?? qualifiers.get('os_version') ?? '')?.[0];
   const epoch = qualifiers.get('epoch');
   if (epoch && !own.version.includes(':')) own.version = `${epoch}:${own.version}`;
   const [source, sourceVersion = own.version] = qualifiers.get('upstream')?.split('@') ?? [];

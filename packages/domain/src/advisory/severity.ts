@@ -2,6 +2,8 @@
 export const severities = ['critical', 'high', 'unrated', 'medium', 'low'] as const;
 export type Severity = (typeof severities)[number];
 
+export const defaultPatchDays = { critical: 7, high: 30, medium: 90, low: 180 };
+
 const impact = { H: 0.56, L: 0.22, N: 0 };
 
 /** The base score of a CVSS 3 vector: https://www.first.org/cvss/v3.1/specification-document, section 7.1. */

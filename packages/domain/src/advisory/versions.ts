@@ -29,8 +29,13 @@ export const numeric: Compare = byKey((text) =>
   /^v?\d+(\.\d+)*$/.test(text) ? release(text.replace('v', '')) : undefined,
 );
 
-export const semantic: Compare = (a, b) =>
-  semver.valid(a) && semver.valid(b) ? semver.compare(a, b) : numeric(a, b);
+const asSemver = (text: string): string | null =>
+  semver.valid(/^v?\d+\.\d+$/.test(text) ? `${text}.0` : text);
+
+export const semantic: Compare = (a, b) => {
+  const [left, right] = [asSemver(a), asSemver(b)];
+  return left && right ? semver.compare(left, right) : numeric(a, b);
+};
 
 const pep440Form =
   /^v?(?:(\d+)!)?(\d+(?:\.\d+)*)(?:[-_.]?(alpha|beta|preview|pre|rc|a|b|c)[-_.]?(\d*))?(?:-(\d+)|[-_.]?(?:post|rev|r)[-_.]?(\d*))?(?:[-_.]?dev[-_.]?(\d*))?(?:\+[a-z\d._-]+)?$/;

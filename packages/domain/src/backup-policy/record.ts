@@ -30,9 +30,11 @@ export type BackupPolicy = StoredRecord & {
   episodes: number;
 };
 
-export const labelsOf = (name: keyof typeof en): RecordType['labels'] => ({
-  en: en[name],
-  'zh-CN': zhCN[name],
+type NameOf<Key> = Key extends `${infer Name}.plural` ? Name : never;
+
+export const labelsOf = (name: NameOf<keyof typeof en>): RecordType['labels'] => ({
+  en: { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
+  'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
 });
 
 export const backupPolicy: RecordType<BackupPolicy> = {

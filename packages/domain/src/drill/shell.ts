@@ -24,7 +24,10 @@ remove() {
     kill -s $signal $pids 2>/dev/null
     sleep 0.3
   done
-  [ -z "$(inside)" ] && rm -rf "$dir"
+  [ -z "$(inside)" ] || return 1
+  # The watchdog may make a file in it meanwhile.
+  for attempt in 1 2 3 4 5; do rm -rf "$dir" 2>/dev/null && return; sleep 0.3; done
+  rm -rf "$dir"
 }`;
 
 const enter = `cd "$dir" 2>/dev/null || cannot 'The scratch copy is gone: the drill was interrupted for too long.'

@@ -58,8 +58,12 @@ export const protectionRepository = (
         tenant,
         id: no,
       })),
-    wakeAt: async (kind, job, dueAt) =>
-      void (await jobs.updateOne({ _id: idOf(kind, job) }, { $set: { dueAt } })),
-    settle: async (kind, job) => void (await jobs.deleteOne({ _id: idOf(kind, job) })),
+    wakeAt: (kind, job, dueAt) =>
+      transact(
+        async (session) =>
+          void (await jobs.updateOne({ _id: idOf(kind, job) }, { $set: { dueAt } }, { session })),
+      ),
+    settle: (kind, job) =>
+      transact(async (session) => void (await jobs.deleteOne({ _id: idOf(kind, job) }, { session }))),
   };
 };

@@ -36,10 +36,12 @@ export const startFlowWorld = async (
     workerKeys = (ring) => ring,
     now = Date.now,
     secrets,
+    siteFolders = [],
   }: {
     workerKeys?: (ring: KeyRing) => KeyRing;
     now?: () => number;
     secrets?: ReadonlyMap<string, string>;
+    siteFolders?: { target: string }[];
   } = {},
 ): Promise<FlowWorld> => {
   const { address, namespace } = temporalAddress();
@@ -65,6 +67,7 @@ export const startFlowWorld = async (
       },
       commands: {},
       siteAllow: [],
+      siteFolders,
     },
   };
   const workers = [

@@ -17,6 +17,7 @@ export const recovery = {
   'backups.finished': 'Finished',
   'backups.drillPassed': 'Last passed drill',
   'backups.drillDue': 'Next drill due',
+  'backups.good': 'Succeeded',
   'backups.ok': 'On time',
   'backups.noPolicy': 'No policy',
   'backups.noEvidence': 'No evidence',

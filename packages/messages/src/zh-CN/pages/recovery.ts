@@ -20,6 +20,7 @@ export const recovery = {
   'backups.finished': '完成时间',
   'backups.drillPassed': '最近通过的演练',
   'backups.drillDue': '下次演练期限',
+  'backups.good': '成功',
   'backups.ok': '正常',
   'backups.noPolicy': '未设策略',
   'backups.noEvidence': '无备份记录',

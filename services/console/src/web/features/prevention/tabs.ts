@@ -45,4 +45,20 @@ export const tabs: { [Name in TabName]?: Tab } = {
     content: lazyRouteComponent(() => import('../customization/index.ts'), 'CustomizationsTab'),
   },
   // Recovery and security
+  backups: {
+    needs: 'recovery.read',
+    content: lazyRouteComponent(() => import('../protection/index.ts'), 'BackupsTab'),
+  },
+  drills: {
+    needs: 'recovery.read',
+    content: lazyRouteComponent(() => import('../protection/index.ts'), 'DrillsTab'),
+  },
+  reviews: {
+    needs: 'site-security.read',
+    content: lazyRouteComponent(() => import('../protection/index.ts'), 'ReviewsTab'),
+  },
+  advisories: {
+    needs: 'site-security.read',
+    content: lazyRouteComponent(() => import('../protection/index.ts'), 'AdvisoriesTab'),
+  },
 };

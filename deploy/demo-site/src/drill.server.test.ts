@@ -1,0 +1,161 @@
+/** A drill's scripts and a review's default queries, against PostgreSQL and pgBackRest. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runProbe } from '@perennial/connectors/probe/run';
+import { journalTarget } from '@perennial/connectors/upgrade/journal/open';
+import { localShell } from '@perennial/connectors/upgrade/shell/local';
+import { drillSettings } from '@perennial/domain/backup-policy/schema';
+import { checkOf, readStep, stepsOf } from '@perennial/domain/drill/checks';
+import { defaultAccounts, defaultQueries } from '@perennial/domain/security-review/postgres';
+import { sized } from '@perennial/testkit/env';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { type BackupSite, canRunBackupSite, startBackupSite } from './backup-site.ts';
+
+describe.skipIf(!canRunBackupSite())('a site with pgBackRest', { timeout: 120_000 }, () => {
+  let site: BackupSite;
+  let count = 0;
+  beforeAll(async () => {
+    site = await startBackupSite();
+  }, 120_000);
+  afterAll(() => site?.stop());
+
+  const aDrill = (over = {}) => {
+    count += 1;
+    const no = `DR-${count}`;
+    const plan = {
+      ...drillSettings.parse({ ...site.policy.drill, ...over }),
+      stanza: 'erp',
+      timeZone: 'Asia/Shanghai',
+    };
+    const { ask } = journalTarget(localShell(), { folder: site.target.folder, env: {}, secrets: [] });
+    const run = async (id) =>
+      readStep(
+        await runProbe(
+          checkOf(
+            plan,
+            stepsOf(plan).find((step) => step.id === id),
+          ).probe,
+          { ask },
+          { inputs: [no] },
+        ),
+      );
+    const pass = async (...ids) => {
+      for (const id of ids)
+        expect({ id, ...(await run(id)) }).toMatchObject({ id, outcome: 'passed', detail: '' });
+    };
+    onTestFinished(() => run('clean-up'));
+    const folder = join(plan.scratch, `perennial-${no}`);
+    const pids = () =>
+      spawnSync('pgrep', ['-f', `${folder}/`], { encoding: 'utf8' })
+        .stdout.split('\n')
+        .filter(Boolean)
+        .map(Number);
+    return { run, pass, folder, pids, isGone: () => !existsSync(folder) && pids().length === 0 };
+  };
+  const digest = () =>
+    execFileSync(
+      'sh',
+      ['-c', 'find "$@" -type f -exec sha256sum {} + | sort', 'sh', site.repository, site.mirror],
+      { encoding: 'utf8' },
+    );
+
+  test('the copy is isolated, ends at the declared failure, and leaves the repository as it was', async () => {
+    await site.sql(
+      `CREATE SUBSCRIPTION feed CONNECTION 'host=${site.folder} port=1' PUBLICATION none WITH (connect = false)`,
+    );
+    await site.sql('ALTER SUBSCRIPTION feed ENABLE; CREATE SEQUENCE serial');
+    const archived = await site.beat();
+    await site.archive();
+    const checks = Object.entries({
+      isolated: `SELECT current_setting('archive_mode') = 'off' AND current_setting('listen_addresses') = ''
+        AND EXISTS (SELECT FROM pg_subscription WHERE subenabled)
+        AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type ~ 'logical|archiver|autovacuum');`,
+      wrong: `SELECT count(*) = 1 FROM lot WHERE '$(exit 1) "批次"\nSTEP\n' <> ''`,
+      writes: "SELECT nextval('serial') > 0",
+    }).map(([id, query]) => ({ id, name: id, query }));
+    const drill = aDrill({ checks });
+    await drill.pass('prepare');
+    await site.beat();
+    await site.archive();
+    const before = digest();
+
+    await drill.pass('prepare', 'restore', 'recover', 'recover', 'check/isolated');
+    expect(drill.pids()).not.toEqual([]);
+    expect((await drill.run('heartbeat')).facts.heartbeat).toBe(String(archived));
+    expect(await drill.run('check/wrong')).toMatchObject({
+      outcome: 'failed',
+      detail: 'The query did not return true.',
+    });
+    expect(await drill.run('check/writes')).toMatchObject({
+      outcome: 'failed',
+      detail: expect.stringContaining('read-only'),
+    });
+    await drill.pass('clean-up');
+    expect(drill.isGone()).toBe(true);
+    expect(digest()).toBe(before);
+    await site.sql('ALTER SUBSCRIPTION feed DISABLE');
+  });
+
+  test.for([
+    ['backup', ['prepare'], 'restore'],
+    ['archive', ['prepare', 'restore'], 'recover'],
+  ])('a damaged %s fails', async ([what, before, step]) => {
+    await site.damage(what);
+    onTestFinished(() => site.archive());
+    const drill = aDrill();
+    await drill.pass(...before);
+    expect((await drill.run(step)).outcome).toBe('failed');
+  });
+
+  test.for(['repo1-path', 'pg1-path'])('a user who can write to %s is refused', async (option) => {
+    const config = join(site.folder, `${option}.conf`);
+    writeFileSync(config, `[global]\n${option}=${site.policy.drill.scratch}\n`, { mode: 0o644 });
+    expect(await aDrill({ config }).run('prepare')).toMatchObject({
+      outcome: 'inconclusive',
+      detail: expect.stringContaining('can write to'),
+    });
+    expect(readdirSync(site.policy.drill.scratch)).toEqual([]);
+  });
+
+  const steps = ['prepare', 'restore', 'recover', 'heartbeat'];
+  test.for(sized([3], [1, 2, 3, 4]))(
+    'a drill that is abandoned after %i steps removes itself, and cannot pass later',
+    async (done) => {
+      const drill = aDrill({ idleSeconds: 3 });
+      await drill.pass(...steps.slice(0, done));
+      await expect.poll(drill.isGone, { timeout: 60_000, interval: 200 }).toBe(true);
+      expect((await drill.run('check/lots')).outcome).toBe('inconclusive');
+    },
+  );
+
+  test('the default queries of a review find what was planted, and say what they cannot see', async () => {
+    await site.sql(`CREATE ROLE reader LOGIN; CREATE ROLE buyer; CREATE ROLE payer; CREATE ROLE admin LOGIN CREATEROLE;
+      CREATE ROLE zhang LOGIN VALID UNTIL '2020-01-02' IN ROLE buyer, payer; CREATE ROLE app LOGIN;
+      CREATE TABLE audit_log (id bigint PRIMARY KEY); INSERT INTO audit_log VALUES (1), (2), (5); GRANT ALL ON audit_log, lot TO app`);
+    const queries = {
+      accounts: defaultAccounts,
+      ...defaultQueries({ conflicts: [{ role: 'buyer', with: 'payer' }] }),
+    };
+    const subjects = async () => {
+      const found = {};
+      for (const [id, query] of Object.entries(queries))
+        found[id] = (await site.sql(`SET ROLE reader; BEGIN READ ONLY; ${query}`))
+          .split('\n')
+          .map((line) => line.split('|')[0] || null);
+      return found;
+    };
+    expect(await subjects()).toMatchObject({ 'transit-encryption': ['ssl', null], 'audit-gaps': [null] });
+    await site.sql('GRANT pg_read_all_stats, pg_read_all_data TO reader');
+    expect(await subjects()).toEqual({
+      accounts: ['admin', 'app', 'postgres', 'reader', 'zhang'],
+      'transit-encryption': ['ssl'],
+      'dormant-accounts': ['zhang', null],
+      'shared-accounts': ['admin'],
+      'privileged-accounts': ['admin'],
+      'conflicting-duties': ['app', 'zhang'],
+      'audit-logging': ['log_connections', 'log_statement'],
+      'audit-gaps': ['audit_log'],
+    });
+  });
+});

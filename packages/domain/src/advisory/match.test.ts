@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest';
+import { inventoryOf, matchesOf, worstOf } from './match.ts';
+import { osvAdvisory } from './osv.ts';
+import { cvss3Score } from './severity.ts';
+import { composer, debian, maven, nuGet, pep440, rubyGems, semantic } from './versions.ts';
+
+test.for(
+  [
+    [semantic, '0.0.0-20200101-abc 1.0.0-rc.2 1.0.0-rc.10 v1.0.0 1.2 1.10.0'],
+    [pep440, '1.0.dev1 1.0a1.dev1 1.0a1 1.0b2 1.0rc1 1.0 1.0.post1.dev1 1.0.post1 1.0.1 1.10 1!0.1'],
+    [
+      maven,
+      '2.0-alpha1 2.0-beta9 2.0-beta10 2.0-M1 2.0-RC1 2.0-SNAPSHOT 2.0.RELEASE 2.0-sp1 2.0-jre 2.0.1 2.13.4.2',
+    ],
+    [debian, '1.0~rc1-1 1.0-1~deb12u1 1.0-1 1.0-1+deb12u2 1.0-1+deb12u10 1.0a-1 1.0.1-1 1:0.9-1'],
+    [nuGet, '1.0.0-Alpha 1.0.0-beta 1.0 1.0.0.1'],
+    [rubyGems, '7.0.0.beta1 7.0.0.rc1 7.0.0 7.0.0.1'],
+    [composer, '1.0.0-beta1 v1.0.0 1.0.0-p1 1.0.1'],
+  ].map(([compare, text]) => [text, compare]),
+)('%s is ascending', ([text, compare]) => {
+  const versions = text.split(' ');
+  for (const [i, a] of versions.entries())
+    for (const [j, b] of versions.entries())
+      expect([a, b, Math.sign(compare(a, b))]).toEqual([a, b, Math.sign(i - j)]);
+  expect(compare('latest', versions[0])).toBeUndefined();
+});
+
+const verdict = (ecosystem, name, entry, purl, version = '') => {
+  const { affected } = osvAdvisory.parse({
+    id: 'T-1',
+    modified: '2026-01-01T00:00:00Z',
+    affected: [{ package: { ecosystem, name }, ...entry }],
+  });
+  return worstOf(
+    matchesOf(affected, inventoryOf([{ name: 'lib', version, purl }])).map((match) => match.verdict),
+  );
+};
+const range = (type, ...events) => ({ ranges: [{ type, events }] });
+const below2 = range('ECOSYSTEM', { introduced: '0' }, { fixed: '2.0.0' });
+
+test('ranges begin at introduced, end before fixed or with last_affected, in any order', () => {
+  const entry = range(
+    'SEMVER',
+    { last_affected: '3.1.0' },
+    { fixed: '2.0.0' },
+    { introduced: '3.0.0' },
+    { introduced: '1.0.0' },
+  );
+  const affected = ['0.9.0', '1.0.0', '2.0.0-rc.1', '2.0.0', '3.0.0', '3.1.0', '3.1.1'].filter(
+    (version) => verdict('npm', 'lib', entry, `pkg:npm/lib@${version}`) === 'affected',
+  );
+  expect(affected).toEqual(['1.0.0', '2.0.0-rc.1', '3.0.0', '3.1.0']);
+});
+
+test.for([
+  ['affected', 'npm', '@acme/lib', below2, 'pkg:npm/%40acme/lib@1.0.0'],
+  ['unaffected', 'npm', 'lib', below2, 'pkg:npm/%40acme/lib@1.0.0'],
+  ['unaffected', 'npm', 'lib', below2, 'pkg:pypi/lib@1.0.0'],
+  ['affected', 'PyPI', 'My_Lib', { versions: ['1.0'] }, 'pkg:pypi/my-lib@1.0.0'],
+  ['affected', 'Maven', 'org.acme:lib', below2, 'pkg:maven/org.acme/lib@2.0.0-rc1?type=jar'],
+  ['affected', 'Go', 'example.com/a/lib', below2, 'pkg:golang/example.com/a/lib@v1.0.0%2Bincompatible'],
+  ['affected', 'Debian:12', 'ssl', below2, 'pkg:deb/debian/libssl3@1.0-1?upstream=ssl&distro=debian-12.4'],
+  ['unaffected', 'Debian:11', 'lib', below2, 'pkg:deb/debian/lib@1.0-1?distro=debian-12'],
+  ['unknown', 'Debian:11', 'lib', below2, 'pkg:deb/debian/lib@1.0-1'],
+  ['unknown', 'npm', 'lib', below2, 'pkg:npm/lib@latest'],
+  ['unknown', 'npm', 'lib', below2, 'pkg:npm/lib'],
+  ['unknown', 'npm', 'lib', below2, undefined, '1.0.0'],
+  ['unknown', 'npm', 'lib', range('GIT', { introduced: 'abc123' }), 'pkg:npm/lib@1.0.0'],
+  ['unknown', 'CRAN', 'lib', below2, 'pkg:cran/lib@3.0'],
+])('%s: %s %s', ([wanted, ...given]) => expect(verdict(...given)).toBe(wanted));
+
+test('CVSS 3 base scores', () => {
+  const vectors = [
+    'N/UI:N/S:U/C:H/I:H/A:H',
+    'N/UI:N/S:C/C:H/I:H/A:H',
+    'N/UI:R/S:C/C:L/I:L/A:N',
+    'N/UI:N/S:U/C:N/I:N/A:H',
+    'X',
+  ];
+  expect(vectors.map((rest) => cvss3Score(`CVSS:3.1/AV:N/AC:L/PR:${rest}`))).toEqual([
+    9.8,
+    10,
+    6.1,
+    7.5,
+    undefined,
+  ]);
+});

@@ -1,0 +1,74 @@
+import { Stack } from '@mantine/core';
+import { useInfiniteQuery } from '@tanstack/react-query';
+import { api } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { DataTable } from '../../parts/data-table.tsx';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { Instant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
+import { CheckSetStatus } from '../check-set/index.ts';
+import { DrillPage, Measured } from './drill.tsx';
+import { More, route, SitePicker, Status, useRecoveryT } from './parts.tsx';
+
+const Drills = ({ site }: { site: string | undefined }) => {
+  const [t, navigate] = [useRecoveryT(), route.useNavigate()];
+  const { can } = useMe();
+  const query = useInfiniteQuery({
+    queryKey: ['protection', 'drills', site],
+    queryFn: ({ pageParam: cursor, signal }) => api.get('/v1/drills', { query: { site, cursor }, signal }),
+    initialPageParam: undefined as string | undefined,
+    getNextPageParam: ({ nextCursor }) => nextCursor,
+    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    refetchInterval: 10_000,
+  });
+  return (
+    <Stack>
+      <SitePicker>
+        {can('recovery.write') ? (
+          <DialogButton
+            label={t('drill.request')}
+            variant="filled"
+            intro={t('drill.requestHint')}
+            form={{
+              fields: [{ kind: 'entry', of: 'sites', name: 'site', label: t('site'), initially: site }],
+              bodyOf: ({ site: id = '' }) => ({ id }),
+            }}
+            send={async (params) => {
+              const { no } = await api.post('/v1/sites/{id}/drills', { params, body: {} });
+              await navigate({ search: { tab: 'drills', id: no } });
+            }}
+            changes={['protection']}
+          />
+        ) : null}
+      </SitePicker>
+      {site ? <CheckSetStatus site={site} /> : null}
+      <DataTable
+        query={query}
+        keyOf={({ no }) => no}
+        none={t('drill.none')}
+        how={t('drill.how')}
+        columns={[
+          [
+            t('drill'),
+            ({ no }) => (
+              <TextLink to="/prevention" search={{ tab: 'drills', id: no }} size="sm">
+                {no}
+              </TextLink>
+            ),
+          ],
+          [t('site'), ({ siteName }) => siteName],
+          [t('state'), ({ state }) => <Status of={state}>{t(`state.${state}`)}</Status>],
+          [t('rpo'), (drill) => <Measured drill={drill} name="rpo" />],
+          [t('rto'), (drill) => <Measured drill={drill} name="rto" />],
+          [t('drill.requested'), ({ openedAt }) => <Instant at={openedAt} />],
+        ]}
+      />
+      <More of={query} />
+    </Stack>
+  );
+};
+
+export const DrillsTab = () => {
+  const { id, site } = route.useSearch();
+  return id ? <DrillPage no={id} /> : <Drills site={site} />;
+};

@@ -1,0 +1,126 @@
+import { defaultPatchDays } from '@perennial/domain/advisory/severity';
+import type { RecoveryT, SecurityT } from '@perennial/messages/protection';
+import type { Field } from '../../parts/form/fields.ts';
+
+export const backupFields = (t: RecoveryT): Field[] => {
+  const when = (values: Readonly<Record<string, string>>): boolean => Boolean(values['drill.scratch']);
+  const line = (name: string, label: string, placeholder: string, optional = false): Field => ({
+    kind: 'line',
+    name: `drill.${name}`,
+    label,
+    placeholder,
+    optional,
+    half: true,
+    when,
+  });
+  return [
+    { kind: 'line', name: 'rpo', label: t('rpo'), hint: t('field.duration'), half: true },
+    { kind: 'line', name: 'rto', label: t('rto'), hint: t('field.duration'), half: true },
+    {
+      kind: 'line',
+      name: 'maxBackupAge',
+      label: t('field.maxBackupAge'),
+      hint: t('field.maxBackupAgeHint'),
+      optional: true,
+    },
+    { kind: 'number', name: 'retentionDays', label: t('field.retentionDays'), optional: true, half: true },
+    {
+      kind: 'line',
+      name: 'stanza',
+      label: t('field.stanza'),
+      optional: (values) => !when(values),
+      half: true,
+    },
+    { kind: 'flag', name: 'encrypted', label: t('field.encrypted'), initially: 'true', optional: true },
+    { kind: 'heading', name: 'drillHeading', label: t('field.drill') },
+    {
+      kind: 'number',
+      name: 'drillEveryDays',
+      label: t('field.drillEveryDays'),
+      placeholder: '92',
+      optional: true,
+    },
+    {
+      kind: 'line',
+      name: 'drill.scratch',
+      label: t('field.scratch'),
+      hint: t('field.drillHint'),
+      optional: true,
+    },
+    line('config', t('field.config'), '/etc/pgbackrest.conf', true),
+    line('binaries', t('field.binaries'), '/usr/lib/postgresql/15/bin'),
+    line('runAs', t('field.runAs'), 'drill', true),
+    line('superuser', t('field.superuser'), 'postgres', true),
+    line('database', t('field.database'), 'erp'),
+    line('heartbeat.every', t('field.heartbeatEvery'), '1m'),
+    {
+      kind: 'line',
+      name: 'drill.heartbeat.query',
+      label: t('field.heartbeat'),
+      placeholder: 'SELECT max(at) FROM heartbeat',
+      when,
+    },
+    {
+      ...{ kind: 'rows', name: 'drill.checks', label: t('field.checks'), add: t('field.addCheck'), when },
+      columns: [
+        { kind: 'line', name: 'id', label: t('field.id'), half: true },
+        { kind: 'line', name: 'name', label: t('field.name'), half: true },
+        { kind: 'text', name: 'query', label: t('field.query') },
+      ],
+    },
+  ];
+};
+
+export const securityFields = (t: RecoveryT, s: SecurityT): Field[] => [
+  { kind: 'number', name: 'everyDays', label: s('field.everyDays'), placeholder: '92', optional: true },
+  {
+    kind: 'text',
+    name: 'accounts',
+    label: s('field.accounts'),
+    hint: s('field.accountsHint'),
+    optional: true,
+  },
+  {
+    ...{
+      kind: 'rows',
+      name: 'checks',
+      label: s('field.checks'),
+      hint: s('field.checksHint'),
+      add: t('field.addCheck'),
+      optional: true,
+    },
+    columns: [
+      { kind: 'line', name: 'id', label: t('field.id'), half: true },
+      { kind: 'line', name: 'name', label: t('field.name'), half: true, optional: true },
+      { kind: 'text', name: 'query', label: s('field.query') },
+    ],
+  },
+  {
+    ...{
+      kind: 'rows',
+      name: 'conflicts',
+      label: s('field.conflicts'),
+      add: s('field.addConflict'),
+      optional: true,
+    },
+    columns: [
+      { kind: 'line', name: 'role', label: s('field.role'), half: true },
+      { kind: 'line', name: 'with', label: s('field.with'), half: true },
+    ],
+  },
+  { kind: 'heading', name: 'patchHeading', label: s('field.patchDays') },
+  ...(['critical', 'high', 'medium', 'low'] as const).map(
+    (severity): Field => ({
+      kind: 'number',
+      name: `patchDays.${severity}`,
+      label: s(`severity.${severity}`),
+      placeholder: String(defaultPatchDays[severity]),
+      optional: true,
+      quarter: true,
+    }),
+  ),
+];
+
+/** A policy that exists is changed with a reason. */
+export const withReason = (t: RecoveryT, fields: Field[], policy: object | undefined): Field[] =>
+  policy ? [...fields, { kind: 'line', name: 'reason', label: t('reason') }] : fields;

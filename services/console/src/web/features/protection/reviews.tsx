@@ -1,0 +1,138 @@
+import { Stack, Text } from '@mantine/core';
+import type { Body } from '@perennial/client/client';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { api } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
+import { DataTable } from '../../parts/data-table.tsx';
+import { bind } from '../../parts/form/bind.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { instantOf } from '../../parts/form/fields.ts';
+import { Instant, useInstant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
+import { CheckSetStatus } from '../check-set/index.ts';
+import { securityFields, withReason } from './forms.ts';
+import { More, route, SitePicker, Status, TicketLink, useRecoveryT, useSecurityT } from './parts.tsx';
+import { ReviewPage } from './review.tsx';
+
+const IncidentButton = ({ site }: { site: string | undefined }) => {
+  const [t, s] = [useRecoveryT(), useSecurityT()];
+  return (
+    <DialogButton
+      label={s('incident')}
+      form={{
+        fields: [
+          { kind: 'entry', of: 'sites', name: 'site', label: t('site'), initially: site, half: true },
+          { kind: 'instant', name: 'detectedAt', label: s('incident.detectedAt'), half: true },
+          { kind: 'line', name: 'title', label: s('incident.title') },
+          { kind: 'text', name: 'description', label: s('incident.description') },
+        ],
+        bodyOf: ({ site: id = '', title = '', description = '', detectedAt }) => ({
+          id,
+          title,
+          description,
+          detectedAt: instantOf(detectedAt),
+        }),
+      }}
+      send={({ id, ...body }) => api.post('/v1/sites/{id}/security-incidents', { params: { id }, body })}
+      answer={({ ticket, clocks }) => (
+        <Text size="sm">
+          <TicketLink no={ticket} />{' '}
+          {clocks.length > 0 ? s('incident.clocks', { clocks: clocks.join(', ') }) : s('incident.noClocks')}
+        </Text>
+      )}
+      changes={['tickets']}
+    />
+  );
+};
+
+const PolicyActions = ({ id }: { id: string }) => {
+  const [t, s, navigate, time] = [useRecoveryT(), useSecurityT(), route.useNavigate(), useInstant()];
+  const { data } = useQuery({
+    queryKey: ['protection', 'security-policy', id],
+    queryFn: ({ signal }) => api.get('/v1/sites/{id}/security-policy', { params: { id }, signal }),
+  });
+  if (!data) return null;
+  const { policy, reviewDueAt } = data;
+  return (
+    <>
+      <DialogButton
+        label={t(policy ? 'policy.edit' : 'policy.set')}
+        title={s('policy')}
+        variant={policy ? 'default' : 'filled'}
+        intro={s('policy.hint')}
+        form={bind(withReason(t, securityFields(t, s), policy), policy)}
+        send={(body) =>
+          api.put('/v1/sites/{id}/security-policy', {
+            params: { id },
+            body: body as Body<'put', '/v1/sites/{id}/security-policy'>,
+          })
+        }
+        changes={[]}
+      />
+      {reviewDueAt ? (
+        <DialogButton
+          label={s('review.start')}
+          variant="filled"
+          intro={`${s('review.startHint')} ${s('review.due', { time: time(reviewDueAt) })}`}
+          form={{ fields: [], bodyOf: () => ({}) }}
+          send={async () => {
+            const { no } = await api.post('/v1/sites/{id}/security-reviews', { params: { id } });
+            await navigate({ search: { tab: 'reviews', id: no } });
+          }}
+          changes={['protection']}
+        />
+      ) : null}
+    </>
+  );
+};
+
+const Reviews = ({ site }: { site: string | undefined }) => {
+  const [t, s, nameOf] = [useRecoveryT(), useSecurityT(), useNameOf()];
+  const { can } = useMe();
+  const query = useInfiniteQuery({
+    queryKey: ['protection', 'reviews', site],
+    queryFn: ({ pageParam: cursor, signal }) =>
+      api.get('/v1/security-reviews', { query: { site, cursor }, signal }),
+    initialPageParam: undefined as string | undefined,
+    getNextPageParam: ({ nextCursor }) => nextCursor,
+    select: ({ pages }) => ({ items: pages.flatMap(({ items }) => items) }),
+    refetchInterval: 10_000,
+  });
+  return (
+    <Stack>
+      <SitePicker>
+        {can('site-security.incident') ? <IncidentButton site={site} /> : null}
+        {site && can('site-security.write') ? <PolicyActions id={site} /> : null}
+      </SitePicker>
+      {site && can('check-set.read') ? <CheckSetStatus site={site} /> : null}
+      <DataTable
+        query={query}
+        keyOf={({ no }) => no}
+        none={s('review.none')}
+        how={s('review.how')}
+        columns={[
+          [
+            s('review'),
+            ({ no }) => (
+              <TextLink to="/prevention" search={{ tab: 'reviews', id: no }} size="sm">
+                {no}
+              </TextLink>
+            ),
+          ],
+          [t('site'), (one) => nameOf('sites', one.site)],
+          [t('state'), ({ state }) => <Status of={state}>{s(`state.${state}`)}</Status>],
+          [s('review.failed'), ({ state, failed }) => (state === 'running' ? '–' : failed)],
+          [s('review.inconclusive'), ({ state, inconclusive }) => (state === 'running' ? '–' : inconclusive)],
+          [s('review.opened'), ({ openedAt }) => <Instant at={openedAt} />],
+        ]}
+      />
+      <More of={query} />
+    </Stack>
+  );
+};
+
+export const ReviewsTab = () => {
+  const { id, site } = route.useSearch();
+  return id ? <ReviewPage key={id} no={id} /> : <Reviews site={site} />;
+};
