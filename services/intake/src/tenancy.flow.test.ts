@@ -499,10 +499,13 @@ const ask = async (caller: Caller | undefined, { route, path, call }: Row) =>
 
 describe.each(table)('$route', (row) => {
   test('without a key is 401', async () => {
-    const { status, json, headers } = await ask(undefined, row);
-    expect(status).toBe(401);
-    expect(json.code).toBe('auth.missing');
-    expect(headers.get('www-authenticate')).toMatch(/^Bearer/);
+    // Each row has its own client address, because there are more rows than refusals allowed to one.
+    const i = table.indexOf(row);
+    const env = { incoming: { socket: { remoteAddress: `198.18.${i >> 8}.${i & 255}` } } };
+    const response = await world.app.request(row.path(acme), { method: row.route.split(' ')[0] }, env);
+    expect(response.status).toBe(401);
+    expect((await response.json()).code).toBe('auth.missing');
+    expect(response.headers.get('www-authenticate')).toMatch(/^Bearer/);
   });
 
   test("says nothing of Acme's to another customer of the same vendor", async () => {
