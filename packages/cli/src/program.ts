@@ -25,6 +25,8 @@ import { addBackup } from './commands/operate/backup.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addVendor } from './commands/operate/vendor.ts';
 import { addPeople } from './commands/people/index.ts';
+import { addBackupPolicies, addDrills } from './commands/protection/recovery.ts';
+import { addAdvisories, addSecurityReviews } from './commands/protection/security.ts';
 import { addRecords } from './commands/record/index.ts';
 import { addCustomers } from './commands/register/customer.ts';
 import { addRegisters } from './commands/register/index.ts';
@@ -56,6 +58,7 @@ const features: readonly AddCommands[] = [
   ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],
   ...[addReleases, addFreezes, addFleet, addRegulations, addAgents],
+  ...[addBackupPolicies, addDrills, addSecurityReviews, addAdvisories],
   addMonitors,
   ...[addLogin, addPeople, addAccess, addKeys, addSecrets, addSecurityEvents, addAudit],
 ];

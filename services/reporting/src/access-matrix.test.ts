@@ -31,6 +31,7 @@ const ofQuarter = '?contract=acme-2026&period=2026-Q1';
 const files = [
   ...reportFormats.flatMap((format) => [
     [`/exports/health-check.${format}`, '?no=HC-1001'] as const,
+    [`/exports/drill.${format}`, '?no=DR-1001'] as const,
     [`/exports/migration.${format}`, '?run=M-1001'] as const,
     [`/exports/quarterly.${format}`, ofQuarter] as const,
   ]),

@@ -1,5 +1,6 @@
 /** What this service needs of the store: it reads, and writes nothing but what left it as a file. */
 
+import type { ApprovalRepository } from '@perennial/store/approval/port';
 import type {
   CalendarRepository,
   ContractRepository,
@@ -25,6 +26,8 @@ export type ReportingStore = {
   reports: Pick<ReportRepository, 'clockFigures' | 'promiseCounts' | 'stories' | 'dueCounts'>;
   registers: Pick<RegisterRepository, 'list'>;
   exports: ExportLog;
+  drills: Pick<RecordRepositories['drills'], 'get'>;
+  approvals: Pick<ApprovalRepository, 'list'>;
   migrationReports: Pick<MigrationReportRepository, 'read'>;
   quarterlyReports: Pick<QuarterlyReportRepository, 'read'>;
   healthChecks: Pick<RecordRepositories['healthChecks'], 'get'>;

@@ -13,6 +13,7 @@ import type {
 } from '@perennial/store/ports';
 import type { ReportingStore } from '../ports.ts';
 import { aHealthCheck } from './a-health-check.ts';
+import { aDrill } from './drill.ts';
 import { registersOf } from './registers.ts';
 
 type Row = { record: TicketRecord; position: number };
@@ -101,6 +102,11 @@ export const memoryStore = () => {
         return uses.get(id) ?? [];
       },
     },
+    drills: {
+      get: async ({ tenant, customer = 'acme' }, no) =>
+        tenant === aDrill.tenant && customer === aDrill.customer && no === aDrill.no ? aDrill : undefined,
+    },
+    approvals: { list: async () => ({ items: [] }) },
     migrationReports: {
       read: async (scope, no) => {
         within(scope);

@@ -10,6 +10,7 @@ import { identity } from './identity.ts';
 import { migration } from './migration.ts';
 import { monitor } from './monitor.ts';
 import { operate } from './operate.ts';
+import { protection } from './protection.ts';
 import { record } from './record.ts';
 import { register } from './register.ts';
 import { report } from './report.ts';
@@ -31,6 +32,7 @@ export const cli = {
   ...monitor,
   ...operate,
   ...record,
+  ...protection,
   ...register,
   ...report,
   ...search,

@@ -7,6 +7,7 @@ import { identity } from './identity.ts';
 import { migration } from './migration.ts';
 import { monitor } from './monitor.ts';
 import { operate } from './operate.ts';
+import { protection } from './protection.ts';
 import { register } from './register.ts';
 import { search } from './search.ts';
 import { ticket } from './ticket.ts';
@@ -22,6 +23,7 @@ export const help = {
   ...migration,
   ...monitor,
   ...operate,
+  ...protection,
   ...register,
   ...search,
   ...ticket,
