@@ -34,6 +34,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   outages: 'derived from monitorStates; its ticket has its own trail',
   alerts: 'remembers the ticket of each alert, which has its own trail',
   drifts: 'remembers that a ticket was opened, which has its own trail',
+  protectionJobs: 'outbox, as starts: it is queued with its drill or review, which has its own trail',
   agentTasks: 'a mailbox: what is run at a site is audited with its upgrade',
   siteClaims: 'a lock: what is done under it is audited with the upgrade of the site',
   deliveries: 'outbox; what a person does to one is audited where it is done',
