@@ -19,7 +19,7 @@ const report = {
 
 export const aDrill = {
   ...report,
-  tenant: 'north',
+  tenant: 'demo-vendor',
   openedAt: 0,
   report: { text: JSON.stringify(report), hash: 'a'.repeat(64) },
 };
