@@ -38,6 +38,9 @@ export const screensOf = ({
     [
       ...pages('/', '/?lanes=customer', '/?wall=true', '/tickets', '/tickets?closed=true', '/tickets/new'),
       ...pages('/tickets/T-1005', '/tickets/T-1006', '/work', '/work?show=all'),
+      ...['healthChecks', 'capacity', 'customizations', 'backups', 'drills', 'reviews', 'advisories'].map(
+        (tab) => ({ at: `/prevention?tab=${tab}` }),
+      ),
       ...pages('/prevention?tab=status', '/prevention?tab=availability&site=acme-shanghai'),
       ...[
         adding('/prevention?tab=monitors'),

@@ -2,7 +2,7 @@
 import type { BackupPolicy } from '../backup-policy/record.ts';
 import type { ProbeResult, SiteCheck } from '../probe/rules.ts';
 import { defaultAccounts, defaultQueries } from './postgres.ts';
-import { type Account, type ReviewCheck } from './record.ts';
+import type { Account, ReviewCheck } from './record.ts';
 import { maxAccounts, type SecuritySettings } from './schema.ts';
 
 export type ReviewQuery = { id: string; name?: string | undefined; query: string };

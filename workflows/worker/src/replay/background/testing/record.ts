@@ -7,8 +7,9 @@ import { startJob } from '@perennial/temporal/start-job';
 import { startStack } from '@perennial/testkit/stack/start';
 import { NativeConnection, Worker } from '@temporalio/worker';
 import { bundleWorkflows } from '../../../bundle.ts';
-import { textOf, writeHistories } from '../../testing/history-file.ts';
+import { readHistories, textOf, writeHistories } from '../../testing/history-file.ts';
 
+const folder = join(import.meta.dirname, '../histories');
 const stack = await startStack({ services: [] });
 try {
   const { temporal: address, namespace } = stack.ready;
@@ -36,6 +37,7 @@ try {
     ...{ checkDrift: done, queueDigests: done, addShippedHolidays: done, warnOfHolidayData: done },
     ...{ remindOfAssessments: done, remindOfRegulations: done, remindOfImprovements: done },
     runChecks: async () => [],
+    ...{ stepHealthCheck: scripted('health-check'), followCustomization: scripted('customization') },
   };
   const base = { connection: await NativeConnection.connect({ address }), namespace };
   const flow = await Worker.create({ ...base, taskQueue, workflowBundle: await bundleWorkflows() });
@@ -47,7 +49,8 @@ try {
     texts.set(name, textOf(await handle.fetchHistory()));
   };
   const play = async (): Promise<void> => {
-    for (const kind of jobKinds) {
+    const recorded = readHistories(folder);
+    for (const kind of jobKinds.filter((one) => !recorded.has(one))) {
       await startJob(client, kind, job, taskQueue);
       await record(kind, jobWorkflowId(kind, job));
     }
@@ -60,7 +63,7 @@ try {
     await record('diagnosis', 'diagnosis');
   };
   await flow.runUntil(io.runUntil(play));
-  writeHistories(texts, join(import.meta.dirname, '../histories'));
+  writeHistories(texts, folder);
   await Promise.all([base.connection.close(), connection.close()]);
 } finally {
   await stack.stop();
