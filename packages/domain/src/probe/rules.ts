@@ -20,6 +20,14 @@ export const probeKinds = [
   'command',
 ] as const satisfies Probe['how'][];
 
+/** Its URL, host and port, query or script. */
+export const sourceOf = (
+  probe: { host: string; port: number } | { query: string } | { url: string } | { script: string },
+): string => {
+  if ('host' in probe) return `${probe.host}:${probe.port}`;
+  return 'query' in probe ? probe.query : 'url' in probe ? probe.url : probe.script;
+};
+
 export type ProbeResult = {
   /** When it began, in epoch milliseconds. */
   at: number;

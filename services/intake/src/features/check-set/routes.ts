@@ -2,7 +2,7 @@
 import { approvalStates } from '@perennial/domain/approval/rules';
 import { notFound } from '@perennial/domain/errors';
 import { canonicalText, contentOf } from '@perennial/domain/probe/check-set';
-import { probeKinds } from '@perennial/domain/probe/rules';
+import { probeKinds, sourceOf } from '@perennial/domain/probe/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { instant, model } from '@perennial/service-kit/response';
@@ -120,19 +120,11 @@ export const checkSetRoutes: Routes = (app, deps) => {
       const content = contentOf(set);
       const checks = content.checks.map((check): z.output<typeof checkSchema> => {
         const { probe, id } = check;
-        const source =
-          'host' in probe
-            ? `${probe.host}:${probe.port}`
-            : 'query' in probe
-              ? probe.query
-              : 'url' in probe
-                ? probe.url
-                : probe.script;
         const change = before.has(id) ? 'changed' : 'added';
         return {
           ...check,
           how: probe.how,
-          source,
+          source: sourceOf(probe),
           ...(previous && before.get(id) !== canonicalText(check) && { change }),
         };
       });

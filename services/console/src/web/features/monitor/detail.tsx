@@ -1,5 +1,6 @@
 import { Alert, Code, Group, Stack, Text, Title } from '@mantine/core';
 import type { Monitor, MonitorHistory } from '@perennial/client/client';
+import { sourceOf } from '@perennial/domain/probe/rules';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -81,14 +82,7 @@ const Charts = ({
 const Settings = ({ monitor: { settings, template, id } }: { monitor: Monitor }) => {
   const s = useMonitorT();
   const { probe, level, interface: watched } = settings;
-  const source =
-    'host' in probe
-      ? `${probe.host}:${probe.port}`
-      : 'query' in probe
-        ? probe.query
-        : 'url' in probe
-          ? probe.url
-          : 'script' in probe && probe.script;
+  const source = probe.how !== 'heartbeat' && sourceOf(probe);
   const thresholds = (['degraded', 'down'] as const).flatMap((state) => {
     const { above, below, slowerThanMs } = settings[state] ?? {};
     return [
