@@ -161,6 +161,7 @@ export const mailBacklog: Part<undefined> = async (_, reps, say) => {
       'mail_intake_memory',
       of(({ intake }) => intake),
       'MB',
+      { op: '<', target: 300 },
     ),
     resultOf(
       'post_intake_memory',
