@@ -6,7 +6,7 @@ import type { Post } from './tickets.ts';
 
 const udi = moduleRow.parse({
   ...{ id: 'udi', name: 'UDI reporting', nameZh: 'UDI 上报', ownerGroup: 'core' },
-  // Intake stands in for the demo's sites, and has only the first of these paths.
+  // Intake acts as the demo's sites, and has only the first of these paths.
   checks: [
     { id: 'udi-answers', kind: 'function', how: 'http', url: 'site:/healthz' },
     { id: 'udi-queue-empty', kind: 'data', how: 'http', url: 'site:/udi/queue' },

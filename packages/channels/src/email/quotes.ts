@@ -57,7 +57,7 @@ const attributionLength = (lines: readonly string[], at: number): number => {
   return 0;
 };
 
-/** Stands in converted HTML where the markup says that the rest is quoted. */
+/** Marks the place in converted HTML where the markup says that the rest is quoted. */
 export const historyMark = '————————————————';
 
 const isMarked = (line = ''): boolean => line.startsWith('>');

@@ -9,7 +9,7 @@ const maxJumps = 24;
 
 /** Changes far beyond the usual ones, after growth and the weekly cycle are taken out. */
 const findJumps = (samples: readonly Sample[]): Jump[] => {
-  // With fewer than three of each weekday, a jump cannot be told from the weekly cycle.
+  // With fewer than three of each weekday, a jump cannot be distinguished from the weekly cycle.
   const predictors = samples.length >= 21 ? predictorsFor(samples) : (day: number) => [day];
   const changes = samples.slice(1).map(({ day, value }, i) => {
     const before = samples[i] ?? { day, value };

@@ -31,7 +31,7 @@ const textOf = (no: string, event: TicketEvent, t: ChatTranslate): string | unde
   }
 };
 
-/** What staff have told the customer on a ticket, oldest first. */
+/** The staff's public replies on a ticket, oldest first. */
 export const agentReplies = async (
   { tickets }: Pick<Store, 'tickets'>,
   scope: Scope,

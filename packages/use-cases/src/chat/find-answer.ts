@@ -17,7 +17,7 @@ const readable = (body: string): string =>
     .replace(/\n{2,}/g, '\n')
     .trim();
 
-/** The published revisions of the public articles that search finds, best first. Never a draft, whoever asks. */
+/** The published revisions of the public articles that search finds, best first. Never a draft, even for staff. */
 export const publicArticles = async ({ search, articles }: Stores, scope: Scope, q: string) => {
   const hits = await search.query(scope, { q, kind: 'article', limit: candidates, snippets: false });
   const found = await Promise.all(hits.map(({ no }) => articles.get(scope, no)));

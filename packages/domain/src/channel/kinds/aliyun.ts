@@ -4,7 +4,7 @@ import { ackWaitSeconds, baseUrl, word } from './provider.ts';
 
 const credentials = { accessKeyId: credential, accessKeySecret: credential };
 
-/** Where the test button sends its page. Absent: to whoever presses it. */
+/** Where the test button sends its page. Default: the user who presses it. */
 const testPhone = word(40).optional();
 
 export const aliyunSmsKind = defineKind(

@@ -30,7 +30,7 @@ export const recovery = {
   'policy': 'Backup policy',
   'policy.edit': 'Edit policy',
   'policy.set': 'Set policy',
-  'policy.none': 'Without a policy, nobody is told when this site’s backups stop.',
+  'policy.none': 'Without a policy, nobody is notified when this site’s backups stop.',
   'rpo': 'Recovery point (RPO)',
   'rto': 'Recovery time (RTO)',
   'yes': 'Yes',

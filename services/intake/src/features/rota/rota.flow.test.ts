@@ -55,7 +55,7 @@ test('the schedule shows the gap of a deactivated person, and the leads are warn
   expect(await mails()).toEqual([`boss: Gap in the on-call rota ${rota.name}`]);
 });
 
-test('two people swap by themselves, and the other one is told', async () => {
+test('two people swap by themselves, and the other one is notified', async () => {
   const body = { shifts: [days('ann', 5, 12), days('bo', 12, 19)] };
   const swap = (headers: Record<string, string>) =>
     as(undefined, 'POST', '/v1/on-call/night/swaps', { body, headers });

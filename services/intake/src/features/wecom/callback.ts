@@ -1,4 +1,4 @@
-/** The callback URL of a WeCom app or customer service account. It stores what it is told, and calls WeCom for nothing. */
+/** The callback URL of a WeCom app or customer service account. It stores the event and makes no call to WeCom. */
 import {
   type CallbackKeys,
   CallbackRefused,

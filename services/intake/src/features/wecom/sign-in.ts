@@ -17,7 +17,7 @@ import { z } from 'zod';
 import { type AuthRoutes, isLocked, openFor } from '../identity/index.ts';
 import { memberOf } from './member.ts';
 
-const permission = { public: 'whoever signs in is not known yet' };
+const permission = { public: 'the user is not known yet' };
 const tag = 'Sign-in';
 const stateSeconds = 600;
 
@@ -108,7 +108,7 @@ export const wecomSignInRoutes: AuthRoutes = (app, deps) => {
       const [login] = member ? await store.identity.logins.ofPerson(scope.tenant, member.person.id) : [];
       if (!login) return refuse('unknown');
       if (isLocked(login, now())) return refuse('locked');
-      // Otherwise whoever may edit a person's WeCom id could enrol a second factor for that person.
+      // Otherwise anyone who may edit a person's WeCom id could enrol a second factor for that person.
       if ((await identity.accounts.totpSecret(login.account)) === undefined) return refuse('secondFactor');
       const query = new URLSearchParams({ next: pageOf(next) });
       const secondFactorPage = new URL(`/sign-in?${query}#second-factor`, home).href;

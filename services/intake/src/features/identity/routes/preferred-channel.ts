@@ -1,4 +1,4 @@
-/** People choose for themselves where their notifications go. Their addresses stay with whoever keeps the register. */
+/** People choose for themselves where their notifications go. Their addresses are edited in the register. */
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { addressOn } from '@perennial/domain/notice/channel';
 import { type PreferredChannel, preferredChannels } from '@perennial/domain/notice/rules';
