@@ -32,12 +32,12 @@ export const ChannelCard = ({ channel, view, onEdit }: Props) => {
   });
   const mayManage = useMe().can('channel.manage');
   return (
-    <Paper component="section" aria-label={name} withBorder p="md">
+    <Paper component="section" aria-labelledby={`channel-${id}`} withBorder p="md">
       <Stack gap="sm">
         <Group justify="space-between" align="flex-start">
           <Stack gap={2} miw={0}>
             <Group gap="xs">
-              <Title order={2} size="h5" translate="no">
+              <Title id={`channel-${id}`} order={2} size="h5" translate="no">
                 {name}
               </Title>
               <Badge variant="light" color={colors[state]}>

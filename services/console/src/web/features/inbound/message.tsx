@@ -74,7 +74,7 @@ const Outcome = ({ message }: { message: InboundMessage }) => {
     triage?.handled?.note,
   ];
   return (
-    <Alert color={ticket && outcome !== 'bounce' ? 'teal' : 'gray'} p="sm" role="status">
+    <Alert color="gray" bg="var(--chrome)" p="sm" role="status">
       {[s(`outcome.${outcome ?? 'queued'}`), ...notes].filter(Boolean).join(' · ')}{' '}
       {ticket ? <SubjectLink type="ticket" id={ticket} /> : null}
     </Alert>

@@ -45,7 +45,7 @@ const SiteIntervals = ({ site: id, period }: { site: string; period: string }) =
         Date.parse(from) < Date.parse(one.to ?? to),
     );
   return (
-    <Section title={data.name} actions={<Target {...data} />}>
+    <Section title={data.name} isName actions={<Target {...data} />}>
       <Text fz={28} fw={600} lh={1}>
         {percentText(s, data.percent)}
       </Text>

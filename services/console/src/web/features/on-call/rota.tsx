@@ -55,7 +55,7 @@ export const Rota = ({ schedule }: { schedule: OnCallSchedule }) => {
     </>
   );
   return (
-    <Section title={name} actions={mayChange ? actions : null}>
+    <Section title={name} isName actions={mayChange ? actions : null}>
       <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
         <Duty
           label={s('onCall.now')}
