@@ -29,6 +29,7 @@ export const changeSeries = async (
   resource: string,
   action: string,
   change: (old: CapacitySeries) => Partial<CapacitySeries>,
+  reason?: string,
 ): Promise<CapacitySeries> => {
   const id = `${site}.${resource}`;
   const create = async (): Promise<CapacitySeries> => {
@@ -41,7 +42,9 @@ export const changeSeries = async (
   const known = (await capacitySeries.get(scope, id)) ?? (await create());
   const changed = await capacitySeries.update(scope, id, (old) => {
     const record = { ...old, customer, timeZone, ...change(old) };
-    return canonicalText(record) === canonicalText(old) ? undefined : { record, action };
+    return canonicalText(record) === canonicalText(old)
+      ? undefined
+      : { record, action, ...(reason && { reason }) };
   });
   return changed ?? known;
 };

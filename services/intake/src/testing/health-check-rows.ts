@@ -1,5 +1,7 @@
 /** Acme's health check, plan, capacity series and customization, and their rows in the tenancy and reason tests. */
+
 import { defaultPlan } from '@perennial/domain/health-check/checklist';
+import { capacitySeries } from '@perennial/domain/health-check/record';
 
 const common = ({ clock }) => ({ customer: 'acme', timeZone: 'Asia/Shanghai', openedAt: clock.now });
 
@@ -100,6 +102,18 @@ export const healthCheckTenancyRows = [
 
 const none = (why, ...routes) => Object.fromEntries(routes.map((route) => [route, { none: why }]));
 
+const replacing = (path, stream, field) => ({
+  change: async ({ world }) => {
+    await world.as('lead', 'PUT', `${path}?reason=first`, { body: { [field]: 5 } });
+    return {
+      path,
+      by: 'lead',
+      file: { raw: JSON.stringify({ [field]: 6 }), type: 'application/json' },
+      stream,
+    };
+  },
+});
+
 export const healthCheckReasons = {
   ...none(
     'it only creates a record',
@@ -113,10 +127,15 @@ export const healthCheckReasons = {
     'POST /v1/health-checks/:no/measure',
     'POST /v1/sites/:id/capacity/:resource/samples',
   ),
-  ...none(
-    'it changes only what is measured from now on',
-    'PUT /v1/health-check-plans/:id',
-    'PUT /v1/sites/:id/capacity/:resource',
+  'PUT /v1/health-check-plans/:id': replacing(
+    '/v1/health-check-plans/acme-2026',
+    'health-check-plan/acme-2026',
+    'graceDays',
+  ),
+  'PUT /v1/sites/:id/capacity/:resource': replacing(
+    '/v1/sites/acme-shanghai/capacity/disk',
+    `${capacitySeries.name}/acme-shanghai.disk`,
+    'leadDays',
   ),
   ...none(
     'the customer signs it',

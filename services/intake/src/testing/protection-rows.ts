@@ -101,7 +101,7 @@ export const protectionReasons = {
     change: async ({ world }) => {
       turns += 1;
       const { no } = await aDrill(world, `site-${turns}`, 'Site');
-      return { path: `/v1/drills/${no}/cancel`, by: 'lead', stream: `drill/${no}` };
+      return { path: `/v1/drills/${no}/cancel`, by: 'lead', fields: {}, stream: `drill/${no}` };
     },
   },
   'POST /v1/sites/:id/backups': { none: 'it only adds evidence' },

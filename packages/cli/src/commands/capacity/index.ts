@@ -88,7 +88,8 @@ export const addCapacity: AddCommands = (program, cli) => {
     .option('--sql <query>')
     .option('--promql <query>')
     .option('--script <text>')
-    .action(async (id, resource, { max, leadDays, sql, promql, script }) => {
+    .option('--reason <text>')
+    .action(async (id, resource, { max, leadDays, sql, promql, script, reason }) => {
       const all = await allPages((cursor) =>
         cli.intake.get('/v1/capacity-forecasts', { query: { site: id, cursor } }),
       );
@@ -102,6 +103,9 @@ export const addCapacity: AddCommands = (program, cli) => {
           ? ({ how: sql ? 'sql' : 'promql', query } as const)
           : old?.probe;
       const body = { limit: max ?? old?.limit, leadDays: leadDays ?? old?.leadDays, probe };
-      await cli.print(cli.intake.put('/v1/sites/{id}/capacity/{resource}', { id, resource, body }), one);
+      await cli.print(
+        cli.intake.put('/v1/sites/{id}/capacity/{resource}', { id, resource, body, reason }),
+        one,
+      );
     });
 };

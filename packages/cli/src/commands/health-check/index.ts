@@ -134,7 +134,8 @@ export const addHealthChecks: AddCommands = (program, cli) => {
     .addOption(integer('--grace-days <n>'))
     .option('--checklist <file>')
     .option('--pause')
-    .action(async (id, { checklist: file, pause, ...given }) => {
+    .option('--reason <text>')
+    .action(async (id, { checklist: file, pause, reason, ...given }) => {
       const plans = await allPages((cursor) =>
         cli.intake.get('/v1/health-check-plans', { query: { cursor } }),
       );
@@ -145,7 +146,7 @@ export const addHealthChecks: AddCommands = (program, cli) => {
           : parseJson<HealthCheckPlan['checklist']>(decode(await readBytes(cli, file)));
       if (file !== undefined && !checklist) throw usage(words()('cli.json', { file }));
       const body = { every, day, hour, graceDays, ...given, checklist, enabled: !pause };
-      await cli.print(cli.intake.put('/v1/health-check-plans/{id}', { id, body }), (plan) =>
+      await cli.print(cli.intake.put('/v1/health-check-plans/{id}', { id, body, reason }), (plan) =>
         plansTable([plan]),
       );
     });

@@ -45,7 +45,7 @@ test('bad samples are refused as a whole', async () => {
 });
 
 test('collection retries until it has the day’s sample, and shows why it has none', async () => {
-  await t.say('ann', 'PUT', path('users-web'), {
+  await t.say('ann', 'PUT', `${path('users-web')}?reason=licences`, {
     probe: { how: 'sql', query: 'SELECT count(*), 80 FROM app_user' },
   });
   const collect = async (result) => {

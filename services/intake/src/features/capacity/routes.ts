@@ -12,9 +12,11 @@ import { resourceName, samplesBody, seriesBody } from '@perennial/domain/capacit
 import { invalidField, notFound } from '@perennial/domain/errors';
 import { capacitySeries } from '@perennial/domain/health-check/record';
 import { probeSchema } from '@perennial/domain/probe/schema';
+import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
+import { readReason } from '@perennial/service-kit/reason';
 import { model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { changeSeries, followForecast } from '@perennial/use-cases/capacity/series';
@@ -116,15 +118,16 @@ export const capacityRoutes: Routes = (app, deps) => {
     permission: 'health-check.write',
     summary: 'Set a resource’s lead time, limit and daily probe',
     body: seriesBody,
+    reason: 'if changed',
     handle: async (c) => {
       const [{ scope }, { id, resource }] = [c.var, c.req.param()];
       const site = await siteOf(scope, id, resource);
       const { leadDays, limit, probe } = await readBody(c, seriesBody);
-      const series = await changeSeries(deps, scope, site, resource, 'configured', () => ({
-        leadDays,
-        limit,
-        probe,
-      }));
+      const reason = readReason(c);
+      if (await store.capacitySeries.get(scope, `${id}.${resource}`))
+        requireReason(reason, msg('reason.recordExists', { register: id, id: resource }));
+      const change = () => ({ leadDays, limit, probe });
+      const series = await changeSeries(deps, scope, site, resource, 'configured', change, reason);
       return c.json(toResponse(seriesSchema, of(await followForecast(deps, series))));
     },
   });

@@ -5,10 +5,12 @@ import { healthCheck, healthCheckPlan } from '@perennial/domain/health-check/rec
 import { countOutcomes, type HealthCheck, type HealthCheckPlan } from '@perennial/domain/health-check/rules';
 import { actionBody, measureBody, planBody, runBody } from '@perennial/domain/health-check/schema';
 import { canonicalText } from '@perennial/domain/probe/check-set';
+import { requireReason } from '@perennial/domain/reason/wanted';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { readReason } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
 import { actOnFinding, measureTuning } from '@perennial/use-cases/health-check/actions';
 import { openHealthCheck } from '@perennial/use-cases/health-check/open';
@@ -57,6 +59,7 @@ export const healthCheckRoutes: Routes = (app, deps) => {
     description: '`id` is the contract. Its Schedule follows within a minute.',
     tag: tagOf(healthCheckPlan),
     body: planBody,
+    reason: 'if changed',
     response: planSchema,
     handle: async (c) => {
       const { scope } = c.var;
@@ -67,7 +70,9 @@ export const healthCheckRoutes: Routes = (app, deps) => {
       const plan = await healthCheckPlans.update(scope, id, (old) => {
         const since = timetableOf(old) === timetableOf(draft) ? old.since : now();
         const record = { ...old, ...settings, timeZone, since };
-        return canonicalText(record) === canonicalText(old) ? undefined : { record, action: 'changed' };
+        if (canonicalText(record) === canonicalText(old)) return undefined;
+        const why = msg('reason.recordExists', { register: 'health-check-plans', id });
+        return { record, action: 'changed', reason: requireReason(readReason(c), why) };
       });
       return c.json(toResponse(planSchema, planOf(plan ?? known)));
     },

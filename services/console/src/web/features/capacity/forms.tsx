@@ -1,7 +1,8 @@
 import type { CapacityForecast } from '@perennial/client/client';
 import { kindOf } from '@perennial/domain/capacity/rules';
-import { api, postForm } from '../../api/client.ts';
+import { api, postForm, reasonHeader } from '../../api/client.ts';
 import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
@@ -15,6 +16,7 @@ const scaled = (value: unknown, factor: number): number | undefined =>
 /** Without a series, it adds one. */
 export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
   const [s, r] = useHealthCheckT();
+  const t = useT();
   const probeFields = useProbeFields();
   const place: Field[] = [
     { kind: 'entry', of: 'sites', name: 'site', label: r('site') },
@@ -31,6 +33,7 @@ export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
     { kind: 'number', name: 'limit', label: s('limit'), hint: s('capacity.unit'), optional: true },
     { kind: 'number', name: 'leadDays', label: s('leadDays'), initially: '30' },
     ...probeFields(s('capacity.probeHint')),
+    { kind: 'line', name: 'reason', label: t('common.reason'), optional: !series },
   ];
   const { site, resource, settings } = series ?? {};
   const limit = settings?.limit && settings.limit / factorOf(resource);
@@ -40,8 +43,9 @@ export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
       variant={series ? 'default' : 'filled'}
       submit={s('save')}
       form={bind(fields, { ...settings, site, resource, limit })}
-      send={({ site, resource, limit, ...body }) =>
+      send={({ site, resource, limit, reason, ...body }) =>
         api.put('/v1/sites/{id}/capacity/{resource}', {
+          headers: reasonHeader(reason?.toString()),
           params: { id: String(site), resource: String(resource) },
           // A probe whose kind was cleared leaves its timeout behind.
           body: {

@@ -3,10 +3,11 @@ import { resourceKinds } from '@perennial/domain/capacity/rules';
 import { defaultPlan } from '@perennial/domain/health-check/checklist';
 import { intervals, itemKinds } from '@perennial/domain/health-check/rules';
 import { useQuery } from '@tanstack/react-query';
-import { api, fetchAllPages } from '../../api/client.ts';
+import { api, fetchAllPages, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -22,6 +23,7 @@ const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined 
   const probeFields = useProbeFields();
   const { enabled, every, day, hour, graceDays, checklist } = plan ?? defaultPlan;
   const isOwn = ({ kind }: Values): boolean => kind === 'probe';
+  const t = useT();
   const kinds = choicesOf(itemKinds, (kind) =>
     kind === 'probe' || kind === 'capacity' ? s(`kind.${kind}`) : r(`item.${kind}`),
   );
@@ -53,6 +55,7 @@ const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined 
     { kind: 'number', name: 'graceDays', label: s('plan.graceDays') },
     { kind: 'flag', name: 'enabled', label: s('plan.enabled'), optional: true },
     { kind: 'rows', name: 'checklist', label: s('plan.checklist'), add: s('plan.addItem'), columns },
+    { kind: 'line', name: 'reason', label: t('common.reason'), when: () => plan !== undefined },
   ];
   return (
     <DialogButton
@@ -60,7 +63,13 @@ const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined 
       label={s(plan ? 'plan.edit' : 'plan.add')}
       submit={s('save')}
       form={bind(fields, { enabled, every, day, hour, graceDays, checklist })}
-      send={(body) => api.put('/v1/health-check-plans/{id}', { params: { id }, body })}
+      send={({ reason, ...body }) =>
+        api.put('/v1/health-check-plans/{id}', {
+          params: { id },
+          body,
+          headers: reasonHeader(reason?.toString()),
+        })
+      }
       changes={[]}
     />
   );
