@@ -8,9 +8,9 @@ import { StoreNotUsable } from './not-usable.ts';
 /**
  * Raise it with every change that needs `setUp` to run on existing stores, such as a new index.
  * 1: has no row in `storeInfo`. 2: has one. 3: has the search index, articles and imported tickets.
- * 4: has channels, inbound messages, field support and prevention.
+ * 4: has channels, inbound messages, field support and prevention. 5: has the records of the contract year.
  */
-export const storeFormat = 4;
+export const storeFormat = 5;
 
 /** Returns undefined for a store that was never set up. @throws StoreNotUsable for a newer format. */
 export const formatOf = async ({ rows }: StoreContext): Promise<number | undefined> => {
