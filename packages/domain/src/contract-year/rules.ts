@@ -1,0 +1,143 @@
+/**
+ * A contract year: its calendar of obligations, and the evidence that completes them.
+ * Dates are YYYY-MM-DD in the contract's time zone, and both ends of a range count. Instants are epoch ms.
+ */
+import type { ServiceKey } from '../entitlement/rules.ts';
+
+export const obligationKinds = [
+  'version-plan',
+  'health-check',
+  'drill',
+  'security-review',
+  'training',
+  'document-review',
+  'assessment',
+  'survey',
+  'quarterly-report',
+  'annual-review',
+  'renewal',
+] as const;
+export type ObligationKind = (typeof obligationKinds)[number];
+
+export const serviceOfKind: Record<ObligationKind, ServiceKey> = {
+  'version-plan': 'maintenance',
+  'health-check': 'operations',
+  'drill': 'security',
+  'security-review': 'security',
+  'training': 'training',
+  'document-review': 'compliance',
+  'assessment': 'consulting',
+  'survey': 'improvement',
+  'quarterly-report': 'improvement',
+  'annual-review': 'improvement',
+  'renewal': 'improvement',
+};
+
+/** `recorded`: a record reached its final state, and the audit log says when. */
+export const evidenceBases = ['signed', 'measured', 'recorded'] as const;
+
+/** A dated fact that shows that a service was delivered. The customer sees all of it. */
+export type Evidence = {
+  /** Stable, and unique among all sources: `{type}/{number}`, such as `drill/DR-1001`. */
+  id: string;
+  service: ServiceKey;
+  /** The kind of obligation that it can complete. It completes at most one. */
+  kind?: ObligationKind | undefined;
+  basis: (typeof evidenceBases)[number];
+  /** When it became a fact: the time of the signature or measurement. */
+  at: number;
+  /** An instant in the period that it is for, if that may differ from `at`: a report is signed after its quarter. */
+  about?: number | undefined;
+  /** An obligation of one site is completed only by that site's evidence. */
+  site?: string | undefined;
+  title: { zh: string; en: string };
+  /** A console path, such as `/health-checks/HC-1001`. */
+  link: string;
+  /** Part of a demo's generated history. Set by the contract year, not by sources. */
+  demo?: true | undefined;
+};
+
+export const frequencies = ['month', 'quarter', 'half-year', 'year', 'never'] as const;
+export type Frequency = (typeof frequencies)[number];
+
+/** `dates` are YYYY-MM-DD, or MM-DD for every year. */
+export type KindClause = {
+  every?: Frequency | undefined;
+  dates?: string[] | undefined;
+  owner?: string | undefined;
+};
+
+/** The contract's `obligations` section. Whatever it leaves out has a default. */
+export type ObligationsClause = {
+  owner?: string | undefined;
+  escalateTo?: string | undefined;
+  remindDaysBefore?: number[] | undefined;
+  escalateAfterDays?: number | undefined;
+  schedule?: Partial<Record<ObligationKind, KindClause>> | undefined;
+};
+
+export type DateRange = { from: string; to: string };
+
+/** Evidence from `from` on counts for it. `to` ends the period that it is for, and `dueOn` may differ from that. */
+export type PlannedObligation = DateRange & {
+  /** `{kind}.{from}` or `{kind}.{site}.{from}` */
+  id: string;
+  kind: ObligationKind;
+  site?: string | undefined;
+  dueOn: string;
+  /** Absent: the team leads. */
+  owner?: string | undefined;
+  /** A Schedule or job already starts and escalates this work, so the year sends nothing about it. */
+  observed?: true | undefined;
+};
+
+/** `untracked`: its period was over before it was planned, and there is no evidence. `missed`: open when the year closed. */
+export const obligationStates = ['open', 'overdue', 'done', 'missed', 'untracked', 'cancelled'] as const;
+export type ObligationState = (typeof obligationStates)[number];
+
+export type Obligation = PlannedObligation & {
+  state: ObligationState;
+  /** Reminders and escalations that were due up to this instant are dealt with. */
+  notifiedUntil: number;
+  escalatedAt?: number | undefined;
+  evidence?: Evidence | undefined;
+  late?: true | undefined;
+};
+
+export type NoticePolicy = {
+  remindDaysBefore: number[];
+  escalateAfterDays: number;
+  escalateTo?: string | undefined;
+};
+
+export type YearSummary = Record<ObligationState | 'late', number> & {
+  /** The open or overdue obligation that is due first. */
+  next?: Pick<Obligation, 'kind' | 'dueOn' | 'owner'> | undefined;
+};
+
+export type ContractYear = DateRange & {
+  tenant: string;
+  customer: string;
+  /** `{contract}.{calendar year of its first day}` */
+  id: string;
+  contract: string;
+  /** The contract version that it was last planned from. */
+  version: number;
+  timeZone: string;
+  notices: NoticePolicy;
+  obligations: Obligation[];
+  summary: YearSummary;
+  /** Evidence from before this instant is a demo's generated history. */
+  demoUntil?: number | undefined;
+  openedAt: number;
+  closedAt?: number | undefined;
+  rev: number;
+};
+
+export const isPending = ({ state }: Pick<Obligation, 'state'>): boolean =>
+  state === 'open' || state === 'overdue';
+
+export const yearId = (contract: string, { from }: Pick<DateRange, 'from'>): string =>
+  `${contract}.${from.slice(0, 4)}`;
+
+export const contractOfYear = (id: string): string => id.replace(/\.\d{4}$/, '');
