@@ -21,6 +21,8 @@ import { postTo } from './post.ts';
 import { demoRegisters } from './registers.ts';
 import { demoStories, playStories } from './tickets.ts';
 import { demoFreezes, demoVersionPlans } from './versions.ts';
+import { demoTenant, withPast } from './year/past.ts';
+import { yearSeeds } from './year/seeds.ts';
 
 /** Addresses of the running services, and the data folder in which `demo.json` remembers what was seeded. */
 export type DemoTarget = Addresses & {
@@ -31,7 +33,8 @@ export type DemoTarget = Addresses & {
   history?: boolean;
 };
 
-export const demoTenant = 'demo-vendor';
+export { demoTenant };
+
 const scope: Scope = { tenant: demoTenant, actor: systemActor, requestId: 'demo-seed' };
 
 /** Of what an older demo has put there otherwise. */
@@ -68,6 +71,8 @@ type Begun = Pick<Demo, 'keys' | 'sites'> & {
   complete?: DemoPeople;
   /** Numbers of the tickets that are over. */
   past?: number[];
+  /** The year's seeds that have run. */
+  seeded?: string[];
   played?: boolean;
 };
 
@@ -114,6 +119,14 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
           })
         : undefined,
     ]);
+    if (target.history && !begun.played)
+      await withPast({ uri: target.mongodb, contract: 'acme-service', until: now }, async (past) => {
+        for (const [name, seed] of Object.entries(yearSeeds)) {
+          if (begun.seeded?.includes(name)) continue;
+          await seed(past);
+          remember({ seeded: [...(begun.seeded ?? []), name] });
+        }
+      });
     remember({ complete: people });
     if (stories && !begun.played) {
       const post = postTo(target.intake, begun.keys);

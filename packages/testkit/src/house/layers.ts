@@ -53,7 +53,7 @@ const above: Record<string, Layer> = {
   'demo-site': { packages: ['domain', 'connectors', 'devstack', 'demo-erp'] },
   'site-agent': { packages: ['domain', 'connectors'] },
   // The demo's past is played by the flows' own reducers.
-  'devstack': { packages: ['domain', 'store', 'temporal', 'definitions'] },
+  'devstack': { packages: ['domain', 'store', 'temporal', 'definitions', 'use-cases'] },
   'testkit': {
     packages: ['domain', ...shared, 'activities', 'definitions', 'devstack'],
     types: ['worker', 'intake', 'notification', 'reporting'],
