@@ -20,6 +20,7 @@ import { channelRepository } from './channel/repository.ts';
 import { chatRepository } from './chat/repository.ts';
 import { checkSetRepository } from './check-set/repository.ts';
 import { contractRepository } from './contract/repository.ts';
+import { yearReads } from './contract-year/reads.ts';
 import { openClient } from './core/client.ts';
 import { collectionsOf } from './core/collections.ts';
 import type { StoreContext } from './core/context.ts';
@@ -52,6 +53,7 @@ import { numberGuard } from './number/guard.ts';
 import { oversightRepository } from './oversight/repository.ts';
 import { pagingRepository } from './paging/repository.ts';
 import type { Store, StoreOptions } from './ports.ts';
+import { problemReads } from './problem/reads.ts';
 import { protectionRepository } from './protection/repository.ts';
 import { preventionFigures } from './quarterly-report/prevention.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
@@ -136,6 +138,8 @@ export const openStore = (options: StoreOptions): Store => {
     digests: guarded(digestRepository(context)),
     registers: guarded(registers),
     contracts: guarded(contracts),
+    yearReads: guarded(yearReads(context)),
+    problemReads: guarded(problemReads(context)),
     calendars: guarded(calendars),
     holidays: guarded(holidayRepository(context)),
     runs: guarded(runRepository(context)),

@@ -18,6 +18,17 @@ const schedules: Record<ScheduledTask | 'quarterly-reports', Spec> = {
     offset: '30s',
     summary: 'Check backups, security reviews and patch deadlines',
   },
+  'contract-years': {
+    every: '1m',
+    offset: '15s',
+    atStart: true,
+    summary: 'Open contract years, and look for their evidence',
+  },
+  'problems': {
+    every: '1m',
+    offset: '45s',
+    summary: 'Propose problems, and check whether incidents have stopped',
+  },
   'digests': { every: '1m', summary: 'Queue the daily digests that are due' },
   'reminders': { every: '5m', atStart: true, summary: 'Queue the reminders that are due' },
   'shipped-holidays': {

@@ -11,6 +11,7 @@ export const leaseJobs: Record<JobKind, (store: Store, now: number) => Promise<J
   'security-review': ({ protection }, now) => protection.lease('security-review', now, leaseMs, batch),
   'paging': ({ pagings }, now) => pagings.lease(now, leaseMs, batch),
   'health-check': ({ recordJobs }, now) => recordJobs.lease('healthChecks', now, leaseMs, batch),
+  'contract-year': ({ recordJobs }, now) => recordJobs.lease('contractYears', now, leaseMs, batch),
   'customization': ({ recordJobs }, now) => recordJobs.lease('customizations', now, leaseMs, batch),
   'erasure': async ({ erasures }, now) =>
     (await erasures.lease(now, leaseMs, batch)).map(({ tenant, person }) => ({ tenant, id: person })),

@@ -32,6 +32,7 @@ import { checkSetRoutes } from './features/check-set/routes.ts';
 import { fromTemporalUi, temporalUiOrigins } from './features/codec/cors.ts';
 import { codecRoutes } from './features/codec/routes.ts';
 import { contractRoutes } from './features/contract/routes.ts';
+import { contractYearRoutes } from './features/contract-year/routes.ts';
 import { creditRoutes } from './features/credit/routes.ts';
 import { customizationRoutes } from './features/customization/routes.ts';
 import { diagnosisRoutes } from './features/diagnosis/routes.ts';
@@ -52,6 +53,7 @@ import { monitoringRoutes } from './features/monitor/index.ts';
 import { oversightRoutes } from './features/oversight/routes.ts';
 import { pagingRoutes } from './features/paging/routes.ts';
 import { accountRoutes, personRoutes } from './features/people/routes.ts';
+import { problemRoutes } from './features/problem/routes.ts';
 import { protectionRoutes } from './features/protection/routes.ts';
 import { recordRoutes } from './features/record/routes.ts';
 import { registerRoutes } from './features/register/routes.ts';
@@ -102,6 +104,8 @@ const routes: Routes[] = [
   registerRoutes,
   webhookSecretRoutes,
   contractRoutes,
+  contractYearRoutes,
+  problemRoutes,
   calendarRoutes,
   runRoutes,
   entitlementRoutes,

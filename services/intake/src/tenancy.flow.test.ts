@@ -7,6 +7,7 @@ import { type Acme, seedAcme } from './testing/acme.ts';
 import { articleTenancyRows } from './testing/article-rows.ts';
 import { assistTenancyRows, widgetRoutes } from './testing/assist-rows.ts';
 import { checkSetTenancyRows } from './testing/check-set-rows.ts';
+import { contractYearTenancyRows } from './testing/contract-year-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
 import { fleetRows } from './testing/fleet-rows.ts';
 import { healthCheckTenancyRows } from './testing/health-check-rows.ts';
@@ -110,6 +111,7 @@ const table: Row[] = [
   ...migrationRows,
   ...fleetRows,
   ...articleTenancyRows,
+  ...contractYearTenancyRows,
   ...healthCheckTenancyRows,
   ...searchRows,
   ...checkSetTenancyRows,

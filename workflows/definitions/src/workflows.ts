@@ -14,6 +14,11 @@ export {
   reminders,
   shippedHolidays as 'shipped-holidays',
 } from './background/scheduled.ts';
+export {
+  contractYear as 'contract-year',
+  contractYears as 'contract-years',
+  problems,
+} from './contract-year/workflow.ts';
 export { copyTable as 'copy-table' } from './copy-table/workflow.ts';
 export { diagnosis } from './diagnosis/workflow.ts';
 export { drill } from './drill/workflow.ts';

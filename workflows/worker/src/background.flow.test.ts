@@ -115,6 +115,8 @@ test('every Schedule runs its workflow, and a paused one stays paused when a wor
   const ids = [
     'health-check-plans',
     'capacity',
+    'contract-years',
+    'problems',
     'drift-check',
     'digests',
     'reminders',

@@ -2,6 +2,7 @@
 
 import { approvalActivities } from '@perennial/activities/approval/create';
 import { backgroundActivities, type PagingOptions } from '@perennial/activities/background/create';
+import { yearActivities } from '@perennial/activities/contract-year/create';
 import { preventiveActivities } from '@perennial/activities/health-check/create';
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
 import type { StepDeps } from '@perennial/activities/migration/deps';
@@ -106,6 +107,12 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
         ...preventiveActivities({
           store: deps.store,
           connectors,
+          now: Date.now,
+          logger: deps.logger,
+          consoleUrl: deps.paging?.consoleUrl ?? '',
+        }),
+        ...yearActivities({
+          store: deps.store,
           now: Date.now,
           logger: deps.logger,
           consoleUrl: deps.paging?.consoleUrl ?? '',

@@ -10,6 +10,7 @@ export const setupKeyActions: readonly Action[] = [
   'register.write',
   'contract.read',
   'contract.write',
+  'contract-year.read',
   'calendar.read',
   'calendar.write',
   'entitlement.read',

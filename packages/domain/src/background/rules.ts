@@ -9,6 +9,7 @@ export const jobKinds = [
   'change-notice',
   'health-check',
   'customization',
+  'contract-year',
   'drill',
   'security-review',
 ] as const;
@@ -33,6 +34,8 @@ export const wakeSignal = 'wake';
 export type ScheduledTask =
   | 'protection'
   | 'drift-check'
+  | 'contract-years'
+  | 'problems'
   | 'digests'
   | 'reminders'
   | 'shipped-holidays'

@@ -1,4 +1,5 @@
 import { msg } from '@perennial/messages/message';
+import { obligationFaults } from '../contract-year/clause.ts';
 import type { FieldFault } from '../errors.ts';
 import { faultsOf } from '../input/faults.ts';
 import { pairFaults } from '../input/pairs.ts';
@@ -39,6 +40,7 @@ const faultsAcross = (value: unknown): FieldFault[] => {
     }),
     ...feeAdjustmentFaults(memberOf(value, 'feeAdjustment'), top.given.has('annualFee')),
     ...counterpartFaults(memberOf(value, 'counterparts')),
+    ...obligationFaults(value, from && to && from <= to ? { from, to } : undefined),
   ];
 };
 

@@ -5,6 +5,7 @@
 
 import type { PolicyId } from '../approval/rules.ts';
 import type { NoticePromiseOf } from '../change-notice/rules.ts';
+import type { ObligationsClause } from '../contract-year/rules.ts';
 import type { CreditTerms } from '../credit/rules.ts';
 import type { ServiceClause, ServiceKey } from '../entitlement/rules.ts';
 import type { FeeFormula } from '../fee/rules.ts';
@@ -89,6 +90,7 @@ export type ContractOf<H> = {
   changeNotice?: NoticePromiseOf<H>;
   /** The targets of drills, as durations such as `15m`. */
   recovery?: { rpo: string; rto: string };
+  obligations?: ObligationsClause;
 };
 
 /** Checked, its calendars not yet pinned to a version. */

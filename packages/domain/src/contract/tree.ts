@@ -134,7 +134,7 @@ const noticeTree = ({ hours, ...targets }: NoticePromiseOf<HoursRef>): Tree =>
 export const treeOf = (contract: ContractDraft): ContractTree => {
   const { id, customer, title, titleZh, from, to, timeZone, annualFee, matrix, levels, approval } = contract;
   const { phases, services, credits, feeAdjustment, counterparts, changeNotice, notices } = contract;
-  const { autoCloseAfterMs, reopenWithinMs, availability } = contract;
+  const { autoCloseAfterMs, reopenWithinMs, availability, obligations } = contract;
   return present({
     id,
     customer,
@@ -160,6 +160,7 @@ export const treeOf = (contract: ContractDraft): ContractTree => {
     feeAdjustment: feeAdjustment && feeTree(feeAdjustment),
     counterparts: counterparts && keyed(counterparts, (row) => row.module, counterpartTree),
     changeNotice: changeNotice && noticeTree(changeNotice),
+    obligations: obligations && JSON.parse(JSON.stringify(obligations)),
   });
 };
 

@@ -1,10 +1,12 @@
 import { advisory, patchStatus } from '../advisory/record.ts';
 import { backupPolicy } from '../backup-policy/record.ts';
+import { contractYear } from '../contract-year/record.ts';
 import { drill } from '../drill/record.ts';
 import { remoteSession, visit } from '../field-work/record.ts';
 import { capacitySeries, customization, healthCheck, healthCheckPlan } from '../health-check/record.ts';
 import { improvement } from '../improvement/record.ts';
 import { majorIncident } from '../major-incident/record.ts';
+import { problem } from '../problem/record.ts';
 import { regulation } from '../regulation/record.ts';
 import { savedReply } from '../saved-reply/record.ts';
 import { securityPolicy, securityReview } from '../security-review/record.ts';
@@ -16,6 +18,8 @@ export const recordTypes = {
   regulations: regulation,
   savedReplies: savedReply,
   majorIncidents: majorIncident,
+  contractYears: contractYear,
+  problems: problem,
   healthChecks: healthCheck,
   healthCheckPlans: healthCheckPlan,
   capacitySeries,

@@ -10,7 +10,7 @@ import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 
-type JobCollection = 'healthChecks' | 'customizations';
+type JobCollection = 'contractYears' | 'healthChecks' | 'customizations';
 
 export interface RecordJobs {
   lease(collection: JobCollection, now: number, leaseMs: number, batch: number): Promise<Job[]>;

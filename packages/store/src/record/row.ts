@@ -16,5 +16,6 @@ export const sortPathOf = ({ name, sortBy = 'openedAt' }: RecordType): string =>
 export const indexesOf = (type: RecordType): [Record<string, 1>][] => [
   [{ tenant: 1, [sortPathOf(type)]: 1, _id: 1 }],
   ...(type.indexes ?? []).map((field): [Record<string, 1>] => [{ tenant: 1, [field]: 1 }]),
+  [{ tenant: 1, [`${type.name}.${type.customerPath ?? 'customer'}`]: 1 }],
   [{ isOpen: 1 }],
 ];

@@ -9,6 +9,7 @@ import { seedArticle } from './article-rows.ts';
 import { seedAssist } from './assist-rows.ts';
 import { noteBreach } from './breach.ts';
 import { seedCheckSet } from './check-set-rows.ts';
+import { seedContractYear } from './contract-year-rows.ts';
 import { contractYaml, officeYaml } from './files.ts';
 import { seedHealthChecks } from './health-check-rows.ts';
 import { seedInbound } from './inbound-rows.ts';
@@ -163,6 +164,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     records: {
       ...(await seedProtection(world, word)),
       ...(await seedRecords(world, word)),
+      ...(await seedContractYear(world, ticket.json.no, word)),
       ...(await seedHealthChecks(world, word)),
       ...(await seedAssist(world, ticket.json.no, word)),
     },

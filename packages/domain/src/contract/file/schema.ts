@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { timeZone } from '../../calendar/time-zone.ts';
+import { obligationsFile } from '../../contract-year/clause.ts';
 import { periods } from '../../entitlement/rules.ts';
 import { rule } from '../../input/rule.ts';
 import { audiences, contractChannels, eventKinds } from '../../notice/rules.ts';
@@ -72,5 +73,6 @@ export const contractFile = z.strictObject({
   counterparts: z.array(counterpartFile).max(200).optional(),
   changeNotice: changeNoticeFile.optional(),
   recovery: z.strictObject({ rpo: duration, rto: duration }).optional(),
+  obligations: obligationsFile.optional(),
 });
 export type ContractFile = z.infer<typeof contractFile>;

@@ -15,6 +15,7 @@ import { change } from './change.ts';
 import { checkSet } from './check-set.ts';
 import { codec } from './codec.ts';
 import { contract } from './contract.ts';
+import { contractYear } from './contract-year.ts';
 import { credit } from './credit.ts';
 import { customer } from './customer.ts';
 import { delivery } from './delivery.ts';
@@ -82,6 +83,7 @@ export const errors = {
   ...codec,
   ...healthCheck,
   ...contract,
+  ...contractYear,
   ...credit,
   ...customer,
   ...delivery,

@@ -12,6 +12,8 @@ export type EvidenceQuery = {
   from: number;
   to: number;
   asOf: number;
+  /** Only pieces that have a `kind` are needed. */
+  kindsOnly?: boolean | undefined;
 };
 
 /**

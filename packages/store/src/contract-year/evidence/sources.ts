@@ -1,6 +1,16 @@
+import {
+  availabilityEvidence,
+  drillEvidence,
+  healthCheckEvidence,
+  securityReviewEvidence,
+} from './prevention.ts';
+import { quarterlyReportEvidence, versionPlanEvidence } from './reports.ts';
 import type { EvidenceSource } from './source.ts';
+import { workEvidence } from './work.ts';
 
 /** The evidence of every feature. Each is read often, so it should need only a few indexed queries. */
 export const evidenceSources: EvidenceSource[] = [
-  // One line for each feature, in alphabetical order.
+  ...[availabilityEvidence, drillEvidence, healthCheckEvidence, securityReviewEvidence],
+  ...[quarterlyReportEvidence, versionPlanEvidence, workEvidence],
+  // One line for each feature.
 ];

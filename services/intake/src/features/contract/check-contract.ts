@@ -1,7 +1,9 @@
 /** A contract's file against the rules, the registers and the calendars: all of its faults at once. */
+
 import { checkContract } from '@perennial/domain/contract/check';
 import { pinCalendars, type VersionOf } from '@perennial/domain/contract/pin';
 import type { ContractDraft, ContractOf } from '@perennial/domain/contract/rules';
+import { obligationsFile, peopleIn } from '@perennial/domain/contract-year/clause';
 import type { FieldFault } from '@perennial/domain/errors';
 import { itemsOf, memberOf, membersOf } from '@perennial/domain/input/salvage';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
@@ -32,6 +34,21 @@ const customerFaults = async (
   return [{ path: '/customer', code: 'unknown', ...message }];
 };
 
+/** Nobody would get the reminders of an owner who is not on the staff. */
+const ownerFaults = async (
+  { registers }: Pick<Store, 'registers'>,
+  scope: Scope,
+  value: unknown,
+): Promise<FieldFault[]> => {
+  const named = peopleIn(obligationsFile.safeParse(memberOf(value, 'obligations')).data ?? {});
+  const faults = named.map(async ([path, person]) => {
+    const found = await registers.get(scope, 'people', person);
+    const isStaff = found && found.customer === undefined && found.deactivatedAt === undefined;
+    return isStaff ? [] : [{ path, code: 'unknown', ...msg('obligation.notStaff', { person }) }];
+  });
+  return (await Promise.all(faults)).flat();
+};
+
 /** Calendars nobody knows, in a file that cannot be pinned because of its other faults. */
 const calendarFaults = (value: unknown, versionOf: VersionOf, path = ''): FieldFault[] => {
   const id = memberOf(value, 'calendar');
@@ -54,10 +71,12 @@ export const checkContractFile = async (
   { value, lineOf }: FileBody,
 ): Promise<CheckedContract> => {
   const checked = checkContract(value);
-  const [versionOf, strangers] = await Promise.all([
+  const [versionOf, ...unknown] = await Promise.all([
     calendarVersions(store, scope),
     customerFaults(store, scope, value),
+    ownerFaults(store, scope, value),
   ]);
+  const strangers = unknown.flat();
   if ('errors' in checked) {
     const errors = [...checked.errors, ...strangers, ...calendarFaults(value, versionOf)];
     throw invalid(withLines(errors, lineOf));

@@ -1,5 +1,6 @@
 import { policyIds } from '@perennial/domain/approval/rules';
 import { tiers } from '@perennial/domain/contract/phase/schema';
+import { obligationsFile } from '@perennial/domain/contract-year/clause';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
 import { arguedFrom } from '@perennial/domain/fee/rules';
 import { audiences, eventKinds, noticeChannels } from '@perennial/domain/notice/rules';
@@ -201,6 +202,7 @@ export const contractSchema = model('Contract', {
     .optional(),
   counterparts: z.array(counterpartSchema).optional(),
   recovery: z.object({ rpo: z.string(), rto: z.string() }).optional(),
+  obligations: obligationsFile.optional(),
   changeNotice: z
     .object({
       emergency: slaTargetSchema.optional(),

@@ -6,6 +6,7 @@ import { freshName } from '@perennial/testkit/stack/fresh';
 import { articleReasons } from '../article-rows.ts';
 import { assistReasons } from '../assist-rows.ts';
 import { checkSetReasons } from '../check-set-rows.ts';
+import { contractYearReasons } from '../contract-year-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
 import { healthCheckReasons } from '../health-check-rows.ts';
 import { inboundReasons } from '../inbound-rows.ts';
@@ -414,6 +415,7 @@ export const reasonTable: Record<string, Row> = {
       return { path, by: { secret: secretOf('qiu') }, fields, stream: `approval/${no}` };
     },
   },
+  ...contractYearReasons,
   ...healthCheckReasons,
   ...fleetReasons,
   ...articleReasons,

@@ -17,6 +17,8 @@ import { StateBadge, useLabel, useText } from './values.tsx';
 const route = getRouteApi('/records');
 
 const withOwnPages = [
+  'contract-years',
+  'problems',
   'health-checks',
   'health-check-plans',
   'capacity-forecasts',

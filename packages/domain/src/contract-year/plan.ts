@@ -1,0 +1,166 @@
+/** Turns a contract's clauses, and the plans and policies under it, into the obligations of one year. */
+import type { Contract } from '../contract/rules.ts';
+import type { ServiceClause } from '../entitlement/rules.ts';
+import { nextDue } from '../health-check/due.ts';
+import type { HealthCheckPlan } from '../health-check/rules.ts';
+import {
+  type DateRange,
+  type Frequency,
+  type KindClause,
+  type NoticePolicy,
+  type ObligationKind,
+  obligationKinds,
+  type PlannedObligation,
+  serviceOfKind,
+} from './rules.ts';
+import { addDays, addMonths, dateAt, daysIn, earlier, includes, later, periodsOf, spanOf } from './years.ts';
+
+/** A policy under which a job starts the work at a site by itself. */
+export type SiteCadence = { site: string; everyDays: number; since: number };
+
+export type PlanInput = {
+  contract: Pick<Contract, 'from' | 'to' | 'timeZone' | 'services' | 'obligations' | 'counterparts'>;
+  year: DateRange;
+  healthCheckPlan?: Omit<HealthCheckPlan, 'tenant' | 'customer' | 'id' | 'rev'> | undefined;
+  drills?: readonly SiteCadence[];
+  securityReviews?: readonly SiteCadence[];
+  accountManager?: string | undefined;
+};
+
+type Slot = Omit<PlannedObligation, 'id' | 'kind' | 'owner'>;
+
+export const monthsOf = { 'month': 1, 'quarter': 3, 'half-year': 6, 'year': 12 } as const;
+
+/** Days after the end of its period in which a report is due. */
+const reportDays = 30;
+
+/** How often a contract that includes the service owes the work, unless it says otherwise. */
+const defaults: Partial<Record<ObligationKind, Frequency>> = {
+  'version-plan': 'year',
+  'health-check': 'quarter',
+  'drill': 'half-year',
+  'training': 'half-year',
+  'document-review': 'half-year',
+  'assessment': 'year',
+  'survey': 'half-year',
+};
+
+/** The most units of a service that a year covers. */
+export const yearlyLimit = ({ entitlement }: Pick<ServiceClause<unknown>, 'entitlement'>): number =>
+  entitlement.unit === 'unlimited' ? Infinity : (entitlement.amount * 12) / monthsOf[entitlement.per];
+
+/** A default never promises more than the entitlement covers. */
+const defaultFrequency = (kind: ObligationKind, { services }: PlanInput['contract']): Frequency => {
+  const [service, usual = 'never'] = [services?.[serviceOfKind[kind]], defaults[kind]];
+  if (!service?.included || usual === 'never') return 'never';
+  const fitting = (['quarter', 'half-year', 'year'] as const).find(
+    (every) => monthsOf[every] >= monthsOf[usual] && 12 / monthsOf[every] <= yearlyLimit(service),
+  );
+  return fitting ?? 'never';
+};
+
+/** A last period of less than half the usual length owes nothing. */
+export const periodicSlots = (year: DateRange, months: number): Slot[] =>
+  periodsOf(year, months)
+    .filter((period) => daysIn(period) >= months * 15)
+    .map((period) => ({ ...period, dueOn: period.to }));
+
+/** Each date's period starts after the date before it. */
+export const datedSlots = (year: DateRange, dates: readonly string[]): Slot[] => {
+  const inYear = dates
+    .flatMap((date) =>
+      date.length > 5 ? date : [year.from, year.to].map((end) => `${end.slice(0, 4)}-${date}`),
+    )
+    .filter((date) => includes(year, date));
+  const sorted = [...new Set(inYear)].sort();
+  return sorted.map((dueOn, i) => {
+    const before = sorted[i - 1];
+    return { from: before ? addDays(before, 1) : year.from, to: dueOn, dueOn };
+  });
+};
+
+const healthCheckSlots = ({ healthCheckPlan: plan, year, contract }: PlanInput): Slot[] => {
+  if (!plan?.enabled) return [];
+  const { timeZone } = contract;
+  const { startsAt, endsAt } = spanOf(timeZone, year);
+  const slots: Slot[] = [];
+  for (let at = nextDue(plan, Math.max(startsAt, plan.since) - 1); at < endsAt; ) {
+    const [from, next] = [dateAt(timeZone, at), nextDue(plan, at)];
+    const to = earlier(addDays(dateAt(timeZone, next), -1), year.to);
+    slots.push({ from, to, dueOn: addDays(from, plan.graceDays), observed: true });
+    at = next;
+  }
+  return slots;
+};
+
+/** The policy's interval, rounded up to months that divide a year. A longer one owes nothing in a given year. */
+const cadenceMonths = ({ everyDays }: SiteCadence): number =>
+  [1, 2, 3, 4, 6, 12].find((months) => everyDays <= months * 31) ?? Infinity;
+
+const siteSlots = (cadences: readonly SiteCadence[], { year, contract }: PlanInput): Slot[] =>
+  cadences
+    .filter((cadence) => cadenceMonths(cadence) <= 12)
+    .flatMap((cadence) =>
+      periodicSlots(year, cadenceMonths(cadence))
+        .filter(({ to }) => to >= dateAt(contract.timeZone, cadence.since))
+        .map((slot): Slot => ({ ...slot, site: cadence.site, observed: true })),
+    );
+
+/** Reports are of calendar quarters. Each belongs to the year in which its quarter, or the term, ends. */
+const quarterSlots = ({ year, contract }: PlanInput): Slot[] =>
+  periodsOf({ from: `${year.from.slice(0, 4)}-01-01`, to: addMonths(year.to, 4) }, 3)
+    .filter(({ from, to }) => from <= contract.to && includes(year, earlier(to, contract.to)))
+    .map(({ from, to }) => ({
+      ...{ from: later(from, year.from), to: earlier(to, year.to) },
+      ...{ dueOn: addDays(to, reportDays), observed: true },
+    }));
+
+const slotsOf = (kind: ObligationKind, { every, dates }: KindClause, input: PlanInput): Slot[] => {
+  const { year, contract, drills = [], securityReviews = [] } = input;
+  if (every === 'never') return [];
+  if (kind === 'quarterly-report') return quarterSlots(input);
+  if (kind === 'annual-review' || kind === 'renewal') {
+    if (kind === 'renewal' && year.to !== contract.to) return [];
+    const usual = kind === 'renewal' ? year.to : addDays(year.to, reportDays);
+    return [{ from: year.from, to: year.to, dueOn: datedSlots(year, dates ?? []).at(-1)?.dueOn ?? usual }];
+  }
+  const cadences = kind === 'drill' ? drills : kind === 'security-review' ? securityReviews : [];
+  const automatic = kind === 'health-check' ? healthCheckSlots(input) : siteSlots(cadences, input);
+  const isAutomatic = kind === 'health-check' ? input.healthCheckPlan?.enabled : cadences.length > 0;
+  if (!every && !dates && isAutomatic) return automatic;
+  const frequency = every ?? defaultFrequency(kind, contract);
+  const periodic = frequency === 'never' ? [] : periodicSlots(year, monthsOf[frequency]);
+  const slots = dates ? datedSlots(year, dates) : periodic;
+  // A version plan is made at the start of the period that it is for.
+  if (kind === 'version-plan')
+    return slots.map((slot, i) => ({
+      ...slot,
+      to: i === slots.length - 1 ? year.to : slot.to,
+      dueOn: dates ? slot.dueOn : earlier(slot.to, addDays(addMonths(slot.from, 3), -1)),
+    }));
+  const isCovered = (slot: Slot): boolean =>
+    automatic.some(({ from, dueOn }) => slot.from <= from && dueOn <= slot.dueOn);
+  return slots.map((slot) => (isCovered(slot) ? { ...slot, observed: true } : slot));
+};
+
+export const planYear = (input: PlanInput): PlannedObligation[] => {
+  const { obligations = {}, counterparts = [] } = input.contract;
+  const usualOwner =
+    obligations.owner ??
+    input.accountManager ??
+    counterparts.find(({ module }) => module === '*')?.vendor.person;
+  return obligationKinds.flatMap((kind) => {
+    const clause = obligations.schedule?.[kind] ?? {};
+    return slotsOf(kind, clause, input).map((slot) => ({
+      id: [kind, slot.site, slot.from].filter(Boolean).join('.'),
+      kind,
+      ...slot,
+      owner: clause.owner ?? usualOwner,
+    }));
+  });
+};
+
+export const noticePolicyOf = ({ obligations = {} }: Pick<Contract, 'obligations'>): NoticePolicy => {
+  const { remindDaysBefore = [14, 3], escalateAfterDays = 7, escalateTo } = obligations;
+  return { remindDaysBefore, escalateAfterDays, escalateTo };
+};

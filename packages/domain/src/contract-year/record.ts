@@ -1,0 +1,18 @@
+import { contractYear as en } from '@perennial/messages/en/records/contract-year';
+import { contractYear as zhCN } from '@perennial/messages/zh-CN/records/contract-year';
+import type { RecordType } from '../record/define.ts';
+import type { ContractYear } from './rules.ts';
+
+/** Only its workflow writes it. No route completes an obligation. */
+export const contractYear: RecordType<ContractYear> = {
+  name: 'contract-year',
+  path: 'contract-years',
+  idField: 'id',
+  fields: { contract: { kind: 'contract' } },
+  title: 'id',
+  permissions: { read: 'contract-year.read', write: 'contract.write' },
+  indexes: ['contract'],
+  sortBy: 'id',
+  labels: { en, 'zh-CN': zhCN },
+  isOpen: ({ closedAt }) => closedAt === undefined,
+};

@@ -1,0 +1,4 @@
+export const contractYear = {
+  'singular': 'Contract year',
+  'plural': 'Contract years',
+} as const;

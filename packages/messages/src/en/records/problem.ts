@@ -1,0 +1,4 @@
+export const problem = {
+  'singular': 'Problem',
+  'plural': 'Problems',
+} as const;

@@ -1,0 +1,9 @@
+import type { DateRange } from '@perennial/domain/contract-year/rules';
+import { dateAt, periodsOf } from '@perennial/domain/contract-year/years';
+import type { EvidenceQuery } from './source.ts';
+
+/** The months of the period that have begun by `asOf`. */
+export const monthsIn = ({ contract: { timeZone }, from, to, asOf }: EvidenceQuery): DateRange[] =>
+  periodsOf({ from: dateAt(timeZone, from), to: dateAt(timeZone, to - 1) }, 1).filter(
+    (month) => month.from <= dateAt(timeZone, asOf),
+  );

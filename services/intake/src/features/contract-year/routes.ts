@@ -1,0 +1,73 @@
+/** Contract years are read-only: evidence completes an obligation, and an amendment of the contract changes one. */
+import { contractYear } from '@perennial/domain/contract-year/record';
+import { portfolioQuery } from '@perennial/domain/contract-year/schema';
+import { notFound } from '@perennial/domain/errors';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { readQuery } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
+import { yearDelivery } from '@perennial/store/contract-year/delivered';
+import type { YearHead } from '@perennial/store/contract-year/reads';
+import type { Routes } from '../../deps.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { tagOf } from '../record/index.ts';
+import { portfolioSchema, yearSchema } from './responses.ts';
+
+const nextDue = ({ summary }: YearHead): string => summary.next?.dueOn ?? '9999';
+
+const byUrgency = (a: YearHead, b: YearHead): number =>
+  b.summary.overdue - a.summary.overdue || nextDue(a).localeCompare(nextDue(b)) || (a.id < b.id ? -1 : 1);
+
+export const contractYearRoutes: Routes = (app, { store, now }) => {
+  const shared = { method: 'get', permission: 'contract-year.read', tag: tagOf(contractYear) } as const;
+  route(app, {
+    ...shared,
+    path: '/v1/contract-years',
+    summary: 'List contract years, those with the most overdue obligations first',
+    description: 'A new contract appears within a minute.',
+    query: portfolioQuery,
+    response: portfolioSchema,
+    handle: async (c) => {
+      const query = readQuery(c, portfolioQuery);
+      const all = (await store.yearReads.portfolio(c.var.scope, query)).sort(byUrgency);
+      const start = Number(query.cursor ?? 0);
+      const end = start + query.limit;
+      const sum = (state: 'done' | 'open' | 'overdue' | 'missed'): number =>
+        all.reduce((total, { summary }) => total + summary[state], 0);
+      return c.json(
+        toResponse(portfolioSchema, {
+          items: all.slice(start, end),
+          nextCursor: end < all.length ? `${end}` : undefined,
+          totals: {
+            years: all.length,
+            done: sum('done'),
+            open: sum('open'),
+            overdue: sum('overdue'),
+            missed: sum('missed'),
+          },
+        }),
+      );
+    },
+  });
+  route(app, {
+    ...shared,
+    path: '/v1/contract-years/:id',
+    summary: 'Get a contract year: the twelve services with their obligations, use and evidence',
+    description: '`id` is the contract and the year of its first day, such as `acme-service.2026`.',
+    response: yearSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const id = c.req.param('id');
+      const year = await yearDelivery(store, scope, id, now());
+      if (!year) throw notFound(msg('contractYear.notFound', { id }));
+      const vendor = { tenant: scope.tenant, requestId: scope.requestId, actor: systemActor };
+      const owners = new Set(
+        year.services.flatMap(({ obligations }) => obligations.flatMap(({ owner }) => owner ?? [])),
+      );
+      const people = await Promise.all(
+        [...owners].map((owner) => store.registers.get(vendor, 'people', owner)),
+      );
+      return c.json(toResponse(yearSchema, { ...year, owners: people.flatMap((person) => person ?? []) }));
+    },
+  });
+};

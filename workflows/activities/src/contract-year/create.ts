@@ -1,0 +1,32 @@
+import type { YearActivities } from '@perennial/definitions/contract-year/contract';
+import type { Job } from '@perennial/domain/background/rules';
+import { vendorDisplays } from '@perennial/store/vendor-display';
+import { jobWorkflowId } from '@perennial/temporal/ids';
+import { progressOfYear } from '@perennial/use-cases/contract-year/progress';
+import type { YearDeps } from '@perennial/use-cases/contract-year/step';
+import { sweepYears } from '@perennial/use-cases/contract-year/sweep';
+import type { UseCaseDeps } from '@perennial/use-cases/deps';
+import { sweepProblems } from '@perennial/use-cases/problem/sweep';
+import { Context } from '@temporalio/activity';
+import { WorkflowNotFoundError } from '@temporalio/common';
+import { beating } from '../migration/beating.ts';
+
+const isRunning = async (job: Job): Promise<boolean> => {
+  try {
+    const handle = Context.current().client.workflow.getHandle(jobWorkflowId('contract-year', job));
+    return (await handle.describe()).status.name === 'RUNNING';
+  } catch (e) {
+    if (e instanceof WorkflowNotFoundError) return false;
+    throw e;
+  }
+};
+
+export const yearActivities = (deps: YearDeps & Pick<UseCaseDeps, 'logger'>): YearActivities => {
+  const displayOf = vendorDisplays(deps.store);
+  return {
+    advanceContractYear: (job) =>
+      beating(async () => progressOfYear(deps, job, (await displayOf(job.tenant)).locale)),
+    sweepContractYears: () => beating(() => sweepYears({ ...deps, isRunning })),
+    sweepProblems: () => beating(() => sweepProblems(deps)),
+  };
+};
