@@ -4,7 +4,7 @@ import type { SecuritySettings } from '../security-review/schema.ts';
 import type { Verdict } from './match.ts';
 import type { OsvAdvisory } from './osv.ts';
 import type { Advisory, Exposure } from './record.ts';
-import { defaultPatchDays, type Severity, severityOf } from './severity.ts';
+import { defaultPatchDays, type Severity, worstSeverity } from './severity.ts';
 
 /** The advisories that are aliases of each other, as one. */
 export type Vulnerability = Omit<OsvAdvisory, 'withdrawnAt'> & { withdrawn: boolean };
@@ -31,7 +31,7 @@ export const vulnerabilitiesOf = (advisories: readonly Advisory[]): Vulnerabilit
       id,
       aliases: [...new Set(group.flatMap((one) => [one.id, ...one.aliases]))].filter((alias) => alias !== id),
       summary: shown.find(({ summary }) => summary !== '')?.summary ?? '',
-      severity: severityOf(shown.map(({ severity }) => severity)),
+      severity: worstSeverity(shown.map(({ severity }) => severity)),
       modifiedAt: Math.max(...group.map(({ modifiedAt }) => modifiedAt)),
       affected: shown.flatMap(({ affected }) => affected),
       withdrawn: active.length === 0,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inventoryOf, matchesOf, worstOf } from './match.ts';
 import { osvAdvisory } from './osv.ts';
-import { cvss3Score } from './severity.ts';
+import { severityOf } from './rating.ts';
 import { composer, debian, maven, nuGet, pep440, rubyGems, semantic } from './versions.ts';
 
 test.for(
@@ -69,19 +69,15 @@ test.for([
   ['unknown', 'CRAN', 'lib', below2, 'pkg:cran/lib@3.0'],
 ])('%s: %s %s', ([wanted, ...given]) => expect(verdict(...given)).toBe(wanted));
 
-test('CVSS 3 base scores', () => {
-  const vectors = [
-    'N/UI:N/S:U/C:H/I:H/A:H',
-    'N/UI:N/S:C/C:H/I:H/A:H',
-    'N/UI:R/S:C/C:L/I:L/A:N',
-    'N/UI:N/S:U/C:N/I:N/A:H',
-    'X',
-  ];
-  expect(vectors.map((rest) => cvss3Score(`CVSS:3.1/AV:N/AC:L/PR:${rest}`))).toEqual([
-    9.8,
-    10,
-    6.1,
-    7.5,
-    undefined,
-  ]);
+test.each([
+  ['CVSS:3.1/AV:N/AC:L/PR:N/UI:N/S:U/C:H/I:H/A:H', 'critical'],
+  ['CVSS:3.0/AV:N/AC:L/PR:N/UI:R/S:C/C:L/I:L/A:N', 'medium'],
+  ['CVSS:4.0/AV:N/AC:L/AT:N/PR:N/UI:N/VC:H/VI:H/VA:H/SC:N/SI:N/SA:N/E:U', 'critical'],
+  ['AV:N/AC:L/Au:N/C:P/I:P/A:P', 'high'],
+  ['Moderate', 'medium'],
+  ['CVSS:3.1/AV:N/AC:L/PR:X', undefined],
+  ['CVSS:4.0/AV:N/ZZ:1', undefined],
+  ['CVSS:9.0/AV:N', undefined],
+])('%s is rated %s', (rating, severity) => {
+  expect(severityOf(rating)).toBe(severity);
 });

@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import { isoInstant } from '../backup-policy/schema.ts';
 import { rule } from '../input/rule.ts';
-import { severityOf } from './severity.ts';
+import { severityOf } from './rating.ts';
+import { worstSeverity } from './severity.ts';
 
 /** Some databases write null for an empty list. */
 const list = <T extends z.ZodType>(item: T) =>
@@ -28,7 +29,7 @@ const range = z.object({
 const rating = {
   severity: list(z.object({ score: z.string() })),
   database_specific: z.object({ severity: z.unknown().optional() }).nullish(),
-  ecosystem_specific: z.object({ severity: z.unknown().optional() }).nullish(),
+  ecosystem_specific: z.object({ severity: z.unknown(), urgency: z.unknown() }).partial().nullish(),
 };
 
 const affected = z.object({
@@ -62,12 +63,15 @@ export const osvAdvisory = z
     withdrawnAt: osv.withdrawn ?? undefined,
     aliases: osv.aliases,
     summary: (osv.summary || osv.details || '').trim().slice(0, 300).toWellFormed(),
-    severity: severityOf(
-      [osv, ...osv.affected].flatMap((one) => [
-        ...one.severity.map(({ score }) => score),
-        one.database_specific?.severity,
-        one.ecosystem_specific?.severity,
-      ]),
+    severity: worstSeverity(
+      [osv, ...osv.affected]
+        .flatMap((one) => [
+          ...one.severity.map(({ score }) => score),
+          one.database_specific?.severity,
+          one.ecosystem_specific?.severity,
+          one.ecosystem_specific?.urgency,
+        ])
+        .map(severityOf),
     ),
     affected: osv.affected.map(
       ({ package: of, ranges, versions }): Affected => ({ package: of, ranges, versions }),

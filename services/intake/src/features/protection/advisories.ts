@@ -1,22 +1,23 @@
 import { isNamed, type Vulnerability } from '@perennial/domain/advisory/exposure';
 import { unknownCauses, verdicts } from '@perennial/domain/advisory/match';
-import { osvAdvisory, osvList } from '@perennial/domain/advisory/osv';
+import { type OsvAdvisory, osvAdvisory, osvList } from '@perennial/domain/advisory/osv';
 import { closures } from '@perennial/domain/advisory/record';
 import { severities } from '@perennial/domain/advisory/severity';
 import { notFound } from '@perennial/domain/errors';
 import { registerId } from '@perennial/domain/register/id';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { parseJson, readQuery } from '@perennial/service-kit/body';
+import { readQuery } from '@perennial/service-kit/body';
 import { instant, model, page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { assess } from '@perennial/use-cases/advisory/assess';
 import { importAdvisories } from '@perennial/use-cases/advisory/import';
+import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { readFileText } from '../../http/read-file.ts';
+import { readFileBody } from '../../http/read-file.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { siteOf } from './sites.ts';
+import { parseFileAs, siteOf } from './sites.ts';
 
 const tag = 'Advisories';
 
@@ -65,10 +66,10 @@ const importedSchema = model('AdvisoryImport', {
 const listQuery = z.strictObject({ site: registerId.optional() });
 const wrapped = z.object({ vulns: osvList });
 
-const readAdvisories = (text: string) => {
-  const value = parseJson(z.unknown(), text);
-  if (Array.isArray(value)) return parseJson(osvList, text);
-  return 'vulns' in Object(value) ? parseJson(wrapped, text).vulns : [parseJson(osvAdvisory, text)];
+const readAdvisories = async (c: Context): Promise<OsvAdvisory[]> => {
+  const file = await readFileBody(c);
+  if (Array.isArray(file.value)) return parseFileAs(osvList, file);
+  return 'vulns' in Object(file.value) ? parseFileAs(wrapped, file).vulns : [parseFileAs(osvAdvisory, file)];
 };
 
 export const advisoryRoutes: Routes = (app, deps) => {
@@ -153,16 +154,12 @@ export const advisoryRoutes: Routes = (app, deps) => {
     path: '/v1/advisories',
     permission: 'site-security.write',
     summary: 'Import advisories in OSV format',
-    description: 'The body is one advisory, a list of up to 500, or `{"vulns": […]}` as osv.dev returns it.',
+    description:
+      'The body is one advisory, a list of up to 500, or `{"vulns": […]}` as osv.dev returns it, in JSON or YAML.',
     tag,
     body: z.union([z.array(z.unknown()), z.record(z.string(), z.unknown())]),
     response: importedSchema,
     handle: async (c) =>
-      c.json(
-        toResponse(
-          importedSchema,
-          await importAdvisories(deps, c.var.scope, readAdvisories(await readFileText(c))),
-        ),
-      ),
+      c.json(toResponse(importedSchema, await importAdvisories(deps, c.var.scope, await readAdvisories(c)))),
   });
 };

@@ -12,7 +12,7 @@ import type { Store } from '@perennial/store/ports';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { Context } from 'hono';
 import type { z } from 'zod';
-import { readFileBody } from '../../http/read-file.ts';
+import { type FileBody, readFileBody } from '../../http/read-file.ts';
 
 export const siteOf = async ({ registers }: Store, scope: Scope, id: string): Promise<Site> => {
   const site = await registers.get(scope, 'sites', id);
@@ -31,15 +31,20 @@ export const sitesOf = async (
   );
 };
 
+/** @throws DomainError `request.invalid` with the line of each error. */
+export const parseFileAs = <T>(schema: z.ZodType<T>, { value, lineOf }: FileBody): T => {
+  const parsed = schema.safeParse(value);
+  if (!parsed.success) throw invalid(withLines(faultsOf(parsed.error), lineOf));
+  return parsed.data;
+};
+
 /** A policy is JSON or YAML. Its reason is a member, or the `X-Reason` header. */
 export const readPolicy = async <T extends { reason?: string | undefined }>(
   c: Context,
   schema: z.ZodType<T>,
 ): Promise<T> => {
-  const { value, lineOf } = await readFileBody(c);
-  const parsed = schema.safeParse(value);
-  if (!parsed.success) throw invalid(withLines(faultsOf(parsed.error), lineOf));
-  return { ...parsed.data, reason: parsed.data.reason ?? readReason(c) };
+  const policy = parseFileAs(schema, await readFileBody(c));
+  return { ...policy, reason: policy.reason ?? readReason(c) };
 };
 
 type Policy = StoredRecord & { id: string; settings: object };
