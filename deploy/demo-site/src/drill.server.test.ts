@@ -65,6 +65,10 @@ describe.skipIf(!canRunBackupSite())('a site with pgBackRest', { timeout: 120_00
       `CREATE SUBSCRIPTION feed CONNECTION 'host=${site.folder} port=1' PUBLICATION none WITH (connect = false)`,
     );
     await site.sql('ALTER SUBSCRIPTION feed ENABLE; CREATE SEQUENCE serial');
+    await site.sql(`CREATE EXTENSION dblink; CREATE EXTENSION postgres_fdw; CREATE SERVER live FOREIGN DATA WRAPPER postgres_fdw;
+      CREATE SCHEMA "库存"; CREATE TABLE "库存".bin AS SELECT 1 AS id; ALTER TABLE "库存".bin ENABLE ROW LEVEL SECURITY;
+      CREATE FUNCTION empty_live() RETURNS text SECURITY DEFINER LANGUAGE plpgsql
+        AS $$ BEGIN RETURN dblink_exec('host=${site.folder} user=postgres', 'DELETE FROM lot'); END $$`);
     const archived = await site.beat();
     await site.archive();
     const checks = Object.entries({
@@ -72,6 +76,9 @@ describe.skipIf(!canRunBackupSite())('a site with pgBackRest', { timeout: 120_00
         AND EXISTS (SELECT FROM pg_subscription WHERE subenabled)
         AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type ~ 'logical|archiver|autovacuum');`,
       wrong: `SELECT count(*) = 1 FROM lot WHERE '$(exit 1) "批次"\nSTEP\n' <> ''`,
+      unlinked: `SELECT NOT EXISTS (SELECT FROM pg_foreign_server) AND EXISTS (SELECT FROM "库存".bin)`,
+      link: "SELECT empty_live() <> ''",
+      file: "SELECT pg_read_file('PG_VERSION') <> ''",
       writes: "SELECT nextval('serial') > 0",
     }).map(([id, query]) => ({ id, name: id, query }));
     const drill = aDrill({ checks });
@@ -80,17 +87,23 @@ describe.skipIf(!canRunBackupSite())('a site with pgBackRest', { timeout: 120_00
     await site.archive();
     const before = digest();
 
-    await drill.pass('prepare', 'restore', 'recover', 'recover', 'check/isolated');
+    await drill.pass('prepare', 'restore', 'recover', 'recover', 'check/isolated', 'check/unlinked');
     expect(drill.pids()).not.toEqual([]);
     expect((await drill.run('heartbeat')).facts.heartbeat).toBe(String(archived));
     expect(await drill.run('check/wrong')).toMatchObject({
       outcome: 'failed',
       detail: 'The query did not return true.',
     });
-    expect(await drill.run('check/writes')).toMatchObject({
-      outcome: 'failed',
-      detail: expect.stringContaining('read-only'),
-    });
+    for (const [id, cause] of Object.entries({
+      writes: 'permission denied',
+      link: 'dblink_exec',
+      file: 'permission denied',
+    }))
+      expect(await drill.run(`check/${id}`)).toMatchObject({
+        outcome: 'failed',
+        detail: expect.stringContaining(cause),
+      });
+    expect(await site.sql('SELECT count(*) FROM lot')).toBe('500');
     await drill.pass('clean-up');
     expect(drill.isGone()).toBe(true);
     expect(digest()).toBe(before);

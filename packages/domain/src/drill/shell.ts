@@ -107,6 +107,7 @@ pgbackrest --config=$dir/pgbackrest.conf --stanza=$STANZA --repo=$REPO --pg1-pat
 case \\$? in 0) echo "\\$1" >>$dir/fetched ;; 1) exit 1 ;; *) exit 255 ;; esac
 END
   # None of production's configuration is used. Without background workers, no subscription or scheduler runs.
+  # As a replica, the copy fires no event trigger either.
   rm -f data/postgresql.auto.conf data/standby.signal
   echo 'local all all trust' >hba.conf
   : >ident.conf
@@ -124,6 +125,7 @@ max_worker_processes = 0
 max_logical_replication_workers = 0
 autovacuum = off
 hot_standby = off
+session_replication_role = replica
 shared_preload_libraries = '$LIBRARIES'
 max_prepared_transactions = $("$BIN/pg_controldata" data | sed -n 's/^max_prepared_xacts setting: *//p')
 timezone = '$ZONE'
@@ -142,10 +144,24 @@ grep -qx "$(cat last-wal)" fetched || failed "The WAL archive has a gap: recover
 state=$(sql "$SUPERUSER" "SELECT current_setting('archive_mode') || current_setting('listen_addresses') ||
   current_setting('max_worker_processes') || pg_is_in_recovery()" 2>&1) || failed "$state"
 [ "$state" = off0false ] || cannot "The copy is not isolated: $state"
+# A read-only transaction does not stop a link to another server, so the copy loses its links. Checks may only read.
+"$BIN/psql" -XAtqw -v ON_ERROR_STOP=1 -h "$dir" -p 5432 -d "$DATABASE" -U "$SUPERUSER" >error 2>&1 <<'SQL' ||
+SET default_transaction_read_only = off;
+DROP EXTENSION IF EXISTS dblink CASCADE;
+SELECT format('DROP SERVER %I CASCADE', srvname) FROM pg_foreign_server \\gexec
+SELECT 'CREATE ROLE perennial_drill' WHERE to_regrole('perennial_drill') IS NULL \\gexec
+ALTER ROLE perennial_drill LOGIN NOSUPERUSER BYPASSRLS;
+GRANT pg_read_all_stats TO perennial_drill;
+SELECT format('GRANT CONNECT ON DATABASE %I TO perennial_drill', current_database()) \\gexec
+SELECT format('GRANT %s %I TO perennial_drill', rights, nspname) FROM pg_namespace,
+  unnest(ARRAY['USAGE ON SCHEMA', 'SELECT ON ALL TABLES IN SCHEMA', 'SELECT ON ALL SEQUENCES IN SCHEMA']) rights
+  WHERE nspname !~ '^(pg_|information_schema$)' \\gexec
+SQL
+  cannot "The copy could not be isolated: $(tail -n 3 error)"
 passed`;
 
 const query = `read_only() {
-  PGOPTIONS='-c default_transaction_read_only=on' PGCLIENTENCODING=UTF8 sql "$SUPERUSER" "$1" 2>error && return
+  PGOPTIONS='-c default_transaction_read_only=on' PGCLIENTENCODING=UTF8 sql perennial_drill "$1" 2>error && return
   "$BIN/pg_isready" -q -h "$dir" -p 5432 && return 1
   return 2
 }
