@@ -27,9 +27,11 @@ export const diagnosisLimits = {
 export const findingResults = ['pass', 'fail', 'inconclusive'] as const;
 
 export type Finding = {
-  /** What produced it. Everything after the workflow treats all sources alike. */
-  source: 'check';
+  /** Only a monitor that is down or degraded is a finding. */
+  source: 'check' | 'monitor';
   id: string;
+  /** Of a monitor: its name, the ticket that its outage has already, and whether it watches an interface. */
+  monitor?: { name: string; ticket?: string | undefined; isInterface: boolean };
   kind: CheckKind;
   result: (typeof findingResults)[number];
   /** For staff only: it may hold URLs, hosts and query results. */
@@ -84,6 +86,8 @@ const bySymptom: Partial<Record<Symptom, FaultClass>> = {
 export const suggestedClass = (symptom: Symptom, { findings }: RunResult): FaultClass | undefined => {
   const failed = findings.filter(({ result }) => result === 'fail').map(({ kind }) => kind);
   if (failed.includes('data')) return 'data';
+  if (failed.length > 0 && findings.every(({ result, monitor }) => result !== 'fail' || monitor?.isInterface))
+    return 'interface';
   if (failed.includes('regression')) return 'code';
   return bySymptom[symptom] ?? (failed.length > 0 ? 'code' : undefined);
 };

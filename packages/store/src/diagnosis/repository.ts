@@ -91,8 +91,7 @@ export const diagnosisRepository = ({ rows, transact, now }: StoreContext): Diag
           throw new DomainError('limit.rate', msg('diagnosis.userLimit', { max: limits.perUserHour }), {
             retryAfterS: 300,
           });
-        const begun = hasChecks ? { run: runFor(draft, recent) } : { result: { findings: [] } };
-        return save(session, scope, { ...draft, ...begun }, 'started');
+        return save(session, scope, hasChecks ? { ...draft, run: runFor(draft, recent) } : draft, 'started');
       }),
     get: async (scope, id) => (await rows.diagnoses.findOne(one(scope, id)))?.diagnosis,
     own: async (scope) =>

@@ -3,7 +3,7 @@ import type { CheckRun, Finding } from '@perennial/domain/diagnosis/rules';
 import { proxyActivities, workflowInfo } from '@temporalio/workflow';
 import type { TicketActivities } from '../ticket/activities.ts';
 
-const fromChecks = async ({ tenant, site, module }: CheckRun): Promise<Finding[]> => {
+export async function diagnosis({ tenant, site, module }: CheckRun): Promise<Finding[]> {
   const { taskQueue, workflowId } = workflowInfo();
   const { runChecks } = proxyActivities<TicketActivities>({
     taskQueue: taskQueue.replace(/-flow$/, '-io'),
@@ -14,11 +14,4 @@ const fromChecks = async ({ tenant, site, module }: CheckRun): Promise<Finding[]
   });
   const results = await runChecks({ tenant, site, module, workflowId, attempt: 1 });
   return results.map(({ check = '', ...result }) => ({ source: 'check', id: check, ...result }));
-};
-
-/** Another source of findings, such as a site's monitors, is one more entry here, behind `patched()`. */
-const sources = [fromChecks];
-
-export async function diagnosis(run: CheckRun): Promise<Finding[]> {
-  return (await Promise.all(sources.map((source) => source(run)))).flat();
 }

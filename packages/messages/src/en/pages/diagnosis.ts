@@ -20,6 +20,8 @@ export const diagnosis = {
   'kind.function': 'Function check',
   'kind.data': 'Data check',
   'kind.regression': 'Regression check',
+  'kind.monitor': 'Monitor',
+  'monitor.ticket': 'Already reported in {no}',
   'result.pass': 'Passed',
   'result.fail': 'Failed',
   'result.inconclusive': 'Could not run',

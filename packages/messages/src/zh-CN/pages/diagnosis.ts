@@ -23,6 +23,8 @@ export const diagnosis = {
   'kind.function': '功能检查',
   'kind.data': '数据检查',
   'kind.regression': '回归检查',
+  'kind.monitor': '监控项',
+  'monitor.ticket': '已有工单 {no}',
   'result.pass': '通过',
   'result.fail': '未通过',
   'result.inconclusive': '未能执行',

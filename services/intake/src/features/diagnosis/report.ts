@@ -39,8 +39,11 @@ export const report = async (
       at: formatDeadline(run?.at ?? diagnosis.at, site.timeZone, locale),
       verdict: names(`verdict.${verdictOf(known)}`),
     }),
-    ...known.findings.map((one) =>
-      t('diagnosis.finding', { kind: names(`kind.${one.kind}`), result: names(`result.${one.result}`) }),
+    ...known.findings.map(({ kind, result, monitor }) =>
+      t('diagnosis.finding', {
+        kind: monitor ? [monitor.name, monitor.ticket].filter(Boolean).join(' · ') : names(`kind.${kind}`),
+        result: names(`result.${result}`),
+      }),
     ),
     ...(suggested ? [t('diagnosis.suggested', { class: label(locale, 'category', suggested) })] : []),
   ];

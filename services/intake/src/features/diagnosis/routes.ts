@@ -1,4 +1,5 @@
 /** Self-diagnosis. */
+
 import { severityNames } from '@perennial/domain/chat/rules';
 import { type Diagnosis, diagnosisLimits, type RunResult, symptoms } from '@perennial/domain/diagnosis/rules';
 import { DomainError, notFound } from '@perennial/domain/errors';
@@ -16,6 +17,7 @@ import { placeOf } from '@perennial/use-cases/ticket/gather-context';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
 import { findTicket } from '../ticket/index.ts';
+import { failingMonitors } from './monitors.ts';
 import { report } from './report.ts';
 import { articlesFor, diagnosisSchema, diagnosisView } from './view.ts';
 
@@ -48,10 +50,13 @@ const resultOf = async (
   }
 };
 
-/** Waits a moment for the checks, and stores their result. */
+/** Waits a moment for the checks, and stores their result with what the monitors say. */
 const checked = async (deps: IntakeDeps, scope: Scope, diagnosis: Diagnosis): Promise<Diagnosis> => {
-  const result = diagnosis.run && !diagnosis.result && (await resultOf(deps, diagnosis, diagnosis.run));
-  return result ? deps.store.diagnoses.complete(scope, diagnosis, { result }) : diagnosis;
+  if (diagnosis.result) return diagnosis;
+  const result = diagnosis.run ? await resultOf(deps, diagnosis, diagnosis.run) : { findings: [] };
+  if (!result) return diagnosis;
+  const findings = [...(await failingMonitors(deps, diagnosis)), ...result.findings];
+  return deps.store.diagnoses.complete(scope, diagnosis, { result: { ...result, findings } });
 };
 
 export const diagnosisRoutes: Routes = (app, deps) => {

@@ -31,6 +31,10 @@ export const diagnosisSchema = model('Diagnosis', {
     z.object({
       kind: z.enum(checkKinds),
       result: z.enum(findingResults),
+      monitor: z
+        .object({ name: z.string(), ticket: z.string().optional() })
+        .optional()
+        .describe('A monitor that is down or degraded, and the ticket that it has opened'),
       id: z.string().optional().describe('For staff only'),
       evidence: z.string().optional().describe('For staff only'),
     }),
@@ -90,7 +94,8 @@ export const diagnosisView = async (
     verdict: result && verdictOf(result),
     checkedAt: run?.at,
     // Even a check's id may name a host or a table.
-    findings: result?.findings.map((one) => (isStaff ? one : { kind: one.kind, result: one.result })) ?? [],
+    findings:
+      result?.findings.map((one) => (isStaff ? one : { ...one, id: undefined, evidence: undefined })) ?? [],
     failed: isStaff ? result?.failed : undefined,
     suggestedClass: result && suggestedClass(symptom, result),
     articles,

@@ -11,3 +11,5 @@ export const monitoringRoutes = [
   availabilityRoutes,
   heartbeatRoute,
 ];
+
+export { monitorViews } from './read.ts';

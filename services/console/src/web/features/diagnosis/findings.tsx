@@ -1,6 +1,7 @@
-import { Code, Group, Stack, Text } from '@mantine/core';
+import { Anchor, Code, Group, Stack, Text } from '@mantine/core';
 import type { Diagnosis } from '@perennial/client/client';
 import { IconCircleCheck, IconCircleX, IconHelpCircle } from '@tabler/icons-react';
+import { Link } from '@tanstack/react-router';
 import { useDiagnosisT } from '../../i18n/self-service.ts';
 
 export const verdictColors = { 'fault': 'red', 'no-fault': 'teal', 'inconclusive': 'yellow' } as const;
@@ -30,7 +31,7 @@ export const Findings = ({ diagnosis: { findings, failed } }: { diagnosis: Diagn
   const d = useDiagnosisT();
   return (
     <Stack gap={6}>
-      {findings.map(({ kind, result, id, evidence }, i) => {
+      {findings.map(({ kind, result, id, evidence, monitor }, i) => {
         const [Icon, color] = looks[result];
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: a result never changes
@@ -38,8 +39,14 @@ export const Findings = ({ diagnosis: { findings, failed } }: { diagnosis: Diagn
             <Group gap={6} wrap="nowrap">
               <Icon size={17} stroke={1.75} color={`var(--mantine-color-${color}-text)`} aria-hidden />
               <Text size="sm" flex={1}>
-                {d(`kind.${kind}`)} <span translate="no">{id}</span>
+                {d(monitor ? 'kind.monitor' : `kind.${kind}`)}{' '}
+                <span translate="no">{monitor?.name ?? id}</span>
               </Text>
+              {monitor?.ticket ? (
+                <Anchor component={Link} to={`/tickets/${monitor.ticket}`} size="sm" underline="always">
+                  {d('monitor.ticket', { no: monitor.ticket })}
+                </Anchor>
+              ) : null}
               <Text size="sm" c="dimmed">
                 {d(`result.${result}`)}
               </Text>

@@ -82,7 +82,9 @@ export const Result = ({ id }: { id: string }) => {
         </Text>
         {verdict ? (
           <Alert role="status" color={verdictColors[verdict]} title={d(`verdict.${verdict}`)}>
-            {reported ? null : s(checkedAt ? `diagnosis.${verdict}` : 'diagnosis.noChecks')}
+            {reported
+              ? null
+              : s(checkedAt || verdict === 'fault' ? `diagnosis.${verdict}` : 'diagnosis.noChecks')}
           </Alert>
         ) : (
           <Group gap="xs" role="status">
