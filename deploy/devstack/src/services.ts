@@ -31,8 +31,12 @@ export const services: NodeProcess[] = [
   },
   { name: 'reporting', main: 'services/reporting/src/main.ts' },
   { name: 'console', main: 'services/console/src/main.ts' },
-  // What a workflow task leaves behind dies young: room for it, or the collector copies it from one half to the other.
-  { name: 'worker', main: 'workflows/worker/src/main.ts', nodeArgs: ['--max-semi-space-size=64'] },
+  // With V8's defaults, the garbage of 4,000 monitors doubles its memory.
+  {
+    name: 'worker',
+    main: 'workflows/worker/src/main.ts',
+    nodeArgs: ['--max-semi-space-size=8', '--heap-growing-percent=25'],
+  },
   { name: 'copyWorker', main: 'workflows/worker/src/copy-main.ts', nodeArgs: copyArgs },
 ];
 
