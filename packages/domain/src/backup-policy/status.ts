@@ -3,6 +3,10 @@ import type { BackupPolicy } from './record.ts';
 
 export const dayMs = 86_400_000;
 
+/** `passedAt`: when the site's last drill that passed ended. */
+export const drillDueAt = ({ settings, openedAt }: BackupPolicy, passedAt = openedAt): number =>
+  passedAt + settings.drillEveryDays * dayMs;
+
 export const backupProblems = [
   'noEvidence',
   'failed',

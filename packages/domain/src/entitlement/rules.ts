@@ -42,7 +42,7 @@ export const zeroRules = ['refuse', 'bill', 'approval'] as const;
 export type ZeroRule = (typeof zeroRules)[number];
 
 /** The names that a service clause can list under `exempt`. */
-export type WorkKind = TicketType | RequestKind | ReleaseKind;
+export type WorkKind = TicketType | RequestKind | ReleaseKind | 'review';
 
 export type ServiceClause<H = Hours> = {
   /** What is not included has a limit of 0: `atZero` decides from the first unit on. */

@@ -25,7 +25,7 @@ const byType: Record<TicketType, ServiceKey> = {
   change: 'change',
 };
 
-export const workKinds: readonly WorkKind[] = [...ticketTypes, ...requestKinds, ...releaseKinds];
+export const workKinds: readonly WorkKind[] = [...ticketTypes, ...requestKinds, ...releaseKinds, 'review'];
 
 export type Work = { service: ServiceKey; kind: WorkKind };
 
@@ -37,6 +37,7 @@ export const ticketWork = (type: TicketType, kind?: RequestKind): Work =>
 
 export const migrationWork: Work = { service: 'migration', kind: 'migration' };
 export const regulationWork: Work = { service: 'compliance', kind: 'regulation' };
+export const reviewWork: Work = { service: 'security', kind: 'review' };
 export const upgradeWork = (kind: ReleaseKind): Work => ({ service: 'maintenance', kind });
 
 export const serviceOf = (type: TicketType, kind?: RequestKind): ServiceKey => ticketWork(type, kind).service;
@@ -46,6 +47,7 @@ const allWork: readonly Work[] = [
   ...requestKinds.map((kind) => ticketWork('request', kind)),
   ...releaseKinds.map(upgradeWork),
   regulationWork,
+  reviewWork,
 ];
 
 export const kindsDrawingOn = (service: ServiceKey): WorkKind[] =>

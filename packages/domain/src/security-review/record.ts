@@ -74,7 +74,7 @@ export const securityReview: RecordType<SecurityReview> = {
   permissions,
   indexes: ['site', 'state'],
   newestFirst: true,
-  unique: ['site'],
+  unique: ['site', 'state'],
   labels: labelsOf('securityReview'),
   isOpen: ({ state }) =>
     state === 'running' || state === 'awaitingDecisions' || state === 'awaitingSignature',

@@ -16,8 +16,14 @@ export interface ProtectionRepository {
     no: string,
     edit: (old: Drill) => Edit<Drill> | undefined,
   ): Promise<Drill | undefined>;
-  /** Returns the site's open review if it has one. */
+  /** Returns the site's running review if it has one. @throws EntitlementsRefused */
   openReview(scope: Scope, draft: Draft<SecurityReview>): Promise<SecurityReview>;
+  /** Stores what the checks found. A review that could list the accounts draws its unit. */
+  endReview(
+    scope: Scope,
+    no: string,
+    edit: (old: SecurityReview) => Edit<SecurityReview> | undefined,
+  ): Promise<SecurityReview | undefined>;
   lease(kind: ProtectionJobKind, now: number, leaseMs: number, limit: number): Promise<Job[]>;
   /** Sets when the workflow is next woken, or started again if it was lost. */
   wakeAt(kind: ProtectionJobKind, job: Job, dueAt: number): Promise<void>;

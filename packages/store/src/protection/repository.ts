@@ -1,7 +1,9 @@
 /** Opens and ends drills and security reviews, with their workflow starts and the contract's units. */
+
 import type { Job } from '@perennial/domain/background/rules';
 import type { Drill } from '@perennial/domain/drill/record';
-import { ticketWork } from '@perennial/domain/entitlement/service-of';
+import { reviewWork, ticketWork } from '@perennial/domain/entitlement/service-of';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { SecurityReview } from '@perennial/domain/security-review/record';
 import type { StoreContext } from '../core/context.ts';
 import { leaseRows } from '../core/queue.ts';
@@ -12,6 +14,9 @@ import type { ProtectionRepository } from './port.ts';
 import type { ProtectionJobKind } from './row.ts';
 
 const work = ticketWork('request', 'drill');
+
+/** Scheduled work is never refused, so it reserves nothing and draws when it ends. */
+const isScheduled = ({ actor }: Scope): boolean => actor.kind === 'system';
 
 const idOf = (kind: ProtectionJobKind, { tenant, id }: Job): string => `${kind}/${tenant}/${id}`;
 
@@ -39,7 +44,7 @@ export const protectionRepository = (
     openDrill: (scope, draft) =>
       drills.create(scope, draft, 'requested', async (session, drill) => {
         await lock(session, drill);
-        await meter.reserve(session, scope, drill, work, [drill.customer]);
+        if (!isScheduled(scope)) await meter.reserve(session, scope, drill, work, [drill.customer]);
         await queue(session, 'drill', drill);
       }),
     endDrill: (scope, no, edit) =>
@@ -51,7 +56,15 @@ export const protectionRepository = (
     openReview: (scope, draft) =>
       securityReviews.create(scope, draft, 'opened', async (session, review) => {
         await lock(session, review);
+        if (!isScheduled(scope))
+          await meter.reserve(session, scope, { ...review, metered: true }, reviewWork, [review.customer]);
         await queue(session, 'security-review', review);
+      }),
+    endReview: (scope, no, edit) =>
+      securityReviews.update(scope, no, edit, (session, review) => {
+        const customers = [review.customer];
+        const served = review.state === 'incomplete' ? [] : customers;
+        return meter.settle(session, { ...review, metered: true }, reviewWork, { customers, served });
       }),
     lease: async (kind, at, leaseMs, limit) =>
       (await leaseRows(jobs, transact, at, leaseMs, limit, { kind })).map(({ tenant, no }) => ({

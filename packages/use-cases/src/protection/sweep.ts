@@ -1,14 +1,22 @@
-/** The periodic work of backups, security reviews and advisories. */
+/** The periodic work of backups, drills, security reviews, advisories and site agents. */
+
 import { trackPatches } from '../advisory/track.ts';
 import { trackBackups } from '../backup-policy/track.ts';
 import type { UseCaseDeps } from '../deps.ts';
+import { trackDrills } from '../drill/due.ts';
+import { trackSilentAgents } from '../monitor/silent-agents.ts';
 import { trackSignature } from '../security-review/decide.ts';
 import { openDueReview } from '../security-review/open.ts';
 import { attempt } from './ticket.ts';
 
 export const sweepProtection = async (deps: UseCaseDeps): Promise<void> => {
   const { store } = deps;
-  for (const policy of await store.backupPolicies.allOpen()) await trackBackups(deps, policy);
+  for (const policy of await store.backupPolicies.allOpen()) {
+    await trackBackups(deps, policy);
+    await attempt(deps, 'request the drill that is due', { tenant: policy.tenant, site: policy.id }, () =>
+      trackDrills(deps, policy),
+    );
+  }
   for (const review of await store.securityReviews.allOpen())
     await attempt(
       deps,
@@ -20,6 +28,8 @@ export const sweepProtection = async (deps: UseCaseDeps): Promise<void> => {
     await attempt(deps, 'open the security review', { tenant: policy.tenant, site: policy.id }, () =>
       openDueReview(deps, policy),
     );
-  for (const tenant of await store.digests.tenants())
+  for (const tenant of await store.digests.tenants()) {
+    await trackSilentAgents(deps, tenant);
     await attempt(deps, 'match the advisories', { tenant }, () => trackPatches(deps, tenant));
+  }
 };

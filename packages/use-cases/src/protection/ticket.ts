@@ -5,6 +5,7 @@ import { protection as en } from '@perennial/messages/en/mail/protection';
 import { type Translate, translator } from '@perennial/messages/translate';
 import { protection as zhCN } from '@perennial/messages/zh-CN/mail/protection';
 import type { UseCaseDeps } from '../deps.ts';
+import { endSystemTicket } from '../ticket/end-system-ticket.ts';
 import { moduleOf } from '../ticket/module-of.ts';
 import { openTicket } from '../ticket/open-ticket.ts';
 
@@ -29,6 +30,8 @@ export const withLines = (text: Text, lines: readonly string[]): string => {
 type Finding = {
   /** The same key never opens a second ticket. */
   key: string;
+  /** Of the findings that share one, at most one has an open ticket. Default: the key. */
+  fingerprint?: string;
   site: string;
   /** The record that found it. Its tickets are the vendor's own work, without SLA clocks. */
   source: string;
@@ -43,14 +46,14 @@ export const openFindingTicket = async (
   scope: Scope,
   finding: Finding,
 ): Promise<string> => {
-  const { key, site, source, level, title, text, lines = [] } = finding;
+  const { key, fingerprint = key, site, source, level, title, text, lines = [] } = finding;
   const known =
-    (await deps.store.tickets.findByFingerprint(scope, key)) ??
+    (await deps.store.tickets.findByFingerprint(scope, fingerprint)) ??
     (await deps.store.tickets.findRequest(scope, key));
   if (known) return known.no;
   const request = {
     ...({ type: 'alert', impact: 'user', urgency: 'normal', channel: 'alert' } as const),
-    ...{ site, level, levelReason: bilingual((t) => t('level.reason')), fingerprint: key, run: source },
+    ...{ site, level, levelReason: bilingual((t) => t('level.reason')), fingerprint, run: source },
     title: bilingual(title).slice(0, 200).toWellFormed(),
     description: withLines(text, lines),
     module: await moduleOf(deps.store, scope, site),
@@ -58,6 +61,17 @@ export const openFindingTicket = async (
     attachments: [],
   };
   return (await openTicket(deps, scope, request, deps.now(), key)).record.no;
+};
+
+export const endFindingTicket = async (
+  deps: UseCaseDeps,
+  scope: Scope,
+  fingerprint: string,
+  reason: Text,
+): Promise<void> => {
+  const open = await deps.store.tickets.findByFingerprint(scope, fingerprint);
+  if (open)
+    await endSystemTicket(deps, scope, open.no, { id: `${fingerprint}/ended`, reason: bilingual(reason) });
 };
 
 /** One site's failure, such as a missing contract, does not block the others. The Schedule retries it. */

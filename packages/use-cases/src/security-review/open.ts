@@ -10,21 +10,20 @@ export const openReview = async (
   scope: Scope,
   { id: site, customer }: SecurityPolicy,
 ): Promise<SecurityReview> => {
+  const [newest] = (await store.securityReviews.list(scope, { site, limit: 1 })).items;
+  if (newest?.state === 'awaitingSignature') return newest;
+  const opened = await store.protection.openReview(scope, {
+    ...{ site, customer, openedAt: now() },
+    ...{ state: 'running', checks: [], accounts: [], round: 0 },
+  });
+  // Only now, so that a refusal by the contract discards no decisions.
   for (const { no } of (await store.securityReviews.list(scope, { site, state: 'awaitingDecisions' })).items)
     await store.securityReviews.update(scope, no, (old) =>
-      old.state === 'awaitingDecisions'
+      old.state === 'awaitingDecisions' && no !== opened.no
         ? { record: { ...old, state: 'superseded' }, action: 'superseded' }
         : undefined,
     );
-  return store.protection.openReview(scope, {
-    site,
-    customer,
-    state: 'running',
-    checks: [],
-    accounts: [],
-    round: 0,
-    openedAt: now(),
-  });
+  return opened;
 };
 
 /** The first review is due a day after the policy is set, which leaves time to sign its checks. */

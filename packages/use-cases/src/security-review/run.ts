@@ -42,7 +42,7 @@ export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Pro
   if (review?.state === 'running') {
     const found = await examine(deps, run, review);
     const state = found.accounts.length > 0 ? 'awaitingDecisions' : 'incomplete';
-    review = await securityReviews.update(scope, job.id, (old) =>
+    review = await protection.endReview(scope, job.id, (old) =>
       old.state === 'running' ? { record: { ...old, ...found, state }, action: 'checked' } : undefined,
     );
   }

@@ -10,6 +10,13 @@ export const protection = {
     'I allow the vendor to restore the newest backup of site {site} to the scratch folder {scratch}, check the copy and delete it (drill {no}).',
   'drill.report':
     'I have reviewed the report of drill {no} at site {site} ({hash}). The drill {outcome, select, passed {passed} failed {failed} other {was inconclusive}}.',
+  'drill.overdueTitle': 'A drill at {site} is overdue',
+  'drill.overdueText': 'A drill at {site} was due on {date}, and none has passed since.',
+  'drill.notDue': 'No drill is due any more.',
+  'agent.title': '{site} is not being monitored',
+  'agent.text':
+    'Site agent {id} has been silent since {since}, so the state of {site} is unknown. Check the site’s power, its network and the agent.',
+  'agent.back': 'Site agent {id} is reporting again.',
   'findings.title': 'Findings of security review {no}',
   'findings.text': 'These checks at {site} have findings or could not run. The review has the details.',
   'accounts.sign':

@@ -12,6 +12,12 @@ export const protection = {
     '本人同意服务商将站点 {site} 的最新备份恢复到临时目录 {scratch}，校验后删除（演练 {no}）。',
   'drill.report':
     '本人已审阅站点 {site} 灾备演练 {no} 的报告（{hash}），演练结论：{outcome, select, passed {通过} failed {未通过} other {无法判定}}。',
+  'drill.overdueTitle': '{site} 灾备演练已逾期',
+  'drill.overdueText': '{site} 应于 {date} 进行灾备演练，至今没有通过的演练。',
+  'drill.notDue': '当前已无到期的演练。',
+  'agent.title': '{site} 监控中断',
+  'agent.text': '站点代理 {id} 自 {since} 起失联，{site} 状态未知。请检查站点的供电、网络和代理程序。',
+  'agent.back': '站点代理 {id} 已恢复上报。',
   'findings.title': '安全审查 {no} 发现问题',
   'findings.text': '{site} 的以下检查项发现问题或未能执行，详情见审查记录。',
   'accounts.sign': '本人已逐一审查站点 {site} 的账号（{no}），确认保留 {confirmed} 个，撤销 {revoked} 个。',

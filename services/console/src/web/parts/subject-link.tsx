@@ -1,6 +1,7 @@
 /** Links to a record if its type has a page. */
 import { Anchor } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
+import { TextLink } from './links.tsx';
 
 const pages: Record<string, string> = {
   ticket: '/tickets/',
@@ -17,8 +18,15 @@ const pages: Record<string, string> = {
   checkset: '/check-sets/',
 };
 
+/** Records that open in a tab of the Prevention page. */
+const tabs: Record<string, string> = { drill: 'drills', review: 'reviews' };
+
 export const SubjectLink = ({ type, id }: { type: string; id: string }) =>
-  pages[type] === undefined ? (
+  tabs[type] ? (
+    <TextLink to="/prevention" search={{ tab: tabs[type], id }} size="sm" underline="always">
+      {id}
+    </TextLink>
+  ) : pages[type] === undefined ? (
     id
   ) : (
     <Anchor component={Link} to={`${pages[type]}${encodeURIComponent(id)}`} size="sm" underline="always">

@@ -1,8 +1,10 @@
 import { siteRow } from '@perennial/domain/register/schema';
 import { createLogger } from '@perennial/service-kit/logger';
+import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { recordAgentResults } from '@perennial/use-cases/monitor/results';
 import { reviewSite } from '@perennial/use-cases/monitor/review';
 import { settleAvailability } from '@perennial/use-cases/monitor/settle';
+import { trackSilentAgents } from '@perennial/use-cases/monitor/silent-agents';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aContract } from '../../testing/tenant.ts';
@@ -257,6 +259,70 @@ test('maintenance opens no ticket until an outage outlasts it, and a window adde
   const row = siteRow.parse({ id: site, name: 'Plant', customer: 'acme', maintenance: windowOf(0, 11) });
   await world.store.registers.put(world.scopeOf('lead'), 'sites', [row], 'test');
   expect(await availability(14)).toMatchObject({ maintenanceMs: 5 * minute, downMs: 4 * minute });
+});
+
+test('the stages of an upgrade in which users are off the system are maintenance', async () => {
+  const { play, tickets, availability, site } = await aSite({ web });
+  const stage = (name, from, to) => ({
+    stage: name,
+    startedAt: morning + from * minute,
+    endedAt: morning + to * minute,
+  });
+  const stages = [stage('pre-check', 0, 1), stage('drain', 1, 2), stage('apply', 2, 6)];
+  const [{ upgrades, siteUpgrades }, scope, opening] = [
+    world.store,
+    world.scopeOf('lead'),
+    anUpgrade({ tenant: 'north' }),
+  ];
+  const { no, planHash } = opening.record;
+  await upgrades.open(scope, opening);
+  const sites = [{ site, wave: 1, customer: 'acme', from: '1.0.0', to: '1.1.0' }];
+  await siteUpgrades.plan('north', no, { planHash, sites, reason: 'test' });
+  const record = {
+    ...(await siteUpgrades.get(scope, no, site)),
+    seq: 2,
+    rev: 2,
+    stages,
+    updatedAt: morning + 6 * minute,
+  };
+  await siteUpgrades.flush({ workflowId: 'w', runId: 'r', record, events: [], deliveries: [] });
+  await play({ web: '.xxxxx....' });
+  expect(await tickets()).toEqual([]);
+  expect(await availability(9)).toMatchObject({ maintenanceMs: 5 * minute, downMs: 0 });
+});
+
+test('a silent agent opens one ticket, but not for the time in which intake was down', async () => {
+  const { store, clock, scopeOf } = world;
+  const { site, tickets } = await aSite({ web }, { checkAgent: 'quiet' });
+  const { agent } = await store.agents.register(scopeOf('lead'), { id: 'quiet', site, customer: 'acme' });
+  await store.agents.seen(agent, morning);
+  const listenUntil = async (minutes) => {
+    for (; clock.now < morning + minutes * minute; clock.now += 10_000) await store.monitors.noteListening();
+    await trackSilentAgents(deps, 'north');
+    return tickets();
+  };
+  clock.now += 30 * minute;
+  expect(await listenUntil(31)).toEqual([]);
+  await listenUntil(41);
+  const [ticket, second] = await listenUntil(42);
+  expect([ticket.level, ticket.title, second]).toEqual([
+    'P2',
+    expect.stringContaining('not being monitored'),
+    undefined,
+  ]);
+  await store.agents.seen(agent, clock.now);
+  await listenUntil(42);
+  expect(commandsTo(ticket)).toMatchObject([{ name: 'cancel' }]);
+});
+
+test('a self-diagnosis names the failing monitors and their ticket, without their evidence', async () => {
+  const { play, tickets, site } = await aSite({ web, spare: web }, { modules: ['quality'] });
+  await play({ web: '.xxx', spare: '....' });
+  const [{ no }] = await tickets();
+  const body = { site, module: 'quality', symptom: 'unreachable' };
+  const { json, text } = await world.as('acme', 'POST', '/v1/diagnoses', { body });
+  expect(json).toMatchObject({ verdict: 'fault', findings: [{ monitor: { name: 'Web', ticket: no } }] });
+  expect(text).not.toContain('ECONNREFUSED');
 });
 
 test('a customer without a contract gets no ticket, and the monitor says why', async () => {

@@ -3,7 +3,7 @@
 import { addEvidence, fromPgBackRest, fromPlain } from '@perennial/domain/backup-policy/evidence';
 import type { BackupPolicy } from '@perennial/domain/backup-policy/record';
 import { pgBackRestInfo, plainReport, policyShape } from '@perennial/domain/backup-policy/schema';
-import { backupProblems, backupStatus, dayMs } from '@perennial/domain/backup-policy/status';
+import { backupProblems, backupStatus, drillDueAt } from '@perennial/domain/backup-policy/status';
 import { invalidField } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
@@ -60,13 +60,13 @@ const viewOf = async (
 ) => {
   const named = { site: site.id, siteName: site.name, backups: [] };
   if (!policy) return { ...named, state: 'noPolicy' as const, problems: [] };
-  const { settings, evidence, ticket, openedAt } = policy;
+  const { settings, evidence, ticket } = policy;
   const [passed] = (await store.drills.list(scope, { site: site.id, state: 'passed', limit: 1 })).items;
   return {
     ...{ ...named, ...evidence, ...backupStatus(policy, now()), ticket, policy: settings },
     backups: evidence?.backups.slice(0, 50) ?? [],
     drillPassedAt: passed?.endedAt,
-    drillDueAt: (passed?.endedAt ?? openedAt) + settings.drillEveryDays * dayMs,
+    drillDueAt: drillDueAt(policy, passed?.endedAt),
   };
 };
 

@@ -16,6 +16,7 @@ import { requestDrill } from '@perennial/use-cases/drill/request';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
+import { giveApproval } from '../approval/index.ts';
 import { meteringOf, withinContracts } from '../entitlement/index.ts';
 import { addReadRoutes, findRecord } from '../record/index.ts';
 import { siteOf } from './sites.ts';
@@ -118,7 +119,8 @@ export const drillRoutes: Routes = (app, deps) => {
     path: '/v1/drills/:no/cancel',
     permission: 'recovery.write',
     summary: 'Cancel a drill',
-    description: 'A step that is running finishes first. Then the copy is deleted.',
+    description:
+      'A pending approval is withdrawn. A step that is running finishes, and then the copy is deleted.',
     tag,
     body: cancelBody,
     response: drillSchema,
@@ -133,6 +135,11 @@ export const drillRoutes: Routes = (app, deps) => {
         return { record: { ...old, cancelling: true }, action: 'cancelled', reason };
       });
       await store.protection.wakeAt('drill', { tenant: scope.tenant, id: found.no }, now());
+      const asked = await approvalFor(store, planApproval(found));
+      if (asked?.state === 'pending') {
+        const command = { key: found.no, receivedAt: c.var.receivedAt };
+        await giveApproval(deps, scope, asked, { name: 'withdraw', body: { reason } }, command);
+      }
       return c.json(toResponse(drillSchema, await detailOf(drill ?? found)));
     },
   });

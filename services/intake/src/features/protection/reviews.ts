@@ -28,6 +28,7 @@ import { openReview, reviewDueAt } from '@perennial/use-cases/security-review/op
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
+import { withinContracts } from '../entitlement/index.ts';
 import { addReadRoutes, findRecord } from '../record/index.ts';
 import { readPolicy, savePolicy, siteOf } from './sites.ts';
 
@@ -158,7 +159,8 @@ export const reviewRoutes: Routes = (app, deps) => {
       const { id } = await siteOf(store, scope, c.req.param('id'));
       const policy = await securityPolicies.get(scope, id);
       if (!policy) throw invalidField('', 'noPolicy', msg('review.noPolicy', { site: id }));
-      return c.json(toResponse(reviewSchema, viewOf(await openReview(deps, scope, policy))), 201);
+      const review = await withinContracts(deps, scope, now(), openReview(deps, scope, policy));
+      return c.json(toResponse(reviewSchema, viewOf(review)), 201);
     },
   });
 

@@ -1,5 +1,6 @@
 import { createLogger } from '@perennial/service-kit/logger';
 import { recoveryFigures } from '@perennial/store/protection/figures';
+import { requestDrill } from '@perennial/use-cases/drill/request';
 import { sweepProtection } from '@perennial/use-cases/protection/sweep';
 import { runReview } from '@perennial/use-cases/security-review/run';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -102,6 +103,44 @@ test('a drill needs signed scripts, takes the stricter target, and a site has on
     state: 'awaitingApproval',
     targets: { rpo: { ms: hour / 4, source: 'contract' }, rto: { ms: 4 * hour, source: 'policy' } },
   });
+});
+
+test('a due drill is requested once, and an overdue one has a ticket until a drill passes', async () => {
+  const { store, clock } = world;
+  const [scope, start, other] = [world.scopeOf('lead'), clock.now, '/v1/sites/bohai-tianjin'];
+  const policy = { rpo: '1h', rto: '4h', stanza: 'erp', drill: someDrillSettings, drillEveryDays: 2 };
+  await send(`${other}/backup-policy`, policy, 'PUT');
+  const onDay = async (day) => {
+    clock.now = start + day * 24 * hour;
+    await sweepProtection(deps);
+    const { items } = await store.drills.list(scope, { site: 'bohai-tianjin' });
+    return {
+      drills: items,
+      ticket: await store.tickets.findByFingerprint(scope, 'drill-overdue/bohai-tianjin'),
+    };
+  };
+  const end = (no, state) =>
+    store.protection.endDrill(scope, no, (old) => ({
+      record: { ...old, state, endedAt: clock.now },
+      action: 'ended',
+    }));
+  expect(await onDay(1)).toEqual({ drills: [], ticket: undefined });
+  const unsigned = await onDay(2);
+  expect(unsigned).toMatchObject({ drills: [], ticket: { description: expect.stringContaining('sign') } });
+  clock.now = start;
+  await decide((await send(`${other}/check-sets`)).approval.no, 'approved');
+  const [requested] = (await onDay(3)).drills;
+  expect(requested).toMatchObject({ state: 'awaitingApproval', openedBy: 'perennial' });
+  await end(requested.no, 'cancelled');
+  expect(await onDay(20)).toMatchObject({
+    drills: [{ state: 'cancelled' }],
+    ticket: { no: unsigned.ticket.no },
+  });
+  const row = await store.registers.get(scope, 'sites', 'bohai-tianjin');
+  await end((await requestDrill(deps, scope, row, { metered: true })).no, 'passed');
+  await onDay(21);
+  expect(commandsOf(unsigned.ticket.no)).toMatchObject([{ name: 'cancel' }]);
+  clock.now = start;
 });
 
 test('accounts are revoked only by the owner’s signature, and the next review finds one that is still there', async () => {
