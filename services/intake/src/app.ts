@@ -12,6 +12,7 @@ import { agentRoutes } from './features/agent/routes.ts';
 import { alertmanagerRoute, alertPath } from './features/alert/alertmanager.ts';
 import { approvalRoutes } from './features/approval/routes.ts';
 import { articleRoutes } from './features/article/routes.ts';
+import { assessmentRoutes } from './features/assessment/routes.ts';
 import { attachmentBytes, attachmentRoutes } from './features/attachment/routes.ts';
 import { auditEventsRoute } from './features/audit/events.ts';
 import { auditExportRoute } from './features/audit/export.ts';
@@ -19,6 +20,7 @@ import { auditRestoredRoute } from './features/audit/restored.ts';
 import { auditRoutes } from './features/audit/routes.ts';
 import { addSealMetrics } from './features/audit/seal-metrics.ts';
 import { auditGrantRoutes } from './features/audit-grant/routes.ts';
+import { biRoutes } from './features/bi/index.ts';
 import { calendarRoutes } from './features/calendar/routes.ts';
 import { callRoutes } from './features/call/routes.ts';
 import { callWebhook } from './features/call/webhook.ts';
@@ -96,6 +98,8 @@ const routes: Routes[] = [
   ...monitoringRoutes,
   callWebhook,
   healthCheckRoutes,
+  ...biRoutes,
+  assessmentRoutes,
   capacityRoutes,
   customizationRoutes,
   ticketImportRoutes,

@@ -1,4 +1,5 @@
 import type { ResolveTxt } from '@perennial/channels/email/verify';
+import type { RunQueries } from '@perennial/domain/bi/batch';
 import type { CheckRun, RunResult } from '@perennial/domain/diagnosis/rules';
 import type { JobRef } from '@perennial/domain/migration/job/rules';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
@@ -15,7 +16,7 @@ import type { InboundDeps } from '@perennial/use-cases/inbound/deps';
 import type { Identity } from './features/identity/identity.ts';
 import type { VerifyStepUp } from './features/identity/step-up.ts';
 
-export type Urls = { self: string; temporalUi?: string; namespace: string };
+export type Urls = { self: string; console?: string; temporalUi?: string; namespace: string };
 
 export type ApprovalDeps = {
   /** Re-authenticates the signer. A TOTP code is valid once. */
@@ -53,6 +54,8 @@ export type UpgradeDeps = {
 export type IntakeDeps = InboundDeps & {
   /** Has a worker run a check once. Throws DomainErrors. */
   tryCheck?: (request: CheckRequest) => Promise<ProbeResult>;
+  /** Has a worker run a dashboard's queries. Throws DomainErrors. */
+  runQueries?: RunQueries;
   /** Stores what a site agent's scheduled checks found. Results may repeat, and arrive late or out of order. */
   onCheckResults?: (
     of: { tenant: string; site: string },

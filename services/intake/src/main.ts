@@ -21,6 +21,7 @@ import { commandMigration } from '@perennial/temporal/command-migration';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade';
 import { connectTemporal } from '@perennial/temporal/connect';
+import { runErpQueries } from '@perennial/temporal/erp-query';
 import { isTransient } from '@perennial/temporal/failures';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { watchHoldUps } from '@perennial/temporal/hold-ups';
@@ -125,6 +126,7 @@ const deps: IntakeOptions = {
   runDiagnosis: (run, waitMs) => runDiagnosis(client, run, waitMs),
   converse: (message, sender) => converse(deps, message, sender),
   onCheckResults: (of, results) => recordAgentResults(store, of, results),
+  runQueries: (batch) => runErpQueries(client, batch),
   tryCheck: (request) => tryCheck(client, request),
   command,
   master,
@@ -138,6 +140,7 @@ const deps: IntakeOptions = {
   logger,
   urls: {
     self: env.INTAKE_URL,
+    console: env.CONSOLE_URL,
     namespace,
     ...(env.TEMPORAL_UI_URL ? { temporalUi: env.TEMPORAL_UI_URL } : {}),
   },

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Acme, seedAcme } from './testing/acme.ts';
 import { articleTenancyRows } from './testing/article-rows.ts';
 import { assistTenancyRows, widgetRoutes } from './testing/assist-rows.ts';
+import { biTenancyRows } from './testing/bi-rows.ts';
 import { checkSetTenancyRows } from './testing/check-set-rows.ts';
 import { contractYearTenancyRows } from './testing/contract-year-rows.ts';
 import { notice2027, officeYaml } from './testing/files.ts';
@@ -113,6 +114,7 @@ const table: Row[] = [
   ...articleTenancyRows,
   ...contractYearTenancyRows,
   ...healthCheckTenancyRows,
+  ...biTenancyRows,
   ...searchRows,
   ...checkSetTenancyRows,
   ...protectionTenancyRows,

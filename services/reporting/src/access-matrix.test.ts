@@ -35,6 +35,8 @@ const files = [
     [`/exports/migration.${format}`, '?run=M-1001'] as const,
     [`/exports/quarterly.${format}`, ofQuarter] as const,
   ]),
+  ...reportFormats.map((format) => [`/exports/assessment.${format}`, '?no=AS-1001'] as const),
+  ...[...reportFormats, 'xlsx'].map((format) => [`/exports/dashboard.${format}`, '?no=BR-1001'] as const),
   ...dataFormats.map((format) => [`/exports/quarterly.${format}`, ofQuarter] as const),
 ];
 const naming = new Set([

@@ -31,6 +31,8 @@ export type ReportingStore = {
   migrationReports: Pick<MigrationReportRepository, 'read'>;
   quarterlyReports: Pick<QuarterlyReportRepository, 'read'>;
   healthChecks: Pick<RecordRepositories['healthChecks'], 'get'>;
+  dashboardReports: Pick<RecordRepositories['dashboardReports'], 'get'>;
+  assessments: Pick<RecordRepositories['assessments'], 'get'>;
   oversight: Pick<OversightRepository, 'reviews'>;
   seals: Pick<SealRepository, 'checkpoint'>;
 };

@@ -6,6 +6,8 @@ import { declareRoute, requireDeclared } from '@perennial/service-kit/may-declar
 import { type Admission, guard } from '@perennial/service-kit/may-guard';
 import { Hono } from 'hono';
 import type { Printer } from './document/pdf.ts';
+import { assessmentExport } from './exports/assessment.ts';
+import { dashboardExport, dashboardFormats } from './exports/dashboard.ts';
 import { drillReport } from './exports/drill-report.ts';
 import { healthCheckReport } from './exports/health-check.ts';
 import { migrationReport } from './exports/migration-report.ts';
@@ -45,12 +47,18 @@ export const reportingRoutes = ({ store, print, now, stopping, onOutage, onError
   for (const format of reportFormats) {
     declareRoute(routes, 'get', `/exports/health-check.${format}`, 'report.export');
     routes.get(`/exports/health-check.${format}`, healthCheckReport(format, { store, print }));
+    declareRoute(routes, 'get', `/exports/assessment.${format}`, 'report.export');
+    routes.get(`/exports/assessment.${format}`, assessmentExport(format, { store, print }));
     declareRoute(routes, 'get', `/exports/drill.${format}`, 'report.export');
     routes.get(`/exports/drill.${format}`, drillReport(format, { store, print }));
     declareRoute(routes, 'get', `/exports/migration.${format}`, 'report.export');
     routes.get(`/exports/migration.${format}`, migrationReport(format, { store, print }));
     declareRoute(routes, 'get', `/exports/quarterly.${format}`, 'report.export');
     routes.get(`/exports/quarterly.${format}`, quarterlyReport(format, { store, print }));
+  }
+  for (const format of dashboardFormats) {
+    declareRoute(routes, 'get', `/exports/dashboard.${format}`, 'dashboard.read');
+    routes.get(`/exports/dashboard.${format}`, dashboardExport(format, { store, print }));
   }
   for (const format of dataFormats) {
     declareRoute(routes, 'get', `/exports/quarterly.${format}`, 'report.export');

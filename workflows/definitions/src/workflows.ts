@@ -1,7 +1,9 @@
 export { approval } from './approval/workflow.ts';
 export {
+  assessment,
   changeNotice as 'change-notice',
   customization,
+  dashboardDelivery as 'dashboard-delivery',
   erasure,
   healthCheck as 'health-check',
   migrationIssue as 'migration-issue',
@@ -14,6 +16,7 @@ export {
   reminders,
   shippedHolidays as 'shipped-holidays',
 } from './background/scheduled.ts';
+export { erpQuery as 'erp-query' } from './bi/workflow.ts';
 export {
   contractYear as 'contract-year',
   contractYears as 'contract-years',

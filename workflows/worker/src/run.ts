@@ -2,6 +2,7 @@
 
 import { approvalActivities } from '@perennial/activities/approval/create';
 import { backgroundActivities, type PagingOptions } from '@perennial/activities/background/create';
+import { biActivities } from '@perennial/activities/bi/create';
 import { yearActivities } from '@perennial/activities/contract-year/create';
 import { preventiveActivities } from '@perennial/activities/health-check/create';
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
@@ -115,6 +116,12 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
           store: deps.store,
           now: Date.now,
           logger: deps.logger,
+          consoleUrl: deps.paging?.consoleUrl ?? '',
+        }),
+        ...biActivities({
+          store: deps.store,
+          connectors,
+          now: Date.now,
           consoleUrl: deps.paging?.consoleUrl ?? '',
         }),
         sealReport: sealReport(steps),

@@ -47,6 +47,7 @@ export const mysqlReader = async (url: string, socket: Socket, timeoutMs: number
       if (!Array.isArray(result)) throw new Error('The statement returns no rows; only a query is allowed');
       return { columns: fields.map(({ name }) => name), rows: rowsOf(result).slice(0, limit) };
     },
+    finish: async () => void (await run('ROLLBACK')),
     close: () => client.end(),
   };
 };

@@ -22,7 +22,13 @@ export const postgresReader = async (url: string, socket: Socket, timeoutMs: num
   // A lost connection also rejects the running query.
   client.on('error', () => undefined);
   await client.connect();
-  await client.query(`BEGIN TRANSACTION READ ONLY; SET LOCAL statement_timeout = ${timeoutMs}`);
+  let transaction: Promise<unknown> | undefined;
+  // A cursor is otherwise planned for its first rows.
+  const begin = () =>
+    (transaction ??= client.query(
+      `BEGIN TRANSACTION READ ONLY; SET LOCAL statement_timeout = ${timeoutMs}; SET LOCAL cursor_tuple_fraction = 1`,
+    ));
+  await begin();
   const fetch = (text: string) =>
     client.query<(string | null)[]>({
       text,
@@ -30,16 +36,21 @@ export const postgresReader = async (url: string, socket: Socket, timeoutMs: num
       types: { getTypeParser: () => (raw: string) => raw },
     });
   return {
-    writePrivilege: async () => (await fetch(mayWrite)).rows[0]?.[0] ?? undefined,
+    writePrivilege: async () => (await begin().then(() => fetch(mayWrite))).rows[0]?.[0] ?? undefined,
     read: async (query, values, limit) => {
+      await begin();
       // The extended protocol takes one statement, and a cursor takes only SELECT, VALUES or TABLE.
       await client.query({
-        name: 'probe',
+        ...{ queryMode: 'extended' },
         text: `DECLARE probe NO SCROLL CURSOR FOR ${query}`,
         values: [...values],
       });
       const { fields, rows } = await fetch(`FETCH ${limit} FROM probe`);
       return { columns: fields.map(({ name }) => name), rows };
+    },
+    finish: async () => {
+      transaction = undefined;
+      await client.query('ROLLBACK');
     },
     close: () => client.end(),
   };

@@ -7,5 +7,7 @@ export type Reader = {
     values: readonly string[],
     limit: number,
   ) => Promise<{ columns: string[]; rows: (string | null)[][] }>;
+  /** Ends the transaction, so that the session can wait for another query. */
+  finish: () => Promise<void>;
   close: () => Promise<void>;
 };

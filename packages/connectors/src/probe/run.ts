@@ -6,7 +6,11 @@ import { probeHttp, probePrometheus, probeSocket } from './network.ts';
 import { type Finding, numberIn, type ProbeSite } from './port.ts';
 import { probeSql } from './sql.ts';
 
-export type ProbeOptions = Partial<Waiting> & { inputs?: readonly string[] | undefined };
+export type ProbeOptions = Partial<Waiting> & {
+  inputs?: readonly string[] | undefined;
+  /** Reuses a database session, and keeps it for a while. Not for monitors, which must see that connecting works. */
+  keepSession?: boolean;
+};
 
 /** Network errors, TLS errors, and a database that is shutting down, overloaded or too slow. */
 const outageCode =
@@ -48,7 +52,7 @@ const find = (probe: Probe, site: ProbeSite, options: ProbeOptions): Promise<Fin
     case 'promql':
       return probePrometheus(probe, site);
     case 'sql':
-      return probeSql(probe, site, options.inputs ?? []);
+      return probeSql(probe, site, options.inputs ?? [], options.keepSession);
     case 'command':
       return runScript(probe, site, options);
   }

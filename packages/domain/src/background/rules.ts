@@ -9,6 +9,8 @@ export const jobKinds = [
   'change-notice',
   'health-check',
   'customization',
+  'dashboard-delivery',
+  'assessment',
   'contract-year',
   'drill',
   'security-review',

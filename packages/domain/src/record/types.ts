@@ -1,5 +1,7 @@
 import { advisory, patchStatus } from '../advisory/record.ts';
+import { assessment } from '../assessment/record.ts';
 import { backupPolicy } from '../backup-policy/record.ts';
+import { dashboard, dashboardReport, mappingVersion, metricMapping } from '../bi/record.ts';
 import { contractYear } from '../contract-year/record.ts';
 import { drill } from '../drill/record.ts';
 import { remoteSession, visit } from '../field-work/record.ts';
@@ -32,6 +34,11 @@ export const recordTypes = {
   advisories: advisory,
   patchStatuses: patchStatus,
   remoteSessions: remoteSession,
+  metricMappings: metricMapping,
+  metricMappingVersions: mappingVersion,
+  dashboards: dashboard,
+  dashboardReports: dashboardReport,
+  assessments: assessment,
 };
 
 export type RecordTypes = typeof recordTypes;

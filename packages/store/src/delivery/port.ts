@@ -26,6 +26,8 @@ export type Delivery = {
     | 'change-notice'
     | 'quarterly-report'
     | 'health-check'
+    | 'dashboard'
+    | 'assessment'
     | 'reminder'
     | 'answer'
     | 'page';

@@ -9,6 +9,7 @@ export type Draw = Metering & {
   no: string;
   openedAt: number;
   hours?: number | undefined;
+  days?: number | undefined;
   customer: string;
   work: Work;
 };

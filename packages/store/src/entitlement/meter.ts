@@ -26,6 +26,7 @@ export type MeteredRun = Metering & {
   no: string;
   openedAt: number;
   hours?: number | undefined;
+  days?: number | undefined;
 };
 
 export type Meter = {
@@ -57,8 +58,8 @@ const subjectOf = ({ tenant, no }: MeteredRun, { id, version, customer }: Contra
 });
 
 /** A run has no work log, so under a clause in hours it counts as one hour, unless it names its hours. */
-const oneUnit = ({ unit }: Use, { hours = 0 }: MeteredRun): number =>
-  unit === 'hours' && hours > 0 ? hours * 3_600_000 : unitsToApprove(unit, unit === 'hours' ? 0 : 1);
+const oneUnit = ({ unit }: Use, { hours = 0, days = 1 }: MeteredRun): number =>
+  unit === 'hours' ? unitsToApprove(unit, hours * 3_600_000) : unit === 'days' ? days : 1;
 
 const payersOf = ({ metered, serviceRequest }: Metering, customers: string[]): string[] =>
   metered ? [...new Set(customers)].filter((customer) => customer !== serviceRequest?.customer) : [];

@@ -185,6 +185,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   visits: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
   drills: { none: 'ids, scripts and measurements, which must keep their signed hash' },
   securityReviews: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
+  assessments: { ...texts, retain: 'signatures', only: ({ state }) => state === 'delivered' },
   healthChecks: { ...texts, retain: 'signatures', only: ({ state }) => state === 'sent' },
   oversightReviews: texts,
   agents: ids,

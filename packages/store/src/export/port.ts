@@ -9,6 +9,9 @@ export type Export = {
     | 'migration-report'
     | 'quarterly-report'
     | 'health-check'
+    | 'erp-metrics'
+    | 'dashboard-report'
+    | 'assessment'
     | 'tickets';
   /** `tar.gz`, `xlsx`, `csv`, `pdf`, `html`, `json`. */
   format: string;

@@ -2,7 +2,9 @@
  * Open records that a background job moves on. A row is due until it is leased, and again whenever it is saved, because
  * saving drops `dueAt`, or when an approval of it changes.
  */
+
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { assessmentSubject } from '@perennial/domain/assessment/rules';
 import type { Job } from '@perennial/domain/background/rules';
 import { customizationSubject } from '@perennial/domain/customization/rules';
 import { healthCheckSubject } from '@perennial/domain/health-check/rules';
@@ -10,7 +12,7 @@ import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 
-type JobCollection = 'contractYears' | 'healthChecks' | 'customizations';
+type JobCollection = 'contractYears' | 'healthChecks' | 'dashboards' | 'assessments' | 'customizations';
 
 export interface RecordJobs {
   lease(collection: JobCollection, now: number, leaseMs: number, batch: number): Promise<Job[]>;
@@ -37,6 +39,7 @@ export const recordJobs = ({ rows }: StoreContext): RecordJobs => ({
 const collections = new Map<string, JobCollection>([
   [healthCheckSubject, 'healthChecks'],
   [customizationSubject, 'customizations'],
+  [assessmentSubject, 'assessments'],
 ]);
 
 export const wakeSubject = async (

@@ -7,6 +7,7 @@ import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { seedArticle } from './article-rows.ts';
 import { seedAssist } from './assist-rows.ts';
+import { seedDashboards } from './bi-rows.ts';
 import { noteBreach } from './breach.ts';
 import { seedCheckSet } from './check-set-rows.ts';
 import { seedContractYear } from './contract-year-rows.ts';
@@ -166,6 +167,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
       ...(await seedRecords(world, word)),
       ...(await seedContractYear(world, ticket.json.no, word)),
       ...(await seedHealthChecks(world, word)),
+      ...(await seedDashboards(world, word)),
       ...(await seedAssist(world, ticket.json.no, word)),
     },
   };

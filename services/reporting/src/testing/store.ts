@@ -13,6 +13,7 @@ import type {
 } from '@perennial/store/ports';
 import type { ReportingStore } from '../ports.ts';
 import { aHealthCheck } from './a-health-check.ts';
+import { biRecords } from './bi.ts';
 import { aDrill } from './drill.ts';
 import { registersOf } from './registers.ts';
 
@@ -118,6 +119,7 @@ export const memoryStore = () => {
         )?.stored;
       },
     },
+    ...biRecords,
     healthChecks: {
       get: async ({ tenant, customer = 'acme' }, no) =>
         tenant === 'demo-vendor' && customer === 'acme' && no === aHealthCheck.no ? aHealthCheck : undefined,

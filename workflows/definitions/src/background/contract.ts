@@ -10,6 +10,8 @@ export type JobActivities = Record<
 
 export type RecordJobActivities = Record<'stepHealthCheck' | 'followCustomization', JobStep>;
 
+export type ReportJobActivities = Record<'deliverDashboard' | 'followAssessment', JobStep>;
+
 /** Each covers all tenants and is safe to repeat. */
 export type ScheduledActivities = Record<
   | 'checkDrift'

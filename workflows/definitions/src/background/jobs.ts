@@ -9,12 +9,12 @@ import {
   setHandler,
   workflowInfo,
 } from '@temporalio/workflow';
-import type { JobActivities, RecordJobActivities } from './contract.ts';
+import type { JobActivities, RecordJobActivities, ReportJobActivities } from './contract.ts';
 import { activityOptions } from './options.ts';
 
 const wake = defineSignal(wakeSignal);
 
-type Steps = JobActivities & RecordJobActivities;
+type Steps = JobActivities & RecordJobActivities & ReportJobActivities;
 
 const runJob = async (job: Job, activity: keyof Steps, summary: string): Promise<void> => {
   const step = proxyActivities<Steps>(activityOptions(summary))[activity];
@@ -49,6 +49,12 @@ export const healthCheck = (job: Job): Promise<void> =>
 
 export const customization = (job: Job): Promise<void> =>
   runJob(job, 'followCustomization', 'Follow the customer’s signature');
+
+export const dashboardDelivery = (job: Job): Promise<void> =>
+  runJob(job, 'deliverDashboard', 'Send the dashboard if it is due');
+
+export const assessment = (job: Job): Promise<void> =>
+  runJob(job, 'followAssessment', 'Request or follow the signature');
 
 export const paging = (job: Job): Promise<void> =>
   runJob(job, 'pageNext', 'Page on the next channel, unless somebody has acknowledged');

@@ -10,6 +10,7 @@ import { attachment } from './attachment.ts';
 import { audit } from './audit.ts';
 import { auditGrant } from './audit-grant.ts';
 import { auth } from './auth.ts';
+import { bi } from './bi.ts';
 import { calendar } from './calendar.ts';
 import { change } from './change.ts';
 import { checkSet } from './check-set.ts';
@@ -75,6 +76,7 @@ export const errors = {
   ...audit,
   ...auditGrant,
   ...auth,
+  ...bi,
   ...calendar,
   ...change,
   ...checkSet,

@@ -1,3 +1,5 @@
+import { assessmentEvidence } from '../../assessment/evidence.ts';
+import { reportEvidence } from '../../bi/evidence.ts';
 import {
   availabilityEvidence,
   drillEvidence,
@@ -10,6 +12,8 @@ import { workEvidence } from './work.ts';
 
 /** The evidence of every feature. Each is read often, so it should need only a few indexed queries. */
 export const evidenceSources: EvidenceSource[] = [
+  assessmentEvidence,
+  reportEvidence,
   ...[availabilityEvidence, drillEvidence, healthCheckEvidence, securityReviewEvidence],
   ...[quarterlyReportEvidence, versionPlanEvidence, workEvidence],
   // One line for each feature.

@@ -1,3 +1,4 @@
+import { assessmentSubject } from '@perennial/domain/assessment/rules';
 import { changeGate } from '@perennial/domain/change/approval';
 import { customizationSubject } from '@perennial/domain/customization/rules';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
@@ -20,5 +21,6 @@ export const ownCommand = ({ subject: { type }, gate }: Gate): Message | undefin
   if (type === 'upgrade' && upgradeGates.some((one) => one === gate)) return msg('approval.gateOfUpgrade');
   if (type === 'change' && gate === changeGate) return msg('approval.gateOfChange');
   if (type === healthCheckSubject || type === customizationSubject) return msg('customization.ownGate');
+  if (type === assessmentSubject) return msg('assessment.ownGate');
   return undefined;
 };

@@ -5,6 +5,7 @@ import { postedCommands } from '@perennial/domain/ticket/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { articleReasons } from '../article-rows.ts';
 import { assistReasons } from '../assist-rows.ts';
+import { biReasons } from '../bi-rows.ts';
 import { checkSetReasons } from '../check-set-rows.ts';
 import { contractYearReasons } from '../contract-year-rows.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
@@ -417,6 +418,7 @@ export const reasonTable: Record<string, Row> = {
   },
   ...contractYearReasons,
   ...healthCheckReasons,
+  ...biReasons,
   ...fleetReasons,
   ...articleReasons,
   ...checkSetReasons,

@@ -2,7 +2,15 @@ import { join } from 'node:path';
 import { jobKinds } from '@perennial/domain/background/rules';
 import { testReplays } from '../testing/flow-replays.ts';
 
-const names = [...jobKinds, 'drift-check', 'digests', 'reminders', 'shipped-holidays', 'diagnosis'];
+const names = [
+  ...jobKinds,
+  'drift-check',
+  'digests',
+  'reminders',
+  'shipped-holidays',
+  'diagnosis',
+  'erp-query',
+];
 
 testReplays({
   folder: join(import.meta.dirname, 'histories'),

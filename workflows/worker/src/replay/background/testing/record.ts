@@ -37,6 +37,8 @@ try {
     ...{ checkDrift: done, queueDigests: done, addShippedHolidays: done, warnOfHolidayData: done },
     ...{ remindOfAssessments: done, remindOfRegulations: done, remindOfImprovements: done },
     runChecks: async () => [],
+    runQueries: async () => [],
+    ...{ deliverDashboard: scripted('dashboard-delivery'), followAssessment: scripted('assessment') },
     ...{ stepHealthCheck: scripted('health-check'), followCustomization: scripted('customization') },
   };
   const base = { connection: await NativeConnection.connect({ address }), namespace };
@@ -61,6 +63,9 @@ try {
     const args = [{ tenant: 'north', site: 'acme-shanghai', module: 'inventory' }];
     await client.workflow.start('diagnosis', { workflowId: 'diagnosis', taskQueue, args });
     await record('diagnosis', 'diagnosis');
+    const batch = { tenant: 'north', site: 'acme-shanghai', queries: [] };
+    await client.workflow.start('erp-query', { workflowId: 'erp-query', taskQueue, args: [batch] });
+    await record('erp-query', 'erp-query');
   };
   await flow.runUntil(io.runUntil(play));
   writeHistories(texts, folder);

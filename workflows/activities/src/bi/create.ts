@@ -1,0 +1,28 @@
+import type { ConnectorHost } from '@perennial/connectors/ports';
+import { runBatch } from '@perennial/connectors/probe/batch';
+import { refusal } from '@perennial/connectors/probe/run';
+import type { ReportJobActivities } from '@perennial/definitions/background/contract';
+import type { RunQueries } from '@perennial/domain/bi/batch';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { followAssessment } from '@perennial/use-cases/assessment/follow';
+import { type DeliveryDeps, deliverIfDue } from '@perennial/use-cases/bi/deliver';
+import { beating } from '../migration/beating.ts';
+
+type Given = Omit<DeliveryDeps, 'runQueries'> & { connectors: ConnectorHost };
+
+export const queryRunner =
+  ({ store, connectors }: Pick<Given, 'store' | 'connectors'>): RunQueries =>
+  async ({ tenant, site: id, queries }) => {
+    const site = await store.registers.get({ tenant, actor: systemActor, requestId: id }, 'sites', id);
+    if (!site) return queries.map(() => refusal(`Site ${id} does not exist.`));
+    return runBatch(connectors, { tenant, site, signed: () => store.checkSets.signed(tenant, id) }, queries);
+  };
+
+export const biActivities = (given: Given): ReportJobActivities & { runQueries: RunQueries } => {
+  const deps = { ...given, runQueries: queryRunner(given), wake: () => {} };
+  return {
+    runQueries: deps.runQueries,
+    deliverDashboard: (job) => beating(() => deliverIfDue(deps, job)),
+    followAssessment: (job) => beating(() => followAssessment(deps, job)),
+  };
+};
