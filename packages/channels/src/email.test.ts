@@ -47,6 +47,16 @@ test('mails of one ticket are one thread, those of another ticket another', asyn
   expect(await headersOf(far, 'references')).toEqual([first, second, other]);
 });
 
+test('a calendar event is an alternative part with its method, which mail programs show as an invitation', async () => {
+  const { far, channel } = await world();
+  await channel.deliver(
+    message({ calendar: { method: 'CANCEL', content: 'BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n' } }),
+  );
+  expect(String((await far.taken())[0]?.raw)).toMatch(
+    /multipart\/alternative.*text\/calendar;[^\n]*method=CANCEL/s,
+  );
+});
+
 test('the Message-ID follows from the key alone, under the domain of the sender', async () => {
   const one = await world();
   const two = await world();

@@ -88,7 +88,7 @@ export const emailChannel = ({
   const domain = /@([^>\s]+)>?$/.exec(from)?.[1] ?? 'perennial.invalid';
   return {
     async deliver(message) {
-      const { key, to, subject, thread } = message;
+      const { key, to, subject, thread, calendar } = message;
       if (!isAddress(to))
         throw new DeliveryFailed(`${JSON.stringify(to)} is not an email address; correct the contact`, {
           retryable: false,
@@ -111,6 +111,7 @@ export const emailChannel = ({
             contentType: type,
             content: Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length),
           })),
+          ...(calendar && { icalEvent: calendar }),
           to: { name: '', address: to },
           subject: subjectOf(subject),
           text: withoutControls(text),

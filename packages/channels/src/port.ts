@@ -1,4 +1,5 @@
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import type { Invitation } from '@perennial/domain/training/invitation';
 
 /** Interface of outbound notification channels. */
 export type Message = {
@@ -17,6 +18,8 @@ export type Message = {
   html?: string;
   /** Files that the text names. A channel may send them along. */
   attachments?: MessageAttachment[];
+  /** For email: an event that the reader's calendar adds, updates or removes. */
+  calendar?: Invitation;
   /** What belongs together in the reader's mail program. */
   thread: string;
   /** Set for a page, which has its own templates and rate limits. */

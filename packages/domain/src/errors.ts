@@ -47,6 +47,8 @@ export const httpStatus = {
   'revision.illegalStep': 409,
   'revision.ownWork': 409,
   'revision.conflict': 409,
+  'survey.answered': 409,
+  'survey.closed': 409,
   'article.personalDetails': 409,
   /** Of a period that has not ended. */
   'report.early': 409,

@@ -7,7 +7,7 @@ import type { NoticeText } from './notice.ts';
 
 /** `expiresAt`: epoch ms; shown in the reader's `timeZone`. */
 export type LinkFacts = {
-  kind: 'invitation' | 'reset';
+  kind: 'invitation' | 'reset' | 'survey' | 'surveyReminder';
   name: string;
   url: string;
   expiresAt: number;

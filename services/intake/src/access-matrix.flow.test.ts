@@ -61,7 +61,7 @@ const nobodys = new Set([
   'POST /v1/releases/:id/withdraw',
 ]);
 /** Of the caller alone, and no key has one. */
-const ownOnly = new Set(['DELETE /v1/sessions/:id']);
+const ownOnly = new Set(['DELETE /v1/sessions/:id', 'POST /v1/training/:id/confirm']);
 
 const queries: Record<string, string> = {
   'GET /v1/contracts/:id/diff': '?from=1&to=1',
@@ -219,6 +219,8 @@ test('what is open to everybody says why, and is nothing under /v1', () => {
       '/hooks/wecom/:tenant/:channel',
       '/hooks/wecom/:tenant/:channel',
       '/hooks/cti/:tenant/:id/:token',
+      '/hooks/survey/:tenant/:no/:token',
+      '/hooks/survey/:tenant/:no/:token',
       '/hooks/on-call/:token/:file',
       '/hooks/heartbeat/:token',
       '/docs',

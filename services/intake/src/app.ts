@@ -39,6 +39,7 @@ import { creditRoutes } from './features/credit/routes.ts';
 import { customizationRoutes } from './features/customization/routes.ts';
 import { diagnosisRoutes } from './features/diagnosis/routes.ts';
 import { docsRoutes } from './features/docs/routes.ts';
+import { documentRoutes } from './features/document/routes.ts';
 import { inboundEmailPath, inboundEmailRoute } from './features/email/routes.ts';
 import { entitlementRoutes } from './features/entitlement/routes.ts';
 import { fieldWorkRoutes } from './features/field-work/routes.ts';
@@ -69,9 +70,11 @@ import { searchRoutes } from './features/search/routes.ts';
 import { dataKeyRoutes } from './features/secret/data-keys.ts';
 import { secretRoutes } from './features/secret/routes.ts';
 import { securityEventRoutes } from './features/security-event/routes.ts';
+import { surveyRoutes } from './features/survey/routes.ts';
 import { systemRoute } from './features/system/routes.ts';
 import { ticketRoutes } from './features/ticket/routes.ts';
 import { ticketImportRoutes } from './features/ticket-import/routes.ts';
+import { trainingRoutes } from './features/training/routes.ts';
 import { upgradeRoutes } from './features/upgrade/routes.ts';
 import { webhookSecretRoutes } from './features/webhook/routes.ts';
 import { wecomCallbackRoutes } from './features/wecom/callback.ts';
@@ -105,6 +108,9 @@ const routes: Routes[] = [
   ticketImportRoutes,
   attachmentRoutes,
   ...articleRoutes,
+  ...documentRoutes,
+  ...trainingRoutes,
+  ...surveyRoutes,
   registerRoutes,
   webhookSecretRoutes,
   contractRoutes,

@@ -20,6 +20,7 @@ import { protectionTenancyRows } from './testing/protection-rows.ts';
 import { recordTenancyRows } from './testing/record-rows.ts';
 import { searchRows } from './testing/search-rows.ts';
 import { aBody } from './testing/tenant.ts';
+import { surveyLinkRoutes, trainingTenancyRows } from './testing/training-rows.ts';
 import { upgradeRows } from './testing/upgrade-rows.ts';
 import { workspaceRows } from './testing/workspace-rows.ts';
 import { type Caller, openWorld, type World } from './testing/world.ts';
@@ -118,6 +119,7 @@ const table: Row[] = [
   ...searchRows,
   ...checkSetTenancyRows,
   ...protectionTenancyRows,
+  ...trainingTenancyRows,
   ...monitorTenancyRows,
   ...mailTenancyRows,
   ...inboundTenancyRows,
@@ -472,6 +474,7 @@ const table: Row[] = [
 /** Open to everybody: they know of no tenant, or of one that signs. */
 const open = [
   ...widgetRoutes,
+  ...surveyLinkRoutes,
   ...['GET /healthz', 'GET /readyz', 'GET /metrics', 'GET /openapi.json', 'GET /docs'],
   'POST /agents/:tenant/:id/messages',
   'GET /hooks/wecom/:tenant/:channel',

@@ -38,6 +38,8 @@ const files = [
   ...reportFormats.map((format) => [`/exports/assessment.${format}`, '?no=AS-1001'] as const),
   ...[...reportFormats, 'xlsx'].map((format) => [`/exports/dashboard.${format}`, '?no=BR-1001'] as const),
   ...dataFormats.map((format) => [`/exports/quarterly.${format}`, ofQuarter] as const),
+  ...['pdf', 'html'].map((format) => [`/exports/document.${format}`, '?no=DOC-1001'] as const),
+  ...reportFormats.map((format) => [`/exports/certificate.${format}`, '?record=TS-1001.ada'] as const),
 ];
 const naming = new Set([
   'reports.quarterly',
@@ -89,11 +91,14 @@ const scopes = roles.flatMap((role): { role: Role; side: (typeof sides)[number];
 test('every procedure and route of the service declares who may call it', () => {
   expect([...procedures, ...routes].filter(({ action }) => action === undefined)).toEqual([]);
   expect(procedures.length).toBeGreaterThan(5);
-  expect(routes.map(({ name }) => name)).toEqual([
-    '/v1/live',
-    '/exports/sla.xlsx',
-    ...files.map(([path]) => path),
-  ]);
+  expect(routes.map(({ name }) => name).sort()).toEqual(
+    [
+      '/v1/live',
+      '/exports/sla.xlsx',
+      ...files.map(([path]) => path),
+      ...['xlsx', 'csv', 'json'].map((format) => `/exports/training.${format}`),
+    ].sort(),
+  );
 });
 
 /** A subscription has answered 200 before it is judged, and says in its stream what came of it. */

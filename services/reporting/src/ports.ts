@@ -1,6 +1,7 @@
 /** What this service needs of the store: it reads, and writes nothing but what left it as a file. */
 
 import type { ApprovalRepository } from '@perennial/store/approval/port';
+import type { AttachmentRepository } from '@perennial/store/attachment/port';
 import type {
   CalendarRepository,
   ContractRepository,
@@ -16,8 +17,10 @@ import type {
   TicketRepository,
 } from '@perennial/store/ports';
 import type { RecordRepositories } from '@perennial/store/record/repository';
+import type { TrainingStore } from '@perennial/store/training/facts';
 
-export type ReportingStore = {
+export type ReportingStore = TrainingStore & {
+  attachments: Pick<AttachmentRepository, 'get'>;
   tickets: Pick<TicketRepository, 'get' | 'list' | 'changedSince'>;
   calendars: Pick<CalendarRepository, 'lookup'>;
   contracts: Pick<ContractRepository, 'get' | 'list' | 'versionAt'>;

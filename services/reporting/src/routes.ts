@@ -19,6 +19,7 @@ import { liveRoute } from './live/route.ts';
 import type { ReportingStore } from './ports.ts';
 import { appRouter } from './router/app-router.ts';
 import type { ReportingContext } from './router/trpc.ts';
+import { addTrainingFiles } from './training/routes.ts';
 
 export type RoutesDeps = {
   store: ReportingStore;
@@ -64,6 +65,7 @@ export const reportingRoutes = ({ store, print, now, stopping, onOutage, onError
     declareRoute(routes, 'get', `/exports/quarterly.${format}`, 'report.export');
     routes.get(`/exports/quarterly.${format}`, quarterlyData(format, { store }));
   }
+  addTrainingFiles(routes, { store, print, now });
   // Each procedure declares its own: see `router/trpc.ts`.
   routes.use('/trpc/*', (c, next) =>
     trpcServer({

@@ -183,6 +183,22 @@ export const procedures = [
   'person.erase',
   'training.read',
   'training.write',
+  'training.evaluate',
+  /** Courses and their sessions, and one's own standing in them. */
+  'course.read',
+  'course.write',
+  /** Other people's standing. */
+  'competence.read',
+  'document.read',
+  'document.write',
+  /** Distribution, periodic review, withdrawal and destruction. */
+  'document.control',
+  /** One's own reading or training. */
+  'document.confirm',
+  'survey.read',
+  'survey.results',
+  'survey.write',
+  'survey.answer',
   'auditor.grant',
   'identity-provider.manage',
   'migration.read',
@@ -330,6 +346,19 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'person.erase': ['administrator', 'security-administrator'],
   'training.read': ['lead', 'qa', 'administrator', 'security-administrator', 'auditor'],
   'training.write': ['qa', 'administrator'],
+  // The customer's owner sees the trainees at work.
+  'training.evaluate': ['lead', 'qa', 'project-manager', 'customer-owner'],
+  'course.read': everybody,
+  'course.write': ['engineer', 'lead', 'qa', 'project-manager', 'administrator'],
+  'competence.read': [...authors, 'customer-owner', 'auditor'],
+  'document.read': everybody,
+  'document.write': authors,
+  'document.control': ['lead', 'qa', 'administrator'],
+  'document.confirm': [...readers, 'administrator', 'security-administrator'],
+  'survey.read': [...readers, 'administrator', 'auditor'],
+  'survey.results': [...authors, 'customer-owner', 'auditor'],
+  'survey.write': ['lead', 'qa', 'project-manager', 'administrator'],
+  'survey.answer': ['customer', 'customer-owner'],
   // It names who may sign in as whom; whoever puts its client secret is somebody else.
   'identity-provider.manage': ['security-administrator'],
   'migration.read': [...readers, 'administrator', 'auditor'],

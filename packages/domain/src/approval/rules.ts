@@ -52,6 +52,8 @@ export type ApprovalPolicy = {
   retrospective?: true;
   /** Default: author and executor are different persons, as either is from every approver. */
   executorMayBeAuthor?: boolean;
+  /** People besides the author who may not sign, such as co-authors and an earlier reviewer. */
+  barred?: readonly string[];
 };
 
 export const approvalStates = ['pending', 'approved', 'executing', 'rejected', 'expired'] as const;
@@ -178,6 +180,7 @@ export const refusals = {
   'role.seatTaken': msg('approval.role.seatTaken'),
   'role.otherCustomer': msg('approval.role.otherCustomer'),
   'person.author': msg('approval.person.author'),
+  'person.barred': msg('approval.person.barred'),
   'person.notAuthor': msg('approval.person.notAuthor'),
   'person.alreadySigned': msg('approval.person.alreadySigned'),
   'person.executor': msg('approval.person.executor'),

@@ -14,7 +14,7 @@ export type ArticleChange = { article: Article; retired?: Revision<ArticleConten
 export const todayAt = (now: number): string => localDate(dueDateZone, now);
 
 /** @throws DomainError `revision.conflict` if the article has changed since the caller read it. */
-export const requireRev = ({ no, rev }: Article, read: number): void => {
+export const requireRev = ({ no, rev }: Pick<Article, 'no' | 'rev'>, read: number): void => {
   if (rev !== read) throw new DomainError('revision.conflict', msg('revision.conflict', { no }));
 };
 

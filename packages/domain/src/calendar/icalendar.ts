@@ -14,7 +14,7 @@ type Event = { date: string; uid: string; summary: string; busy: boolean };
 const encoder = new TextEncoder();
 
 /** Lines are at most 75 octets; a continuation begins with a space, and no character is torn. */
-const fold = (line: string): string => {
+export const fold = (line: string): string => {
   let out = '';
   let octets = 0;
   for (const char of line) {
@@ -29,7 +29,7 @@ const fold = (line: string): string => {
   return out;
 };
 
-const escaped = (text: string): string =>
+export const escaped = (text: string): string =>
   text.replace(/[\\;,]/g, (char) => `\\${char}`).replace(/\r\n|\r|\n/g, '\\n');
 
 const compact = (date: string): string => date.replaceAll('-', '');

@@ -1,6 +1,8 @@
 /** What a person holds: role grants that end, the training they stand on, and roles that one person may not combine. */
+
 import { requiredCourse } from '../access/training.ts';
 import { type Role, roles } from '../scope/rules.ts';
+import type { TrainingDetails } from '../training/rules.ts';
 
 /** Instants are epoch ms; in force within [from, expiresAt). */
 export type RoleGrant = {
@@ -17,7 +19,7 @@ export type RoleGrant = {
 };
 
 /** A passed course; counts within [date, expiresAt). */
-export type TrainingRecord = {
+export type TrainingRecord = TrainingDetails & {
   id: string;
   person: string;
   course: string;

@@ -3,6 +3,7 @@ import { assessment } from '../assessment/record.ts';
 import { backupPolicy } from '../backup-policy/record.ts';
 import { dashboard, dashboardReport, mappingVersion, metricMapping } from '../bi/record.ts';
 import { contractYear } from '../contract-year/record.ts';
+import { controlledDocument } from '../document/record.ts';
 import { drill } from '../drill/record.ts';
 import { remoteSession, visit } from '../field-work/record.ts';
 import { capacitySeries, customization, healthCheck, healthCheckPlan } from '../health-check/record.ts';
@@ -12,6 +13,8 @@ import { problem } from '../problem/record.ts';
 import { regulation } from '../regulation/record.ts';
 import { savedReply } from '../saved-reply/record.ts';
 import { securityPolicy, securityReview } from '../security-review/record.ts';
+import { survey, surveyPlan } from '../survey/record.ts';
+import { assignment, course, trainingSession } from '../training/record.ts';
 import { isStandard, type RecordType, type StandardType } from './define.ts';
 
 /** Every record type, by the name of its collection and of its repository in the store. */
@@ -39,6 +42,12 @@ export const recordTypes = {
   dashboards: dashboard,
   dashboardReports: dashboardReport,
   assessments: assessment,
+  documents: controlledDocument,
+  courses: course,
+  trainingSessions: trainingSession,
+  assignments: assignment,
+  surveys: survey,
+  surveyPlans: surveyPlan,
 };
 
 export type RecordTypes = typeof recordTypes;

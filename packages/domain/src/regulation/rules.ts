@@ -1,5 +1,7 @@
 /** Regulation changes (法规变更): the work that each requires, and each site's progress towards its deadline. */
+
 import type { ChangeState } from '../change/rules.ts';
+import type { Affects } from '../distribution/rules.ts';
 import type { ReleaseRef } from '../release/rules.ts';
 import type { Person } from '../signature/rules.ts';
 
@@ -27,6 +29,8 @@ export type Regulation = {
   documents: DocumentUpdate[];
   /** Required readers. A training record of this course confirms the reading. */
   reading: { course: string; people: string[] };
+  /** Controlled documents and courses. Their readers and trainees follow from their audiences. */
+  affects?: Affects;
   author: Person;
   openedAt: number;
   /** When every site, document and reader was complete. */
@@ -45,7 +49,28 @@ export type SiteAdoption = {
   adopted: boolean;
 };
 
+export const affectedStates = ['open', 'updated', 'unchanged', 'withdrawn'] as const;
+
+/** A controlled document or course that the change affects, and everybody who must read or take it again. */
+export type AffectedItem = {
+  kind: 'document' | 'course';
+  id: string;
+  title: string;
+  owner: string;
+  state: (typeof affectedStates)[number];
+  /** The revision or version that answers the change. */
+  revision?: number | undefined;
+  people: {
+    person: string;
+    name: string;
+    customer?: string | undefined;
+    doneAt?: number | undefined;
+    dueOn?: string | undefined;
+  }[];
+};
+
 export type RegulationTrace = {
+  affected: AffectedItem[];
   sites: SiteAdoption[];
   documents: DocumentUpdate[];
   reading: { person: string; read: boolean }[];

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { changeBody } from '../change/schema.ts';
+import { affects } from '../distribution/schema.ts';
 import { closed } from '../input/closed.ts';
 import { date, text } from '../record/schema.ts';
 import { registerId } from '../register/id.ts';
@@ -27,6 +28,7 @@ export const regulationBody = closed({
     .max(100)
     .default([]),
   readers: people.default([]),
+  affects: affects.optional(),
 });
 export type RegulationBody = z.output<typeof regulationBody>;
 

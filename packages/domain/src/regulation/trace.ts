@@ -1,7 +1,14 @@
 import type { ChangeState } from '../change/rules.ts';
 import type { Site } from '../register/schema.ts';
 import { compareVersions } from '../release/versions.ts';
-import { type Regulation, type RegulationTrace, type SiteAdoption, warnDays } from './rules.ts';
+import { openItemsOf } from '../training/affected.ts';
+import {
+  type AffectedItem,
+  type Regulation,
+  type RegulationTrace,
+  type SiteAdoption,
+  warnDays,
+} from './rules.ts';
 
 /** As the registers are now. */
 export type RegulationFacts = {
@@ -11,6 +18,7 @@ export type RegulationFacts = {
   changes: ReadonlyMap<string, ChangeState>;
   /** Persons with a valid record of the course. */
   readers: ReadonlySet<string>;
+  affected?: AffectedItem[];
 };
 
 /** The first moment of the day in China, which has no daylight saving time. */
@@ -44,7 +52,7 @@ const clockOf = (regulation: Regulation, isDone: boolean, now: number): Regulati
 
 export const traceRegulation = (
   regulation: Regulation,
-  { sites, changes, readers }: RegulationFacts,
+  { sites, changes, readers, affected = [] }: RegulationFacts,
   now: number,
 ): RegulationTrace => {
   const adoptions = sites.map((site) => adoptionOf(regulation, site, changes));
@@ -52,9 +60,10 @@ export const traceRegulation = (
   const open =
     adoptions.filter(({ adopted }) => !adopted).length +
     regulation.documents.filter(({ done }) => !done).length +
-    reading.filter(({ read }) => !read).length;
+    reading.filter(({ read }) => !read).length +
+    openItemsOf(affected);
   const clock = clockOf(regulation, open === 0, now);
-  return { sites: adoptions, documents: regulation.documents, reading, open, clock };
+  return { sites: adoptions, documents: regulation.documents, reading, affected, open, clock };
 };
 
 /** Days before the deadline of which somebody has to be warned now; undefined where that was done. */

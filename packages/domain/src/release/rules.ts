@@ -1,4 +1,5 @@
 /** Releases of a vendor's products: what a version brings, what it needs, and what it can be installed over. */
+import type { Affects } from '../distribution/rules.ts';
 
 export const releaseKinds = ['security', 'feature', 'regulation'] as const;
 export type ReleaseKind = (typeof releaseKinds)[number];
@@ -36,6 +37,7 @@ export type Release = ReleaseRef & {
   regulations: string[];
   /** The modules that it changes. Their articles are flagged for review. */
   modules?: string[] | undefined;
+  affects?: Affects | undefined;
 };
 
 export const releaseId = ({ product, version }: ReleaseRef): string => `${product}@${version}`;

@@ -1,5 +1,7 @@
 /** A release as its vendor writes it. What spans several fields is in check.ts. */
+
 import { z } from 'zod';
+import { affects } from '../distribution/schema.ts';
 import { closed } from '../input/closed.ts';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
@@ -34,4 +36,5 @@ export const releaseFile = closed({
     .max(200)
     .optional()
     .describe('The modules that it changes. Their articles are flagged for review.'),
+  affects: affects.optional(),
 });

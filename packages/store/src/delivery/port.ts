@@ -2,12 +2,19 @@ import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import type { Invitation } from '@perennial/domain/training/invitation';
 import type { Page } from '../core/page.ts';
 
 /** A one-time link to a person. */
 export type LetterKind = 'invitation' | 'reset';
 export type Letter =
-  | { kind: LetterKind; name: string; url: string; expiresAt: number; timeZone: string }
+  | {
+      kind: LetterKind | 'survey' | 'surveyReminder';
+      name: string;
+      url: string;
+      expiresAt: number;
+      timeZone: string;
+    }
   | { kind: 'passkeyAdded' | 'passkeyRemoved'; name: string; passkey: string; at: number; timeZone: string };
 
 export type DeliveryState = 'queued' | 'sent' | 'parked';
@@ -51,6 +58,7 @@ export type Delivery = {
     card?: { url: string; acknowledge?: string };
     json?: unknown;
     attachments?: MessageAttachment[];
+    calendar?: Invitation;
   };
   /** In place of the words: rendered when sent and erased then, for its link is a secret of the receiver. */
   letter?: Letter;

@@ -5,6 +5,7 @@ import { holds, scrub } from '@perennial/domain/erasure/scrub';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import { perRecordType } from '@perennial/domain/record/types';
 import { registers } from '@perennial/domain/register/schema';
+import type { Survey } from '@perennial/domain/survey/rules';
 import type { Rows } from '../core/collections.ts';
 import type { Work } from './work.ts';
 
@@ -125,6 +126,20 @@ const ofPlan = {
   },
 };
 
+/** The person's comment and links go. Their scores stay, because signed reports have counted them. */
+const ofSurvey = {
+  sweep: (row: Rows['surveys'], { terms, pseudonym, person }: Mine) => {
+    const survey = row.survey as Survey;
+    const own = survey.invitations.find((one) => one.person === person);
+    if (!own || (own.links.length === 0 && own.answer?.comment === undefined))
+      return scrub(row, terms, pseudonym);
+    const { comment: _, ...answer } = own.answer ?? {};
+    const emptied = { ...own, links: [], ...(own.answer && { answer }) };
+    const invitations = survey.invitations.map((one) => (one === own ? emptied : one));
+    return scrub({ ...row, survey: { ...survey, invitations } }, terms, pseudonym);
+  },
+};
+
 export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   storeInfo: ids,
   counters: ids,
@@ -187,6 +202,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   securityReviews: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
   assessments: { ...texts, retain: 'signatures', only: ({ state }) => state === 'delivered' },
   healthChecks: { ...texts, retain: 'signatures', only: ({ state }) => state === 'sent' },
+  surveys: ofSurvey,
   oversightReviews: texts,
   agents: ids,
   agentTasks: { none: 'scripts of a plan and what they printed, gone within a day' },

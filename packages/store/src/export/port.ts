@@ -4,6 +4,9 @@ import type { Scope } from '@perennial/domain/scope/rules';
 export type Export = {
   what:
     | 'audit-bundle'
+    | 'certificate'
+    | 'document'
+    | 'training'
     | 'drill-report'
     | 'sla-report'
     | 'migration-report'

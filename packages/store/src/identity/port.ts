@@ -6,6 +6,7 @@ import type { RoleGrant, TrainingRecord } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
 import type { Cause } from '../audit/entry.ts';
+import type { Session } from '../core/transaction.ts';
 import type { VendorRepository } from '../vendor/port.ts';
 import type { Link } from './link.ts';
 
@@ -107,9 +108,27 @@ export interface ActivationRepository {
 }
 
 export interface TrainingRepository {
-  add(scope: Scope, record: Omit<TrainingRecord, 'id'>): Promise<TrainingRecord>;
-  /** Of one person, or of the whole tenant. */
+  /** With an `id` that is taken, returns that record. With a `session`, joins its transaction. */
+  add(
+    scope: Scope,
+    record: Omit<TrainingRecord, 'id'> & { id?: string },
+    session?: Session,
+  ): Promise<TrainingRecord>;
+  get(scope: Scope, id: string): Promise<TrainingRecord | undefined>;
+  /** The courses of one person, or of the whole tenant. */
   list(scope: Scope, person?: string): Promise<TrainingRecord[]>;
+  /** Courses and confirmed readings. */
+  find(
+    scope: Scope,
+    filter: { people?: string[] | undefined; course?: string | undefined },
+  ): Promise<TrainingRecord[]>;
+  /** Adds what follows a training. `fieldsOf` returns undefined to change nothing. */
+  amend(
+    scope: Scope,
+    id: string,
+    action: string,
+    fieldsOf: (old: TrainingRecord) => Pick<TrainingRecord, 'effect' | 'confirmedAt'> | undefined,
+  ): Promise<TrainingRecord | undefined>;
 }
 
 /** How the link reaches its person; `page` is the address the secret is put behind, as a fragment. */

@@ -1,33 +1,54 @@
 import { randomUUID } from 'node:crypto';
+import type { TrainingRecord } from '@perennial/domain/people/roles';
+import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
+import { changesOf } from '../register/changes-of.ts';
 import { note } from './note.ts';
 import type { TrainingRepository } from './port.ts';
 
-export const trainingRepository = ({ rows, transact, now }: StoreContext): TrainingRepository => ({
-  async add(scope, given) {
-    const record = { ...given, id: randomUUID() };
+export const trainingRepository = ({ rows, transact, now }: StoreContext): TrainingRepository => {
+  const insert = async (session: Session, scope: Scope, record: TrainingRecord): Promise<TrainingRecord> => {
     const { tenant } = scope;
-    await transact(async (session) => {
-      await rows.training.insertOne(
-        { _id: `${tenant}/${record.id}`, tenant, person: record.person, record },
-        { session },
-      );
-      await note(rows, session, scope, {
-        type: 'training',
-        id: record.id,
-        action: 'training.recorded',
-        at: now(),
-        record,
-        changes: [{ path: `/people/${record.person}/training`, old: null, new: record.course }],
-      });
+    const { id, person, course } = record;
+    const _id = `${tenant}/${id}`;
+    const known = await rows.training.findOne({ _id }, { session });
+    if (known) return known.record;
+    await rows.training.insertOne({ _id, tenant, person, record }, { session });
+    await note(rows, session, scope, {
+      ...{ type: 'training', id, action: 'training.recorded', at: now(), record },
+      changes: [{ path: `/people/${person}/training`, old: null, new: course }],
     });
     return record;
-  },
-  async list({ tenant }, person) {
-    const found = await rows.training
-      .find({ tenant, ...(person === undefined ? {} : { person }) })
-      .sort({ _id: 1 })
-      .toArray();
-    return found.map((r) => r.record);
-  },
-});
+  };
+  const recordsOf = async (filter: object): Promise<TrainingRecord[]> =>
+    (await rows.training.find(filter).sort({ _id: 1 }).toArray()).map(({ record }) => record);
+  return {
+    add(scope, { id = randomUUID(), ...given }, session) {
+      // MongoDB would store an undefined member as null.
+      const record: TrainingRecord = JSON.parse(JSON.stringify({ ...given, id }));
+      return session ? insert(session, scope, record) : transact((own) => insert(own, scope, record));
+    },
+    get: async ({ tenant }, id) => (await rows.training.findOne({ _id: `${tenant}/${id}` }))?.record,
+    list: ({ tenant }, person) =>
+      recordsOf({ tenant, ...(person !== undefined && { person }), 'record.method': { $ne: 'reading' } }),
+    find: ({ tenant }, { people, course }) =>
+      recordsOf({
+        tenant,
+        ...(people && { person: { $in: people } }),
+        ...(course !== undefined && { 'record.course': course }),
+      }),
+    amend: (scope, id, action, fieldsOf) =>
+      transact(async (session) => {
+        const _id = `${scope.tenant}/${id}`;
+        const old = (await rows.training.findOne({ _id }, { session }))?.record;
+        const fields = old && fieldsOf(old);
+        if (!old || !fields) return old;
+        const record = { ...old, ...fields };
+        await rows.training.updateOne({ _id }, { $set: { record } }, { session });
+        const changes = changesOf(old, record);
+        await note(rows, session, scope, { type: 'training', id, action, at: now(), record, changes });
+        return record;
+      }),
+  };
+};

@@ -1,17 +1,21 @@
 /** How far the sites of a vendor are with a change of regulations, by the registers as they are now. */
+
 import type { ChangeState } from '@perennial/domain/change/rules';
 import type { Regulation, RegulationTrace } from '@perennial/domain/regulation/rules';
 import { traceRegulation } from '@perennial/domain/regulation/trace';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
 import type { Store } from '../ports.ts';
+import { affectedBy } from '../training/affected.ts';
+import type { TrainingStore } from '../training/facts.ts';
 
 export const regulationTrace = async (
-  { registers, changes, identity }: Pick<Store, 'registers' | 'changes' | 'identity'>,
+  store: TrainingStore & Pick<Store, 'changes'>,
   scope: Scope,
   regulation: Regulation,
   now: number,
 ): Promise<RegulationTrace> => {
+  const { registers, changes, identity } = store;
   const concerned = new Set(regulation.changes.map(({ customer }) => customer));
   const [sites, states, training] = await Promise.all([
     everyItem((page) => registers.list(scope, 'sites', page)),
@@ -29,6 +33,7 @@ export const regulationTrace = async (
     {
       sites: sites.filter(({ customer, staging }) => concerned.has(customer) && staging !== true),
       changes: new Map(states.filter((one) => one !== undefined)),
+      affected: await affectedBy(store, scope, regulation, now),
       readers: new Set(
         training.flatMap((record) =>
           record.course === course && record.date <= now && now < record.expiresAt ? [record.person] : [],

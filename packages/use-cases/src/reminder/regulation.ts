@@ -14,10 +14,11 @@ const concernedBy = async (
   { store }: ReminderDeps,
   scope: Scope,
   { author }: Regulation,
-  { sites, documents, reading }: RegulationTrace,
+  { sites, documents, reading, affected }: RegulationTrace,
 ): Promise<string[]> => [
   author.id,
   ...documents.flatMap(({ owner, done }) => (done ? [] : [owner])),
+  ...affected.flatMap(({ owner, state }) => (state === 'open' ? [owner] : [])),
   ...reading.flatMap(({ person, read }) => (read ? [] : [person])),
   ...(await accountManagers(
     store,

@@ -19,6 +19,7 @@ import { openUpgrade } from './open-upgrade.ts';
 import { seedProtection } from './protection-rows.ts';
 import { seedRecords } from './record-rows.ts';
 import { aBody, aContract } from './tenant.ts';
+import { seedTraining } from './training-rows.ts';
 import { morning, type World } from './world.ts';
 
 export type Acme = {
@@ -164,6 +165,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     article: await seedArticle(world, word),
     records: {
       ...(await seedProtection(world, word)),
+      ...(await seedTraining(world, word)),
       ...(await seedRecords(world, word)),
       ...(await seedContractYear(world, ticket.json.no, word)),
       ...(await seedHealthChecks(world, word)),

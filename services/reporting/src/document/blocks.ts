@@ -1,4 +1,6 @@
-import { html } from 'hono/html';
+import { html, raw } from 'hono/html';
+import { micromark } from 'micromark';
+import { gfm, gfmHtml } from 'micromark-extension-gfm';
 import { barsSvg } from './figures/bars.ts';
 import { paretoSvg } from './figures/pareto.ts';
 import { spansSvg } from './figures/spans.ts';
@@ -55,6 +57,11 @@ export const blockMarkup = (block: Block): Markup => {
       return html`<p>${block.text}</p>`;
     case 'heading':
       return html`<h3>${block.text}</h3>`;
+    case 'markdown': {
+      // A single tilde marks a range in Chinese text, as in 3~5.
+      const options = { extensions: [gfm({ singleTilde: false })], htmlExtensions: [gfmHtml()] };
+      return html`<div class="markdown">${raw(micromark(block.text, options))}</div>`;
+    }
     case 'facts':
       return factsList(block.facts);
     case 'form':

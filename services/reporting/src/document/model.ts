@@ -51,6 +51,8 @@ export type Figure = BarsFigure | SpansFigure | ParetoFigure;
 export type Block =
   | { kind: 'text'; text: string }
   | { kind: 'heading'; text: string }
+  /** HTML in it stays text, and no image is loaded. */
+  | { kind: 'markdown'; text: string }
   | { kind: 'facts'; facts: [string, Cell][] }
   /** Empty lines to be filled in by hand. */
   | { kind: 'form'; columns: string[]; lines: number }
@@ -68,6 +70,8 @@ export type PrintedDocument = {
   no: string;
   title: string;
   status: Rich;
+  /** Printed across every page of a copy that must not be used. */
+  watermark?: string;
   facts: [string, Cell][];
   /** The few figures everybody asks for first. */
   figures: { value: string; label: string }[];

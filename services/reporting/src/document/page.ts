@@ -45,7 +45,9 @@ ${lead === undefined ? '' : html`<p class="lead">${lead}</p>`}
 ${blocks.map(blockMarkup)}
 </section>`;
 
-const bodyOf = (of: PrintedDocument): Markup => html`<header>
+const bodyOf = (
+  of: PrintedDocument,
+): Markup => html`${of.watermark === undefined ? '' : html`<div class="watermark">${of.watermark}</div>`}<header>
 <div><p class="kind">${of.kind}</p><h1>${of.no}<span>${of.title}</span></h1><p class="status">${inline(of.status)}</p></div>
 ${qr(of.proof.hash)}
 </header>

@@ -5,6 +5,7 @@ import { Hono } from 'hono';
 import { reportingRoutes } from '../routes.ts';
 import { memoryStore } from './store.ts';
 import { noon } from './tickets.ts';
+import { withTraining } from './training.ts';
 
 /** The routes behind a door that takes everybody for `scope`; errors nobody planned for are kept. */
 export const routesFor = (scope: Scope, admit: Admission = async (admitted) => admitted) => {
@@ -22,7 +23,7 @@ export const routesFor = (scope: Scope, admit: Admission = async (admitted) => a
       : c.text(error.message, 500),
   );
   const routes = reportingRoutes({
-    store: memory.store,
+    store: withTraining(memory.store),
     // Paper is a matter of `document/pdf.test.ts`.
     print: async (page) => new TextEncoder().encode(`%PDF ${page.length}`),
     now: () => noon + 1_800_000,

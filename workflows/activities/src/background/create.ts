@@ -16,6 +16,8 @@ import { remindOfOverdueRecords } from '@perennial/use-cases/reminder/overdue-re
 import { remindOfAssessments, remindOfRegulations } from '@perennial/use-cases/reminder/queue-reminders';
 import { warnOfRotaGaps } from '@perennial/use-cases/rota/warn-of-gaps';
 import { recalculateSlas } from '@perennial/use-cases/sla/recalculate';
+import { sweepSurveys } from '@perennial/use-cases/survey/sweep';
+import { sweepTraining } from '@perennial/use-cases/training/sweep';
 import { Context } from '@temporalio/activity';
 import { beating } from '../migration/beating.ts';
 
@@ -65,6 +67,8 @@ export const backgroundActivities = (
       await remindOfOverdueRecords(deps);
       await remindOfTriage(deps);
       await remindOfArticles(deps);
+      await sweepTraining({ ...deps, consoleUrl });
+      await sweepSurveys({ ...deps, consoleUrl });
       await warnOfRotaGaps(deps);
     }),
     warnOfHolidayData: activity(warnOfHolidayData),

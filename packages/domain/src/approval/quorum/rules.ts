@@ -71,6 +71,7 @@ const ofQuorum = (record: ApprovalRecord, signed: Signed): Refusal | undefined =
   const { policy, state, author } = record;
   if (!policy.seats.some((seat) => seat.role === signed.role)) return 'role.notAsked';
   if (personsOf(signed).includes(author.id)) return 'person.author';
+  if (personsOf(signed).some((id) => policy.barred?.includes(id))) return 'person.barred';
   if (signed.onBehalfOf && !delegated(record, signed)) return 'delegation.none';
   if (hasActed(record, personsOf(signed))) return 'person.alreadySigned';
   if (signed.verdict === 'reject') return signed.reason ? undefined : 'reason.missing';
@@ -118,7 +119,7 @@ export const waitsFor = (
   at: number,
 ): boolean => {
   const { state, policy, breakGlass, author, executor, missing } = record;
-  if (author.id === person) return false;
+  if (author.id === person || policy.barred?.includes(person)) return false;
   if (awaitsReview(record))
     return (
       (breakGlass ? breakGlass.by.id !== person : !hasActed(record, [person])) &&

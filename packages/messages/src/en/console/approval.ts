@@ -79,6 +79,8 @@ export const approval = {
   'policy.major-fleet': 'Major, several customers: QA, lead and project manager',
   'policy.fix': 'Fix: a lead',
   'policy.document': 'Document: project manager and customer owner',
+  'policy.document-review': 'Review of a controlled document',
+  'policy.document-approval': 'Approval of a controlled document',
   'policy.engineer': 'An engineer',
   'policy.customer': 'The customer’s owner',
   'policy.report': 'Report: lead and project manager',

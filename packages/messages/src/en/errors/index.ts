@@ -58,6 +58,7 @@ import { site } from './site.ts';
 import { table } from './table.ts';
 import { ticket } from './ticket.ts';
 import { ticketImport } from './ticket-import.ts';
+import { training } from './training.ts';
 import { upgrade } from './upgrade.ts';
 import { url } from './url.ts';
 import { vendor } from './vendor.ts';
@@ -124,6 +125,7 @@ export const errors = {
   ...table,
   ...ticket,
   ...ticketImport,
+  ...training,
   ...upgrade,
   ...url,
   ...vendor,

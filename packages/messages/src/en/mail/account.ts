@@ -5,6 +5,12 @@ export const account = {
   'reset.subject': 'Reset your Perennial password',
   'reset.text':
     'Hello {name},\n\nAn administrator has requested a password reset for your account. Use this link to set a new password. It works once and expires at {until}:\n{url}\n\nIf you did not expect this, contact your security administrator.',
+  'survey.subject': 'How satisfied are you with our service?',
+  'survey.text':
+    'Hello {name},\n\nPlease take a minute to rate our service. You need not sign in, and can answer until {until}:\n{url}\n\nThe link is personal. Do not forward it.',
+  'surveyReminder.subject': 'Reminder: how satisfied are you with our service?',
+  'surveyReminder.text':
+    'Hello {name},\n\nOur satisfaction survey closes at {until}. It takes a minute, and this is the only reminder:\n{url}\n\nThe link is personal. Do not forward it.',
   'passkeyAdded.subject': 'A passkey was added to your Perennial account',
   'passkeyAdded.text':
     'Hello {name},\n\nThe passkey “{passkey}” was added to your account at {at}. It can be used to sign in and to sign approvals.\n\nIf this was not you, contact your security administrator immediately.',

@@ -18,6 +18,7 @@ export const approval = {
   'approval.role.seatTaken': 'This role has already given all its signatures.',
   'approval.role.otherCustomer': 'The signer belongs to another customer.',
   'approval.person.author': 'The author of a record cannot approve it, in person or through a delegate.',
+  'approval.person.barred': 'You have written or reviewed this revision, so somebody else must sign it.',
   'approval.person.notAuthor': 'Only the author can change the record.',
   'approval.person.alreadySigned':
     'This person has already signed, possibly through another account or a delegation. Revoke that signature first.',

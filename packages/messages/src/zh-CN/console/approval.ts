@@ -80,6 +80,8 @@ export const approval = {
   'policy.major-fleet': '多客户重大变更：质量负责人、组长、项目经理',
   'policy.fix': '修复方案：组长',
   'policy.document': '文件：项目经理、客户负责人',
+  'policy.document-review': '受控文件审核',
+  'policy.document-approval': '受控文件批准',
   'policy.engineer': '工程师',
   'policy.customer': '客户负责人',
   'policy.report': '报告：组长、项目经理',

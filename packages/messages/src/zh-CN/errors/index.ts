@@ -60,6 +60,7 @@ import { site } from './site.ts';
 import { table } from './table.ts';
 import { ticket } from './ticket.ts';
 import { ticketImport } from './ticket-import.ts';
+import { training } from './training.ts';
 import { upgrade } from './upgrade.ts';
 import { url } from './url.ts';
 import { vendor } from './vendor.ts';
@@ -126,6 +127,7 @@ export const errors = {
   ...table,
   ...ticket,
   ...ticketImport,
+  ...training,
   ...upgrade,
   ...url,
   ...vendor,

@@ -8,6 +8,12 @@ export const account = {
   'reset.subject': '请重新设置常年平台密码',
   'reset.text':
     '{name}，您好：\n\n管理员已为您的账号发起密码重置。请通过以下链接设置新密码，链接仅可使用一次，有效期至 {until}：\n{url}\n\n如非您本人要求，请立即联系安全管理员。',
+  'survey.subject': '诚邀您参加服务满意度调查',
+  'survey.text':
+    '{name}，您好：\n\n请花一分钟评价我们的服务。无需登录，{until} 前均可填写：\n{url}\n\n此链接仅供您本人使用，请勿转发。',
+  'surveyReminder.subject': '提醒：服务满意度调查即将截止',
+  'surveyReminder.text':
+    '{name}，您好：\n\n本次满意度调查将于 {until} 截止，填写约需一分钟。我们只提醒这一次：\n{url}\n\n此链接仅供您本人使用，请勿转发。',
   'passkeyAdded.subject': '您的常年平台账号新增了通行密钥',
   'passkeyAdded.text':
     '{name}，您好：\n\n您的账号已于 {at} 新增通行密钥“{passkey}”，可用于登录和签署审批。\n\n如非您本人操作，请立即联系安全管理员。',

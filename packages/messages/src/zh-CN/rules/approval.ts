@@ -18,6 +18,7 @@ export const approval = {
   'approval.role.seatTaken': '该角色所需的签名已齐全。',
   'approval.role.otherCustomer': '签署人属于其他客户。',
   'approval.person.author': '申请人不能审批自己的申请，也不能委托他人代签。',
+  'approval.person.barred': '您参与过该版本的编写或审核，须由其他人签署。',
   'approval.person.notAuthor': '只有申请人可以修改该记录。',
   'approval.person.alreadySigned': '此人已签署（包括通过其他账号或委托），请先撤销原签名。',
   'approval.person.executor': '执行人不能是申请人或审批人。',

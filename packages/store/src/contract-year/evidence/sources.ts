@@ -1,5 +1,6 @@
 import { assessmentEvidence } from '../../assessment/evidence.ts';
 import { reportEvidence } from '../../bi/evidence.ts';
+import { documentEvidence, surveyEvidence, trainingEvidence } from '../../training/evidence.ts';
 import {
   availabilityEvidence,
   drillEvidence,
@@ -16,5 +17,6 @@ export const evidenceSources: EvidenceSource[] = [
   reportEvidence,
   ...[availabilityEvidence, drillEvidence, healthCheckEvidence, securityReviewEvidence],
   ...[quarterlyReportEvidence, versionPlanEvidence, workEvidence],
+  ...[documentEvidence, surveyEvidence, trainingEvidence],
   // One line for each feature.
 ];

@@ -15,6 +15,10 @@ const pages: Record<string, string> = {
   customization: '/customizations/',
   improvement: '/records/improvements/',
   approval: '/approvals/',
+  revision: '/documents/',
+  course: '/training/courses/',
+  session: '/training/sessions/',
+  survey: '/surveys/',
   checkset: '/check-sets/',
 };
 

@@ -1,6 +1,7 @@
 import { assessmentSubject } from '@perennial/domain/assessment/rules';
 import { changeGate } from '@perennial/domain/change/approval';
 import { customizationSubject } from '@perennial/domain/customization/rules';
+import { revisionSubject } from '@perennial/domain/document/rules';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { healthCheckSubject } from '@perennial/domain/health-check/rules';
 import { gates } from '@perennial/domain/migration/run/rules';
@@ -22,5 +23,6 @@ export const ownCommand = ({ subject: { type }, gate }: Gate): Message | undefin
   if (type === 'change' && gate === changeGate) return msg('approval.gateOfChange');
   if (type === healthCheckSubject || type === customizationSubject) return msg('customization.ownGate');
   if (type === assessmentSubject) return msg('assessment.ownGate');
+  if (type === revisionSubject) return msg('document.ownGate');
   return undefined;
 };

@@ -83,6 +83,7 @@ export const approvalPolicySchema = model('ApprovalPolicy', {
     .optional(),
   retrospective: z.literal(true).optional(),
   executorMayBeAuthor: z.boolean().optional(),
+  barred: z.array(z.string()).optional().describe('People besides the author who may not sign'),
 });
 
 export const signatureSchema = model('Signature', {

@@ -14,6 +14,7 @@ import { route } from '@perennial/service-kit/route';
 import type { Store } from '@perennial/store/ports';
 import type { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../deps.ts';
+import { afterSignature } from '../document/index.ts';
 import { updateApproval } from './command.ts';
 import { approvalDeps, findApproval, requirePerson, ruleError, tag } from './find.ts';
 import { signedApprovalSchema } from './responses.ts';
@@ -153,6 +154,7 @@ const signRoute =
             argument,
           }),
         );
+        await afterSignature(deps, scope, record);
         const after = await findApproval(store, scope, record.no);
         return c.json({ ...approvalView(after, scope, urls, now()), signature: id }, delivered ? 200 : 202);
       },

@@ -9,6 +9,7 @@ import { isProgram, mediaTypeOf } from '@perennial/use-cases/attachment/media-ty
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
+import { disposition } from '../../http/disposition.ts';
 import { findTicket } from '../ticket/index.ts';
 import { attachmentSchema } from './responses.ts';
 
@@ -17,9 +18,6 @@ export const attachmentBytes = 25 * 1024 * 1024;
 const query = z.strictObject({ name: z.string().trim().min(1).max(200).optional() });
 
 const missing = (): DomainError => notFound(msg('attachment.notFound'));
-
-const disposition = (name: string): string =>
-  `attachment; filename*=UTF-8''${encodeURIComponent(name.toWellFormed()).replaceAll("'", '%27')}`;
 
 export const attachmentRoutes: Routes = (app, { store }) => {
   const tag = 'Attachments';

@@ -12,15 +12,6 @@ export const invitationSchema = model('Invitation', {
   url: z.string().optional().describe('Only in the response to an invitation with `showLink`'),
 });
 
-export const trainingRecordSchema = model('TrainingRecord', {
-  id: z.string(),
-  date: z.string(),
-  expiresAt: instant,
-  person: z.string(),
-  course: z.string(),
-  version: z.string(),
-});
-
 export const roleGrantSchema = model('RoleGrant', {
   id: z.string(),
   customer: z.string().optional(),

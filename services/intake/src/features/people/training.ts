@@ -7,11 +7,11 @@ import { registerId } from '@perennial/domain/register/schema';
 import { msg } from '@perennial/messages/message';
 import { readBody, readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
-import { list } from '@perennial/service-kit/response';
+import { list, present } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { trainingRecordSchema } from './responses.ts';
+import { recordSchema } from '../training/index.ts';
 
 const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
 const body = z
@@ -28,12 +28,7 @@ const body = z
   });
 const query = z.strictObject({ person: registerId.optional() });
 
-const iso = (at: number): string => new Date(at).toISOString();
-const view = ({ date, expiresAt, ...record }: TrainingRecord) => ({
-  ...record,
-  date: iso(date),
-  expiresAt: iso(expiresAt),
-});
+const view = (record: TrainingRecord) => present(recordSchema, record);
 
 export const trainingRoutes: Routes = (app, { store, now }) => {
   const tag = 'People';
@@ -44,7 +39,7 @@ export const trainingRoutes: Routes = (app, { store, now }) => {
     summary: 'List training records',
     tag,
     query,
-    response: list(trainingRecordSchema),
+    response: list(recordSchema),
     handle: async (c) => {
       const { scope } = c.var;
       const { person } = readQuery(c, query);
@@ -61,7 +56,7 @@ export const trainingRoutes: Routes = (app, { store, now }) => {
     tag,
     body,
     statuses: { 201: 'The record' },
-    response: trainingRecordSchema,
+    response: recordSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const record = await readBody(c, body);

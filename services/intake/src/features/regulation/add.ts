@@ -13,6 +13,7 @@ import { route } from '@perennial/service-kit/route';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '@perennial/store/ports';
 import { nameOf } from '@perennial/use-cases/people/name-of';
+import { requireKnown } from '@perennial/use-cases/training/references';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
 import { requirePerson } from '../approval/index.ts';
@@ -94,7 +95,8 @@ export const addRegulationRoute: Routes = (app, deps) => {
       const { scope, receivedAt: openedAt } = c.var;
       requirePerson(scope);
       const body = await readBody(c, regulationBody);
-      const { id, title, source, effectiveOn, change, release, documents, readers } = body;
+      const { id, title, source, effectiveOn, change, release, documents, readers, affects } = body;
+      await requireKnown(store, scope, { affects });
       const concerned = await concernedBy(store, scope, body);
       const author = { id: scope.actor.id, name: await nameOf(store, scope, scope.actor.id) };
       await withinContracts(
@@ -132,6 +134,7 @@ export const addRegulationRoute: Routes = (app, deps) => {
         {
           ...{ id, title, source, effectiveOn, changes, documents, author, openedAt },
           ...(release ? { release: { product: release.product, version: release.version } } : {}),
+          ...(affects && { affects }),
           reading: { course: `regulation-${id}`.slice(0, 63), people: readers },
         },
         'added',

@@ -9,6 +9,7 @@ import {
   personRefSchema,
   productVersionSchema,
 } from '../../http/schemas.ts';
+import { affectedSchema } from '../training/index.ts';
 
 export const regulationSchema = model('Regulation', {
   id: z.string(),
@@ -35,6 +36,9 @@ export const addedRegulationSchema = model('AddedRegulation', {
 
 export const regulationDetailSchema = model('RegulationDetail', {
   ...addedRegulationSchema.shape,
+  affected: z
+    .array(affectedSchema)
+    .describe('Controlled documents and courses, with their readers and trainees'),
   readers: z.array(z.object({ person: z.string(), read: z.boolean() })),
   clock: z.object({ state: z.enum(['running', 'met', 'breached']), dueAt: instant, remainingMs: z.number() }),
   sites: z.array(

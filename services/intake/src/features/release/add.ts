@@ -7,6 +7,7 @@ import { readQuery } from '@perennial/service-kit/body';
 import { invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
 import { route } from '@perennial/service-kit/route';
+import { requireKnown } from '@perennial/use-cases/training/references';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { readFileBody } from '../../http/read-file.ts';
@@ -47,6 +48,7 @@ export const addReleaseRoute: Routes = (app, { store }) => {
         sbom === undefined ? checked.release : await withSbom(store, scope, checked.release, sbom);
       try {
         await requireModules(store, scope, given.modules ?? []);
+        await requireKnown(store, scope, { affects: given.affects });
         const { outcome, release } = await store.releases.put(scope, given, reason);
         return c.json(release, outcome === 'created' ? 201 : 200);
       } catch (e) {

@@ -52,6 +52,7 @@ export const releaseSchema = model('Release', {
   training: z.array(z.string()),
   regulations: z.array(z.string()),
   modules: z.array(z.string()).optional(),
+  affects: z.object({ documents: z.array(z.string()), courses: z.array(z.string()) }).optional(),
 });
 
 export const releaseDetailSchema = model('ReleaseDetail', {

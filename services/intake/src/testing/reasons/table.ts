@@ -16,6 +16,7 @@ import { monitorReasons } from '../monitor-rows.ts';
 import { protectionReasons } from '../protection-rows.ts';
 import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
+import { trainingReasons } from '../training-rows.ts';
 import { fleetReasons } from './fleet.ts';
 import { migrationReasons } from './migrations.ts';
 import type { Change, Row } from './row.ts';
@@ -423,6 +424,7 @@ export const reasonTable: Record<string, Row> = {
   ...articleReasons,
   ...checkSetReasons,
   ...protectionReasons,
+  ...trainingReasons,
   ...monitorReasons,
   ...inboundReasons,
   ...assistReasons,

@@ -5,6 +5,7 @@ import type { Procedure } from '@perennial/domain/access/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import type { Locale } from '@perennial/messages/translate';
 import { describeChange } from './change.ts';
+import { describeRevision } from './document.ts';
 import type { Describe, Fact } from './facts.ts';
 import { describeMigration } from './migration.ts';
 import { describeDrill, describeReview } from './protection.ts';
@@ -14,6 +15,7 @@ import { describeUpgrade } from './upgrade.ts';
 const subjects: Record<string, [needs: Procedure, describe: Describe]> = {
   drill: ['recovery.read', describeDrill],
   review: ['site-security.read', describeReview],
+  revision: ['document.read', describeRevision],
   change: ['change.read', describeChange],
   upgrade: ['upgrade.read', describeUpgrade],
   migration: ['migration.read', describeMigration],

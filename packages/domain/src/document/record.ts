@@ -1,0 +1,18 @@
+import type { RecordType } from '../record/define.ts';
+import { labelsOf } from '../training/record.ts';
+import type { ControlledDocument } from './rules.ts';
+import { latestOf } from './rules.ts';
+
+export const controlledDocument: RecordType<ControlledDocument> = {
+  name: 'document',
+  path: 'documents',
+  idField: 'no',
+  prefix: 'DOC-',
+  fields: {},
+  title: 'no',
+  permissions: { read: 'document.read', write: 'document.write' },
+  unique: ['request'],
+  labels: labelsOf('document'),
+  // Also when it is withdrawn: the background job still has to end its assignments.
+  isOpen: (document) => document.revisions.length > 1 || latestOf(document).state !== 'discarded',
+};

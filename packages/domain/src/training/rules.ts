@@ -1,0 +1,125 @@
+/** Courses, their sessions, and what a training record says beyond the course and its dates. */
+import type { Audience } from '../distribution/rules.ts';
+import type { Stamp } from '../revision/rules.ts';
+
+/** Suggested for audiences. Any role of the people register can be used. */
+export const trainingRoles = ['administrator', 'engineer', 'business-user'] as const;
+
+export const trainingMethods = ['classroom', 'online', 'on-the-job'] as const;
+export type TrainingMethod = (typeof trainingMethods)[number];
+
+export const sessionStates = ['planned', 'held', 'cancelled'] as const;
+export const effectMethods = ['observation', 'work-sample', 'interview', 'error-rate'] as const;
+export const effectResults = ['effective', 'ineffective'] as const;
+
+export const dueReasons = ['new', 'revision', 'expired', 'ineffective'] as const;
+export type DueReason = (typeof dueReasons)[number];
+
+export const maxAttendees = 200;
+
+export type TaughtRevision = { no: string; revision: number; hash: string };
+
+export type Effect = Stamp & {
+  method: (typeof effectMethods)[number];
+  result: (typeof effectResults)[number];
+};
+
+/** Absent from records that were entered by hand. */
+export type TrainingDetails = {
+  /** `reading` is a confirmed reading: its course is the document's number, and it never makes anybody competent. */
+  method?: TrainingMethod | 'reading' | undefined;
+  /** The person's roles at the time. */
+  roles?: string[] | undefined;
+  documents?: TaughtRevision[] | undefined;
+  reason?: DueReason | undefined;
+  dueOn?: string | undefined;
+  minutes?: number | undefined;
+  session?: string | undefined;
+  trainer?: string | undefined;
+  assessment?: { score: number; passMark: number } | undefined;
+  recorded?: Stamp | undefined;
+  /** When the trainee confirmed it. */
+  confirmedAt?: number | undefined;
+  effect?: Effect | undefined;
+};
+
+export type CourseVersion = Stamp & {
+  number: number;
+  /** The numbers of the documents that it teaches. */
+  documents: string[];
+  /** Whether those who took an earlier version must take it again. */
+  retraining: boolean;
+  causes: string[];
+};
+
+export type Course = {
+  tenant: string;
+  /** What training records, releases and roles call it. */
+  id: string;
+  title: string;
+  description?: string | undefined;
+  owner: string;
+  audience: Audience;
+  /** Out of 100. */
+  passMark: number;
+  validMonths: number;
+  minutes: number;
+  /** Days from when it becomes due until it is overdue. */
+  dueDays: number;
+  versions: CourseVersion[];
+  retired?: boolean | undefined;
+  openedAt: number;
+  rev: number;
+};
+
+export const versionAt = ({ versions }: Course, at: number): CourseVersion | undefined =>
+  versions.findLast((one) => one.at <= at);
+
+export type Attendee = {
+  person: string;
+  attended?: boolean | undefined;
+  score?: number | undefined;
+  /** The training record of somebody who has passed. */
+  record?: string | undefined;
+};
+
+export type TrainingSession = {
+  tenant: string;
+  /** Such as `TS-1001`. */
+  no: string;
+  /** Absent: for the vendor's staff. */
+  customer?: string;
+  course: string;
+  title: string;
+  state: (typeof sessionStates)[number];
+  startsAt: number;
+  minutes: number;
+  method: TrainingMethod;
+  /** A room or a meeting link. */
+  location?: string | undefined;
+  trainer: string;
+  /** It teaches approved revisions that are not in effect yet. */
+  upcoming?: boolean | undefined;
+  attendees: Attendee[];
+  /** Of the calendar event. */
+  sequence: number;
+  /** Who has the current calendar event. */
+  invited?: { sequence: number; people: string[] } | undefined;
+  /** The service request that ordered it, and that draws in its place. */
+  ticket?: string | undefined;
+  passMark?: number | undefined;
+  documents?: TaughtRevision[] | undefined;
+  /** Who recorded the results, or cancelled it. */
+  closed?: Stamp | undefined;
+  request: string;
+  openedAt: number;
+  rev: number;
+};
+
+export const standingStates = ['competent', 'expiring', 'read', 'due', 'overdue', 'lapsed'] as const;
+export type StandingState = (typeof standingStates)[number];
+
+export const isMet = (state: StandingState): boolean =>
+  state === 'competent' || state === 'expiring' || state === 'read';
+
+export const isOwed = (state: StandingState): boolean => state === 'due' || state === 'overdue';

@@ -1,0 +1,1 @@
+export { afterSignature } from './signed.ts';

@@ -1,0 +1,117 @@
+import { documentStates, documentTypes, stateOf } from '@perennial/domain/document/rules';
+import { readingBody } from '@perennial/domain/document/schema';
+import { asOf } from '@perennial/domain/document/steps';
+import { notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
+import { readBody, readQuery } from '@perennial/service-kit/body';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { bytesOf, findDocument, findRevision, textOf } from '@perennial/store/document/content';
+import { vendorOf } from '@perennial/store/training/facts';
+import { visibilityOf } from '@perennial/store/training/visible';
+import { confirmReading } from '@perennial/use-cases/document/confirm';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { disposition } from '../../http/disposition.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { recordSchema } from '../training/index.ts';
+import { documentSchema, documentViewer, revisionSchema, revisionView, tag } from './responses.ts';
+
+const query = z.strictObject({
+  type: z.enum(documentTypes).optional(),
+  state: z
+    .enum(documentStates)
+    .optional()
+    .describe('Of the shown or the last revision. Default: all but discarded documents'),
+});
+
+export const readRoutes: Routes = (app, deps) => {
+  const { store, now } = deps;
+  const shared = { method: 'get', permission: 'document.read', tag } as const;
+  route(app, {
+    ...shared,
+    path: '/v1/documents',
+    summary: 'List controlled documents',
+    description: 'A customer’s user gets the documents that are or were distributed to them.',
+    query,
+    response: list(documentSchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { type, state } = readQuery(c, query);
+      const { revisionsOf } = await visibilityOf(store, scope, now());
+      const { items } = await store.documents.list(vendorOf(scope), { type });
+      const views = items
+        .map((one) => asOf(one, now()))
+        .map((one) => ({ ...one, revisions: revisionsOf(one) }))
+        .filter(({ revisions }) => revisions.length > 0)
+        .map(await documentViewer(deps, scope, false));
+      return c.json({
+        items: views.filter((one) =>
+          state ? one.revisions.some((revision) => revision.state === state) : one.state !== 'discarded',
+        ),
+      });
+    },
+  });
+  route(app, {
+    ...shared,
+    path: '/v1/documents/:no',
+    summary: 'Get one controlled document with its revisions',
+    response: documentSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      return c.json(
+        (await documentViewer(deps, scope))(await findDocument(store, scope, c.req.param('no'), now())),
+      );
+    },
+  });
+  route(app, {
+    ...shared,
+    path: '/v1/documents/:no/revisions/:number',
+    summary: 'Get one revision with its text',
+    response: revisionSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const document = await findDocument(store, scope, c.req.param('no'), now());
+      const revision = findRevision(document, c.req.param('number'));
+      const text = await textOf(store, scope, document, revision);
+      return c.json(toResponse(revisionSchema, { ...revisionView(scope, revision), text }));
+    },
+  });
+  route(app, {
+    ...shared,
+    path: '/v1/documents/:no/revisions/:number/file',
+    summary: 'Download the file of a revision',
+    description:
+      'The bytes are the signed ones. Unless the revision is in effect, the name starts with its state.',
+    response: '*/*',
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { no, number } = c.req.param();
+      const revision = findRevision(await findDocument(store, scope, no, now()), number);
+      const { file } = revision.content;
+      const bytes = file && (await bytesOf(store, scope, revision));
+      if (!file || !bytes) throw notFound(msg('attachment.notFound'));
+      const mark = revision.state === 'published' ? '' : `${stateOf(revision).toUpperCase()}-`;
+      return c.body(new Uint8Array(bytes), 200, {
+        'Content-Type': file.type,
+        'Content-Disposition': disposition(`${mark}${no}-r${revision.number}-${file.name}`),
+        'Content-Security-Policy': "default-src 'none'; sandbox",
+      });
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/documents/:no/read',
+    permission: 'document.confirm',
+    summary: 'Confirm that you have read the effective revision',
+    tag,
+    body: readingBody,
+    response: recordSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const document = await findDocument(store, scope, c.req.param('no'), now());
+      const { revision } = await readBody(c, readingBody);
+      return c.json(toResponse(recordSchema, await confirmReading(deps, scope, document, revision)));
+    },
+  });
+};

@@ -1,0 +1,69 @@
+/** The pages behind a survey link. They have no script, so they work in every mail and chat program's browser. */
+import { dayAt } from '@perennial/domain/distribution/dates';
+import { maxComment, type Question, questionsOf, type Survey, scores } from '@perennial/domain/survey/rules';
+import { surveyMessages } from '@perennial/messages/survey';
+import type { Locale } from '@perennial/messages/translate';
+import { html } from 'hono/html';
+
+type Markup = ReturnType<typeof html>;
+
+export const pageHeaders = {
+  'Content-Security-Policy':
+    "default-src 'none'; style-src 'self'; form-action 'self'; frame-ancestors 'none'",
+  'Cache-Control': 'no-store',
+  'Referrer-Policy': 'no-referrer',
+  'X-Robots-Tag': 'noindex',
+};
+
+const page = (
+  locale: Locale,
+  title: string,
+  body: Markup,
+  header = 'Perennial',
+): Markup => html`<!doctype html>
+<html lang="${locale}">
+  <head>
+    <meta charset="utf-8">
+    <title>${title}</title>
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <link rel="stylesheet" href="/assets/page.css">
+  </head>
+  <body><header>${header}</header><main><h1>${title}</h1>${body}</main></body>
+</html>
+`;
+
+export const messagePage = (locale: Locale, title: string, text: string): Markup =>
+  page(locale, title, html`<p>${text}</p>`);
+
+type Form = {
+  locale: Locale;
+  survey: Survey;
+  person: { name: string };
+  vendorName: string;
+  proof: string;
+  /** What was sent, so that a refused answer need not be typed again. */
+  values?: URLSearchParams;
+  fault?: string;
+};
+
+export const formPage = ({ locale, survey, person, vendorName, proof, values, fault }: Form): Markup => {
+  const t = surveyMessages(locale);
+  const question = (name: Question): Markup => html`<fieldset class="scale">
+<legend>${t(`question.${name}`)}${name === 'overall' ? '' : t('page.optional')}</legend>
+${scores.map(
+  (score) =>
+    html`<label><input type="radio" name="${name}" value="${score}" ${name === 'overall' ? 'required' : ''} ${values?.get(name) === `${score}` ? 'checked' : ''}>${score}</label>`,
+)}
+</fieldset>`;
+  const body = html`<p>${t('page.intro', { name: person.name, date: dayAt(survey.closesAt) })}</p>
+${fault === undefined ? '' : html`<p class="fault" role="alert">${fault}</p>`}
+<form method="post">
+<input type="hidden" name="proof" value="${proof}">
+<small>${t('scale')}</small>
+${questionsOf(survey.kind).map(question)}
+<label>${t('question.comment')}${t('page.optional')}<textarea name="comment" rows="4" maxlength="${maxComment}">${values?.get('comment') ?? ''}</textarea></label>
+<p><small>${t('notAnonymous')}</small></p>
+<button>${t('submit')}</button>
+</form>`;
+  return page(locale, t(`title.${survey.kind}`), body, vendorName || undefined);
+};

@@ -1,0 +1,125 @@
+import { isWithinPeriod, narrowedTo } from '@perennial/domain/access/period';
+import { may } from '@perennial/domain/access/policy';
+import { dayMs, startOfDay } from '@perennial/domain/distribution/dates';
+import { notFound } from '@perennial/domain/errors';
+import { date } from '@perennial/domain/record/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Survey } from '@perennial/domain/survey/rules';
+import { answerBody, newSurvey } from '@perennial/domain/survey/schema';
+import { msg } from '@perennial/messages/message';
+import { readBody, readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { satisfactionSummary } from '@perennial/store/survey/satisfaction';
+import { openSurvey, sendLinks } from '@perennial/use-cases/survey/open';
+import { advanceSurvey } from '@perennial/use-cases/survey/sweep';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { trainingDeps } from '../training/index.ts';
+import { linkRoutes, takeAnswer } from './link.ts';
+import { findContract, planRoutes, settingsOf } from './plans.ts';
+import { satisfactionSchema, surveySchema, surveyView, tag } from './responses.ts';
+
+const contract = z.string().min(1).max(100);
+const listQuery = z.strictObject({
+  contract: contract.optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(4_000).optional(),
+});
+const summaryQuery = z.strictObject({
+  contract,
+  from: date.optional(),
+  to: date.optional().describe('Inclusive'),
+});
+
+const isShown = (scope: Scope, { openedAt, invitations }: Survey): boolean =>
+  isWithinPeriod(scope, openedAt) &&
+  (may(scope, 'survey.results') || invitations.some(({ person }) => person === scope.actor.id));
+
+const ownRoutes: Routes = (app, deps) => {
+  const { store, now } = deps;
+  const find = async (scope: Scope, no: string): Promise<Survey> => {
+    const survey = await store.surveys.get(scope, no);
+    if (!survey || !isShown(scope, survey)) throw notFound(msg('record.notFound', { id: no }));
+    return survey;
+  };
+  route(app, {
+    ...{ method: 'get', path: '/v1/surveys', permission: 'survey.read', tag, query: listQuery },
+    summary: 'List satisfaction surveys, newest first',
+    response: page(surveySchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { items, nextCursor } = await store.surveys.list(scope, readQuery(c, listQuery));
+      const shown = items.filter((one) => isShown(scope, one));
+      return c.json({ items: shown.map((one) => surveyView(scope, one, now())), nextCursor });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/surveys/:no',
+    permission: 'survey.read',
+    summary: 'Get one survey',
+    tag,
+    response: surveySchema,
+    handle: async (c) => c.json(surveyView(c.var.scope, await find(c.var.scope, c.req.param('no')), now())),
+  });
+  route(app, {
+    ...{ method: 'get', path: '/v1/satisfaction', permission: 'survey.results', tag, query: summaryQuery },
+    summary: 'Get a contract’s response rate, scores and trend',
+    response: satisfactionSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const query = readQuery(c, summaryQuery);
+      const { id } = await findContract(deps, scope, query.contract);
+      const { from = 0, to = Infinity } = narrowedTo(scope, {
+        from: query.from === undefined ? undefined : startOfDay(query.from),
+        to: query.to === undefined ? undefined : startOfDay(query.to) + dayMs,
+      });
+      return c.json(
+        toResponse(satisfactionSchema, await satisfactionSummary(store, scope, id, { from, to }, now())),
+      );
+    },
+  });
+  route(app, {
+    ...{ method: 'post', path: '/v1/surveys', permission: 'survey.write', tag, body: newSurvey },
+    summary: 'Send a survey now',
+    description: 'If the contract has an open survey of this kind, it is returned instead.',
+    statuses: { 201: 'The survey' },
+    response: surveySchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { kind, ...given } = await readBody(c, newSurvey);
+      const found = await findContract(deps, scope, given.contract);
+      const settings = await settingsOf(deps, scope, found, given);
+      // One that has just expired would still count as open.
+      for (const old of (await store.surveys.list(scope, { contract: found.id })).items)
+        if (!old.closed) await advanceSurvey(trainingDeps(deps), scope, old);
+      const survey = await openSurvey(
+        deps,
+        scope,
+        { contract: found.id, customer: found.customer, kind },
+        settings,
+      );
+      return c.json(surveyView(scope, await sendLinks(trainingDeps(deps), scope, survey), now()), 201);
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/surveys/:no/answer',
+    permission: 'survey.answer',
+    summary: 'Answer a survey that you were invited to',
+    tag,
+    body: answerBody,
+    statuses: { 200: 'The survey', 409: 'You have already answered, or the survey has closed' },
+    response: surveySchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { no } = await find(scope, c.req.param('no'));
+      await takeAnswer(deps, scope, no, { via: 'portal', ...(await readBody(c, answerBody)) });
+      return c.json(surveyView(scope, await find(scope, no), now()));
+    },
+  });
+};
+
+export const surveyRoutes: Routes[] = [ownRoutes, planRoutes, linkRoutes];

@@ -1,0 +1,2 @@
+export { affectedSchema, recordSchema } from './responses.ts';
+export { audienceSchema, distribute, requestOf, stampSchema, trainingDeps } from './shared.ts';

@@ -1,0 +1,126 @@
+import { overlapsPeriod } from '@perennial/domain/access/period';
+import { may } from '@perennial/domain/access/policy';
+import { notFound } from '@perennial/domain/errors';
+import { registerId } from '@perennial/domain/register/id';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { sessionStates, type TrainingSession } from '@perennial/domain/training/rules';
+import { newSession, sessionCancel, sessionResults, sessionUpdate } from '@perennial/domain/training/schema';
+import { msg } from '@perennial/messages/message';
+import { readBody, readQuery } from '@perennial/service-kit/body';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { vendorOf } from '@perennial/store/training/facts';
+import { sendInvitations } from '@perennial/use-cases/training/invite';
+import { recordResults } from '@perennial/use-cases/training/results';
+import { cancelSession, changeSession, planSession } from '@perennial/use-cases/training/schedule';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { meteringOf, withinContracts } from '../entitlement/index.ts';
+import { sessionSchema } from './responses.ts';
+import { requestOf, trainingDeps } from './shared.ts';
+
+const query = z.strictObject({
+  course: registerId.optional(),
+  customer: registerId.optional(),
+  state: z.enum(sessionStates).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(4_000).optional(),
+});
+
+const isShown = (scope: Scope, { startsAt, minutes, trainer, attendees }: TrainingSession): boolean =>
+  overlapsPeriod(scope, startsAt, startsAt + minutes * 60_000) &&
+  (may(scope, 'competence.read') ||
+    [trainer, ...attendees.map(({ person }) => person)].includes(scope.actor.id));
+
+export const sessionRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  const view = async (scope: Scope, session: TrainingSession) => {
+    const seesAll = may(scope, 'competence.read');
+    const shown = session.attendees.filter(({ person }) => seesAll || person === scope.actor.id);
+    const ids = [session.trainer, ...shown.map(({ person }) => person)];
+    const people = await store.registers.getMany(vendorOf(scope), 'people', ids);
+    const nameOf = (id: string): string => people.get(id)?.name ?? id;
+    const attendees = shown.map((one) => ({ ...one, name: nameOf(one.person) }));
+    return toResponse(sessionSchema, { ...session, attendees, trainerName: nameOf(session.trainer) });
+  };
+  const find = async (scope: Scope, no: string): Promise<TrainingSession> => {
+    const session = await store.trainingSessions.get(scope, no);
+    if (!session || !isShown(scope, session)) throw notFound(msg('record.notFound', { id: no }));
+    return session;
+  };
+  const announce = async (scope: Scope, session: TrainingSession) =>
+    view(scope, await sendInvitations(trainingDeps(deps), scope, session));
+  const shared = { tag: 'Training', response: sessionSchema };
+  const addStep = <Body extends z.ZodType>(
+    path: string,
+    summary: string,
+    body: Body,
+    step: (
+      scope: Scope,
+      found: TrainingSession,
+      body: z.output<Body>,
+    ) => Promise<TrainingSession | undefined>,
+  ): void =>
+    route(app, {
+      ...{ ...shared, method: 'post', path: `/v1/training-sessions/:no${path}`, permission: 'course.write' },
+      ...{ summary, body },
+      handle: async (c) => {
+        const { scope } = c.var;
+        const found = await find(scope, c.req.param('no') ?? '');
+        return c.json(await announce(scope, (await step(scope, found, await readBody(c, body))) ?? found));
+      },
+    });
+  route(app, {
+    ...{ ...shared, method: 'get', path: '/v1/training-sessions', permission: 'course.read', query },
+    summary: 'List training sessions, the latest first',
+    response: page(sessionSchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { customer, ...filter } = readQuery(c, query);
+      const { items, nextCursor } = await store.trainingSessions.list(scope, filter);
+      const shown = items.filter((one) => isShown(scope, one) && one.customer === (customer ?? one.customer));
+      return c.json({ items: await Promise.all(shown.map((one) => view(scope, one))), nextCursor });
+    },
+  });
+  route(app, {
+    ...shared,
+    method: 'get',
+    path: '/v1/training-sessions/:no',
+    permission: 'course.read',
+    summary: 'Get one training session',
+    handle: async (c) => c.json(await view(c.var.scope, await find(c.var.scope, c.req.param('no')))),
+  });
+  route(app, {
+    ...{ ...shared, method: 'post', path: '/v1/training-sessions', permission: 'course.write', keyed: true },
+    summary: 'Plan a training session, and send calendar invitations',
+    body: newSession,
+    statuses: { 201: 'The session', 409: 'The contract’s training entitlement is used up' },
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      const body = await readBody(c, newSession);
+      await meteringOf(deps, scope, {
+        ticket: body.ticket,
+        kind: 'training',
+        customers: [body.customer ?? ''],
+      });
+      const planning = planSession(deps, scope, body, requestOf(c, body));
+      return c.json(await announce(scope, await withinContracts(deps, scope, receivedAt, planning)), 201);
+    },
+  });
+  addStep('', 'Change a planned session, and update its invitations', sessionUpdate, (scope, found, body) =>
+    changeSession(deps, scope, found, body),
+  );
+  addStep(
+    '/cancel',
+    'Cancel a planned session and its invitations',
+    sessionCancel,
+    (scope, { no }, { reason }) => cancelSession(deps, scope, no, reason),
+  );
+  addStep(
+    '/results',
+    'Record attendance and assessment scores',
+    sessionResults,
+    (scope, found, { results }) => recordResults(deps, scope, found, results),
+  );
+};

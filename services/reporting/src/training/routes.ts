@@ -1,0 +1,135 @@
+/** The files of controlled documents and training. */
+import { dayAt, dayMs, startOfDay } from '@perennial/domain/distribution/dates';
+import { inEffectAt, shownOf } from '@perennial/domain/document/rules';
+import { asOf } from '@perennial/domain/document/steps';
+import { textHash } from '@perennial/domain/migration/report/hash';
+import { canonicalText } from '@perennial/domain/probe/check-set';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { standingsAt } from '@perennial/domain/training/competence';
+import { competenceQuery } from '@perennial/domain/training/schema';
+import { trainingMessages } from '@perennial/messages/training';
+import { locales } from '@perennial/messages/translate';
+import { readQuery } from '@perennial/service-kit/body';
+import { declareRoute } from '@perennial/service-kit/may-declare';
+import { findDocument, findRevision, textOf } from '@perennial/store/document/content';
+import { competenceOn, trainingFacts, vendorOf } from '@perennial/store/training/facts';
+import { findTraining } from '@perennial/store/training/find';
+import type { Context, Hono } from 'hono';
+import { z } from 'zod';
+import { heading, text as textCell } from '../exports/cells.ts';
+import {
+  type FileDeps,
+  type ReportFormat,
+  reportFormats,
+  sendBytes,
+  sendReport,
+} from '../exports/report-file.ts';
+import { csvOf, xlsxOf } from '../exports/tables.ts';
+import type { ReportingStore } from '../ports.ts';
+import { certificateDocument, revisionDocument } from './printed.ts';
+import { linesOf, tableOf } from './table.ts';
+
+type Env = { Variables: { scope: Scope } };
+type Deps = Pick<FileDeps, 'print'> & { store: ReportingStore; now: () => number };
+
+const lang = z.enum(locales).default('zh-CN');
+const documentQuery = z.strictObject({
+  no: z.string().max(40),
+  revision: z.string().max(10).optional(),
+  lang,
+});
+const certificateQuery = z.strictObject({ record: z.string().max(200), lang });
+const tableQuery = competenceQuery.extend({ lang });
+
+const revisionFile = async (c: Context<Env>, format: ReportFormat, deps: Deps): Promise<Response> => {
+  const [{ scope }, { store }, now] = [c.var, deps, deps.now()];
+  const { no, revision: number, lang } = readQuery(c, documentQuery);
+  const found = await findDocument(store, scope, no, now);
+  const revision = number === undefined ? shownOf(found) : findRevision(found, number);
+  const text = await textOf(store, scope, found, revision);
+  const noted = { what: 'document', of: `${found.no}-r${revision.number}`, rows: 1 } as const;
+  const document = () => revisionDocument(found, revision, text, { lang, now });
+  return sendReport(c, { text: '', hash: revision.content.sha256, format, lang, noted, document }, deps);
+};
+
+const certificateFile = async (c: Context<Env>, format: ReportFormat, deps: Deps): Promise<Response> => {
+  const [{ scope }, { store }, now] = [c.var, deps, deps.now()];
+  const { record: id, lang } = readQuery(c, certificateQuery);
+  const { record, person } = await findTraining(store, scope, id);
+  const facts = await trainingFacts(store, scope, now, { person: person.id, item: record.course });
+  const standing = standingsAt({ ...facts, records: [record] }, now, true).find(
+    ({ item }) => item === record.course,
+  );
+  const trainer =
+    record.trainer && (await store.registers.get(vendorOf(scope), 'people', record.trainer))?.name;
+  const certificate = {
+    ...{ record, name: person.name, title: standing?.title ?? record.course, trainer },
+    vendor: (await store.identity.vendors.get(scope.tenant))?.name ?? scope.tenant,
+    lapsed: standing?.reason === 'new' ? undefined : standing?.reason,
+  };
+  const text = canonicalText(record);
+  const hash = textHash(text);
+  const noted = {
+    what: 'certificate',
+    of: record.id,
+    rows: 1,
+    ...(person.customer && { customer: person.customer }),
+  } as const;
+  const document = () => certificateDocument(certificate, hash, lang);
+  return sendReport(c, { text, hash, format, lang, noted, document }, deps);
+};
+
+const tableTypes = {
+  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  csv: 'text/csv; charset=utf-8',
+  json: 'application/json; charset=utf-8',
+};
+
+const tableFile = async (c: Context<Env>, format: keyof typeof tableTypes, deps: Deps): Promise<Response> => {
+  const [{ scope }, { store }, now] = [c.var, deps, deps.now()];
+  const { lang, date = dayAt(now), item, ...filter } = readQuery(c, tableQuery);
+  const at = Math.min(now, startOfDay(date) + dayMs - 1);
+  const { items } = await store.documents.list(vendorOf(scope));
+  const inEffect = new Map(items.map((one) => [one.no, inEffectAt(asOf(one, now), at)?.number]));
+  // A document's number also finds the courses that taught it.
+  const lines = linesOf(date, await competenceOn(store, scope, now, { date, ...filter }), (no) =>
+    inEffect.get(no),
+  ).filter(({ course, document }) => item === undefined || item === course || item === document);
+  const json = JSON.stringify({ date, items: lines });
+  const [headings = [], ...rows] = tableOf(lines, lang);
+  const sheet = () => ({
+    sheet: trainingMessages(lang)('print.sheet', { date }),
+    data: [
+      headings.map((title) => heading(String(title))),
+      ...rows.map((row) =>
+        row.map((value) => (typeof value === 'number' ? { value, type: Number } : textCell(value))),
+      ),
+    ],
+  });
+  const bytes =
+    format === 'xlsx'
+      ? await xlsxOf([sheet()])
+      : new TextEncoder().encode(
+          format === 'json' ? json : csvOf([headings, ...rows].map((row) => row.map(String))),
+        );
+  const customer = scope.customer ?? filter.customer;
+  const noted = {
+    what: 'training',
+    of: `training-${date}`,
+    rows: lines.length,
+    ...(customer && { customer }),
+  } as const;
+  return sendBytes(c, bytes, { noted, format, lang, hash: textHash(json) }, tableTypes[format], store);
+};
+
+export const addTrainingFiles = (routes: Hono<Env>, deps: Deps): void => {
+  const add = (name: string, handle: (c: Context<Env>) => Promise<Response>): void => {
+    declareRoute(routes, 'get', `/exports/${name}`, 'report.export');
+    routes.get(`/exports/${name}`, handle);
+  };
+  for (const format of ['pdf', 'html'] as const)
+    add(`document.${format}`, (c) => revisionFile(c, format, deps));
+  for (const format of reportFormats) add(`certificate.${format}`, (c) => certificateFile(c, format, deps));
+  for (const format of ['xlsx', 'csv', 'json'] as const)
+    add(`training.${format}`, (c) => tableFile(c, format, deps));
+};
