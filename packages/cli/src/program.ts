@@ -10,6 +10,7 @@ import { addCapacity } from './commands/capacity/index.ts';
 import { addChanges } from './commands/change/index.ts';
 import { addChangeNotices } from './commands/change-notice/index.ts';
 import { addContracts } from './commands/contract/index.ts';
+import { addContractYears } from './commands/contract-year/index.ts';
 import { addCredits } from './commands/credit/index.ts';
 import { addCustomizations } from './commands/customization/index.ts';
 import { addDeliveries } from './commands/delivery/index.ts';
@@ -25,6 +26,7 @@ import { addBackup } from './commands/operate/backup.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addVendor } from './commands/operate/vendor.ts';
 import { addPeople } from './commands/people/index.ts';
+import { addProblems } from './commands/problem/index.ts';
 import { addBackupPolicies, addDrills } from './commands/protection/recovery.ts';
 import { addAdvisories, addSecurityReviews } from './commands/protection/security.ts';
 import { addRecords } from './commands/record/index.ts';
@@ -54,6 +56,7 @@ const features: readonly AddCommands[] = [
   ...[addStack, addVendor, addBackup],
   ...[addTickets, addBoard, addSearch, addAttach, addDeliveries, addTicketImport],
   ...[addHealthChecks, addCapacity, addCustomizations],
+  ...[addContractYears, addProblems],
   ...[addRegisters, addCustomers, addWebhooks],
   ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],

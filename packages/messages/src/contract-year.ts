@@ -5,6 +5,22 @@ import { contractYear as zhCN } from './zh-CN/report/contract-year.ts';
 
 export const yearMessages = translator(en, zhCN);
 
+type Use = {
+  included?: boolean | undefined;
+  unit?: string | undefined;
+  promised?: number | undefined;
+  used: number;
+};
+
+export const promisedText = (t: Translate<typeof en>, { included, unit = '', promised }: Use): string => {
+  if (included === undefined) return t('notCounted');
+  if (!included) return t('excluded');
+  return promised === undefined ? t('unlimited') : t('amount', { unit, value: promised });
+};
+
+export const usedText = (t: Translate<typeof en>, { unit, used }: Use): string =>
+  unit === undefined ? '–' : t('amount', { unit, value: used });
+
 export const inBoth = (textOf: (t: Translate<typeof en>) => string): { zh: string; en: string } => ({
   zh: textOf(yearMessages('zh-CN')),
   en: textOf(yearMessages('en')),

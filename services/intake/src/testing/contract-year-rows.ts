@@ -17,7 +17,7 @@ export const seedContractYear = async (world, ticket, word) => {
   await stepYear({ store, now: () => clock.now, consoleUrl: '' }, { tenant: scope.tenant, id });
   const { record } = await store.tickets.get(scope, ticket);
   const { no } = await aProblem(world, word, [incidentOf(record)]);
-  return { '/v1/contract-years/:id': id, '/v1/problems/:no': no };
+  return { '/v1/contract-years/:id': id, '/v1/problems/:no': no, '/v1/tickets/:no': ticket };
 };
 
 const row = (route, bohai, other, body?) => ({
@@ -35,7 +35,8 @@ export const contractYearTenancyRows = [
     row(`GET /v1/${one.split('/')[0]}`, [200], [200]),
     row(`GET /v1/${one}`, [404], [404]),
   ]),
-  row('POST /v1/problems', [403], [201], { title: 'ours' }),
+  row('GET /v1/tickets/:no/problems', [404], [404]),
+  row('POST /v1/problems', [403], [422], { title: 'ours', owner: 'nobody' }),
   ...[...reasoned, ...plain].map((step) => row(`POST /v1/problems/:no/${step}`, [403], [404], {})),
 ];
 

@@ -8,7 +8,6 @@ import { sweepYears } from '@perennial/use-cases/contract-year/sweep';
 import type { UseCaseDeps } from '@perennial/use-cases/deps';
 import { sweepProblems } from '@perennial/use-cases/problem/sweep';
 import { Context } from '@temporalio/activity';
-import { WorkflowNotFoundError } from '@temporalio/common';
 import { beating } from '../migration/beating.ts';
 
 const isRunning = async (job: Job): Promise<boolean> => {
@@ -16,7 +15,7 @@ const isRunning = async (job: Job): Promise<boolean> => {
     const handle = Context.current().client.workflow.getHandle(jobWorkflowId('contract-year', job));
     return (await handle.describe()).status.name === 'RUNNING';
   } catch (e) {
-    if (e instanceof WorkflowNotFoundError) return false;
+    if (e instanceof Error && e.name === 'WorkflowNotFoundError') return false;
     throw e;
   }
 };
@@ -24,8 +23,12 @@ const isRunning = async (job: Job): Promise<boolean> => {
 export const yearActivities = (deps: YearDeps & Pick<UseCaseDeps, 'logger'>): YearActivities => {
   const displayOf = vendorDisplays(deps.store);
   return {
-    advanceContractYear: (job) =>
-      beating(async () => progressOfYear(deps, job, (await displayOf(job.tenant)).locale)),
+    advanceContractYear: (job, at) =>
+      beating(async () => {
+        // Temporal's clock may be ahead of this one, and a timer that has fired must find its deadline passed.
+        const now = (): number => Math.max(deps.now(), at);
+        return progressOfYear({ ...deps, now }, job, (await displayOf(job.tenant)).locale);
+      }),
     sweepContractYears: () => beating(() => sweepYears({ ...deps, isRunning })),
     sweepProblems: () => beating(() => sweepProblems(deps)),
   };

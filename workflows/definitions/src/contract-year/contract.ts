@@ -13,8 +13,8 @@ export type YearProgress = {
 
 /** Each is safe to repeat. */
 export type YearActivities = {
-  /** Null if the contract has no such year. */
-  advanceContractYear: (job: Job) => Promise<YearProgress | null>;
+  /** `at` is the workflow's time. Returns null if the contract has no such year. */
+  advanceContractYear: (job: Job, at: number) => Promise<YearProgress | null>;
   sweepContractYears: () => Promise<void>;
   sweepProblems: () => Promise<void>;
 };

@@ -32,7 +32,7 @@ export async function contractYear(job: Job): Promise<void> {
   let indexed = '';
   for (;;) {
     woken = false;
-    const progress = await advanceContractYear(job);
+    const progress = await advanceContractYear(job, Date.now());
     if (!progress) return;
     const { customer, phase, details, owner, wait } = progress;
     setCurrentDetails(details);

@@ -231,6 +231,7 @@ export const ticket = {
   'bulk.removeTags': 'Tags to remove',
   'bulk.tagsHint': 'Separate tags with commas.',
   'bulk.messageHint': 'Each ticket gets its own copy. Do not name a customer or another ticket in a reply.',
+  'page.contractYears': 'Contract year',
   'page.prevention': 'Prevention',
   'page.onCall': 'On-call',
   'page.savedReplies': 'Saved replies',

@@ -43,4 +43,8 @@ export const problem = {
   'checkDue': 'The effect is checked on {date}.',
   'knownErrorTitle': 'Known error: {title}',
   'mail.checked': 'Problem {no} was checked: {result}',
+  'actionState.open': 'Open',
+  'actionState.done': 'Done',
+  'actionState.dropped': 'Dropped',
+  'factorSyntax': 'Write a factor as CATEGORY:TEXT, such as "process:no review".',
 } as const;

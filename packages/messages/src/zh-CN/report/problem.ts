@@ -45,4 +45,8 @@ export const problem = {
   'checkDue': '将于 {date} 验证效果。',
   'knownErrorTitle': '已知错误：{title}',
   'mail.checked': '问题 {no} 的效果验证结果：{result}',
+  'actionState.open': '进行中',
+  'actionState.done': '已完成',
+  'actionState.dropped': '已放弃',
+  'factorSyntax': '请按“类别:内容”填写成因，例如 "process:缺少评审"。',
 } satisfies Translation<typeof en>;

@@ -2,6 +2,7 @@
 import type { Action } from '@perennial/domain/access/matrix';
 import {
   IconBook,
+  IconCalendarCheck,
   IconCalendarTime,
   IconChartBar,
   IconClipboardList,
@@ -70,6 +71,13 @@ const sections = {
     { name: 'upgrades', to: '/upgrades', icon: IconRocket, needs: 'fleet.read', key: 'u' },
   ],
   management: [
+    {
+      name: 'contractYears',
+      to: '/contract-years',
+      icon: IconCalendarCheck,
+      needs: 'contract-year.read',
+      key: 'z',
+    },
     { name: 'contracts', to: '/contracts', icon: IconContract, needs: 'contract.read', key: 's' },
     { name: 'reports', to: '/reports', icon: IconChartBar, needs: 'report.read', key: 'q' },
     { name: 'records', to: '/records', icon: IconClipboardList, needs: 'report.read', key: 'r' },

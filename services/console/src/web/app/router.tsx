@@ -26,6 +26,7 @@ import { adminRoutes } from './admin-routes.ts';
 import { HomePage } from './home.tsx';
 import { Shell } from './shell.tsx';
 import { supportRoutes } from './support-routes.ts';
+import { yearRoutes } from './year-routes.ts';
 
 const root = createRootRouteWithContext<{ queryClient: typeof queryClient }>()({
   // Every page needs the current user.
@@ -240,6 +241,7 @@ export const router = createRouter({
     ...articleRoutes(root),
     ...adminRoutes(root),
     ...supportRoutes(root),
+    ...yearRoutes(root),
   ]),
   context: { queryClient },
   // Drops search parameters that a route does not declare.

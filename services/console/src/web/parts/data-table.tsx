@@ -12,16 +12,18 @@ type Props<T> = {
   columns: readonly Column<T>[];
   none: string;
   how?: string;
+  /** Below this width the table scrolls. */
+  minWidth?: number;
 };
 
-export const DataTable = <T,>({ query, keyOf, columns, none, how }: Props<T>) => {
+export const DataTable = <T,>({ query, keyOf, columns, none, how, minWidth }: Props<T>) => {
   const { data, error, refetch } = query;
   if (error) return <Failed error={error} retry={() => void refetch?.()} />;
   if (!data) return <Loading />;
   if (data.items.length === 0) return <Empty title={none}>{how}</Empty>;
   return (
     <Table.ScrollContainer
-      minWidth={columns.length > 4 ? 640 : 560}
+      minWidth={minWidth ?? (columns.length > 4 ? 640 : 560)}
       scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}
     >
       <Table fz="sm" verticalSpacing={8} highlightOnHover>

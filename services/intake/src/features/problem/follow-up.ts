@@ -13,7 +13,8 @@ import { addStepRoute } from './step-route.ts';
 
 export const addFollowUpRoutes: Routes = (app, { store, now }) => {
   addStepRoute(app, store, {
-    ...{ name: 'known-error', needs: 'edit', body: bodies.knownError },
+    name: 'known-error',
+    body: bodies.knownError,
     summary: 'Submit the workaround to the knowledge base, where a reviewer publishes it as a known error',
     async apply(old, body, scope) {
       const { no, knownError, incidents } = old;
@@ -54,7 +55,8 @@ export const addFollowUpRoutes: Routes = (app, { store, now }) => {
     },
   });
   addStepRoute(app, store, {
-    ...{ name: 'action', needs: 'analyse', body: bodies.action },
+    name: 'action',
+    body: bodies.action,
     summary: 'Add a corrective or preventive action, as an improvement action of a contract',
     async apply(old, { kind, what, owner, dueOn, contract: named }, scope) {
       const { no, incidents } = old;

@@ -9,10 +9,12 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import { readBody } from '@perennial/service-kit/body';
 import { bodyHash } from '@perennial/service-kit/idempotency';
+import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../deps.ts';
 import { toResponse } from '../../http/to-response.ts';
 import { addReadRoutes, tagOf } from '../record/index.ts';
+import { findTicket } from '../ticket/index.ts';
 import { addFollowUpRoutes } from './follow-up.ts';
 import { findIncidents, requireNoOtherCustomer, requireStaff } from './guards.ts';
 import { addStepRoute } from './step-route.ts';
@@ -36,6 +38,17 @@ export const problemRoutes: Routes = (app, deps) => {
     { schema: problemSchema, of: (problem, scope) => detailOf(store, problem, scope) },
   );
   route(app, {
+    ...{ method: 'get', path: '/v1/tickets/:no/problems', permission: 'problem.read', tag: tagOf(type) },
+    summary: 'List the problems that a ticket is linked to',
+    response: list(summarySchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { record } = await findTicket(store, scope, c.req.param('no') ?? '');
+      const { items } = await store.problems.list(scope, { 'incidents.no': record.no });
+      return c.json(toResponse(list(summarySchema), { items: items.map((one) => summaryOf(one, scope)) }));
+    },
+  });
+  route(app, {
     ...{ method: 'post', path: '/v1/problems', permission: 'problem.write', tag: tagOf(type) },
     summary: 'Open a problem',
     description: 'If an open one was opened with the same title and tickets, it is returned instead.',
@@ -56,7 +69,8 @@ export const problemRoutes: Routes = (app, deps) => {
     },
   });
   addStepRoute(app, store, {
-    ...{ name: 'edit', needs: 'edit', body: bodies.edit },
+    name: 'edit',
+    body: bodies.edit,
     summary: 'Change a problem’s title, owner, workaround or statement',
     async apply(old, body, scope) {
       await requireStaff(store, scope, body.owner);
@@ -64,7 +78,8 @@ export const problemRoutes: Routes = (app, deps) => {
     },
   });
   addStepRoute(app, store, {
-    ...{ name: 'accept', needs: 'accept', body: bodies.accept },
+    name: 'accept',
+    body: bodies.accept,
     summary: 'Take up a proposed problem',
     async apply(old, { owner = old.owner }, scope) {
       await requireStaff(store, scope, owner);
@@ -72,7 +87,8 @@ export const problemRoutes: Routes = (app, deps) => {
     },
   });
   addStepRoute(app, store, {
-    ...{ name: 'link', needs: 'edit', body: bodies.link },
+    name: 'link',
+    body: bodies.link,
     summary: 'Link incidents to a problem',
     apply: async (old, { tickets }, scope) =>
       withSafeStatement(
@@ -82,7 +98,9 @@ export const problemRoutes: Routes = (app, deps) => {
       ),
   });
   addStepRoute(app, store, {
-    ...{ name: 'unlink', needs: 'analyse', body: bodies.unlink, reason: 'always' },
+    name: 'unlink',
+    body: bodies.unlink,
+    reason: 'always',
     summary: 'Unlink an incident that has another cause',
     apply(old, { ticket }) {
       const incidents = old.incidents.filter(({ no }) => no !== ticket);
@@ -92,7 +110,8 @@ export const problemRoutes: Routes = (app, deps) => {
     },
   });
   addStepRoute(app, store, {
-    ...{ name: 'note', needs: 'edit', body: bodies.note },
+    name: 'note',
+    body: bodies.note,
     summary: 'Add an entry to a problem’s timeline',
     apply: (old, { at, text }, { actor }) =>
       old.notes.some((one) => one.at === at && one.text === text)
@@ -100,7 +119,8 @@ export const problemRoutes: Routes = (app, deps) => {
         : { ...old, notes: [...old.notes, { at, text, by: actor.id }] },
   });
   addStepRoute(app, store, {
-    ...{ name: 'cause', needs: 'analyse', body: bodies.cause },
+    name: 'cause',
+    body: bodies.cause,
     summary: 'Record a problem’s root cause, by five whys or by cause categories',
     apply(old, cause, { actor }) {
       const last = old.causes.at(-1);
@@ -114,7 +134,8 @@ export const problemRoutes: Routes = (app, deps) => {
   });
   addFollowUpRoutes(app, deps);
   addStepRoute(app, store, {
-    ...{ name: 'resolve', needs: 'resolve', body: bodies.resolve },
+    name: 'resolve',
+    body: bodies.resolve,
     summary: 'Resolve a problem, and start to observe whether its incidents stop',
     async apply(old, { observeDays }, scope) {
       const { no } = old;
@@ -129,7 +150,9 @@ export const problemRoutes: Routes = (app, deps) => {
     },
   });
   addStepRoute(app, store, {
-    ...{ name: 'close', needs: 'close', body: bodies.reasoned, reason: 'always' },
+    name: 'close',
+    body: bodies.reasoned,
+    reason: 'always',
     summary: 'Close a problem whose check was inconclusive',
     apply(old, { reason }) {
       const { no, checks, observation } = old;
@@ -141,12 +164,16 @@ export const problemRoutes: Routes = (app, deps) => {
     },
   });
   addStepRoute(app, store, {
-    ...{ name: 'dismiss', needs: 'dismiss', body: bodies.reasoned, reason: 'always' },
+    name: 'dismiss',
+    body: bodies.reasoned,
+    reason: 'always',
     summary: 'Dismiss a problem. Its incidents are not proposed again',
     apply: (old, { reason }) => ({ ...old, state: 'dismissed', outcome: reason }),
   });
   addStepRoute(app, store, {
-    ...{ name: 'reopen', needs: 'reopen', body: bodies.reasoned, reason: 'always' },
+    name: 'reopen',
+    body: bodies.reasoned,
+    reason: 'always',
     summary: 'Reopen a problem',
     apply: (old) => ({ ...old, state: 'investigating', observation: undefined, outcome: undefined }),
   });

@@ -1,7 +1,7 @@
 import type { Change } from '@perennial/domain/audit/rules';
 import { canonicalText } from '@perennial/domain/probe/check-set';
 import { problem as type } from '@perennial/domain/problem/record';
-import type { Problem, ProblemStep } from '@perennial/domain/problem/rules';
+import { type Problem, stepNeeds } from '@perennial/domain/problem/rules';
 import { requireStep, settled } from '@perennial/domain/problem/steps';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { App } from '@perennial/service-kit/app';
@@ -15,8 +15,7 @@ import { detailOf, problemSchema } from './view.ts';
 
 type Step<Body> = {
   /** The last segment of the path, and the audit action. */
-  name: string;
-  needs: ProblemStep;
+  name: keyof typeof stepNeeds;
   summary: string;
   body: z.ZodType<Body>;
   reason?: 'always';
@@ -30,7 +29,7 @@ const changesOf = (old: Problem, next: Problem): Change[] =>
     .filter((change) => change.old !== change.new);
 
 export const addStepRoute = <Body extends object>(app: App, store: Store, step: Step<Body>): void => {
-  const { name, needs, summary, body: schema, reason: needsReason, apply } = step;
+  const { name, summary, body: schema, reason: needsReason, apply } = step;
   route(app, {
     ...{ method: 'post', path: `/v1/problems/:no/${name}`, permission: 'problem.write', tag: tagOf(type) },
     ...{ summary, body: schema, response: problemSchema, ...(needsReason && { reason: needsReason }) },
@@ -40,7 +39,7 @@ export const addStepRoute = <Body extends object>(app: App, store: Store, step: 
       const body = await readBody(c, schema);
       const reason = 'reason' in body ? String(body.reason) : undefined;
       for (;;) {
-        requireStep(needs, old);
+        requireStep(stepNeeds[name], old);
         const [base, record] = [old, settled(await apply(old, body, scope))];
         let isCurrent = true;
         const stored = await store.problems.update(scope, base.no, (current) => {

@@ -44,7 +44,7 @@ export const summarySchema = model('ProblemSummary', {
   openedAt: instant,
 });
 
-export const problemSchema = model('Problem', {
+export const problemSchema = model('ProblemRecord', {
   ...summarySchema.shape,
   cause: z
     .object({

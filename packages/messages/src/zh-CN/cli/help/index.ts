@@ -2,6 +2,7 @@ import { approval } from './approval.ts';
 import { change } from './change.ts';
 import { common } from './common.ts';
 import { contract } from './contract.ts';
+import { contractYear } from './contract-year.ts';
 import { healthCheck } from './health-check.ts';
 import { identity } from './identity.ts';
 import { migration } from './migration.ts';
@@ -18,6 +19,7 @@ export const help = {
   ...change,
   ...common,
   ...contract,
+  ...contractYear,
   ...healthCheck,
   ...identity,
   ...migration,

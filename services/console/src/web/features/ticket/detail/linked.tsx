@@ -1,6 +1,7 @@
-/** The major incident, and the tickets that are linked with or merged into this one. */
+/** The major incident, the problems, and the tickets that are linked with or merged into this one. */
+
 import { CloseButton, Group, Text } from '@mantine/core';
-import { IconFlame, IconGitMerge, IconLink, type TablerIcon } from '@tabler/icons-react';
+import { IconFlame, IconGitMerge, IconLink, IconZoomQuestion, type TablerIcon } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { api } from '../../../api/client.ts';
@@ -8,6 +9,7 @@ import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { TextLink } from '../../../parts/links.tsx';
 import { errorText } from '../../../parts/state.tsx';
+import { ProblemState, useProblemsOf } from '../../problem/index.ts';
 import { icon } from '../look.ts';
 import { type TicketDetail, ticketQuery, useTicketCommand } from '../queries.ts';
 import { StateBadge } from '../state-badge.tsx';
@@ -70,10 +72,19 @@ export const LinkedTickets = ({ ticket }: { ticket: TicketDetail }) => {
   const { linked = [], mergedFrom = [] } = ticket;
   const incident = can('major-incident.read') ? ticket.majorIncident : undefined;
   const mayUnlink = can('command:unlink') && !ticket.milestones.archivedAt;
-  if (!incident && linked.length + mergedFrom.length === 0) return null;
+  const problems = useProblemsOf(ticket.no);
+  if (!incident && linked.length + mergedFrom.length + problems.length === 0) return null;
   return (
     <Section title={t('ticket.linked')}>
       {incident ? <Incident no={incident} /> : null}
+      {problems.map(({ no, title, state }) => (
+        <Row key={no} icon={IconZoomQuestion}>
+          <TextLink to="/problems/$no" params={{ no }} size="sm" lineClamp={2} flex={1} translate="no">
+            {no} {title}
+          </TextLink>
+          <ProblemState state={state} />
+        </Row>
+      ))}
       {mergedFrom.map((no) => (
         <Other key={no} no={no} icon={IconGitMerge} />
       ))}

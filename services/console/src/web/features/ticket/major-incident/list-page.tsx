@@ -1,19 +1,20 @@
 import { Stack } from '@mantine/core';
 import { majorIncident } from '@perennial/domain/major-incident/record';
+import { problem } from '@perennial/domain/problem/record';
 import { IconFlame } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { api, fetchAllPages } from '../../../api/client.ts';
 import { useMe } from '../../../api/me.ts';
-import { useT } from '../../../i18n/hooks.ts';
+import { useLocale, useT } from '../../../i18n/hooks.ts';
 import { DataTable } from '../../../parts/data-table.tsx';
 import { Instant } from '../../../parts/instant.tsx';
-import { TextLink } from '../../../parts/links.tsx';
+import { ButtonLink, TextLink } from '../../../parts/links.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Empty } from '../../../parts/state.tsx';
 import { AddRecord, StateBadge } from '../../record/index.ts';
 
 export const MajorIncidentsPage = () => {
-  const t = useT();
+  const [t, locale] = [useT(), useLocale()];
   const { can } = useMe();
   const query = useQuery({
     queryKey: ['major-incidents', 'all'],
@@ -26,9 +27,14 @@ export const MajorIncidentsPage = () => {
       <PageTitle
         title={t('page.majorIncidents')}
         actions={
-          can('major-incident.write') ? (
-            <AddRecord type={majorIncident} label={t('majorIncident.new')} />
-          ) : null
+          <>
+            <ButtonLink to="/problems" size="xs" variant="default" translate="no">
+              {problem.labels[locale].plural}
+            </ButtonLink>
+            {can('major-incident.write') ? (
+              <AddRecord type={majorIncident} label={t('majorIncident.new')} />
+            ) : null}
+          </>
         }
       />
       {query.data?.items.length === 0 ? (

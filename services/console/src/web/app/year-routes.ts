@@ -1,0 +1,33 @@
+/** The routes of contract years and problems. */
+import { type AnyRoute, createRoute, lazyRouteComponent } from '@tanstack/react-router';
+import { textIn } from '../parts/search.ts';
+
+export const yearRoutes = <Root extends AnyRoute>(root: Root) => {
+  const getParentRoute = (): Root => root;
+  return [
+    createRoute({
+      getParentRoute,
+      path: '/contract-years',
+      validateSearch: ({ state, customer, owner }: Record<string, unknown>) =>
+        textIn({ state, customer, owner }),
+      component: lazyRouteComponent(() => import('../features/contract-year/portfolio.tsx'), 'PortfolioPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/contract-years/$id',
+      validateSearch: ({ service, month }: Record<string, unknown>) => textIn({ service, month }),
+      component: lazyRouteComponent(() => import('../features/contract-year/page.tsx'), 'YearPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/problems',
+      validateSearch: ({ state }: Record<string, unknown>) => textIn({ state }),
+      component: lazyRouteComponent(() => import('../features/problem/list-page.tsx'), 'ProblemsPage'),
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/problems/$no',
+      component: lazyRouteComponent(() => import('../features/problem/page.tsx'), 'ProblemPage'),
+    }),
+  ] as const;
+};

@@ -1,0 +1,153 @@
+/** One contract year. The vendor and the customer see the same page. */
+import { Anchor, Drawer, Select, Stack, Text } from '@mantine/core';
+import type { ContractYear } from '@perennial/client/client';
+import { isPending } from '@perennial/domain/contract-year/rules';
+import { useQuery } from '@tanstack/react-query';
+import { getRouteApi } from '@tanstack/react-router';
+import { api } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
+import { useYearT } from '../../i18n/contract-year.ts';
+import { useLocale, useT } from '../../i18n/hooks.ts';
+import { BackLink } from '../../parts/back-link.tsx';
+import { ButtonLink } from '../../parts/links.tsx';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { Rows, Section } from '../../parts/report-table.tsx';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { Details, useOwnerName } from './details.tsx';
+import { Legend, type Selection, YearGrid } from './grid.tsx';
+import { Figures, lookOf, StateBadge, YearBadge } from './parts.tsx';
+
+const { useParams, useSearch, useNavigate } = getRouteApi('/contract-years/$id');
+
+type Props = { year: ContractYear; onOpen: (selection: Selection) => void };
+
+const Pending = ({ year, onOpen }: Props) => {
+  const [[s, y], nameOf, ownerName] = [useYearT(), useNameOf(), useOwnerName(year)];
+  const pending = year.services
+    .flatMap(({ service, obligations }) => obligations.filter(isPending).map((one) => ({ ...one, service })))
+    .sort((a, b) => a.dueOn.localeCompare(b.dueOn));
+  return (
+    <Section title={s('pending')}>
+      <Rows
+        headings={[y('due'), y('obligation'), y('state'), y('owner')]}
+        none={s('nothingPending')}
+        rows={pending.map((one) => ({
+          key: one.id,
+          cells: [
+            one.dueOn,
+            <Anchor
+              key="kind"
+              component="button"
+              size="sm"
+              ta="start"
+              aria-haspopup="dialog"
+              onClick={() => onOpen(one)}
+            >
+              {y(`kind.${one.kind}`)} <span translate="no">{nameOf('sites', one.site)}</span>
+            </Anchor>,
+            <StateBadge key="state" look={lookOf(one)} />,
+            <span key="owner" translate="no">
+              {ownerName(one)}
+            </span>,
+          ],
+        }))}
+      />
+    </Section>
+  );
+};
+
+const OtherYears = ({ year: { id, contract } }: Pick<Props, 'year'>) => {
+  const [[s], navigate] = [useYearT(), useNavigate()];
+  const { data } = useQuery({
+    queryKey: ['contract-years', 'of', contract],
+    queryFn: ({ signal }) => api.get('/v1/contract-years', { query: { contract, state: 'all' }, signal }),
+  });
+  const ids = [...new Set([id, ...(data?.items.map((one) => one.id) ?? [])])].sort();
+  return ids.length < 2 ? null : (
+    <Select
+      size="xs"
+      w={90}
+      aria-label={s('year')}
+      allowDeselect={false}
+      data={ids.map((value) => ({ value, label: value.slice(-4) }))}
+      value={id}
+      onChange={(value) => void navigate({ params: { id: value ?? id } })}
+    />
+  );
+};
+
+export const YearPage = () => {
+  const [t, [s, y], locale, nameOf, me] = [useT(), useYearT(), useLocale(), useNameOf(), useMe()];
+  const [{ id }, search, navigate] = [useParams(), useSearch(), useNavigate()];
+  const { data: year, error } = useQuery({
+    queryKey: ['contract-years', id],
+    queryFn: ({ signal }) => api.get('/v1/contract-years/{id}', { params: { id }, signal }),
+    staleTime: 0,
+  });
+  if (!year) return error ? <Failed error={error} /> : <Loading />;
+  const { contract, customer, from, to, title, titleZh, summary, services, months, demoUntil } = year;
+  const show = (shown: typeof search): void =>
+    void navigate({ search: shown, replace: true, resetScroll: false });
+  const onOpen = ({ service, month }: Selection): void =>
+    show({ service, month: month === undefined ? undefined : months[month]?.from });
+  const row = services.find(({ service }) => service === search.service);
+  const month = months.find((one) => one.from === search.month);
+  const close = t('common.close');
+  return (
+    <Stack>
+      {me.customer === undefined ? <BackLink to="/contract-years">{s('title')}</BackLink> : null}
+      <PageTitle
+        own
+        title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? contract}
+        actions={
+          <>
+            <OtherYears year={year} />
+            <ButtonLink to="/problems" size="xs" variant="default">
+              {s('problems')}
+            </ButtonLink>
+            <ButtonLink to="/contracts/$id" params={{ id: contract }} size="xs" variant="default">
+              {s('viewContract')}
+            </ButtonLink>
+          </>
+        }
+      >
+        <YearBadge year={year} />
+      </PageTitle>
+      <Text size="sm" c="dimmed" mt={-8}>
+        <span translate="no">{nameOf('customers', customer)}</span> · {from} – {to}
+        {demoUntil ? ` · ${s('demoNote', { date: demoUntil.slice(0, 10) })}` : null}
+      </Text>
+      <Figures
+        figures={[
+          [
+            s('servicesEvidenced'),
+            s('done', {
+              done: services.filter(({ evidence }) => evidence.length > 0).length,
+              total: services.length,
+            }),
+          ],
+          [y('state.done'), summary.done],
+          [y('state.open'), summary.open],
+          year.closedAt ? [y('state.missed'), summary.missed] : [y('state.overdue'), summary.overdue],
+        ]}
+      />
+      <Section title={s('grid')} actions={<Legend year={year} />}>
+        <YearGrid year={year} onOpen={onOpen} />
+      </Section>
+      <Pending year={year} onOpen={onOpen} />
+      <Drawer
+        opened={row !== undefined}
+        position="right"
+        closeButtonProps={{ 'aria-label': close }}
+        title={
+          row &&
+          [t(`service.${row.service}`), month && `${month.from} – ${month.to}`].filter(Boolean).join(' · ')
+        }
+        onClose={() => show({})}
+      >
+        {row ? <Details year={year} row={row} month={month && months.indexOf(month)} /> : null}
+      </Drawer>
+    </Stack>
+  );
+};

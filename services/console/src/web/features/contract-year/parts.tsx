@@ -1,0 +1,81 @@
+/** What the portfolio and the year's page share. */
+import { Badge, Paper, SimpleGrid, Text } from '@mantine/core';
+import type { ContractYearSummary, Obligation } from '@perennial/client/client';
+import {
+  IconAlertCircleFilled,
+  IconCircle,
+  IconCircleCheckFilled,
+  IconCircleDashed,
+  IconCircleOff,
+  IconCircleXFilled,
+  IconClockCheck,
+} from '@tabler/icons-react';
+import type { ReactNode } from 'react';
+import { useYearT } from '../../i18n/contract-year.ts';
+
+/** Each state has its own shape, so that colour is not the only difference. */
+const looks = {
+  done: [IconCircleCheckFilled, 'teal'],
+  late: [IconClockCheck, 'orange'],
+  open: [IconCircle, 'blue'],
+  overdue: [IconAlertCircleFilled, 'red'],
+  missed: [IconCircleXFilled, 'red'],
+  untracked: [IconCircleDashed, 'gray'],
+  cancelled: [IconCircleOff, 'gray'],
+} as const;
+export type Look = keyof typeof looks;
+export const allLooks = Object.keys(looks) as Look[];
+
+export const lookOf = ({ state, late }: Obligation): Look => (late ? 'late' : state);
+
+export const Mark = ({ look }: { look: Look }) => {
+  const [Icon, color] = looks[look];
+  return (
+    <Icon
+      size={16}
+      stroke={1.75}
+      color={`var(--mantine-color-${color}-6)`}
+      style={{ flex: 'none' }}
+      aria-hidden
+    />
+  );
+};
+
+export const StateBadge = ({ look }: { look: Look }) => {
+  const [, y] = useYearT();
+  return (
+    <Badge variant="light" color={looks[look][1]} miw="max-content">
+      {y(`state.${look}`)}
+    </Badge>
+  );
+};
+
+export const YearBadge = ({ year: { closedAt, summary } }: { year: ContractYearSummary }) => {
+  const [s] = useYearT();
+  const count = summary.overdue;
+  const [color, text] = closedAt
+    ? ['gray', s('closed')]
+    : count > 0
+      ? ['red', s('overdueCount', { count })]
+      : ['teal', s('onTrack')];
+  return (
+    <Badge variant="light" color={color} miw="max-content">
+      {text}
+    </Badge>
+  );
+};
+
+export const Figures = ({ figures }: { figures: readonly (readonly [name: string, value: ReactNode])[] }) => (
+  <SimpleGrid cols={{ base: 2, sm: 4 }} spacing="sm">
+    {figures.map(([name, value]) => (
+      <Paper key={name} withBorder px="md" py="xs">
+        <Text size="xs" c="dimmed">
+          {name}
+        </Text>
+        <Text fz={22} fw={600}>
+          {value}
+        </Text>
+      </Paper>
+    ))}
+  </SimpleGrid>
+);

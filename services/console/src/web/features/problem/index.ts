@@ -1,0 +1,1 @@
+export { ProblemState, useProblemsOf } from './parts.tsx';
