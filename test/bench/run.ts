@@ -12,6 +12,7 @@ import { cli } from './cli/subject.ts';
 import { clocks } from './clocks/subject.ts';
 import type { Sizes } from './clocks/world.ts';
 import { console } from './console/subject.ts';
+import { contractYear } from './contract-year/subject.ts';
 import { faults } from './faults/subject.ts';
 import { migrate, migrateCases } from './migrate/subject.ts';
 import { monitoring } from './monitoring/subject.ts';
@@ -32,6 +33,7 @@ const subjects: Record<
       tables: number;
       cases: string[];
       sites: number;
+      years: number;
       kills: number;
       seed: number;
     },
@@ -47,6 +49,7 @@ const subjects: Record<
   registers,
   channels,
   monitoring,
+  'contract-year': contractYear,
   backup: (reps, say, { tickets }) => backup(reps, say, tickets),
   search: (reps, say, { tickets }) => search(reps, say, tickets),
   console: (reps, say, { tickets }) => console(reps, say, tickets),
@@ -57,7 +60,7 @@ const refuse = (why: string): never => {
   say(why);
   say(
     `usage: npm run bench -- SUBJECT [--json] [--reps N]; subjects: ${Object.keys(subjects).join(', ')}; N from 1, default 5; ` +
-      'clocks, console, search and backup take --tickets N (from 20, default 10000 for clocks, else 100000), clocks and --outage SECONDS (from 10, default 120), migrate --rows N (from 10000, default 2000000), --tables N (from 20, default 2000) and --case NAME (repeatable; default all), upgrade --sites N (from 4, default 200), faults --kills N (from 1, default 30) and --seed N (from 1)',
+      'clocks, console, search and backup take --tickets N (from 20, default 10000 for clocks, else 100000), clocks and --outage SECONDS (from 10, default 120), migrate --rows N (from 10000, default 2000000), --tables N (from 20, default 2000) and --case NAME (repeatable; default all), upgrade --sites N (from 4, default 200), contract-year --years N (from 2, default 1000) and --tickets N (default 25000), faults --kills N (from 1, default 30) and --seed N (from 1)',
   );
   process.exit(2);
 };
@@ -75,6 +78,7 @@ const given = () => {
         tables: { type: 'string', default: '2000' },
         case: { type: 'string', multiple: true, default: Object.keys(migrateCases) },
         sites: { type: 'string', default: '200' },
+        years: { type: 'string', default: '1000' },
         kills: { type: 'string', default: '30' },
         seed: { type: 'string', default: '1' },
       },
@@ -96,7 +100,8 @@ const wholeNumber = (name: Exclude<keyof typeof values, 'json' | 'case'>, least:
 const [subject = '', ...more] = positionals;
 const measure = Object.hasOwn(subjects, subject) ? subjects[subject] : undefined;
 const reps = wholeNumber('reps', 1);
-const usualTickets = ['console', 'search', 'backup'].includes(subject) ? 100_000 : 10_000;
+const otherTickets = subject === 'contract-year' ? 25_000 : 10_000;
+const usualTickets = ['console', 'search', 'backup'].includes(subject) ? 100_000 : otherTickets;
 const sizes = {
   tickets: values.tickets === undefined ? usualTickets : wholeNumber('tickets', 20),
   outageS: wholeNumber('outage', 10),
@@ -104,6 +109,7 @@ const sizes = {
   tables: wholeNumber('tables', 20),
   cases: values.case,
   sites: wholeNumber('sites', 4),
+  years: wholeNumber('years', 2),
   kills: wholeNumber('kills', 1),
   seed: wholeNumber('seed', 1),
 };

@@ -70,11 +70,11 @@ export const demoCalendar = (): CalendarFile =>
   sound('cn-office.yaml', checkCalendar(parse(example('cn-office.yaml')))).file;
 
 /** The example is written for one year; the demo's goes on through the next, since it may be left running. */
-const annual = (year: number): ContractDraft => {
+const annual = (year: number, id = 'acme-service', lastYear = year + 1): ContractDraft => {
   const name = 'annual-contract.yaml';
   const text = example(name)
     .replaceAll('2026', `${year}`)
-    .replaceAll(`to: ${year}-12-31`, `to: ${year + 1}-12-31`);
+    .replaceAll(`to: ${year}-12-31`, `to: ${lastYear}-12-31`);
   const file = parse(text);
   // The demo migration and upgrade can be run any number of times, so they are billed beyond the limit, not refused.
   for (const service of ['maintenance', 'migration'])
@@ -83,7 +83,7 @@ const annual = (year: number): ContractDraft => {
   for (const [level, target] of Object.entries({ P1: '4h', P2: '8h' }))
     for (const terms of new Set([file, ...file.phases].map(({ levels }) => levels?.[level])))
       terms?.clocks.push({ name: 'arrival', goal: 'manual', startsOn: 'attached', target, hours: '24x7' });
-  return sound(name, checkContract({ ...file, id: 'acme-service' })).contract;
+  return sound(name, checkContract({ ...file, id })).contract;
 };
 
 export type DemoContract = { draft: ContractDraft; contract: ContractOf<Hours> };
@@ -98,6 +98,18 @@ export const demoDrafts = (year: number, calendar: number): DemoContract[] => {
       pinCalendars(draft, () => calendar),
     ).contract,
   }));
+};
+
+/** Acme's contract for one earlier year. */
+export const pastContract = (year: number, calendar: number): DemoContract => {
+  const draft = annual(year, `acme-${year}`, year);
+  return {
+    draft,
+    contract: sound(
+      draft.id,
+      pinCalendars(draft, () => calendar),
+    ).contract,
+  };
 };
 
 export const demoContracts = (year: number): ContractOf<Hours>[] =>

@@ -21,6 +21,7 @@ import { postTo } from './post.ts';
 import { demoRegisters } from './registers.ts';
 import { demoStories, playStories } from './tickets.ts';
 import { demoFreezes, demoVersionPlans } from './versions.ts';
+import { firstYearOf, markAsDemo } from './year/mark.ts';
 import { demoTenant, withPast } from './year/past.ts';
 import { yearSeeds } from './year/seeds.ts';
 
@@ -119,14 +120,6 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
           })
         : undefined,
     ]);
-    if (target.history && !begun.played)
-      await withPast({ uri: target.mongodb, contract: 'acme-service', until: now }, async (past) => {
-        for (const [name, seed] of Object.entries(yearSeeds)) {
-          if (begun.seeded?.includes(name)) continue;
-          await seed(past);
-          remember({ seeded: [...(begun.seeded ?? []), name] });
-        }
-      });
     remember({ complete: people });
     if (stories && !begun.played) {
       const post = postTo(target.intake, begun.keys);
@@ -134,6 +127,17 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
       await postImprovements(post, now);
       await postArticles(post);
       if (target.history) await seedFieldSupport(store, scope, post);
+      // Last, so that the records above keep their numbers.
+      if (target.history)
+        await withPast({ uri: target.mongodb, contract: 'acme-service', until: now }, async (past) => {
+          await markAsDemo(past);
+          for (const [name, seed] of Object.entries(yearSeeds)) {
+            if (begun.seeded?.includes(name)) continue;
+            await seed(past);
+            remember({ seeded: [...(begun.seeded ?? []), name] });
+          }
+          await store.recordJobs.postpone('contractYears', firstYearOf(past), 0);
+        });
       remember({ played: true });
     }
     return { keys: begun.keys, sites, people };

@@ -56,9 +56,12 @@ const noticesOf = (obligation: Obligation, policy: NoticePolicy, timeZone: strin
     .sort((a, b) => a.at - b.at);
 };
 
+/** A job's work and a version plan are for a given period. Other work makes up for what is overdue. */
+const isPinned = ({ observed, kind }: Obligation): boolean => observed ?? kind === 'version-plan';
+
 /**
- * Each piece completes at most one obligation: the oldest that waits for it. One that names its period prefers that
- * period's. An untracked obligation takes only evidence of its own period.
+ * Each piece completes at most one obligation: a pinned one of its own period, or else the oldest that waits for it. An
+ * untracked obligation takes only evidence of its own period.
  */
 const complete = (
   given: readonly Obligation[],
@@ -76,7 +79,7 @@ const complete = (
         (one.site === undefined || one.site === piece.site) &&
         (isPending(one) ? one.from <= date : one.state === 'untracked' && includes(one, date)),
     );
-    const found = (piece.about !== undefined && waiting.find((one) => includes(one, date))) || waiting[0];
+    const found = waiting.find((one) => isPinned(one) && includes(one, date)) ?? waiting[0];
     if (!found) continue;
     const late = piece.at >= overdueAt(timeZone, found) && found.state !== 'untracked';
     obligations[obligations.indexOf(found)] = {

@@ -50,7 +50,7 @@ const above: Record<string, Layer> = {
     ],
   },
   'demo-erp': { packages: ['domain', 'connectors', 'devstack'] },
-  'demo-site': { packages: ['domain', 'connectors', 'devstack', 'demo-erp'] },
+  'demo-site': { packages: ['domain', 'connectors', 'devstack', 'demo-erp', 'store', 'worker'] },
   'site-agent': { packages: ['domain', 'connectors'] },
   // The demo's past is played by the flows' own reducers.
   'devstack': { packages: ['domain', 'store', 'temporal', 'definitions', 'use-cases'] },

@@ -69,8 +69,8 @@ const checks = (['function', 'data', 'regression'] as const).map((kind) => ({
   result: 'pass' as const,
 }));
 
-/** A fix that is in effect at `at`; one of the code is approved first. */
-const solving = (at: number, { kind }: Case): Step[] => {
+/** A fix that is in effect at `at`; one of the code, and a change, is approved first. */
+const solving = (at: number, { kind, type }: Case): Step[] => {
   const approval: Step = [
     at - 10 * minute,
     { name: 'approve', body: { verdict: 'approve', reason: '已在测试库验证' } },
@@ -78,7 +78,7 @@ const solving = (at: number, { kind }: Case): Step[] => {
   ];
   return [
     [at - 20 * minute, { name: 'propose-fix', body: fix }],
-    ...(kind === 'code' ? [approval] : []),
+    ...(kind === 'code' || type === 'change' ? [approval] : []),
     [at, { name: 'verify', body: { checks } }, checker],
   ];
 };

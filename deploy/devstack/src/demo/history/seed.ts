@@ -1,8 +1,10 @@
 /** What the demo's desk has done so far: the last quarter, which has a report, and the running one. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/store/ports';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { parse } from 'yaml';
@@ -18,9 +20,11 @@ const dayMs = 86_400_000;
 const instantIn = (from: number, [day, time]: Case['on']): number =>
   from + day * dayMs + Date.parse(`1970-01-01T${time}:00Z`);
 
+export const casesOf = (): Record<'lastQuarter' | 'thisQuarter', Case[]> =>
+  parse(readFileSync(join(rootOf(), 'deploy/devstack/src/demo/history/cases.yaml'), 'utf8'));
+
 export const demoCases = (now: number): { of: Case; openedAt: number }[] => {
-  const file = join(rootOf(), 'deploy/devstack/src/demo/history/cases.yaml');
-  const cases: Record<'lastQuarter' | 'thisQuarter', Case[]> = parse(readFileSync(file, 'utf8'));
+  const cases = casesOf();
   const { from, to } = periodRange(lastQuarter(now, timeZone), timeZone);
   return [
     ...cases.lastQuarter.map((of) => ({ of, openedAt: instantIn(from, of.on) })),
@@ -38,6 +42,26 @@ export type HistoryOf = {
   keep: (numbers: number[]) => void;
 };
 
+/** Writes nothing if the ticket has not ended by `now`. */
+export const writeCase = async (
+  { store, scope, registers, now }: Omit<HistoryOf, 'numbers' | 'keep'>,
+  { of, openedAt }: { of: Case; openedAt: number },
+  number: number,
+): Promise<TicketRecord | undefined> => {
+  const { tenant } = scope;
+  const contract = await store.contracts.inForce(scope, placeOf(registers, of).owner.id, openedAt);
+  if (!contract) throw new Error(`the demo has no contract for ${of.site}`);
+  const levels = [contract, ...(contract.phases ?? [])].map((one) => Object.values(one.levels));
+  const hours = levels.flat().flatMap(({ clocks }) => clocks.map((clock) => clock.hours));
+  const calendars = await store.calendars.lookup(tenant, hours);
+  const first = opened(of, { registers, contract, calendars, tenant, number, openedAt });
+  const past = played(of, first, { calendars, now });
+  if (!past) return undefined;
+  const workflowId = ticketWorkflowId(tenant, past.record.no);
+  await store.tickets.flush({ ...past, workflowId, runId: 'demo', archive: true, untold: true });
+  return past.record;
+};
+
 /** Written as their workflows would have written them, all at once; nobody is told of what is long over. */
 export const seedHistory = async ({
   store,
@@ -51,20 +75,8 @@ export const seedHistory = async ({
   const cases = demoCases(now);
   const drawn = numbers ?? (await Promise.all(cases.map(() => store.tickets.nextNumber(tenant))));
   keep(drawn);
-  const write = async ({ of, openedAt }: (typeof cases)[number], number: number): Promise<void> => {
-    const contract = await store.contracts.inForce(scope, placeOf(registers, of).owner.id, openedAt);
-    if (!contract) throw new Error(`the demo has no contract for ${of.site}`);
-    const levels = [contract, ...(contract.phases ?? [])].map((one) => Object.values(one.levels));
-    const hours = levels.flat().flatMap(({ clocks }) => clocks.map((clock) => clock.hours));
-    const calendars = await store.calendars.lookup(tenant, hours);
-    const first = opened(of, { registers, contract, calendars, tenant, number, openedAt });
-    const past = played(of, first, { calendars, now });
-    if (!past) return;
-    const workflowId = ticketWorkflowId(tenant, past.record.no);
-    await store.tickets.flush({ ...past, workflowId, runId: 'demo', archive: true, untold: true });
-  };
   await Promise.all([
-    ...cases.map((one, i) => write(one, drawn[i] ?? 0)),
+    ...cases.map((one, i) => writeCase({ store, scope, registers, now }, one, drawn[i] ?? 0)),
     seedChanges(store, scope, periodRange(lastQuarter(now, timeZone), timeZone).from),
   ]);
 };

@@ -26,6 +26,8 @@ export type Past = {
   until: number;
   /** Inside `on`, that day's time; otherwise `until`. */
   now(): number;
+  /** Runs `work` at this time. */
+  at<T>(time: number, work: () => Promise<T>): Promise<T>;
   /** Runs `work` at 10:00 on a day of the contract, counted from 0. Skips it if that day is not over by `until`. */
   on<T>(day: number, work: (at: number) => Promise<T>): Promise<T | undefined>;
   /**
@@ -84,6 +86,7 @@ export const withPast = async <T>(
     if (!contract) throw new Error(`The demo has no contract ${id}`);
     return await use({
       ...{ store, scope, contract, until, now },
+      at: (time, work) => clock.run(time, work),
       async on(day, work) {
         const midnight = startOf(contract) + day * dayMs;
         const at = midnight + 10 * 3_600_000;

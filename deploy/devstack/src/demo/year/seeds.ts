@@ -1,6 +1,12 @@
 import type { YearSeed } from './past.ts';
+import { seedPrevention } from './prevention.ts';
+import { seedProblem } from './problem.ts';
+import { seedRequests } from './tickets.ts';
 
 /** What was delivered to Acme in the first contract year. They run in this order, each once. */
 export const yearSeeds: Record<string, YearSeed> = {
+  requests: seedRequests,
+  problem: seedProblem,
+  prevention: seedPrevention,
   // One line for each feature.
 };

@@ -1,0 +1,213 @@
+/** A year's version plan, monthly health checks, drills, and a customization. */
+import { policies } from '@perennial/domain/approval/policies';
+import { drillSettings } from '@perennial/domain/backup-policy/schema';
+import { dayOf } from '@perennial/domain/calendar/dates';
+import { addMonths, dateAt, instantOn } from '@perennial/domain/contract-year/years';
+import { reportApproval } from '@perennial/domain/drill/approvals';
+import { stepsOf } from '@perennial/domain/drill/checks';
+import type { Drill } from '@perennial/domain/drill/record';
+import { type DrillStep, resultOf } from '@perennial/domain/drill/rules';
+import { defaultPlan } from '@perennial/domain/health-check/checklist';
+import { reportText } from '@perennial/domain/health-check/report';
+import { healthCheckSubject, type SiteResult } from '@perennial/domain/health-check/rules';
+import { textHash } from '@perennial/domain/migration/report/hash';
+import { canonicalText } from '@perennial/domain/probe/check-set';
+import { startOf } from '@perennial/store/contract/effective';
+import { drawOf as drawOfCustomization } from '@perennial/use-cases/customization/follow';
+import { drawOf } from '@perennial/use-cases/health-check/open';
+import type { Past, YearSeed } from './past.ts';
+
+const sites = { 'acme-shanghai': 'Acme 上海工厂', 'acme-suzhou': 'Acme 苏州仓库' };
+const customerName = 'Acme 医疗器械';
+
+/** The parts of an approval that say what it is. */
+export const described = (no: string) => ({
+  title: `${customerName} · ${no}`,
+  statement: { 'zh-CN': `演示历史：${no}`, 'en': `Demo history: ${no}` },
+  author: { id: 'perennial', name: 'Perennial' },
+});
+
+export const dayIn = ({ contract }: Past, date: string): number =>
+  (dayOf(date) ?? 0) - (dayOf(contract.from) ?? 0);
+
+const resultsOf = (month: number, checkedAt: number): SiteResult[] =>
+  Object.entries(sites).map(([site, name], i) => {
+    const slowMs = month === 4 && i === 0 ? 1_840 : 310 + 23 * month;
+    const items: SiteResult['items'] = [
+      {
+        id: 'response-time',
+        outcome: 'passed',
+        value: 420 + 35 * i + 6 * month,
+        max: 2_000,
+        unit: 'ms',
+        evidence: [],
+      },
+      {
+        id: 'slow-queries',
+        outcome: slowMs > 1_000 ? 'failed' : 'passed',
+        value: slowMs,
+        max: 1_000,
+        unit: 'ms',
+        evidence: [],
+      },
+      { id: 'backup-age', outcome: 'passed', value: 4, max: 24, unit: 'h', evidence: [] },
+    ];
+    return { site, name, checkedAt, items };
+  });
+
+const healthChecks: YearSeed = async (past) => {
+  const { store, scope, contract, on, sign } = past;
+  const { id, customer, timeZone } = contract;
+  const since = startOf(contract);
+  await store.healthCheckPlans.create(scope, {
+    ...defaultPlan,
+    id,
+    customer,
+    timeZone,
+    since,
+    missed: [],
+    openedAt: since,
+  });
+  for (let month = 0; month < 12; month += 1) {
+    const date = addMonths(contract.from, month);
+    const openedAt = instantOn(timeZone, date, defaultPlan.hour);
+    await on(dayIn(past, date), async (at) => {
+      const check = await store.healthChecks.create(
+        scope,
+        {
+          ...{
+            contract: id,
+            customer,
+            customerName,
+            timeZone,
+            key: `due/${openedAt}`,
+            openedAt,
+            actions: [],
+          },
+          ...{
+            state: 'awaitingSignature',
+            from: instantOn(timeZone, addMonths(date, -1)),
+            sites: Object.keys(sites),
+          },
+          ...{ checklist: [], results: resultsOf(month, openedAt) },
+        },
+        'opened',
+        (session, record) => store.draws.settle(session, drawOf(record), true),
+      );
+      const { tenant, no } = check;
+      const hash = textHash(reportText(check));
+      const { no: approval, signatures } = await sign({
+        ...{
+          tenant,
+          customer,
+          ...described(no),
+          subject: { type: healthCheckSubject, id: no },
+          gate: 'report',
+        },
+        ...{ policy: policies.engineer, record: { type: 'health-check', id: no, version: 1, hash } },
+      });
+      const signature = { id: signatures[0]?.id ?? '', name: signatures[0]?.by.name ?? '', at };
+      await store.healthChecks.update(scope, no, (old) => ({
+        record: { ...old, state: 'sent', sentTo: customer, hash, approval, signature },
+        action: 'sent',
+      }));
+    });
+  }
+};
+
+const drill = async ({ store, scope, contract, sign }: Past, openedAt: number): Promise<void> => {
+  const settings = drillSettings.parse({
+    ...{ scratch: '/srv/drill', binaries: '/usr/lib/postgresql/16/bin', database: 'erp' },
+    heartbeat: { query: 'SELECT max(at) FROM heartbeat', every: '1m' },
+    checks: [{ id: 'lots', name: '批次明细与余额一致', query: 'SELECT count(*) > 0 FROM lot' }],
+  });
+  const plan = { ...settings, stanza: 'erp', timeZone: contract.timeZone };
+  const targets = {
+    rpo: { ms: 900_000, source: 'policy' },
+    rto: { ms: 14_400_000, source: 'policy' },
+  } as const;
+  const facts = { declared: `${openedAt}`, heartbeat: `${openedAt - 52_000}`, repository: 'read-only' };
+  const steps = stepsOf(plan).map(
+    (step, i): DrillStep => ({
+      ...{ ...step, outcome: 'passed', facts, detail: '' },
+      ...{ startedAt: openedAt + i * 420_000, endedAt: openedAt + (i + 1) * 420_000 },
+    }),
+  );
+  const ended = {
+    steps,
+    result: resultOf(steps, steps, targets),
+    endedAt: steps.at(-1)?.endedAt ?? openedAt,
+  };
+  const head = {
+    customer: contract.customer,
+    site: 'acme-shanghai',
+    siteName: sites['acme-shanghai'],
+    openedBy: 'wu-tao',
+    plan,
+    targets,
+  };
+  const { no, tenant } = await store.drills.create(scope, {
+    ...head,
+    ...ended,
+    openedAt,
+    state: ended.result.outcome,
+  });
+  const text = canonicalText({ no, ...head, ...ended });
+  const report = { text, hash: textHash(text) };
+  const draw = { tenant, no, openedAt, customer: head.customer, metered: true } as const;
+  const stored = await store.drills.update(
+    scope,
+    no,
+    (old): { record: Drill; action: string } => ({ record: { ...old, report }, action: 'ended' }),
+    (session) => store.draws.settle(session, { ...draw, work: { service: 'security', kind: 'drill' } }, true),
+  );
+  if (stored) await sign({ ...reportApproval(stored, report.hash), ...described(no) });
+};
+
+const customization = async ({ store, scope, contract }: Past, at: number): Promise<void> => {
+  const submitted = { hours: 16, by: { id: 'zhou-na', name: '周娜' }, at };
+  await store.customizations.create(
+    scope,
+    {
+      ...{ customer: contract.customer, site: 'acme-shanghai', state: 'accepted', openedBy: 'wang-fang' },
+      ...{
+        title: '出库标签增加 UDI 二维码',
+        description: '出库标签同时打印 DI 和 PI。',
+        openedAt: at,
+        acceptedAt: at,
+      },
+      estimate: {
+        ...submitted,
+        note: '修改标签模板和打印服务',
+        product: 'erp',
+        dueOn: dateAt(contract.timeZone, at),
+        draw: `demo.${at}`,
+      },
+      delivery: { ...submitted, note: '已在两条包装线上验证' },
+    },
+    'accepted',
+    (session, record) => store.draws.settle(session, drawOfCustomization(record), true),
+  );
+};
+
+export const seedPrevention: YearSeed = async (past) => {
+  const { store, scope, contract, on } = past;
+  await on(14, () => {
+    const entry = {
+      id: `${contract.id}-erp-8-3`,
+      customer: contract.customer,
+      product: 'erp',
+      version: '8.3.0',
+    };
+    return store.registers.put(
+      scope,
+      'version-plans',
+      [{ ...entry, on: addMonths(contract.from, 2) }],
+      'demo history',
+    );
+  });
+  await healthChecks(past);
+  await on(40, (at) => customization(past, at));
+  // The first is ten days late, so the year has an obligation that was escalated.
+  for (const day of [190, 320]) await on(day, (at) => drill(past, at - 3_600_000));
+};

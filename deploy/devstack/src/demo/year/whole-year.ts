@@ -1,0 +1,52 @@
+/** What `demo:year` adds to the seeds of `npm start`: four quarters of tickets, and their signed reports. */
+import { policies } from '@perennial/domain/approval/policies';
+import { addMonths } from '@perennial/domain/contract-year/years';
+import { reviewGate } from '@perennial/domain/quarterly-report/review';
+import { startOf } from '@perennial/store/contract/effective';
+import { pastContract } from '../contracts.ts';
+import { seedChanges } from '../history/changes.ts';
+import { casesOf } from '../history/seed.ts';
+import { withPast, type YearSeed } from './past.ts';
+import { dayIn, described } from './prevention.ts';
+import { pastTicket } from './tickets.ts';
+
+/** Returns its id. */
+export const addPastContract = (uri: string, year: number): Promise<string> =>
+  withPast({ uri, contract: 'acme-service', until: Date.UTC(year - 1, 11, 15) }, async ({ store, scope }) => {
+    const { contract, draft } = pastContract(year, 1);
+    return (await store.contracts.put(scope, contract, { draft, reason: 'demo history' })).id;
+  });
+
+/** Each quarter has three quarters of the demo's cases, and not the same ones. */
+export const seedDesk: YearSeed = async (past) => {
+  const cases = casesOf().lastQuarter.filter(
+    ({ site, type }) => site.startsWith('acme-') && type !== 'request',
+  );
+  for (let quarter = 0; quarter < 4; quarter += 1) {
+    const first = dayIn(past, addMonths(past.contract.from, 3 * quarter));
+    for (const of of cases.filter((_, i) => i % 4 !== quarter)) await pastTicket(past, first + of.on[0], of);
+  }
+  await seedChanges(past.store, past.scope, startOf(past.contract) + 182 * 86_400_000);
+};
+
+export const seedQuarterlyReports: YearSeed = async (past) => {
+  const { store, scope, contract, on, sign } = past;
+  const { id, customer, from } = contract;
+  for (const quarter of [1, 2, 3, 4])
+    await on(dayIn(past, addMonths(from, 3 * quarter)) + 9, async () => {
+      const key = { contract: id, period: `${from.slice(0, 4)}-Q${quarter}` };
+      const sealed = await store.quarterlyReports.review(scope, key);
+      if (!sealed) throw new Error(`The demo has no contract ${id}`);
+      const { no: approval } = await sign({
+        ...{ tenant: scope.tenant, customer, ...described(key.period), policy: policies.report },
+        ...{ subject: { type: 'contract', id }, gate: reviewGate(key.period) },
+        record: {
+          type: 'quarterly-report',
+          id: `${id}.${key.period}`,
+          version: sealed.review.attempt,
+          hash: sealed.hash,
+        },
+      });
+      await store.quarterlyReports.reviewed(scope, key, { approval, state: 'sent', letters: [] });
+    });
+};
