@@ -4,9 +4,11 @@ import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { demoErp, stopDemoErp } from './demo/erp.ts';
 import { seedMailGateway } from './demo/mail.ts';
 import { seedDemo } from './demo/seed.ts';
 import { whyNoDemo } from './demo/wanted.ts';
+import { connectDemoErp } from './demo/year/dashboards.ts';
 import { type Environment, inherited, remoteStore, remoteTemporal } from './env.ts';
 import { givenIn } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
@@ -37,6 +39,17 @@ const showRunning = async (dir: string, pid: number, signal: AbortSignal): Promi
   );
 };
 
+/** The start does not wait for a slow download of PostgreSQL, and does not fail with it. */
+const connectErp = async (mongodb: string, master: Uint8Array): Promise<void> => {
+  const connected = connectDemoErp(mongodb, master).catch((error: unknown) =>
+    say(
+      `Acme's dashboards have no data, because the demo ERP failed to start: ${error instanceof Error ? error.message : error}`,
+    ),
+  );
+  const isLate = await Promise.race([connected.then(() => false), sleep(5_000, true, { ref: false })]);
+  if (isLate) say("The demo ERP is still starting. Acme's dashboards show data as soon as it runs.");
+};
+
 const runInForeground = async (options: UpOptions, env: Environment, signal: AbortSignal): Promise<void> => {
   const { dir, stories } = options;
   const stack = await runStack({
@@ -61,12 +74,11 @@ const runInForeground = async (options: UpOptions, env: Environment, signal: Abo
           ? undefined
           : await whyNoDemo(addresses.mongodb, dir, remoteStore(env) !== undefined);
         if (why === undefined) {
+          if (stories) void demoErp();
           const demo = await seedDemo({ ...addresses, dir, stories, history: stories });
-          await seedMailGateway(
-            addresses.mongodb,
-            dir,
-            Buffer.from(env.PERENNIAL_MASTER_KEY || masterKeyOf(dir), 'base64'),
-          );
+          const master = Buffer.from(env.PERENNIAL_MASTER_KEY || masterKeyOf(dir), 'base64');
+          await seedMailGateway(addresses.mongodb, dir, master);
+          if (stories) await connectErp(addresses.mongodb, master);
           return demo;
         }
         say(`No demo data is added because ${why}. Use --demo to add it anyway.`);
@@ -78,6 +90,7 @@ const runInForeground = async (options: UpOptions, env: Environment, signal: Abo
   // The timer keeps the process alive even while no child happens to run.
   while (!signal.aborted) await sleep(1 << 30, undefined, { signal }).catch(() => undefined);
   say('stopping');
+  await stopDemoErp();
   await stack.stop();
   say('stopped');
 };
@@ -128,5 +141,6 @@ export const up = async (options: UpOptions, env: Environment): Promise<void> =>
       if (error instanceof AlreadyRunning) return showRunning(options.dir, error.by.pid, abort.signal);
       throw error;
     })
-    .catch((error: unknown) => (abort.signal.aborted ? say('stopped') : reportFailure(error)));
+    .catch((error: unknown) => (abort.signal.aborted ? say('stopped') : reportFailure(error)))
+    .finally(stopDemoErp);
 };

@@ -3,8 +3,10 @@ import { locales } from '@perennial/messages/translate';
 import { type AddCommands, type Cli, cliOf } from './cli.ts';
 import { addAgents } from './commands/agent/index.ts';
 import { addApprovals } from './commands/approval/index.ts';
+import { addAssessments } from './commands/assessment/index.ts';
 import { addAttach } from './commands/attachment/index.ts';
 import { addAudit } from './commands/audit/index.ts';
+import { addBi } from './commands/bi/index.ts';
 import { addCalendars } from './commands/calendar/index.ts';
 import { addCapacity } from './commands/capacity/index.ts';
 import { addChanges } from './commands/change/index.ts';
@@ -62,6 +64,7 @@ const features: readonly AddCommands[] = [
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],
   ...[addReleases, addFreezes, addFleet, addRegulations, addAgents],
   ...[addBackupPolicies, addDrills, addSecurityReviews, addAdvisories],
+  ...[addBi, addAssessments],
   addMonitors,
   ...[addLogin, addPeople, addAccess, addKeys, addSecrets, addSecurityEvents, addAudit],
 ];

@@ -111,6 +111,14 @@ const gapsOf = ({ summary, topics, findings }: Assessment): FieldFault[] => [
   }),
 ];
 
+/** @throws DomainError `request.invalid` with all that the draft lacks. */
+export const submittedFrom = (draft: Assessment): Assessment => {
+  const gaps = gapsOf(draft);
+  if (gaps.length > 0) throw invalid(gaps);
+  const next = { ...draft, version: draft.version + 1, approval: undefined, rejection: undefined };
+  return { ...next, state: 'awaitingSignature', hash: textHash(assessmentText(next)) };
+};
+
 /** Freezes the content. The assessment's job then requests the signature. */
 export const submitAssessment = async (
   { store }: Deps,
@@ -120,12 +128,9 @@ export const submitAssessment = async (
   (await store.assessments.update(scope, found.no, (old) => {
     if (old.state === 'awaitingSignature') return undefined;
     requireDraft(old);
-    const gaps = gapsOf(old);
-    if (gaps.length > 0) throw invalid(gaps);
-    const next = { ...old, version: old.version + 1, approval: undefined, rejection: undefined };
-    const hash = textHash(assessmentText(next));
-    const changes = [{ path: '/hash', old: old.hash ?? null, new: hash }];
-    return { record: { ...next, state: 'awaitingSignature', hash }, action: 'submitted', changes };
+    const record = submittedFrom(old);
+    const changes = [{ path: '/hash', old: null, new: record.hash ?? null }];
+    return { record, action: 'submitted', changes };
   })) ?? found;
 
 export const withdrawAssessment = async (

@@ -62,12 +62,7 @@ const deliveriesOf = async (
 };
 
 /** Delivers it if its approval is signed, and returns it as a draft if that was rejected. */
-export const followSignature = async (
-  deps: Deps,
-  scope: Scope,
-  assessment: Assessment,
-  notifies = true,
-): Promise<void> => {
+const followSignature = async (deps: Deps, scope: Scope, assessment: Assessment): Promise<void> => {
   const { store } = deps;
   const approval = await store.approvals.get(scope, assessment.approval ?? '');
   if (!approval || approval.state === 'pending') return;
@@ -75,7 +70,7 @@ export const followSignature = async (
   const isSigned =
     approval.state === 'approved' && approval.record.hash === textHash(assessmentText(assessment));
   const signature = isSigned && signed ? { id: signed.id, name: signed.by.name, at: signed.at } : undefined;
-  const deliveries = signature && notifies ? await deliveriesOf(deps, scope, assessment) : [];
+  const deliveries = signature ? await deliveriesOf(deps, scope, assessment) : [];
   await store.assessments.update(
     scope,
     assessment.no,

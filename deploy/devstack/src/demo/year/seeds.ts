@@ -1,3 +1,5 @@
+import { seedAssessments } from './assessments.ts';
+import { seedDashboards } from './dashboards.ts';
 import type { YearSeed } from './past.ts';
 import { seedPrevention } from './prevention.ts';
 import { seedProblem } from './problem.ts';
@@ -5,6 +7,8 @@ import { seedRequests } from './tickets.ts';
 
 /** What was delivered to Acme in the first contract year. They run in this order, each once. */
 export const yearSeeds: Record<string, YearSeed> = {
+  assessments: seedAssessments,
+  dashboards: seedDashboards,
   requests: seedRequests,
   problem: seedProblem,
   prevention: seedPrevention,

@@ -80,6 +80,7 @@ export const common = {
   'page.migrations': 'Migrations',
   'page.upgrades': 'Upgrades',
   'page.contracts': 'Contracts',
+  'page.dashboards': 'Dashboards',
   'page.reports': 'Quarterly reports',
   'page.admin': 'Administration',
   'page.portal': 'My services',

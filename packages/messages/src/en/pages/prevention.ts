@@ -4,6 +4,7 @@ export const prevention = {
   'tab.availability': 'Availability',
   'tab.interfaces': 'Interfaces',
   'tab.healthChecks': 'Health checks',
+  'tab.assessments': 'Assessments',
   'tab.capacity': 'Capacity',
   'tab.backups': 'Backups',
   'tab.drills': 'Drills',

@@ -83,6 +83,7 @@ export const common = {
   'page.migrations': '数据迁移',
   'page.upgrades': '版本升级',
   'page.contracts': '合同',
+  'page.dashboards': '仪表板',
   'page.reports': '季度报告',
   'page.admin': '系统管理',
   'page.portal': '我的服务',

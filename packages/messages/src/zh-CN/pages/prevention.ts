@@ -7,6 +7,7 @@ export const prevention = {
   'tab.availability': '可用率',
   'tab.interfaces': '接口',
   'tab.healthChecks': '巡检',
+  'tab.assessments': '评估',
   'tab.capacity': '容量',
   'tab.backups': '备份',
   'tab.drills': '灾备演练',

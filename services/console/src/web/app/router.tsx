@@ -11,6 +11,8 @@ import { meQuery } from '../api/me.ts';
 import { queryClient } from '../api/reporting.ts';
 import { adminSearch } from '../features/admin/search.ts';
 import { articleRoutes } from '../features/article/routes.ts';
+import { assessmentRoute } from '../features/assessment/routes.ts';
+import { biRoutes } from '../features/bi/routes.ts';
 import { upgradesSearch } from '../features/fleet/search.ts';
 import { migrationsSearch } from '../features/migration/list-search.ts';
 import { migrationSearch } from '../features/migration/search.ts';
@@ -241,6 +243,8 @@ export const router = createRouter({
     ...articleRoutes(root),
     ...adminRoutes(root),
     ...supportRoutes(root),
+    ...biRoutes(root),
+    assessmentRoute(root),
     ...yearRoutes(root),
   ]),
   context: { queryClient },

@@ -14,6 +14,7 @@ const pages: Record<string, string> = {
   healthcheck: '/health-checks/',
   customization: '/customizations/',
   improvement: '/records/improvements/',
+  assessment: '/assessments/',
   approval: '/approvals/',
   revision: '/documents/',
   course: '/training/courses/',

@@ -1,4 +1,5 @@
 import { approval } from './approval.ts';
+import { bi } from './bi.ts';
 import { change } from './change.ts';
 import { common } from './common.ts';
 import { contract } from './contract.ts';
@@ -21,6 +22,7 @@ export const help = {
   ...contract,
   ...contractYear,
   ...healthCheck,
+  ...bi,
   ...identity,
   ...migration,
   ...monitor,

@@ -7,7 +7,7 @@ import type { ComponentType } from 'react';
 /** In the order in which they are shown. */
 export const tabNames = [
   ...(['status', 'monitors', 'availability', 'interfaces', 'healthChecks', 'capacity'] as const),
-  ...(['backups', 'drills', 'reviews', 'advisories', 'customizations'] as const),
+  ...(['backups', 'drills', 'reviews', 'advisories', 'customizations', 'assessments'] as const),
 ] as const;
 export type TabName = (typeof tabNames)[number];
 
@@ -43,6 +43,10 @@ export const tabs: { [Name in TabName]?: Tab } = {
   customizations: {
     needs: 'customization.read',
     content: lazyRouteComponent(() => import('../customization/index.ts'), 'CustomizationsTab'),
+  },
+  assessments: {
+    needs: 'assessment.read',
+    content: lazyRouteComponent(() => import('../assessment/index.ts'), 'AssessmentsTab'),
   },
   // Recovery and security
   backups: {

@@ -24,7 +24,7 @@ const withOwnPages = [
   'capacity-forecasts',
   'customizations',
   ...['backup-policies', 'drills', 'security-policies', 'security-reviews', 'advisories', 'patch-statuses'],
-  ...['metric-mappings', 'metric-mapping-versions', 'dashboards', 'dashboard-reports'],
+  ...['metric-mappings', 'metric-mapping-versions', 'dashboards', 'dashboard-reports', 'assessments'],
   'major-incidents',
   'saved-replies',
   'visits',

@@ -1,0 +1,106 @@
+/** Acme's mapping and dashboards, and their monthly reports. Every figure is the result of a query of the demo ERP. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { readMapping } from '@perennial/domain/bi/mapping';
+import { localDate } from '@perennial/domain/contract/local-date';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/store/open';
+import { changeDashboard, createDashboard } from '@perennial/use-cases/bi/dashboards';
+import { saveReport } from '@perennial/use-cases/bi/deliver';
+import { queryMetrics } from '@perennial/use-cases/bi/query';
+import { saveMapping } from '@perennial/use-cases/bi/save-mapping';
+import { parse } from 'yaml';
+import { rootOf } from '../../here.ts';
+import { type DemoErp, demoErp, erpSites, isDemoErpStarted, stopDemoErp } from '../erp.ts';
+import { type Past, withPast } from './past.ts';
+
+const reason = 'the demo of dashboards';
+const secretOf = (site: string): string => `${site.toUpperCase().replaceAll('-', '_')}_ERP`;
+
+const dashboards = [
+  { day: 18, template: 'quality', site: 'acme-shanghai', name: '质量月报 Quality review' },
+  { day: 52, template: 'warehouse', site: 'acme-suzhou', name: '苏州仓库 Suzhou stock' },
+] as const;
+
+/** A repeat adds only what is missing. */
+const seed = async (past: Past, { runQueries }: DemoErp): Promise<void> => {
+  const { store, contract } = past;
+  const scope: Scope = { ...past.scope, actor: { id: 'wu-tao', kind: 'person', role: 'engineer' } };
+  const deps = { store, now: past.now, runQueries };
+  for (const id of erpSites) {
+    const site = await store.registers.get(scope, 'sites', id);
+    if (site && !site.readOnlyConnection)
+      await store.registers.put(
+        scope,
+        'sites',
+        [{ ...site, readOnlyConnection: `secret:${secretOf(id)}` }],
+        reason,
+      );
+  }
+  const read = readMapping(
+    parse(readFileSync(join(rootOf(), 'packages/cli/examples/metric-mapping.yaml'), 'utf8')),
+  );
+  if ('faults' in read) throw new Error(`metric-mapping.yaml: ${JSON.stringify(read.faults)}`);
+  if (!(await store.metricMappings.get(scope, 'erp')))
+    await saveMapping(deps, scope, { id: 'erp', file: read.file }, { reason });
+  for (const [i, { day: first, ...given }] of dashboards.entries()) {
+    const key = `demo/${contract.id}/${given.template}`;
+    if (
+      (await store.dashboards.list(scope, { key })).items.some(({ rev, archivedAt }) => rev > 1 || archivedAt)
+    )
+      continue;
+    const body = { ...given, period: 'last-12-months', filters: {}, sharing: 'everyone' } as const;
+    const dashboard = await past.on(first, () => createDashboard(deps, scope, body, key));
+    if (!dashboard) continue;
+    const to = ['ma-li', 'wang-fang'];
+    // Only the first has a history, which keeps the start short.
+    for (let day = first; i === 0 && day < 365; day++)
+      await past.on(day, async (at) => {
+        if (!localDate(contract.timeZone, at).endsWith('-01')) return;
+        const results = await queryMetrics(deps, scope, dashboard, dashboard.charts);
+        await saveReport(deps, scope, dashboard, results, {
+          key: `${key}/${day}`,
+          dashboard: dashboard.no,
+          to,
+          deliveredAt: at,
+        });
+      });
+    await changeDashboard(deps, scope, dashboard, { delivery: { every: 'month', day: 1, hour: 10, to } });
+  }
+};
+
+/** The longest that a start waits for PostgreSQL's download. */
+const patienceMs = 15_000;
+
+/**
+ * In `npm start`, which has started the demo ERP, this does nothing if that is late or fails: `connectDemoErp` then
+ * catches up, or reports why it cannot. Any other caller gets a demo ERP for the time of the seed.
+ */
+export const seedDashboards = async (past: Past): Promise<void> => {
+  const isShared = isDemoErpStarted();
+  try {
+    const erp = await (isShared
+      ? Promise.race([demoErp()?.catch(() => undefined), wait(patienceMs, undefined, { ref: false })])
+      : demoErp());
+    if (erp) await seed(past, erp);
+  } finally {
+    if (!isShared) await stopDemoErp();
+  }
+};
+
+/** Gives the worker the databases' addresses, which change at each start. */
+export const connectDemoErp = async (uri: string, masterKey: Uint8Array): Promise<void> => {
+  const erp = await demoErp();
+  if (!erp) return;
+  const store = openStore({ uri, masterKey });
+  try {
+    await withPast({ uri, contract: 'acme-service', until: Date.now() }, async (past) => {
+      for (const [site, value] of Object.entries(erp.urls))
+        await store.secrets.put(past.scope, { name: secretOf(site), value, reason });
+      await seed(past, erp);
+    });
+  } finally {
+    await store.close();
+  }
+};

@@ -1,0 +1,1 @@
+export { AssessmentsTab } from './tab.tsx';
