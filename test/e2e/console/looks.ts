@@ -79,11 +79,15 @@ const createRecords = async (world: World): Promise<Records> => {
     owner: 'li-wei',
     dueOn: '2099-12-31',
   });
+  const { no: problem } = await postAs(world, 'lead', '/v1/problems', {
+    title: 'Empty picking lists',
+    tickets: ['T-1001'],
+  });
   await eventually(async () => {
     expect((await store.migrations.get(scope, migration))?.approvals).toHaveLength(1);
     expect((await store.upgrades.get(scope, upgrade))?.approvals).toHaveLength(1);
   });
-  return { migration, upgrade, approval, improvement };
+  return { migration, upgrade, approval, improvement, problem };
 };
 
 const lookOver = async (its: Its): Promise<Faults> => {

@@ -24,7 +24,16 @@ const adminScreens: Screen[] = [
   ),
 ];
 
-export type Records = { migration: string; upgrade: string; approval: string; improvement: string };
+/** The running year of Acme's contract. */
+const year = `/contract-years/acme-service.${new Date().getUTCFullYear()}`;
+
+export type Records = {
+  migration: string;
+  upgrade: string;
+  approval: string;
+  improvement: string;
+  problem: string;
+};
 
 /** The tickets and the contract are the demo's, and no test changes them. */
 export const screensOf = ({
@@ -32,6 +41,7 @@ export const screensOf = ({
   upgrade,
   approval,
   improvement,
+  problem,
 }: Records): (readonly [Role, readonly Screen[]])[] => [
   [
     'lead',
@@ -68,6 +78,9 @@ export const screensOf = ({
       { at: '/tickets', open: { keys: 'Control+k' } },
       ...pages('/knowledge', '/knowledge/K-1001', '/knowledge/K-1001/edit', '/knowledge/K-1004?tab=history'),
       ...adminScreens,
+      ...pages('/contract-years', year, '/problems', `/problems/${problem}`),
+      above(year, '#content td button'),
+      above(`/problems/${problem}`, '#content section:nth-of-type(2) button'),
       ...pages('/search?q=inventory', '/records', `/records/improvements/${improvement}`),
     ],
   ],

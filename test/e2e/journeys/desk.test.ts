@@ -11,5 +11,6 @@ describe('Temporal UI', async () => void (await import('../desk/temporal-ui.ts')
 describe('tickets', async () => void (await import('../desk/ticket.ts')));
 describe('email', async () => void (await import('../desk/email.ts')));
 describe('ticket import', async () => void (await import('../desk/ticket-import.ts')));
+describe('contract year', async () => void (await import('../desk/contract-year.ts')));
 // Last: it kills the worker and changes who is on call.
 describe('WeCom and paging', async () => void (await import('../desk/wecom.ts')));

@@ -50,6 +50,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
 /** Fields that may change without an audit event, where a collection's other ones may not. */
 export const exemptFields: { readonly [name in Collection]?: { fields: readonly string[]; why: string } } = {
   healthChecks: { fields: ['dueAt'], why: 'the lease of its job, which is not part of the record' },
+  contractYears: { fields: ['dueAt'], why: 'as healthChecks' },
   customizations: { fields: ['dueAt'], why: 'as healthChecks' },
   articles: { fields: ['article.remindedAt'], why: 'the reminder is in the delivery log' },
   erasures: {

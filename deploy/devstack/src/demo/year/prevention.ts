@@ -12,7 +12,7 @@ import { reportText } from '@perennial/domain/health-check/report';
 import { healthCheckSubject, type SiteResult } from '@perennial/domain/health-check/rules';
 import { textHash } from '@perennial/domain/migration/report/hash';
 import { canonicalText } from '@perennial/domain/probe/check-set';
-import { startOf } from '@perennial/store/contract/effective';
+import { endOf, startOf } from '@perennial/store/contract/effective';
 import { drawOf as drawOfCustomization } from '@perennial/use-cases/customization/follow';
 import { drawOf } from '@perennial/use-cases/health-check/open';
 import type { Past, YearSeed } from './past.ts';
@@ -208,6 +208,7 @@ export const seedPrevention: YearSeed = async (past) => {
   });
   await healthChecks(past);
   await on(40, (at) => customization(past, at));
-  // The first is ten days late, so the year has an obligation that was escalated.
-  for (const day of [190, 320]) await on(day, (at) => drill(past, at - 3_600_000));
+  // In a year that is played from its start, the first is ten days late, which shows an escalation.
+  const isOver = past.until > endOf(contract);
+  for (const day of [isOver ? 190 : 82, 320]) await on(day, (at) => drill(past, at - 3_600_000));
 };

@@ -2,7 +2,6 @@ export const contractYear = {
   'title': 'Contract years',
   'problems': 'Problems',
   'year': 'Year',
-  'contract': 'Contract',
   'customer': 'Customer',
   'period': 'Period',
   'progress': 'Obligations done',

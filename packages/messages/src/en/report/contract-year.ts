@@ -15,7 +15,7 @@ export const contractYear = {
   'needs.health-check': 'a signed health check of all sites',
   'needs.drill': 'the signed report of a drill that passed',
   'needs.security-review': 'a security review that the customer signed',
-  'needs.training': 'a completed training session',
+  'needs.training': 'a finished training session',
   'needs.document-review': 'a signed review of a controlled document',
   'needs.assessment': 'a signed assessment',
   'needs.survey': 'a finished survey round',

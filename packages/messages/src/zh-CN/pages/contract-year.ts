@@ -5,7 +5,6 @@ export const contractYear = {
   'title': '合同年度',
   'problems': '问题管理',
   'year': '年度',
-  'contract': '合同',
   'customer': '客户',
   'period': '期间',
   'progress': '履约进度',

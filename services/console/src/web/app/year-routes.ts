@@ -8,8 +8,8 @@ export const yearRoutes = <Root extends AnyRoute>(root: Root) => {
     createRoute({
       getParentRoute,
       path: '/contract-years',
-      validateSearch: ({ state, customer, owner }: Record<string, unknown>) =>
-        textIn({ state, customer, owner }),
+      validateSearch: ({ state, customer, contract, owner }: Record<string, unknown>) =>
+        textIn({ state, customer, contract, owner }),
       component: lazyRouteComponent(() => import('../features/contract-year/portfolio.tsx'), 'PortfolioPage'),
     }),
     createRoute({

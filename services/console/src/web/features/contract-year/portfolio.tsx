@@ -1,4 +1,5 @@
-/** Every contract year, those that need attention first. A customer with one year goes straight to it. */
+/** Every contract year, those that need attention first. A customer, or a link from a contract, goes straight to the running year. */
+
 import { Button, Group, Progress, SegmentedControl, Select, Stack, Text } from '@mantine/core';
 import type { ContractYearSummary } from '@perennial/client/client';
 import { IconCalendarCheck } from '@tabler/icons-react';
@@ -12,6 +13,7 @@ import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty } from '../../parts/state.tsx';
+import { todayIn } from '../../parts/today.ts';
 import { Figures, YearBadge } from './parts.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/contract-years');
@@ -64,7 +66,8 @@ export const PortfolioPage = () => {
   const [s, y] = useYearT();
   const [nameOf, me, search, navigate] = [useNameOf(), useMe(), useSearch(), useNavigate()];
   const isCustomer = me.customer !== undefined;
-  const state = states.find((one) => one === search.state) ?? (isCustomer ? 'all' : 'open');
+  const state =
+    states.find((one) => one === search.state) ?? (isCustomer || search.contract ? 'all' : 'open');
   const filter = { ...search, state };
   const query = useInfiniteQuery({
     queryKey: ['contract-years', 'list', filter],
@@ -78,14 +81,17 @@ export const PortfolioPage = () => {
     staleTime: 0,
   });
   const { items, totals } = query.data ?? {};
-  if (isCustomer && items?.length === 1 && items[0])
-    return <Navigate to="/contract-years/$id" params={{ id: items[0].id }} replace />;
+  const running =
+    items?.filter(({ from, to, timeZone }) => from <= todayIn(timeZone) && todayIn(timeZone) <= to) ?? [];
+  const [only, another] = running.length > 0 ? running : (items ?? []);
+  if ((isCustomer || search.contract) && only && !another && !query.isPlaceholderData)
+    return <Navigate to="/contract-years/$id" params={{ id: only.id }} replace />;
   const columns: Column<ContractYearSummary>[] = [
     [
-      s('contract'),
-      ({ id, contract }) => (
+      s('year'),
+      ({ id }) => (
         <TextLink to="/contract-years/$id" params={{ id }} size="sm" fw={550} translate="no" data-row>
-          {contract}
+          {id}
         </TextLink>
       ),
     ],

@@ -40,11 +40,18 @@ export const ContractPage = () => {
         own
         title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id}
         actions={
-          can('contract.write') ? (
-            <ButtonLink to="/contracts/$id/amend" params={{ id }} size="xs" variant="default">
-              {t('contract.amend')}
-            </ButtonLink>
-          ) : undefined
+          <>
+            {can('contract-year.read') ? (
+              <ButtonLink to="/contract-years" search={{ contract: id }} size="xs" variant="default">
+                {t('page.contractYears')}
+              </ButtonLink>
+            ) : null}
+            {can('contract.write') ? (
+              <ButtonLink to="/contracts/$id/amend" params={{ id }} size="xs" variant="default">
+                {t('contract.amend')}
+              </ButtonLink>
+            ) : null}
+          </>
         }
       />
       <Text size="sm" c="dimmed">

@@ -79,6 +79,7 @@ const Incidents = ({ problem }: Props) => {
       <Rows
         headings={[s('ticket'), s('level'), s('name'), s('site')]}
         none={s('noIncidents')}
+        minWidth={620}
         rows={problem.incidents.map(({ no, level, title, site }) => ({
           key: no,
           cells: [
@@ -100,7 +101,7 @@ const Actions = ({ problem }: Props) => {
       <Rows
         headings={[s('no'), s('kind'), s('what'), s('owner'), s('due'), s('state')]}
         none={s('noActions')}
-        minWidth={620}
+        minWidth={700}
         rows={problem.actions.map(({ no, kind, what, owner, dueOn, state }) => ({
           key: no,
           cells: [

@@ -1,0 +1,38 @@
+/** The contract year and problems, by keyboard. */
+import { expect, test } from 'vitest';
+import { choose, closeDialog, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import type { Its } from './world.ts';
+
+export const yearJourneys = (its: Its): void => {
+  test('a customer opens a cell of the contract year', async () => {
+    const { visits } = its();
+    await visits.become('customer');
+    const page = await visits.open(`/contract-years/acme-service.${new Date().getUTCFullYear()}?lang=en`);
+    const cell = await openDialog(page, page.getByRole('button', { name: /^Training, Dec/ }));
+    await cell.getByText('Completed by a finished training session.').or(cell.getByText('Done')).waitFor();
+    expect(await cell.innerText()).toContain('何静');
+    await closeDialog(page);
+  });
+
+  test('an engineer opens a problem, and records its root cause', async () => {
+    const { visits, aside, scope } = its();
+    await visits.become('engineer');
+    const page = await visits.open('/problems?lang=en');
+    const opening = await openDialog(page, page.getByRole('button', { name: 'Open a problem' }));
+    await typeInto(page, opening.getByRole('textbox', { name: 'Title' }), 'Labels fail');
+    await typeInto(page, opening.getByRole('textbox', { name: 'Incident tickets' }), 't-1001, T-1002');
+    await press(page, opening.getByRole('button', { name: 'Open a problem' }));
+    await page.getByRole('heading', { name: /Labels fail/ }).waitFor();
+
+    const cause = await openDialog(page, page.getByRole('button', { name: 'Record the root cause' }));
+    await typeInto(page, cause.getByRole('textbox', { name: 'Five whys' }), 'No template\nNo review');
+    await choose(page, cause.getByRole('combobox', { name: 'Category' }), 'Process');
+    await typeInto(page, cause.getByRole('textbox', { name: 'Root cause' }), 'Nobody reviews templates');
+    await press(page, cause.getByRole('button', { name: 'Record the root cause' }));
+    await cause.waitFor({ state: 'detached' });
+    await page.getByText('Nobody reviews templates').waitFor();
+    const stored = await aside.store.problems.get(scope, /PB-\d+/.exec(page.url())?.[0] ?? '');
+    expect(stored.causes).toMatchObject([{ category: 'process', whys: ['No template', 'No review'] }]);
+    expect(stored.incidents).toHaveLength(2);
+  });
+};

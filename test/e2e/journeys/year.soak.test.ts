@@ -1,0 +1,16 @@
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { rootOf } from '@perennial/devstack/here';
+import { expect, test } from 'vitest';
+
+test('the year demo escalates a late drill, and closes with evidence of every service', async () => {
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    join(rootOf(), 'deploy/demo-site/src/year/main.ts'),
+  ]);
+  expect(stdout).toMatch(
+    /Recovery drill, due \d+-06-30: escalated[\s\S]*Recovery drill, due \d+-06-30: done late/,
+  );
+  expect(stdout).toContain('The year is closed');
+  expect(stdout).not.toMatch(/ {2}0$/m);
+});
