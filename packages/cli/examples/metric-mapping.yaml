@@ -56,7 +56,7 @@ metrics:
   # A state on a day: the rows of :to give the figure, and those of the month ends its trend.
   near-expiry-stock:
     dimensions: [warehouse, product]
-    target: 15
+    target: 25
     sql: |
       WITH days AS (
         SELECT LEAST(CAST(month + interval '1 month - 1 day' AS date), :to) AS day

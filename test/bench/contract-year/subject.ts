@@ -1,4 +1,5 @@
 import { type Measured, runParts, type Say } from '../part.ts';
+import { dashboard } from './dashboard.ts';
 import { histories, portfolio } from './years.ts';
 
 /** Each part starts what it needs. */
@@ -6,4 +7,4 @@ export const contractYear = (
   reps: number,
   say: Say,
   sizes: { years: number; tickets: number },
-): Promise<Measured> => runParts({ portfolio, histories }, sizes, reps, say);
+): Promise<Measured> => runParts({ portfolio, histories, dashboard }, sizes, reps, say);

@@ -207,7 +207,10 @@ export type Rows = Record<RecordCollection, RecordRow> &
     logins: LoginRow;
     sessions: SessionRow;
     grants: GrantRow;
-    /** `{tenant}/{person}`. Every grant writes this row, so that concurrent grants conflict. */
+    /**
+     * `{tenant}/{person}`. Every grant writes this row, so that concurrent grants conflict. `{tenant}/record/{type}` does
+     * the same for new records with unique fields.
+     */
     grantLocks: { _id: string; count: number };
     training: TrainingRow;
     links: LinkRow;

@@ -145,10 +145,18 @@ const recordRepository = <R extends StoredRecord>(
       const same = unique
         ? { isOpen: true, ...equalTo(unique.map((field) => [field, fieldValue(record, field)])) }
         : { _id: `${tenant}/${idOf(type, record)}` };
-      return transact(
-        async (session) =>
-          (await findOne(scope, same, session)) ?? save(session, scope, { record, action }, also),
-      );
+      return transact(async (session) => {
+        const known = await findOne(scope, same, session);
+        if (known) return known;
+        // Two transactions that both found nothing must conflict, or both would insert.
+        if (unique)
+          await rows.grantLocks.updateOne(
+            { _id: `${tenant}/record/${name}` },
+            { $inc: { count: 1 } },
+            { upsert: true, session },
+          );
+        return save(session, scope, { record, action }, also);
+      });
     },
     update: (scope, id, edit, also) =>
       transact(async (session) => {

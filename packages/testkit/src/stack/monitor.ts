@@ -51,6 +51,8 @@ export const exempt: { readonly [name in Collection]?: string } = {
 export const exemptFields: { readonly [name in Collection]?: { fields: readonly string[]; why: string } } = {
   healthChecks: { fields: ['dueAt'], why: 'the lease of its job, which is not part of the record' },
   contractYears: { fields: ['dueAt'], why: 'as healthChecks' },
+  dashboards: { fields: ['dueAt'], why: 'as healthChecks' },
+  assessments: { fields: ['dueAt'], why: 'as healthChecks' },
   customizations: { fields: ['dueAt'], why: 'as healthChecks' },
   articles: { fields: ['article.remindedAt'], why: 'the reminder is in the delivery log' },
   erasures: {

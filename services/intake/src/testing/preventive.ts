@@ -4,8 +4,8 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { openSigners } from './signers.ts';
 import { aContract } from './tenant.ts';
 
-export const openPreventive = async (clauses = {}) => {
-  const signers = await openSigners();
+export const openPreventive = async (clauses = {}, more?) => {
+  const signers = await openSigners(more);
   const { store, scopeOf, clock, flow } = signers.world;
   const scope = scopeOf('lead');
   const contract = await store.contracts.put(scope, aContract('acme', { services: allServices(clauses) }), {

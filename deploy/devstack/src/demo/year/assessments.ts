@@ -20,7 +20,7 @@ const stories: Story[] = [
     day: 70,
     kind: 'architecture',
     summary:
-      '上海工厂的 ERP 运行平稳，容量充足。主要风险是数据库只有一台主机，其次是 MES 接口中断后需要人工补录。',
+      '上海工厂的 ERP 运行平稳，容量充足。主要风险是数据库只有一台主机，其次是月末报表与出入库作业争用数据库。',
     findings: [
       {
         ...{

@@ -56,7 +56,7 @@ export const bi = {
   'period.custom': 'Custom range',
   'clear': 'Clear filter: {name}',
   'noValues': 'No matching values',
-  'versus': 'vs {month} {value}',
+  'inMonth': '{value} in {month}',
   'more': 'Show more ({n, number})',
   'rows': 'Show rows',
   'rowsOf': 'Rows: {title}',

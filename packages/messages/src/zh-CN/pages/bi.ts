@@ -58,7 +58,7 @@ export const bi = {
   'period.custom': '自定义',
   'clear': '清除筛选：{name}',
   'noValues': '没有匹配项',
-  'versus': '{month}为 {value}',
+  'inMonth': '{month}：{value}',
   'more': '显示更多（{n, number}）',
   'rows': '查看明细',
   'rowsOf': '{title}明细',

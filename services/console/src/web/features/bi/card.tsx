@@ -38,16 +38,16 @@ const Trend = ({ figure: { metric, groups } }: Pick<ChartProps, 'figure'>) => {
   const change = last.value - before.value;
   const Icon = change > 0 ? IconArrowUpRight : IconArrowDownRight;
   return (
-    <Group gap={4}>
+    <Group gap={8} style={{ rowGap: 0 }}>
       <span
         className={classes.tone}
         data-good={change === 0 ? undefined : change > 0 === (better === 'higher')}
       >
         {change === 0 ? null : <Icon size={14} stroke={2} aria-hidden />}
-        {month(last.label, true)} {valueText(r, unit, last.value)}
+        {s('inMonth', { month: month(last.label, true), value: valueText(r, unit, last.value) })}
       </span>
       <Text size="xs" c="dimmed">
-        {s('versus', { month: month(before.label, true), value: valueText(r, unit, before.value) })}
+        {s('inMonth', { month: month(before.label, true), value: valueText(r, unit, before.value) })}
       </Text>
     </Group>
   );

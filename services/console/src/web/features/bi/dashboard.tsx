@@ -143,6 +143,11 @@ export const DashboardView = ({ name, saved, sites, switcher, ...given }: Props)
         <Badge variant="light" color="gray">
           {saved ? r(`sharing.${saved.sharing}`) : s('template')}
         </Badge>
+        {query.data ? (
+          <Text size="xs" c="dimmed">
+            {query.data.from} – {query.data.to}
+          </Text>
+        ) : null}
         {saved?.delivery ? (
           <Text size="xs" c="dimmed">
             {s('nextDelivery', { at: instant(saved.delivery.nextAt) })}
@@ -158,11 +163,6 @@ export const DashboardView = ({ name, saved, sites, switcher, ...given }: Props)
           charts={isReady ? charts : []}
           days={query.data}
         >
-          {query.data ? (
-            <Text size="xs" c="dimmed">
-              {query.data.from} – {query.data.to}
-            </Text>
-          ) : null}
           {isReady ? (
             <ActionIcon
               variant="subtle"

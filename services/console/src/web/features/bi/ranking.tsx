@@ -22,7 +22,12 @@ const useFirst = ({ groups, by }: ChartProps['figure']) => {
 export const Bars = ({ figure, onPick }: ChartProps) => {
   const [[, r], labelOf, { shown, more }] = [useBiT(), useLabel(figure), useFirst(figure)];
   const { metric, target } = figure;
-  const max = Math.max(target ?? 0, ...shown.map(({ value }) => value ?? 0)) || 1;
+  const { unit, better } = metricOf(metric);
+  const max =
+    Math.max(
+      unit === 'percent' && better === 'higher' ? 100 : (target ?? 0),
+      ...shown.map(({ value }) => value ?? 0),
+    ) || 1;
   const share = (value: number): string => `${(Math.max(0, value) / max) * 100}%`;
   return (
     <div>
@@ -45,7 +50,7 @@ export const Bars = ({ figure, onPick }: ChartProps) => {
             )}
           </svg>
           <Text span inherit fw={550} ta="end">
-            {valueText(r, metricOf(metric).unit, value)}
+            {valueText(r, unit, value)}
           </Text>
         </UnstyledButton>
       ))}
