@@ -16,6 +16,7 @@ import { addContractYears } from './commands/contract-year/index.ts';
 import { addCredits } from './commands/credit/index.ts';
 import { addCustomizations } from './commands/customization/index.ts';
 import { addDeliveries } from './commands/delivery/index.ts';
+import { addDocuments } from './commands/document/index.ts';
 import { addFreezes } from './commands/fleet/freeze.ts';
 import { addFleet } from './commands/fleet/index.ts';
 import { addHealthChecks } from './commands/health-check/index.ts';
@@ -42,9 +43,12 @@ import { addRuns } from './commands/run/index.ts';
 import { addSearch } from './commands/search/index.ts';
 import { addSecrets } from './commands/secret/index.ts';
 import { addSecurityEvents } from './commands/security-event/index.ts';
+import { addSurveys } from './commands/survey/index.ts';
 import { addTickets } from './commands/ticket/index.ts';
 import { addBoard } from './commands/ticket/watch.ts';
 import { addTicketImport } from './commands/ticket-import/index.ts';
+import { addCourses } from './commands/training/courses.ts';
+import { addTraining } from './commands/training/index.ts';
 import { addUpgrades } from './commands/upgrade/index.ts';
 import { addWebhooks } from './commands/webhook/index.ts';
 import { describe, helpConfiguration, LocalizedCommand } from './help.ts';
@@ -59,6 +63,7 @@ const features: readonly AddCommands[] = [
   ...[addTickets, addBoard, addSearch, addAttach, addDeliveries, addTicketImport],
   ...[addHealthChecks, addCapacity, addCustomizations],
   ...[addContractYears, addProblems],
+  ...[addDocuments, addCourses, addTraining, addSurveys],
   ...[addRegisters, addCustomers, addWebhooks],
   ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],

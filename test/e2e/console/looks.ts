@@ -2,12 +2,14 @@
  * What holds for every screen: no barrier in either language, no word left untranslated, nothing cut off at any width.
  * `npm test` looks at every third screen, the soak run at all.
  */
+
 import { sized } from '@perennial/testkit/env';
 import type { Page } from 'playwright-core';
 import { expect, test, vi } from 'vitest';
 import { barriersOn, clippedOn, overflowOf, untranslatedOn } from '../browser/look-over.ts';
 import { createApproval, createMigration, createUpgrade, postAs } from './records.ts';
 import { nameOf, type Records, type Screen, screensOf, settle } from './screens.ts';
+import { seedTrainingYear } from './training.ts';
 import { eventually, type Its, type World } from './world.ts';
 
 const widths = [1440, 1024, 390];
@@ -68,6 +70,7 @@ const createRecords = async (world: World): Promise<Records> => {
     aside: { store },
     scope,
   } = world;
+  await seedTrainingYear(world);
   const migration = await createMigration(world, 'lot', 1);
   const { no: upgrade } = await createUpgrade(world, 'scales');
   for (const run of [`migrations/${migration}`, `upgrades/${upgrade}`])

@@ -34,6 +34,17 @@ export type Records = {
   improvement: string;
   problem: string;
 };
+const trainingScreens: Screen[] = [
+  ...pages(
+    '/training',
+    '/training?tab=matrix',
+    '/training?tab=surveys',
+    '/documents/new',
+    '/documents/DOC-1001',
+  ),
+  ...pages('/training/courses/warehouse', '/training/sessions/TS-1001'),
+  ...['courses', 'sessions'].map((tab) => adding(`/training?tab=${tab}`)),
+];
 
 /** The tickets and the contract are the demo's, and no test changes them. */
 export const screensOf = ({
@@ -81,6 +92,7 @@ export const screensOf = ({
       ...pages('/contract-years', year, '/problems', `/problems/${problem}`),
       above(year, '#content td button'),
       above(`/problems/${problem}`, '#content section:nth-of-type(2) button'),
+      ...trainingScreens,
       ...pages('/search?q=inventory', '/records', `/records/improvements/${improvement}`),
     ],
   ],
@@ -95,7 +107,7 @@ export const screensOf = ({
       above('/admin?tab=keys', '#content button[data-variant=filled]'),
     ],
   ],
-  ['customer', pages('/', '/chat', '/diagnosis', '/visits', '/tickets/T-1006')],
+  ['customer', pages('/', '/chat', '/diagnosis', '/visits', '/training', '/tickets/T-1006')],
 ];
 
 export const nameOf = ({ at, open }: Screen): string =>

@@ -23,7 +23,7 @@ export const course: RecordType<Course> = {
 export const trainingSession: RecordType<TrainingSession> = {
   ...{ name: 'training-session', path: 'training-sessions', idField: 'no', prefix: 'TS-' },
   ...{ fields: {}, title: 'title', permissions, sortBy: 'startsAt', newestFirst: true },
-  indexes: ['course', 'state'],
+  indexes: ['course', 'state', 'customer'],
   unique: ['request'],
   labels: labelsOf('training-session'),
   isOpen: ({ state, sequence, invited }) =>
@@ -32,7 +32,7 @@ export const trainingSession: RecordType<TrainingSession> = {
 
 export const assignment: RecordType<Assignment> = {
   ...{ name: 'assignment', path: 'assignments', idField: 'id', fields: {}, title: 'item', permissions },
-  indexes: ['person', 'item'],
+  indexes: ['person', 'item', 'customer'],
   labels: labelsOf('assignment'),
   isOpen: ({ periods }) => periods.at(-1)?.to === undefined,
 };

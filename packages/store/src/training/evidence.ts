@@ -13,8 +13,8 @@ const both = (textOf: (t: Translate) => string): Evidence['title'] => ({
 });
 
 /** A session counts once somebody has attended and been assessed. */
-export const trainingEvidence: EvidenceSource = async ({ store, scope }) =>
-  (await store.trainingSessions.list(scope, { state: 'held' })).items.flatMap(
+export const trainingEvidence: EvidenceSource = async ({ store, scope, contract: { customer } }) =>
+  (await store.trainingSessions.list(scope, { state: 'held', customer })).items.flatMap(
     ({ no, title, startsAt, closed, attendees }): Evidence | [] => {
       const attended = attendees.filter((one) => one.attended).length;
       const passed = attendees.filter(({ record }) => record).length;
@@ -36,7 +36,7 @@ export const documentEvidence: EvidenceSource = async ({
 }) => {
   const [documents, assignments] = await Promise.all([
     store.documents.list(vendorOf(scope)),
-    store.assignments.list(scope),
+    store.assignments.list(scope, { customer }),
   ]);
   const byItem = Map.groupBy(assignments.items, ({ item }) => item);
   return documents.items.flatMap((stored) => {

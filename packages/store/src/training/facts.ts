@@ -62,12 +62,13 @@ export const trainingFacts = async (
   filter: Filter = {},
 ): Promise<TrainingFacts<Person>> => {
   const vendor = vendorOf(scope);
-  const { person, item, customer = scope.customer } = filter;
+  const { person, item } = filter;
+  const customer = scope.customer ?? filter.customer;
   const [people, documents, courses, assignments] = await Promise.all([
     membersOf(store, scope, now, filter),
     store.documents.list(vendor),
     store.courses.list(vendor),
-    store.assignments.list({ ...vendor, ...(customer !== undefined && { customer }) }, { person, item }),
+    store.assignments.list(vendor, { person, item, customer }),
   ]);
   const ids = (person ?? customer) === undefined ? undefined : people.map(({ id }) => id);
   return {

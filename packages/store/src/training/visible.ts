@@ -26,7 +26,7 @@ export const visibilityOf = async (store: TrainingStore, scope: Scope, now: numb
   const person = may(scope, 'competence.read') ? undefined : scope.actor.id;
   const [people, { items }] = await Promise.all([
     membersOf(store, scope, now, { person }),
-    store.assignments.list({ ...vendorOf(scope), customer }, { person }),
+    store.assignments.list(vendorOf(scope), { person, customer }),
   ]);
   const assignments = Map.groupBy(items, ({ item }) => item);
   const periodsOf = (item: string, audience: Audience): { from: number; to?: number }[] => {

@@ -22,12 +22,14 @@ export const sendInvitations = async (
   const people = await store.registers.getMany(scope, 'people', [
     ...new Set([trainer, ...current, ...earlier]),
   ]);
+  // A session may be entered after it was held.
+  const isOver = startsAt + minutes * 60_000 <= now();
   const organizer = people.get(trainer)?.contacts.email ?? 'training@perennial.invalid';
   const deliveries = notify({
     ...{ id: `training-session/${tenant}/${no}/${sequence}`, tenant, customer, event: 'reminder' },
     ...{ about: no, now: now() },
     to: [...people.values()]
-      .filter(({ id }) => current.includes(id) || earlier.includes(id))
+      .filter(({ id }) => !isOver && (current.includes(id) || earlier.includes(id)))
       // Calendar programs take invitations only by email, so it replaces the person's preferred channel.
       .map((one) => (one.contacts.email ? { ...one, preferredChannel: undefined } : one)),
     text: ({ id, locale, timeZone, contacts: { email } }) => {
@@ -51,7 +53,11 @@ export const sendInvitations = async (
   });
   const updated = await store.trainingSessions.update(scope, no, (old) =>
     old.rev === session.rev
-      ? { record: { ...old, invited: { sequence, people: current } }, action: 'invited', deliveries }
+      ? {
+          record: { ...old, invited: { sequence, people: isOver ? earlier : current } },
+          action: 'invited',
+          deliveries,
+        }
       : undefined,
   );
   return updated ?? session;

@@ -10,6 +10,7 @@ import { barSeparated } from '../../options/parse.ts';
 import { formatTime, joined, labelled, lines, paragraphs } from '../../output/format.ts';
 import { dueText } from '../../output/live.ts';
 import { facts, table } from '../../output/table.ts';
+import { words } from '../training/options.ts';
 
 const documentOf = (text: string) => {
   const [id, title, owner, ...rest] = barSeparated(text);
@@ -36,6 +37,8 @@ const addOptions: BodyOptions<BodyOf<'/v1/regulations'>> = {
   'release': { flags: '--release <release>', parse: releaseOf },
   'documents': { flags: '--document <what>', repeat: true, parse: documentOf },
   'readers': { flags: '--reader <person>', repeat: true },
+  'affects.documents': { flags: '--affects-document <no>', repeat: true },
+  'affects.courses': { flags: '--affects-course <id>', repeat: true },
 };
 
 const regulationsTable = (items: Regulation[]): string =>
@@ -80,6 +83,31 @@ const traceSheet = (trace: RegulationDetail): string => {
         training: trace.reading.course,
         state: state(read),
       })),
+    ),
+    // An older server sends none.
+    ...(trace.affected ?? []).map(({ id, title, revision, state: progress, people }) =>
+      lines(
+        labelled(
+          joined(
+            ' ',
+            id,
+            oneLine(title),
+            revision !== undefined && words()('revision', { number: revision }),
+          ),
+          words()(`affected.${progress}`),
+        ),
+        table(
+          people.map(({ person, customer, doneAt, dueOn }) => ({
+            ...{
+              person,
+              customer,
+              state: state(doneAt !== undefined),
+              completed: formatTime(doneAt),
+              due: dueOn,
+            },
+          })),
+        ),
+      ),
     ),
   );
 };

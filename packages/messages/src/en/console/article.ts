@@ -1,4 +1,5 @@
 export const article = {
+  'page.training': 'Documents and training',
   'page.knowledge': 'Knowledge base',
 
   'article.view.all': 'All',

@@ -315,6 +315,8 @@ export const delivery = {
   'sqlState.P0001': 'Rejected by a trigger ({code})',
   'sqlState.other': 'Rejected by the target database ({code})',
   'release.modules': 'Changed modules',
+  'affects.documents': 'Affected documents',
+  'affects.courses': 'Affected courses',
   'release.modulesHint': 'Publishing flags their knowledge base articles for review.',
   'explain.checksumRecorded': 'A checksum of the data was recorded.',
   'explain.upgradeRollback': 'Undo each step or restore the snapshot, as rehearsed, then repeat the checks.',

@@ -129,6 +129,12 @@ export const training = {
   'mail.affected.text':
     '{value} affects {id} “{title}”. Update it, or record that it needs no change.\n\n{url}',
 
+  'cli.yesOrNo': 'Enter yes or no.',
+  'cli.result': 'Write PERSON=SCORE or PERSON=absent.',
+  'cli.absent': 'Absent',
+  'cli.retired': 'Retired',
+  'cli.course': 'Pass mark {passMark}, valid for {validMonths} months',
+
   'print.printed': 'Printed',
   'print.uncontrolled': 'A printed copy is not controlled. Check the revision before use.',
   'print.coverSheet':

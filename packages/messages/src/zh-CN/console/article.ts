@@ -2,6 +2,7 @@ import type { article as en } from '../../en/console/article.ts';
 import type { Translation } from '../../translate.ts';
 
 export const article = {
+  'page.training': '文件与培训',
   'page.knowledge': '知识库',
 
   'article.view.all': '全部',

@@ -302,6 +302,8 @@ export const delivery = {
   'sqlState.P0001': '被触发器拒绝（{code}）',
   'sqlState.other': '被目标库拒绝（{code}）',
   'release.modules': '涉及模块',
+  'affects.documents': '受影响的受控文件',
+  'affects.courses': '受影响的课程',
   'release.modulesHint': '发布后，这些模块的知识库文章会被标记为待复审。',
   'explain.checksumRecorded': '已记录数据的校验值。',
   'explain.upgradeRollback': '按演练的方式逐步撤销或从快照恢复，然后重新执行各项检查。',

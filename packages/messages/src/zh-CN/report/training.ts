@@ -128,6 +128,12 @@ export const training = {
   'mail.affected.subject': '{id} 受 {value} 影响，请评估更新',
   'mail.affected.text': '{value} 影响 {id}“{title}”。请更新内容，或登记“无需修订”。\n\n{url}',
 
+  'cli.yesOrNo': '请填写 yes 或 no。',
+  'cli.result': '格式为 人员=分数，缺席写 人员=absent。',
+  'cli.absent': '缺席',
+  'cli.retired': '已停用',
+  'cli.course': '及格线 {passMark}，有效期 {validMonths} 个月',
+
   'print.printed': '打印时间',
   'print.uncontrolled': '打印件不受控，使用前请核对版本。',
   'print.coverSheet': '本页是文件“{name}”的封面，原文件请在文件页面下载。',

@@ -13,13 +13,16 @@ import { adminSearch } from '../features/admin/search.ts';
 import { articleRoutes } from '../features/article/routes.ts';
 import { assessmentRoute } from '../features/assessment/routes.ts';
 import { biRoutes } from '../features/bi/routes.ts';
+import { documentRoutes } from '../features/document/routes.ts';
 import { upgradesSearch } from '../features/fleet/search.ts';
 import { migrationsSearch } from '../features/migration/list-search.ts';
 import { migrationSearch } from '../features/migration/search.ts';
 import { reportsSearch } from '../features/report/search.ts';
 import { resultsSearch } from '../features/search/search.ts';
+import { surveyRoute } from '../features/survey/routes.ts';
 import { boardSearch } from '../features/ticket/board/search.ts';
 import { ticketsSearch } from '../features/ticket/list/search.ts';
+import { trainingRoutes } from '../features/training/routes.ts';
 import { workSearch } from '../features/work/search.ts';
 import { textIn } from '../parts/search.ts';
 import { Failed, Loading } from '../parts/state.tsx';
@@ -241,6 +244,9 @@ export const router = createRouter({
     record,
     admin,
     ...articleRoutes(root),
+    ...documentRoutes(root),
+    ...trainingRoutes(root),
+    surveyRoute(root),
     ...adminRoutes(root),
     ...supportRoutes(root),
     ...biRoutes(root),

@@ -5,7 +5,6 @@ import {
   type DocumentRevision,
   documentStates,
   documentTypes,
-  effectiveOf,
   latestOf,
   shownOf,
   stateOf,
@@ -84,8 +83,9 @@ export const documentViewer = async ({ store, now }: IntakeDeps, scope: Scope, i
   return (document: ControlledDocument) => {
     const shown = shownOf(document);
     const revisions = inFull ? document.revisions : [...new Set([shown, latestOf(document)])];
-    const open = (effectiveOf(document) && causes?.ofDocument(document)) ?? [];
-    const needsReview = open.length > 0 || (document.reviewOn ?? '9999') <= dayAt(now());
+    const open = causes?.ofDocument(document) ?? [];
+    const needsReview =
+      document.reviewOn !== undefined && (open.length > 0 || document.reviewOn <= dayAt(now()));
     return toResponse(documentSchema, {
       ...{ ...document, title: shown.content.title, state: stateOf(shown), revision: shown.number },
       revisions: revisions.map((one) => revisionView(scope, one)),

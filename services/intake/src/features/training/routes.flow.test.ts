@@ -56,6 +56,8 @@ test('invitations are calendar events that a change updates and a cancellation r
       text: `${event.sequence} ${recipient} ${calendar.method} ${event.duration.toSeconds() / 60}`,
     };
   });
+  const past = await plan('invite', { startsAt: new Date(t.clock.now - day).toISOString() });
+  expect(await t.mail(past.json.no)).toEqual([]);
   expect(new Set(events.map(({ uid }) => uid)).size).toBe(1);
   expect(events.map(({ text }) => text).sort()).toEqual([
     ...['0 abe REQUEST 120', '0 ada REQUEST 120', '0 ann REQUEST 120'],

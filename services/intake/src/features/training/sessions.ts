@@ -77,9 +77,8 @@ export const sessionRoutes: Routes = (app, deps) => {
     response: page(sessionSchema),
     handle: async (c) => {
       const { scope } = c.var;
-      const { customer, ...filter } = readQuery(c, query);
-      const { items, nextCursor } = await store.trainingSessions.list(scope, filter);
-      const shown = items.filter((one) => isShown(scope, one) && one.customer === (customer ?? one.customer));
+      const { items, nextCursor } = await store.trainingSessions.list(scope, readQuery(c, query));
+      const shown = items.filter((one) => isShown(scope, one));
       return c.json({ items: await Promise.all(shown.map((one) => view(scope, one))), nextCursor });
     },
   });

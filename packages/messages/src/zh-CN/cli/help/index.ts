@@ -13,6 +13,7 @@ import { protection } from './protection.ts';
 import { register } from './register.ts';
 import { search } from './search.ts';
 import { ticket } from './ticket.ts';
+import { training } from './training.ts';
 import { upgrade } from './upgrade.ts';
 
 export const help = {
@@ -31,5 +32,6 @@ export const help = {
   ...register,
   ...search,
   ...ticket,
+  ...training,
   ...upgrade,
 };

@@ -4,7 +4,7 @@ import { Alert, Badge, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { UpgradeDetail } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
-import type { ComponentType } from 'react';
+import { type ComponentType, Suspense } from 'react';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -17,6 +17,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { ChangeContent, changeQuery, RiskBadge } from '../change/index.ts';
+import { RevisionBasis } from '../document/index.ts';
 import { AcceptedRisks, Checks, runQuery, useFindingTitle } from '../migration/index.ts';
 import {
   PlanWarnings,
@@ -186,7 +187,14 @@ const OfTicket = ({ approval: { subject, gate, record } }: Props) => {
   );
 };
 
+const OfRevision = ({ approval: { no, subject, record } }: Props) => (
+  <Suspense fallback={<Loading />}>
+    <RevisionBasis no={subject.id} number={record.version} approval={no} />
+  </Suspense>
+);
+
 const kinds: Record<string, [needs: Action, content: ComponentType<Props>]> = {
+  revision: ['document.read', OfRevision],
   change: ['change.read', OfChange],
   upgrade: ['upgrade.read', OfUpgrade],
   migration: ['migration.read', OfMigration],

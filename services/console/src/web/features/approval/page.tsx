@@ -27,7 +27,9 @@ const About = ({ approval }: { approval: Approval }) => {
   const t = useT();
   const nameOf = useNameOf();
   const { subject, record, policy, window } = approval;
-  const known = policyIds.find((id) => id === policy.id);
+  const known = ([...policyIds, 'document-review', 'document-approval'] as const).find(
+    (id) => id === policy.id,
+  );
   const due = approval.breakGlass ?? approval.retrospective;
   return (
     <Facts

@@ -1,18 +1,16 @@
 /** An article's revisions, and what each one changed. */
+
 import { Badge, Group, NativeSelect, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import classes from './article.module.css';
 import { stateColors } from './badges.tsx';
-import { differences } from './differences.ts';
 import { useProperties } from './properties.ts';
 import { type Content, type Revision, revisionsQuery } from './queries.ts';
-
-const tags = { same: 'span', added: 'ins', removed: 'del' } as const;
+import { TextDiff } from './text-diff.tsx';
 
 export const Diff = ({ before, after }: { before: Content | undefined; after: Content }) => {
   const propertiesOf = useProperties();
@@ -21,16 +19,7 @@ export const Diff = ({ before, after }: { before: Content | undefined; after: Co
       content &&
       [content.title, ...propertiesOf(content).map((pair) => pair.join(': ')), '', content.body].join('\n'),
   );
-  const parts = useMemo(() => differences(old, next), [old, next]);
-  return (
-    <div className={classes.diff} translate="no">
-      {parts.map(({ kind, text }, i) => {
-        const Tag = tags[kind];
-        // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity but their order
-        return <Tag key={i}>{text}</Tag>;
-      })}
-    </div>
-  );
+  return <TextDiff before={old} after={next} />;
 };
 
 export const RevisionLine = ({ revision: { number, state, edited, reviewed } }: { revision: Revision }) => {

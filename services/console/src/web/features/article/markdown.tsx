@@ -19,11 +19,11 @@ const components: Components = {
   input: ({ checked }) => (checked ? '☑' : '☐'),
 };
 
-/** `images` is the URL under which an image's hash is found. */
-export const Markdown = ({ text, lang, images }: { text: string; lang: string; images: string }) => {
+/** `images` is the URL under which an image's hash is found. Without it, no image is shown. */
+export const Markdown = ({ text, lang, images }: { text: string; lang: string; images?: string }) => {
   const urlOf = (url: string, attribute: string): string | undefined => {
     const sha256 = /^attachment:([0-9a-f]{64})$/.exec(url)?.[1];
-    if (sha256 !== undefined) return `${images}/${sha256}`;
+    if (sha256 !== undefined) return images && `${images}/${sha256}`;
     return attribute === 'src' ? undefined : defaultUrlTransform(url);
   };
   return (

@@ -3,12 +3,14 @@
 import { Button, Grid, Stack, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { Suspense } from 'react';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { Inbox } from '../approval/index.ts';
 import { TicketTable, useLiveTickets } from '../ticket/index.ts';
+import { Duties } from '../training/index.ts';
 import { Answers } from './awaiting-reply.tsx';
 
 const OpenTickets = () => {
@@ -52,6 +54,9 @@ export const PortalPage = () => {
               {t('portal.actionRequired')}
             </Title>
             <Answers />
+            <Suspense>
+              <Duties />
+            </Suspense>
             <Title order={2} size="h5">
               {t('common.awaitingYourSignature')}
             </Title>

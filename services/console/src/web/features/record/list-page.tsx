@@ -29,6 +29,7 @@ const withOwnPages = [
   'saved-replies',
   'visits',
   'remote-sessions',
+  ...['documents', 'courses', 'training-sessions', 'assignments', 'surveys', 'survey-plans'],
 ];
 
 const RecordList = ({ type }: { type: RecordType }) => {

@@ -1,8 +1,10 @@
 /** One regulation: how far each site, document and reader is. */
+
 import { Badge, Grid, Group, Progress, Stack, Text } from '@mantine/core';
 import type { RegulationDetail } from '@perennial/client/client';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { Suspense } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
@@ -20,6 +22,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { ChangeStateBadge } from '../change/index.ts';
+import { Affected } from '../training/index.ts';
 
 type Props = { regulation: RegulationDetail };
 
@@ -127,7 +130,8 @@ export const RegulationPage = () => {
   if (!regulation) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
   const { title, source, effectiveOn, release, changes, sites, documents, readers, clock, open, author } =
     regulation;
-  const total = sites.length + documents.length + readers.length;
+  const { affected } = regulation;
+  const total = [sites, documents, readers, affected, ...affected.map(({ people }) => people)].flat().length;
   return (
     <Stack>
       <BackLink to="/changes" search={{ tab: 'regulations' }}>
@@ -179,6 +183,7 @@ export const RegulationPage = () => {
                 ]}
               />
             </Section>
+            <Suspense>{affected.length === 0 ? null : <Affected items={affected} />}</Suspense>
             {documents.length === 0 ? null : <Documents regulation={regulation} />}
           </Stack>
         </Grid.Col>

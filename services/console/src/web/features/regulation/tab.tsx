@@ -1,4 +1,5 @@
 /** The list of regulations, and the form that adds one. */
+
 import { Badge, Text } from '@mantine/core';
 import { riskClasses } from '@perennial/domain/change/rules';
 import { IconPlus } from '@tabler/icons-react';
@@ -8,6 +9,7 @@ import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { useAffectsFields } from '../../parts/affects.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -66,6 +68,7 @@ const AddRegulation = ({ taken }: { taken: readonly { id: string }[] }) => {
       half,
       when: hasRelease,
     },
+    ...useAffectsFields(),
     { kind: 'entries', of: 'people', name: 'readers', label: d('regulation.readers'), optional },
     {
       kind: 'rows',

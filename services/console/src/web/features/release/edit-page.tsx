@@ -1,4 +1,5 @@
 /** Writes a new release as a draft, or edits a draft. */
+
 import { Stack, Text } from '@mantine/core';
 import type { Release } from '@perennial/client/client';
 import { releaseId, releaseKinds } from '@perennial/domain/release/rules';
@@ -8,6 +9,7 @@ import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { useAffectsFields } from '../../parts/affects.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -79,6 +81,7 @@ const Editor = ({ release: given }: { release?: Release }) => {
       hint: d('release.modulesHint'),
       optional,
     },
+    ...useAffectsFields(),
     list('artefacts', line('name', t('common.name')), line('sha256', 'SHA-256')),
     list('migrations', line('id', t('common.id')), line('title', t('common.title')), {
       kind: 'flag',

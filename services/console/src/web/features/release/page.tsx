@@ -212,6 +212,8 @@ export const ReleasePage = () => {
                   [d('change.kind'), t(`releaseKind.${kind}`)],
                   [d('release.from'), from],
                   [d('release.modules'), release.modules?.map((one) => nameOf('modules', one)).join(', ')],
+                  [d('affects.documents'), release.affects?.documents.join(', ')],
+                  [d('affects.courses'), release.affects?.courses.join(', ')],
                   [d('release.platforms'), ranges(platforms)],
                   [d('release.interfaces'), ranges(interfaces)],
                   [

@@ -1,0 +1,161 @@
+import type { ControlledDocument } from '@perennial/client/client';
+import { documentStates, documentTypes, signerRoles } from '@perennial/domain/document/rules';
+import type { AddCommands } from '../../cli.ts';
+import { decode, readBytes } from '../../files/read.ts';
+import type { BodyOf } from '../../http/api.ts';
+import { download } from '../../http/reporting.ts';
+import { bodyOptions, required } from '../../options/body.ts';
+import { choice, integer } from '../../options/common.ts';
+import { wholeNumber } from '../../options/parse.ts';
+import { withRequiredReason } from '../../options/reason.ts';
+import { formatTime, joined, labelled, paragraphs, shortHash } from '../../output/format.ts';
+import { facts, table } from '../../output/table.ts';
+import { attach } from '../attachment/index.ts';
+import { audienceOptions, audienceText, number, repeated, words, yesOrNo } from '../training/options.ts';
+
+const content = {
+  title: '--title <text>',
+  language: { flags: '--language <language>', choices: ['zh-CN', 'en'] },
+  text: '--text <file>',
+  file: '--file <file>',
+  summary: '--summary <text>',
+  causes: repeated('--cause <cause>'),
+  retraining: yesOrNo('--retraining'),
+  effectiveOn: '--effective <date>',
+} as const;
+
+const settings = {
+  type: { flags: '--type <type>', choices: documentTypes },
+  owner: '--owner <person>',
+  ...audienceOptions,
+  dueDays: number('--due-days <n>'),
+  reviewMonths: number('--review-months <n>'),
+  keepYears: number('--keep-years <n>'),
+} as const;
+
+const sheet = ({ no, title, type, state, control, revisions }: ControlledDocument): string =>
+  paragraphs(
+    facts({
+      ...{
+        no,
+        title,
+        kind: words()(`type.${type}`),
+        state: words()(`state.${state}`),
+        owner: control?.owner,
+      },
+      recipient: control && audienceText(control.audience),
+      review: joined(' ', control?.reviewOn, ...(control?.openCauses ?? [])),
+      awaitingApproval: revisions.at(-1)?.waitsFor,
+    }),
+    table(
+      revisions.map(({ number, state, effectiveAt, effectiveOn, review, approval, sha256, summary }) => ({
+        ...{
+          revision: number,
+          state: words()(`state.${state}`),
+          effectiveFrom: formatTime(effectiveAt) || effectiveOn,
+        },
+        ...{
+          signatures: joined(', ', review?.name, approval?.name),
+          id: shortHash(sha256),
+          description: summary,
+        },
+      })),
+    ),
+  );
+
+export const addDocuments: AddCommands = (program, cli) => {
+  const { intake } = cli;
+  const parent = program.command('document');
+  const command = (name: string) => parent.command(name).argument('<no>');
+  /** The options name local files, but the API takes a text and a hash. */
+  const withFiles = async <Body extends { text?: string; file?: string }>(body: Body): Promise<Body> => ({
+    ...body,
+    ...(body.text !== undefined && { text: decode(await readBytes(cli, body.text)) }),
+    ...(body.file !== undefined && { file: (await attach(cli, body.file)).sha256 }),
+  });
+
+  const add = parent.command('add');
+  const added = bodyOptions<BodyOf<'/v1/documents'>>(add, cli, {
+    ...{ ...content, ...settings, title: required(content.title) },
+    type: { ...settings.type, required: true },
+  });
+  add.action(async () => cli.print(intake.post('/v1/documents', { body: await withFiles(added()) }), sheet));
+
+  parent
+    .command('list')
+    .addOption(choice('--type <type>', documentTypes))
+    .addOption(choice('--state <state>', documentStates))
+    .action((query) =>
+      cli.printPage(intake.get('/v1/documents', { query }), (items) =>
+        table(
+          items.map(({ no, title, revision, revisions, control }) => ({
+            ...{ no, revision, state: revisions.map(({ state }) => words()(`state.${state}`)).join(', ') },
+            ...{ review: control?.reviewOn, title },
+          })),
+        ),
+      ),
+    );
+  command('show').action((no) => cli.print(intake.get('/v1/documents/{no}', { no }), sheet));
+
+  const edit = command('edit');
+  const edited = bodyOptions<BodyOf<'/v1/documents/{no}/draft'>>(edit, cli, content);
+  edit.action(async (no) =>
+    cli.print(intake.post('/v1/documents/{no}/draft', { no, body: await withFiles(edited()) }), sheet),
+  );
+
+  command('submit')
+    .addOption(choice('--reviewer <role>', signerRoles))
+    .addOption(choice('--approver <role>', signerRoles))
+    .action((no, body) => cli.print(intake.post('/v1/documents/{no}/submit', { no, body }), sheet));
+
+  for (const step of ['recall', 'discard', 'review', 'withdraw'] as const)
+    command(step)
+      .option('--reason <text>')
+      .action(async (no, options) =>
+        cli.print(
+          intake.post(`/v1/documents/{no}/${step}`, { no, body: await withRequiredReason(cli, options) }),
+          sheet,
+        ),
+      );
+
+  const set = command('set');
+  const changed = bodyOptions<BodyOf<'/v1/documents/{no}/settings'>>(set, cli, {
+    ...settings,
+    reason: '--reason <text>',
+  });
+  set.action(async (no) =>
+    cli.print(
+      intake.post('/v1/documents/{no}/settings', { no, body: await withRequiredReason(cli, changed()) }),
+      sheet,
+    ),
+  );
+
+  command('destroy')
+    .argument('<revision>', '', wholeNumber)
+    .option('--reason <text>')
+    .action(async (no, revision, options) => {
+      const body = { revision, ...(await withRequiredReason(cli, options)) };
+      await cli.print(intake.post('/v1/documents/{no}/destroy', { no, body }), sheet);
+    });
+
+  command('confirm')
+    .argument('<revision>', '', wholeNumber)
+    .action((no, revision) =>
+      cli.print(intake.post('/v1/documents/{no}/read', { no, body: { revision } }), () =>
+        labelled(`${no} ${words()('revision', { number: revision })}`, words()('standing.read')),
+      ),
+    );
+
+  command('export')
+    .addOption(integer('--revision <n>'))
+    .addOption(choice('--format <format>', ['pdf', 'html']).default('pdf'))
+    .option('--out <file>')
+    .action((no, { revision, format, out }) =>
+      download(
+        cli,
+        `document.${format}`,
+        { no, ...(revision && { revision: `${revision}` }) },
+        out ?? `${no}.${format}`,
+      ),
+    );
+};

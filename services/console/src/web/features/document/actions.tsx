@@ -1,0 +1,104 @@
+/** What can be done with a document, and with the revision that is shown. */
+import type { ControlledDocument, DocumentRevision } from '@perennial/client/client';
+import { signerRoles } from '@perennial/domain/document/rules';
+import { useQuery } from '@tanstack/react-query';
+import { postForm } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { useTrainingT } from '../../i18n/training.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Field } from '../../parts/form/fields.ts';
+import { ButtonLink } from '../../parts/links.tsx';
+import { standingsQuery } from '../../parts/standings.tsx';
+import { todayIn } from '../../parts/today.ts';
+import { useSettingsFields } from './settings.ts';
+
+type Props = { document: ControlledDocument; revision: DocumentRevision };
+type Step = 'submit' | 'recall' | 'discard' | 'withdraw' | 'review' | 'destroy';
+
+const changes = ['training'];
+
+export const ConfirmReading = ({ document: { no }, revision: { number, title } }: Props) => {
+  const [[s], me] = [useTrainingT(), useMe()];
+  const { data } = useQuery(standingsQuery({ item: no, person: me.id }));
+  const [own] = data?.items ?? [];
+  if (own?.state === 'read' && own.record) return s('read.done', { date: own.record.date.slice(0, 10) });
+  return own?.required && me.can('document.confirm') ? (
+    <DialogButton
+      variant="filled"
+      label={s('read')}
+      intro={s('read.statement', { no, title, number })}
+      form={{ fields: [], bodyOf: () => ({ revision: number }) }}
+      send={(body) => postForm('/v1/documents/{no}/read', { params: { no }, body })}
+      changes={changes}
+    />
+  ) : null;
+};
+
+export const Settings = ({ document: { no, type, control, rev } }: Pick<Props, 'document'>) => {
+  const [t, [s], fields] = [useT(), useTrainingT(), useSettingsFields()];
+  if (!useMe().can('document.control') || !control) return null;
+  const { owner, audience, dueDays, reviewMonths, keepYears } = control;
+  const record = { type, owner, audience, dueDays, reviewMonths, keepYears, rev };
+  return (
+    <DialogButton
+      label={s('change')}
+      title={s('settings')}
+      submit={s('save')}
+      form={bind([...fields, { kind: 'line', name: 'reason', label: t('common.reason') }], record)}
+      send={(body) => postForm('/v1/documents/{no}/settings', { params: { no }, body })}
+      changes={changes}
+    />
+  );
+};
+
+export const Actions = ({ document: { no, rev, revisions }, revision }: Props) => {
+  const [t, [s], { can }] = [useT(), useTrainingT(), useMe()];
+  const { state, number, waitsFor, keepUntil = '9999', destruction } = revision;
+  const reason: Field[] = [{ kind: 'text', name: 'reason', label: t('common.reason') }];
+  const step = (name: Step, fields = reason, more = {}) => (
+    <DialogButton
+      variant={name === 'submit' ? 'filled' : 'default'}
+      label={s(`step.${name}`)}
+      intro={s(`step.${name}.about`)}
+      form={bind(fields, undefined)}
+      send={(body) =>
+        postForm(`/v1/documents/{no}/${name}`, { params: { no }, body: { ...body, ...more, rev } })
+      }
+      changes={changes}
+    />
+  );
+  const choices = choicesOf(signerRoles, (role) => t(`role.${role}`));
+  const signers: Field[] = [
+    { kind: 'pick', name: 'reviewer', label: s('reviewer'), choices, initially: 'lead', half: true },
+    { kind: 'pick', name: 'approver', label: s('approver'), choices, initially: 'qa', half: true },
+  ];
+  const isSubmitted = (of = state) => of === 'in-review' || of === 'in-approval' || of === 'approved';
+  const latest = revisions.at(-1)?.state;
+  const [writes, controls] = [can('document.write'), can('document.control')];
+  return (
+    <>
+      {controls && state === 'effective' && step('review')}
+      {controls && state === 'effective' && step('withdraw')}
+      {controls &&
+        !destruction &&
+        keepUntil < todayIn('Asia/Shanghai') &&
+        step('destroy', reason, { revision: number })}
+      {writes && isSubmitted() && step('recall')}
+      {writes && (state === 'draft' || isSubmitted()) && step('discard')}
+      {writes && !isSubmitted(latest) && (
+        <ButtonLink size="xs" variant="default" to="/documents/$no/edit" params={{ no }}>
+          {s(latest === 'draft' ? 'document.edit' : 'document.revise')}
+        </ButtonLink>
+      )}
+      {writes && state === 'draft' && step('submit', signers)}
+      {waitsFor && can('approval.read') && (
+        <ButtonLink size="xs" to="/approvals/$no" params={{ no: waitsFor }}>
+          {s('toApproval')}
+        </ButtonLink>
+      )}
+    </>
+  );
+};

@@ -1,0 +1,147 @@
+/** The list of training sessions, and the form that plans one. */
+import { Badge, Button, Group, Stack } from '@mantine/core';
+import type { TrainingSession } from '@perennial/client/client';
+import { trainingMethods } from '@perennial/domain/training/rules';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import { api, postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
+import { coursesQuery } from '../../api/training.ts';
+import { useT } from '../../i18n/hooks.ts';
+import { useTrainingT } from '../../i18n/training.ts';
+import { usePeople } from '../../parts/audience.tsx';
+import { DataTable } from '../../parts/data-table.tsx';
+import { bind } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Field } from '../../parts/form/fields.ts';
+import { Instant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
+
+const [half, optional] = [true, true] as const;
+
+export const SessionBadge = ({ state }: Pick<TrainingSession, 'state'>) => (
+  <Badge
+    variant="light"
+    color={{ planned: 'blue', held: 'teal', cancelled: 'gray' }[state]}
+    miw="max-content"
+  >
+    {useTrainingT()[1](`session.${state}`)}
+  </Badge>
+);
+
+export const useSessionFields = (session?: TrainingSession): Field[] => {
+  const [[s, r], me, peopleOf] = [useTrainingT(), useMe(), usePeople()];
+  const methods = choicesOf(trainingMethods, (method) => r(`method.${method}`));
+  return [
+    { kind: 'instant', name: 'startsAt', label: s('startsAt'), half },
+    { kind: 'number', name: 'minutes', label: r('field.minutes'), optional: !session, half },
+    {
+      kind: 'pick',
+      name: 'method',
+      label: r('field.method'),
+      choices: methods,
+      initially: 'classroom',
+      half,
+    },
+    { kind: 'entry', of: 'people', name: 'trainer', label: r('field.trainer'), initially: me.id, half },
+    { kind: 'line', name: 'location', label: s('location'), optional: !session?.location },
+    {
+      ...{ kind: 'many', name: 'attendees', label: s('attendees'), optional: !session },
+      ...{
+        choices: peopleOf(session && (session.customer ?? null)),
+        hint: session ? undefined : s('attendees.hint'),
+      },
+    },
+    { kind: 'flag', name: 'upcoming', label: s('upcoming'), optional },
+  ];
+};
+
+export const PlanSession = ({ course }: { course?: string }) => {
+  const [[s, r], fields, navigate] = [useTrainingT(), useSessionFields(), useNavigate()];
+  const courses = useQuery(coursesQuery).data?.items.filter(({ retired }) => !retired) ?? [];
+  const choices = courses.map(({ id, title }) => ({ value: id, label: title }));
+  return (
+    <DialogButton
+      variant="filled"
+      label={s('session.add')}
+      intro={s('session.about')}
+      form={bind(
+        [
+          { kind: 'pick', name: 'course', label: r('field.course'), choices, initially: course, half },
+          {
+            kind: 'entry',
+            of: 'customers',
+            name: 'customer',
+            label: r('field.customer'),
+            hint: s('session.customer'),
+            optional,
+            half,
+          },
+          ...fields,
+          { kind: 'line', name: 'ticket', label: s('session.ticket'), placeholder: 'T-1001', optional, half },
+        ],
+        undefined,
+      )}
+      send={async (body, idempotencyKey) => {
+        const { no } = await postForm('/v1/training-sessions', { body, idempotencyKey });
+        await navigate({ to: '/training/sessions/$no', params: { no } });
+      }}
+      changes={['training']}
+    />
+  );
+};
+
+export const SessionTable = ({ course }: { course?: string }) => {
+  const [t, [s, r], nameOf] = [useT(), useTrainingT(), useNameOf()];
+  const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
+    queryKey: ['training', 'sessions', { course }],
+    queryFn: ({ signal, pageParam }) =>
+      api.get('/v1/training-sessions', { query: { ...(course && { course }), ...pageParam }, signal }),
+    initialPageParam: {},
+    getNextPageParam: ({ nextCursor: cursor }): { cursor?: string } | undefined =>
+      cursor ? { cursor } : undefined,
+    staleTime: 0,
+  });
+  return (
+    <>
+      <DataTable
+        query={{ error, data: data && { items: data.pages.flatMap(({ items }) => items) } }}
+        keyOf={({ no }) => no}
+        none={s('sessions.none')}
+        how={s('session.about')}
+        columns={[
+          [
+            r('field.session'),
+            ({ no, title }) => (
+              <TextLink to="/training/sessions/$no" params={{ no }} size="sm" translate="no" data-row>
+                {course ? no : `${no} ${title}`}
+              </TextLink>
+            ),
+          ],
+          [s('startsAt'), ({ startsAt }) => <Instant at={startsAt} />],
+          [r('field.customer'), ({ customer }) => nameOf('customers', customer) ?? s('audience.staff')],
+          [r('field.trainer'), ({ trainerName }) => trainerName],
+          [r('field.state'), ({ state }) => <SessionBadge state={state} />],
+        ]}
+      />
+      {hasNextPage ? (
+        <Button variant="default" size="xs" onClick={() => void fetchNextPage()}>
+          {t('record.more')}
+        </Button>
+      ) : null}
+    </>
+  );
+};
+
+export const Sessions = () => (
+  <Stack gap="sm">
+    {useMe().can('course.write') ? (
+      <Group justify="end">
+        <PlanSession />
+      </Group>
+    ) : null}
+    <SessionTable />
+  </Stack>
+);
