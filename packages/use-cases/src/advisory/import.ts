@@ -1,3 +1,5 @@
+import type { Advisory } from '@perennial/domain/advisory/record';
+import { canonicalText } from '@perennial/domain/probe/check-set';
 import type { OsvAdvisory } from '@perennial/domain/advisory/osv';
 import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -7,7 +9,10 @@ import { trackPatches } from './track.ts';
 
 const max = 5_000;
 
-/** A known advisory is replaced only by one that was modified later. */
+/** Go's source files all have the same `modified`, so one that differs at the same time counts as newer too. */
+const replaces = (osv: OsvAdvisory, old: Advisory): boolean =>
+  old.modifiedAt <= osv.modifiedAt && canonicalText({ ...old, ...osv }) !== canonicalText(old);
+
 export const importAdvisories = async (deps: UseCaseDeps, scope: Scope, given: readonly OsvAdvisory[]) => {
   const { advisories } = deps.store;
   const known = new Set((await advisories.list(scope)).items.map(({ id }) => id));
@@ -16,10 +21,10 @@ export const importAdvisories = async (deps: UseCaseDeps, scope: Scope, given: r
   const counts = { added: 0, updated: 0, unchanged: 0 };
   for (const osv of given) {
     const found = await advisories.create(scope, { ...osv, openedAt: deps.now() }, 'imported');
-    const isNewer = found.modifiedAt < osv.modifiedAt;
+    const isNewer = replaces(osv, found);
     if (isNewer)
       await advisories.update(scope, osv.id, (old) =>
-        old.modifiedAt < osv.modifiedAt ? { record: { ...old, ...osv }, action: 'updated' } : undefined,
+        replaces(osv, old) ? { record: { ...old, ...osv }, action: 'updated' } : undefined,
       );
     counts[isNewer ? 'updated' : known.has(osv.id) ? 'unchanged' : 'added'] += 1;
     known.add(osv.id);

@@ -12,6 +12,6 @@ export const prevention = {
   'tab.backups': '备份',
   'tab.drills': '灾备演练',
   'tab.reviews': '安全审查',
-  'tab.advisories': '漏洞通告',
+  'tab.advisories': '安全公告',
   'tab.customizations': '定制开发',
 } satisfies Translation<typeof en>;

@@ -287,6 +287,7 @@ test('an upgrade closes a patch deadline, but not one to a release without an SB
 
   await send('/v1/advisories', osv('C-1', { aliases: [], modified: ago(0), withdrawn: ago(0) }));
   expect(await send('/v1/advisories', osv('C-1'))).toMatchObject({ unchanged: 1 });
+  expect(await send('/v1/advisories', osv('B-1', { summary: 'Reworded' }))).toMatchObject({ updated: 1 });
   expect(await atAcme('C-1')).toMatchObject({ closure: 'withdrawn' });
   await install('1.1.0');
   expect(await atAcme()).toMatchObject({ verdict: 'unknown', dueAt, ticket, matches: [{ cause: 'noSbom' }] });
