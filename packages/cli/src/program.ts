@@ -2,6 +2,7 @@ import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-
 import { locales } from '@perennial/messages/translate';
 import { type AddCommands, type Cli, cliOf } from './cli.ts';
 import { addAgents } from './commands/agent/index.ts';
+import { addAnnualReviews } from './commands/annual-review/index.ts';
 import { addApprovals } from './commands/approval/index.ts';
 import { addAssessments } from './commands/assessment/index.ts';
 import { addAttach } from './commands/attachment/index.ts';
@@ -61,6 +62,7 @@ import { inertIo } from './output/inert.ts';
 const features: readonly AddCommands[] = [
   ...[addStack, addVendor, addBackup],
   ...[addTickets, addBoard, addSearch, addAttach, addDeliveries, addTicketImport],
+  addAnnualReviews,
   ...[addHealthChecks, addCapacity, addCustomizations],
   ...[addContractYears, addProblems],
   ...[addDocuments, addCourses, addTraining, addSurveys],

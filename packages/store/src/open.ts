@@ -4,6 +4,7 @@ import { channel } from 'node:diagnostics_channel';
 import { agentRepository } from './agent/repository.ts';
 import { agentTaskRepository } from './agent/tasks.ts';
 import { alertRepository } from './alert/repository.ts';
+import { annualReports } from './annual-review/repository.ts';
 import { approvalRepository } from './approval/repository.ts';
 import { articleRepository } from './article/repository.ts';
 import { searchMissRepository } from './article/search-misses.ts';
@@ -139,6 +140,7 @@ export const openStore = (options: StoreOptions): Store => {
     registers: guarded(registers),
     contracts: guarded(contracts),
     yearReads: guarded(yearReads(context)),
+    annualReports: guarded(annualReports(context, () => store)),
     problemReads: guarded(problemReads(context)),
     calendars: guarded(calendars),
     holidays: guarded(holidayRepository(context)),

@@ -7,6 +7,7 @@ import type { AuditEvent, PersonalValue, ReadEvent } from '@perennial/domain/aud
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { AgentRepository, AgentTaskRepository } from './agent/port.ts';
 import type { AlertRepository } from './alert/port.ts';
+import type { AnnualReports } from './annual-review/port.ts';
 import type { ApprovalRepository } from './approval/port.ts';
 import type { ArticleRepository } from './article/repository.ts';
 import type { SearchMissRepository } from './article/search-misses.ts';
@@ -168,6 +169,7 @@ export interface Store extends RecordRepositories {
   registers: RegisterRepository;
   contracts: ContractRepository;
   yearReads: YearReads;
+  annualReports: AnnualReports;
   problemReads: ProblemReads;
   calendars: CalendarRepository;
   holidays: HolidayRepository;

@@ -16,7 +16,7 @@ export const jobWorkflowId = (kind: JobKind, { tenant, id }: Job): string => `${
  * sites of an upgrade (`wave/{tenant}/{no}/{number}`).
  */
 const known =
-  /^(?:(ticket|approval|migration|migration-job|diagnosis|quarterly-report|upgrade|erasure|sla-recalculation|change-notice|health-check|due-health-check|customization|contract-year|drill|security-review|paging)\/([^/]+)\/([^/]+)|(wave|site-upgrade)\/([^/]+)\/([^/]+)\/[^/]+|(copy-table|migration-issue)\/([^/]+)\/([^/]+)\/[^/]+\/.+)$/;
+  /^(?:(ticket|approval|migration|migration-job|diagnosis|quarterly-report|upgrade|erasure|sla-recalculation|change-notice|health-check|due-health-check|customization|contract-year|annual-review|assessment|dashboard-delivery|drill|security-review|paging)\/([^/]+)\/([^/]+)|(wave|site-upgrade)\/([^/]+)\/([^/]+)\/[^/]+|(copy-table|migration-issue)\/([^/]+)\/([^/]+)\/[^/]+\/.+)$/;
 
 /** The parts of an id, or undefined when it is none of ours. */
 export const parseWorkflowId = (id: string): { kind: string; tenant: string; no: string } | undefined => {

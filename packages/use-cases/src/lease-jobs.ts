@@ -14,6 +14,7 @@ export const leaseJobs: Record<JobKind, (store: Store, now: number) => Promise<J
   'contract-year': ({ recordJobs }, now) => recordJobs.lease('contractYears', now, leaseMs, batch),
   'customization': ({ recordJobs }, now) => recordJobs.lease('customizations', now, leaseMs, batch),
   'dashboard-delivery': ({ recordJobs }, now) => recordJobs.lease('dashboards', now, leaseMs, batch),
+  'annual-review': ({ recordJobs }, now) => recordJobs.lease('annualReviews', now, leaseMs, batch),
   'assessment': ({ recordJobs }, now) => recordJobs.lease('assessments', now, leaseMs, batch),
   'erasure': async ({ erasures }, now) =>
     (await erasures.lease(now, leaseMs, batch)).map(({ tenant, person }) => ({ tenant, id: person })),

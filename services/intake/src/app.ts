@@ -10,6 +10,7 @@ import type { IntakeDeps, Routes } from './deps.ts';
 import { agentMessageRoute } from './features/agent/messages.ts';
 import { agentRoutes } from './features/agent/routes.ts';
 import { alertmanagerRoute, alertPath } from './features/alert/alertmanager.ts';
+import { annualReviewRoutes } from './features/annual-review/routes.ts';
 import { approvalRoutes } from './features/approval/routes.ts';
 import { articleRoutes } from './features/article/routes.ts';
 import { assessmentRoutes } from './features/assessment/routes.ts';
@@ -115,6 +116,7 @@ const routes: Routes[] = [
   webhookSecretRoutes,
   contractRoutes,
   contractYearRoutes,
+  annualReviewRoutes,
   problemRoutes,
   calendarRoutes,
   runRoutes,

@@ -4,6 +4,7 @@ import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Acme, seedAcme } from './testing/acme.ts';
+import { annualReviewTenancyRows } from './testing/annual-review-rows.ts';
 import { articleTenancyRows } from './testing/article-rows.ts';
 import { assistTenancyRows, widgetRoutes } from './testing/assist-rows.ts';
 import { biTenancyRows } from './testing/bi-rows.ts';
@@ -114,6 +115,7 @@ const table: Row[] = [
   ...fleetRows,
   ...articleTenancyRows,
   ...contractYearTenancyRows,
+  ...annualReviewTenancyRows,
   ...healthCheckTenancyRows,
   ...biTenancyRows,
   ...searchRows,

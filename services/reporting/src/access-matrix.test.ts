@@ -20,6 +20,7 @@ const inputs: Record<string, object> = {
   'sla.attainment': range,
   'sla.evidence': { ...range, level: 'P1', clock: 'response' },
   'reports.quarterly': { contract: 'acme-2026', period: '2026-Q1' },
+  'reports.annual': { no: 'acme-2026.2026' },
   'reports.earlier': { contract: 'acme-2026', period: '2026-Q2' },
   'reports.evidence': { contract: 'acme-2026', period: '2026-Q1', figure: 'backlog' },
   'reports.oversight': { contract: 'acme-2026', period: '2026-Q1' },
@@ -31,6 +32,7 @@ const ofQuarter = '?contract=acme-2026&period=2026-Q1';
 const files = [
   ...reportFormats.flatMap((format) => [
     [`/exports/health-check.${format}`, '?no=HC-1001'] as const,
+    [`/exports/annual-review.${format}`, '?no=acme-2026.2026'] as const,
     [`/exports/drill.${format}`, '?no=DR-1001'] as const,
     [`/exports/migration.${format}`, '?run=M-1001'] as const,
     [`/exports/quarterly.${format}`, ofQuarter] as const,
@@ -43,6 +45,7 @@ const files = [
 ];
 const naming = new Set([
   'reports.quarterly',
+  'reports.annual',
   'reports.earlier',
   'reports.evidence',
   'reports.oversight',

@@ -1,5 +1,6 @@
 /** What this service needs of the store: it reads, and writes nothing but what left it as a file. */
 
+import type { AnnualReports } from '@perennial/store/annual-review/port';
 import type { ApprovalRepository } from '@perennial/store/approval/port';
 import type { AttachmentRepository } from '@perennial/store/attachment/port';
 import type {
@@ -35,6 +36,8 @@ export type ReportingStore = TrainingStore & {
   quarterlyReports: Pick<QuarterlyReportRepository, 'read'>;
   healthChecks: Pick<RecordRepositories['healthChecks'], 'get'>;
   dashboardReports: Pick<RecordRepositories['dashboardReports'], 'get'>;
+  annualReviews: Pick<RecordRepositories['annualReviews'], 'get'>;
+  annualReports: Pick<AnnualReports, 'compose'>;
   assessments: Pick<RecordRepositories['assessments'], 'get'>;
   oversight: Pick<OversightRepository, 'reviews'>;
   seals: Pick<SealRepository, 'checkpoint'>;

@@ -6,6 +6,7 @@ import { declareRoute, requireDeclared } from '@perennial/service-kit/may-declar
 import { type Admission, guard } from '@perennial/service-kit/may-guard';
 import { Hono } from 'hono';
 import type { Printer } from './document/pdf.ts';
+import { annualReviewExport } from './exports/annual-review.ts';
 import { assessmentExport } from './exports/assessment.ts';
 import { dashboardExport, dashboardFormats } from './exports/dashboard.ts';
 import { drillReport } from './exports/drill-report.ts';
@@ -48,6 +49,8 @@ export const reportingRoutes = ({ store, print, now, stopping, onOutage, onError
   for (const format of reportFormats) {
     declareRoute(routes, 'get', `/exports/health-check.${format}`, 'report.export');
     routes.get(`/exports/health-check.${format}`, healthCheckReport(format, { store, print }));
+    declareRoute(routes, 'get', `/exports/annual-review.${format}`, 'report.export');
+    routes.get(`/exports/annual-review.${format}`, annualReviewExport(format, { store, print }));
     declareRoute(routes, 'get', `/exports/assessment.${format}`, 'report.export');
     routes.get(`/exports/assessment.${format}`, assessmentExport(format, { store, print }));
     declareRoute(routes, 'get', `/exports/drill.${format}`, 'report.export');

@@ -1,5 +1,6 @@
 export { approval } from './approval/workflow.ts';
 export {
+  annualReview as 'annual-review',
   assessment,
   changeNotice as 'change-notice',
   customization,

@@ -1,4 +1,5 @@
 /** `npm run demo:year [-- --keep]`: plays one of Acme's past contract years from its first day to its renewal. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,6 +7,7 @@ import { parseArgs } from 'node:util';
 import { runDemo, say } from '@perennial/demo-erp/demo/program';
 import { startStack } from '@perennial/demo-erp/demo/stack';
 import { toldToStop } from '@perennial/demo-erp/demo/told-to-stop';
+import { seedAnnualReview } from '@perennial/devstack/demo/year/annual-review';
 import { firstYearOf } from '@perennial/devstack/demo/year/mark';
 import { withPast } from '@perennial/devstack/demo/year/past';
 import { yearSeeds } from '@perennial/devstack/demo/year/seeds';
@@ -13,6 +15,7 @@ import { addPastContract, seedDesk, seedQuarterlyReports } from '@perennial/devs
 import type { Ready } from '@perennial/devstack/ready';
 import { environment } from '../env.ts';
 import { playYear, showServices } from './play.ts';
+import { showReview } from './review.ts';
 
 const output = fileURLToPath(new URL('../../../../.devstack', import.meta.url));
 
@@ -26,8 +29,10 @@ const work = async (ready: Ready): Promise<void> => {
       `Writing the dated history of contract ${contract}. It is marked as demo history; its signatures are not real.`,
     );
     for (const seed of [seedDesk, ...Object.values(yearSeeds), seedQuarterlyReports]) await seed(past);
+    const review = await seedAnnualReview(past);
     await playYear(ready, past);
     await showServices(past);
+    await showReview(ready, review, output);
     say(`The year in the console: ${ready.console}/contract-years/${firstYearOf(past).id}`);
   });
 };

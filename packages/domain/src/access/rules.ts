@@ -161,6 +161,8 @@ export const procedures = [
   'report.export',
   /** For good. */
   'report.seal',
+  /** Choose an option of a renewal proposal, or decline it. Only the customer's owner can sign the choice. */
+  'renewal.decide',
   /** What is done about a report, by whom and when. */
   'improvement.write',
   /** Tickets drawn for review, and the signatures for them. */
@@ -317,6 +319,7 @@ export const mayCall: Record<Procedure, readonly Role[]> = {
   'delivery.replay': ['lead', 'administrator'],
   'report.read': [...readers, 'administrator', 'auditor'],
   'report.export': [...readers, 'administrator', 'auditor'],
+  'renewal.decide': ['customer-owner', 'lead', 'project-manager'],
   'report.seal': ['lead', 'project-manager'],
   'improvement.write': ['lead', 'qa', 'project-manager'],
   'oversight.read': ['lead', 'qa', 'project-manager', 'administrator', 'auditor'],

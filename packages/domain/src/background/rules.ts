@@ -11,6 +11,7 @@ export const jobKinds = [
   'customization',
   'dashboard-delivery',
   'assessment',
+  'annual-review',
   'contract-year',
   'drill',
   'security-review',

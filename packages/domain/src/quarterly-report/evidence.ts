@@ -44,7 +44,7 @@ const resolved = tickets(resolvedAt, (ticket, at) => ({ amount: at - ticket.open
 export const isDecided = ({ kind, outcome }: PromiseFact): boolean => kind === 'sla' && outcome !== 'running';
 
 /** Void credits are as if they had never been granted, reversed ones were taken back. */
-const isCredited = ({ state }: CreditFact): boolean =>
+export const isCredited = ({ state }: Pick<CreditFact, 'state'>): boolean =>
   state !== 'void' && state !== 'reversed' && state !== 'waived';
 
 const changes =

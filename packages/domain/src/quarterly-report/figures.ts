@@ -35,8 +35,8 @@ const reckon = (
   }
 };
 
-export const figuresOf = (facts: QuarterFacts): Figure[] =>
-  metricIds
+export const figuresOf = (facts: QuarterFacts, wanted: readonly MetricId[] = metricIds): Figure[] =>
+  wanted
     .filter((metric) => !listed.includes(metric))
     .map((metric) => {
       const rows = evidenceOf(facts, metric);

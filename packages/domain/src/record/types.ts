@@ -1,4 +1,5 @@
 import { advisory, patchStatus } from '../advisory/record.ts';
+import { annualReview } from '../annual-review/record.ts';
 import { assessment } from '../assessment/record.ts';
 import { backupPolicy } from '../backup-policy/record.ts';
 import { dashboard, dashboardReport, mappingVersion, metricMapping } from '../bi/record.ts';
@@ -42,6 +43,7 @@ export const recordTypes = {
   dashboards: dashboard,
   dashboardReports: dashboardReport,
   assessments: assessment,
+  annualReviews: annualReview,
   documents: controlledDocument,
   courses: course,
   trainingSessions: trainingSession,

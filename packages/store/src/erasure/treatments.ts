@@ -200,6 +200,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   visits: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
   drills: { none: 'ids, scripts and measurements, which must keep their signed hash' },
   securityReviews: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
+  annualReviews: { retain: 'signatures' },
   assessments: { ...texts, retain: 'signatures', only: ({ state }) => state === 'delivered' },
   healthChecks: { ...texts, retain: 'signatures', only: ({ state }) => state === 'sent' },
   surveys: ofSurvey,

@@ -15,6 +15,7 @@ export type Export = {
     | 'erp-metrics'
     | 'dashboard-report'
     | 'assessment'
+    | 'annual-review'
     | 'tickets';
   /** `tar.gz`, `xlsx`, `csv`, `pdf`, `html`, `json`. */
   format: string;

@@ -33,7 +33,7 @@ import type {
   TicketStory,
 } from '../ports.ts';
 import type { RecordRepositories } from '../record/repository.ts';
-import { storiesOf } from '../report/stories.ts';
+import { storyBatches } from '../report/stories.ts';
 import { namesOf } from './names.ts';
 
 export type FactDeps = {
@@ -51,16 +51,7 @@ export type FactDeps = {
   ) => Promise<Prevention | undefined>;
 };
 
-type Of = { scope: Scope; contract: Contract; period: QuarterFacts['period']; until: number };
-
-/** Tickets whose events are read at once. */
-const together = 500;
-
-/** What belongs to a migration stands in that one's report. */
-const recordsOf = async ({ rows }: StoreContext, { contract, scope, period, until }: Of) => {
-  const found = await storiesOf(rows, scope, { contract, period, now: until });
-  return found.filter(({ run }) => run === undefined);
-};
+export type Of = { scope: Scope; contract: Contract; period: QuarterFacts['period']; until: number };
 
 /** Nothing for a ticket that has reserved something at most. */
 const drawnOf = (row: HoldingRow): DrawFact | undefined => {
@@ -77,31 +68,25 @@ const ticketsOf = async (
   { scope: { tenant }, until }: Of,
   records: TicketStory[],
 ): Promise<TicketFact[]> => {
-  const facts: TicketFact[] = [];
-  for (let i = 0; i < records.length; i += together) {
-    const some = records.slice(i, i + together);
-    const held = await rows.holdings.find({ _id: { $in: some.map(holdingId) } }).toArray();
-    const drawn = new Map(held.map((row) => [row.ticket, drawnOf(row)]));
-    const found = await rows.events
-      .find({ tenant, no: { $in: some.map(({ no }) => no) } })
-      .project<Told>(told)
-      .toArray();
-    const streams = Map.groupBy(
-      found.toSorted((a, b) => a.seq - b.seq),
-      ({ no }) => no,
-    );
-    for (const record of some) {
-      const events = (streams.get(record.no) ?? []).map(({ event }) => event);
-      const fact = ticketFact({ ...record, events }, until);
-      const of = drawn.get(record.no);
-      if (fact) facts.push(of ? { ...fact, drawn: of } : fact);
-    }
-  }
-  return facts;
+  const held = await rows.holdings.find({ _id: { $in: records.map(holdingId) } }).toArray();
+  const drawn = new Map(held.map((row) => [row.ticket, drawnOf(row)]));
+  const found = await rows.events
+    .find({ tenant, no: { $in: records.map(({ no }) => no) } })
+    .project<Told>(told)
+    .toArray();
+  const streams = Map.groupBy(
+    found.toSorted((a, b) => a.seq - b.seq),
+    ({ no }) => no,
+  );
+  return records.flatMap((record) => {
+    const events = (streams.get(record.no) ?? []).map(({ event }) => event);
+    const [fact, of] = [ticketFact({ ...record, events }, until), drawn.get(record.no)];
+    return fact && of ? { ...fact, drawn: of } : (fact ?? []);
+  });
 };
 
-const promisesOf = async (
-  { calendars }: FactDeps,
+export const promisesOf = async (
+  { calendars }: Pick<FactDeps, 'calendars'>,
   { scope, period, until }: Of,
   records: TicketStory[],
 ): Promise<PromiseFact[]> => {
@@ -190,18 +175,23 @@ export const quarterFacts =
   (context: StoreContext, deps: FactDeps) =>
   async (of: Of): Promise<QuarterFacts> => {
     const { scope, contract, period, until } = of;
-    const records = await recordsOf(context, of);
+    const [tickets, promises]: [TicketFact[], PromiseFact[]] = [[], []];
+    for await (const batch of storyBatches(context.rows, scope, { contract, period, now: until })) {
+      // A migration's tickets are in its own report.
+      const records = batch.filter(({ run }) => run === undefined);
+      tickets.push(...(await ticketsOf(context, of, records)));
+      promises.push(...(await promisesOf(deps, of, records)));
+    }
     const credits = await everyItem((page) =>
       deps.credits.list(scope, { ...page, contract: contract.id, period: period.name }),
     );
-    const tickets = await ticketsOf(context, of, records);
     return {
       v: 1,
       contract: termsOf(contract),
       period,
       until,
       tickets,
-      promises: await promisesOf(deps, of, records),
+      promises,
       credits: credits
         .map(({ id, ticket, currency, credit: { clause, state, amount } }) => ({
           ...{ id, ticket, clause, state, amount, currency },

@@ -3,6 +3,7 @@
  * saving drops `dueAt`, or when an approval of it changes.
  */
 
+import { annualReviewSubject } from '@perennial/domain/annual-review/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import { assessmentSubject } from '@perennial/domain/assessment/rules';
 import type { Job } from '@perennial/domain/background/rules';
@@ -12,7 +13,13 @@ import type { Collections } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 
-type JobCollection = 'contractYears' | 'healthChecks' | 'dashboards' | 'assessments' | 'customizations';
+type JobCollection =
+  | 'contractYears'
+  | 'healthChecks'
+  | 'dashboards'
+  | 'assessments'
+  | 'annualReviews'
+  | 'customizations';
 
 export interface RecordJobs {
   lease(collection: JobCollection, now: number, leaseMs: number, batch: number): Promise<Job[]>;
@@ -40,6 +47,7 @@ const collections = new Map<string, JobCollection>([
   [healthCheckSubject, 'healthChecks'],
   [customizationSubject, 'customizations'],
   [assessmentSubject, 'assessments'],
+  [annualReviewSubject, 'annualReviews'],
 ]);
 
 export const wakeSubject = async (

@@ -2,6 +2,7 @@
 import { narrowedTo } from '@perennial/domain/access/period';
 import { isOf } from '@perennial/domain/attainment/in-period';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { equal, placesOf } from '../archive-index/find.ts';
 import { pageSize } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -17,7 +18,6 @@ const told = {
   ...{ 'record.title': 1, 'record.run': 1, 'record.contract': 1, 'record.openedAt': 1 },
   ...{ 'record.updatedAt': 1, 'record.clocks': 1 },
 } as const;
-type Told = { record: TicketStory };
 
 /** Tickets read at once. */
 const together = 500;
@@ -25,45 +25,67 @@ const together = 500;
 /** What the vendor agrees within itself is no customer's business. */
 const seenBy =
   ({ customer }: Scope) =>
-  (story: TicketStory): TicketStory =>
+  <Story extends TicketStory>(story: Story): Story =>
     customer === undefined ? story : { ...story, clocks: story.clocks.filter(({ kind }) => kind === 'sla') };
 
-export const storiesOf = async (
-  { tickets, archive, archiveIndex }: StoreContext['rows'],
+const numbersOf = async (
+  { tickets, archiveIndex }: StoreContext['rows'],
   scope: Scope,
-  { contract: { id, customer }, period, now }: StoryRange,
-): Promise<TicketStory[]> => {
-  if (scope.customer !== undefined && scope.customer !== customer) return [];
+  { contract: { customer }, period, now }: StoryRange,
+): Promise<number[]> => {
   const { tenant } = scope;
   const ended = Math.min(period.to, now);
   const { from = Number.NEGATIVE_INFINITY, to = ended } = narrowedTo(scope, { to: ended });
   const open = await tickets
-    .find({ tenant, customer, ...inPeriod(scope, 'openedAt', asIs) })
-    .project<Told>(told)
+    .find({ tenant, customer, ...inPeriod(scope, 'openedAt', asIs) }, { projection: { _id: 0, number: 1 } })
     .toArray();
-  const stories = new Map(open.map(({ record }) => [record.number, record]));
-  // Read last, so that what is archived between the two looks is found in both, and counts once.
+  // Read last, so that a ticket that is archived between the two reads is found by one of them.
   const pages = await archiveIndex.find({ tenant }).toArray();
-  const ids = pages
-    .flatMap((page) =>
-      placesOf(page, equal('customer', customer), { from, to }, period.from).map(
-        (place) => page.page * pageSize + place,
-      ),
-    )
-    .filter((number) => !stories.has(number))
-    .map((number) => ticketKey(tenant, ticketNo(number)));
-  for (let i = 0; i < ids.length; i += together) {
-    const _id = { $in: ids.slice(i, i + together) };
-    const found = await archive.find({ _id }).project<Told>(told).toArray();
-    for (const { record } of found) stories.set(record.number, record);
-  }
-  return [...stories.values()]
-    .filter(({ contract, openedAt }) => contract.id === id && openedAt < ended)
-    .map(seenBy(scope))
-    .filter(
-      ({ updatedAt, clocks }) =>
-        updatedAt >= period.from ||
-        clocks.some((clock) => clock.state !== 'cancelled' && isOf(clock, period, now)),
-    )
-    .toSorted((a, b) => a.number - b.number);
+  const archived = pages.flatMap((page) =>
+    placesOf(page, equal('customer', customer), { from, to }, period.from).map(
+      (place) => page.page * pageSize + place,
+    ),
+  );
+  return [...new Set([...open.map(({ number }) => number), ...archived])].sort((a, b) => a - b);
 };
+
+/** In order of number, a few hundred at a time. `more` names further fields of the record to read. */
+export async function* storyBatches<More extends keyof TicketRecord = never>(
+  rows: StoreContext['rows'],
+  scope: Scope,
+  range: StoryRange,
+  more: readonly More[] = [],
+): AsyncGenerator<(TicketStory & Pick<TicketRecord, More>)[]> {
+  const {
+    contract: { id, customer },
+    period,
+    now,
+  } = range;
+  if (scope.customer !== undefined && scope.customer !== customer) return;
+  const projection = { ...told, ...Object.fromEntries(more.map((field) => [`record.${field}`, 1])) };
+  const numbers = await numbersOf(rows, scope, range);
+  for (let i = 0; i < numbers.length; i += together) {
+    const _id = {
+      $in: numbers.slice(i, i + together).map((number) => ticketKey(scope.tenant, ticketNo(number))),
+    };
+    const stories = new Map<number, TicketStory & Pick<TicketRecord, More>>();
+    for (const collection of [rows.tickets, rows.archive])
+      for (const { record } of await collection.find({ _id }, { projection }).toArray())
+        stories.set(record.number, record);
+    yield [...stories.values()]
+      .filter(({ contract, openedAt }) => contract.id === id && openedAt < Math.min(period.to, now))
+      .map(seenBy(scope))
+      .filter(
+        ({ updatedAt, clocks }) =>
+          updatedAt >= period.from ||
+          clocks.some((clock) => clock.state !== 'cancelled' && isOf(clock, period, now)),
+      )
+      .toSorted((a, b) => a.number - b.number);
+  }
+}
+
+export const storiesOf = async (
+  rows: StoreContext['rows'],
+  scope: Scope,
+  range: StoryRange,
+): Promise<TicketStory[]> => (await Array.fromAsync(storyBatches(rows, scope, range))).flat();

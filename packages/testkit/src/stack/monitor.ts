@@ -53,6 +53,7 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
   contractYears: { fields: ['dueAt'], why: 'as healthChecks' },
   dashboards: { fields: ['dueAt'], why: 'as healthChecks' },
   assessments: { fields: ['dueAt'], why: 'as healthChecks' },
+  annualReviews: { fields: ['dueAt'], why: 'as healthChecks' },
   customizations: { fields: ['dueAt'], why: 'as healthChecks' },
   articles: { fields: ['article.remindedAt'], why: 'the reminder is in the delivery log' },
   erasures: {

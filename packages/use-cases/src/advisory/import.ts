@@ -1,7 +1,7 @@
-import type { Advisory } from '@perennial/domain/advisory/record';
-import { canonicalText } from '@perennial/domain/probe/check-set';
 import type { OsvAdvisory } from '@perennial/domain/advisory/osv';
+import type { Advisory } from '@perennial/domain/advisory/record';
 import { invalidField } from '@perennial/domain/errors';
+import { canonicalText } from '@perennial/domain/probe/check-set';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { UseCaseDeps } from '../deps.ts';

@@ -6,11 +6,12 @@ import type { LineOf } from '@perennial/domain/input/yaml/lines';
 import { type Parsed, parseFile } from '@perennial/domain/input/yaml/parse';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { msg } from '@perennial/messages/message';
-import { invalid } from '@perennial/service-kit/problem';
+import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import { decodeText } from '@perennial/tabular/decode';
 import { type DocumentOptions, parseDocument } from '@perennial/tabular/document';
 import { TableError } from '@perennial/tabular/error';
 import type { Context } from 'hono';
+import type { z } from 'zod';
 
 export type FileBody = { value: unknown; lineOf: LineOf };
 
@@ -58,4 +59,11 @@ export const readFileBody = async (c: Context, lenient?: Lenient): Promise<FileB
   const broken = halfCharacters(parsed.value);
   if (broken.length > 0) throw invalid(withLines(broken, parsed.lineOf));
   return parsed;
+};
+
+/** @throws DomainError `request.invalid` with the line of each error. */
+export const parseFileAs = <T>(schema: z.ZodType<T>, { value, lineOf }: FileBody): T => {
+  const parsed = schema.safeParse(value);
+  if (!parsed.success) throw invalid(withLines(faultsOf(parsed.error), lineOf));
+  return parsed.data;
 };

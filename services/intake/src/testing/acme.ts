@@ -5,6 +5,7 @@ import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
+import { anAnnualReview } from './annual-review-rows.ts';
 import { seedArticle } from './article-rows.ts';
 import { seedAssist } from './assist-rows.ts';
 import { seedDashboards } from './bi-rows.ts';
@@ -167,6 +168,7 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
       ...(await seedProtection(world, word)),
       ...(await seedTraining(world, word)),
       ...(await seedRecords(world, word)),
+      '/v1/annual-reviews/:no': (await anAnnualReview(world, 'acme-secret', { remark: word })).no,
       ...(await seedContractYear(world, ticket.json.no, word)),
       ...(await seedHealthChecks(world, word)),
       ...(await seedDashboards(world, word)),

@@ -42,6 +42,7 @@ const people = {
   owen: { role: 'customer-owner', customer: 'acme' },
   bo: { role: 'customer-owner', customer: 'bohai' },
   sun: { role: 'qa', tenant: 'south' },
+  pam: { role: 'project-manager' },
   aud: { role: 'auditor' },
 } as const satisfies Record<string, Grant>;
 export type Name = keyof typeof people;

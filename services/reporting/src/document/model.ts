@@ -7,7 +7,13 @@ import type { Locale } from '@perennial/messages/translate';
 export type Tone = 'good' | 'bad' | 'open';
 
 /** `note` stands below in small print; `code`: a hash or a name of a database, which may break anywhere. */
-export type Rich = { text: string; tone?: Tone; note?: string; code?: true };
+export type Rich = {
+  text: string;
+  tone?: Tone;
+  note?: string;
+  code?: true /** A console path. Paper ignores it. */;
+  link?: string;
+};
 export type Cell = string | Rich;
 
 /** `share`: of the width, in percent; what is left over is divided by content. */

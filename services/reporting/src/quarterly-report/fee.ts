@@ -1,10 +1,16 @@
 /** How next year's fee follows from the report, step by step: whoever argues about it sees which figure says what. */
+import type { FeeAdjustment } from '@perennial/domain/fee/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { feeLines, feeSteps } from '@perennial/i18n/quarterly-report/fee';
 import type { Section } from '../document/model.ts';
 import type { Formatter } from './format.ts';
 
-export const feeSection = ({ feeAdjustment, contract, period }: QuarterlyReport, fmt: Formatter): Section => {
+type Basis = Pick<QuarterlyReport, 'contract'> & {
+  period: { name: string };
+  feeAdjustment?: FeeAdjustment | undefined;
+};
+
+export const feeSection = ({ feeAdjustment, contract, period }: Basis, fmt: Formatter): Section => {
   const title = fmt.t('feeAdjustment');
   const source = `${contract.id}, ${fmt.t('version')} ${contract.version}`;
   if (!feeAdjustment) return { title, blocks: [{ kind: 'text', text: `${fmt.t('noFormula')} (${source})` }] };

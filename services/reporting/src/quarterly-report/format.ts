@@ -6,17 +6,14 @@ import type { MetricUnit, Words } from '@perennial/domain/metrics/rules';
 import type { QuarterNames } from '@perennial/domain/quarterly-report/rules';
 import { formatDuration } from '@perennial/i18n/duration';
 import { labelOrId } from '@perennial/messages/labels';
+import { moneyText } from '@perennial/messages/money';
 import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import type { Locale } from '@perennial/messages/translate';
 
 /** `names`: as the registers had them when the report was made. */
 export const formatter = (lang: Locale, timeZone: string, names: QuarterNames = {}) => {
   const count = (n: number): string => n.toLocaleString('en');
-  /** Minor units, as money of that currency is written. */
-  const money = (amount: number, currency: string): string => {
-    const format = new Intl.NumberFormat(lang, { style: 'currency', currency, currencyDisplay: 'code' });
-    return format.format(amount / 10 ** (format.resolvedOptions().maximumFractionDigits ?? 2));
-  };
+  const money = (amount: number, currency: string): string => moneyText(amount, currency, lang);
   const span = (ms: number): string => formatDuration(Math.floor(ms / 60_000) * 60_000, lang);
   const localized = ({ zh, en }: Words): string => (lang === 'zh-CN' ? zh : en);
   return {

@@ -5,7 +5,7 @@ import { tableOr } from './blocks.ts';
 import type { Formatter } from './format.ts';
 
 /** Promises by month, module and group; the table above has the levels. */
-const cuts = ({ kept }: QuarterlyReport, fmt: Formatter): Block[] =>
+const cuts = ({ kept }: Pick<QuarterlyReport, 'kept'>, fmt: Formatter): Block[] =>
   keptBy
     .filter((by) => by !== 'level')
     .flatMap((by): Block[] => {
@@ -25,7 +25,10 @@ const cuts = ({ kept }: QuarterlyReport, fmt: Formatter): Block[] =>
       ];
     });
 
-export const attainmentSection = (report: QuarterlyReport, fmt: Formatter): Section => ({
+export const attainmentSection = (
+  report: Pick<QuarterlyReport, 'attainment' | 'kept'>,
+  fmt: Formatter,
+): Section => ({
   title: fmt.t('attainment'),
   blocks: [
     tableOr(fmt.t('noTargets'), {

@@ -1,4 +1,5 @@
 /** The tRPC router of reporting; the console and other clients take its type from here. */
+import { annual } from './reports/annual.ts';
 import { earlier } from './reports/earlier.ts';
 import { evidence as figureEvidence } from './reports/evidence.ts';
 import { metrics } from './reports/metrics.ts';
@@ -17,7 +18,7 @@ import { router } from './trpc.ts';
 
 export const appRouter = router({
   tickets: router({ list, due, board, changes, directory }),
-  reports: router({ quarterly, earlier, evidence: figureEvidence, oversight, metrics }),
+  reports: router({ annual, quarterly, earlier, evidence: figureEvidence, oversight, metrics }),
   sla: router({ attainment, evidence, kept, report }),
 });
 

@@ -13,6 +13,7 @@ import type {
 } from '@perennial/store/ports';
 import type { ReportingStore } from '../ports.ts';
 import { aHealthCheck } from './a-health-check.ts';
+import { annualRecords } from './annual-review.ts';
 import { biRecords } from './bi.ts';
 import { aDrill } from './drill.ts';
 import { registersOf } from './registers.ts';
@@ -119,6 +120,7 @@ export const memoryStore = () => {
         )?.stored;
       },
     },
+    ...annualRecords,
     ...biRecords,
     healthChecks: {
       get: async ({ tenant, customer = 'acme' }, no) =>

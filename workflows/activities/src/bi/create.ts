@@ -4,6 +4,7 @@ import { refusal } from '@perennial/connectors/probe/run';
 import type { ReportJobActivities } from '@perennial/definitions/background/contract';
 import type { RunQueries } from '@perennial/domain/bi/batch';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { followAnnualReview } from '@perennial/use-cases/annual-review/follow';
 import { followAssessment } from '@perennial/use-cases/assessment/follow';
 import { type DeliveryDeps, deliverIfDue } from '@perennial/use-cases/bi/deliver';
 import { beating } from '../migration/beating.ts';
@@ -23,6 +24,7 @@ export const biActivities = (given: Given): ReportJobActivities & { runQueries: 
   return {
     runQueries: deps.runQueries,
     deliverDashboard: (job) => beating(() => deliverIfDue(deps, job)),
+    followAnnualReview: (job) => beating(() => followAnnualReview(deps, job)),
     followAssessment: (job) => beating(() => followAssessment(deps, job)),
   };
 };

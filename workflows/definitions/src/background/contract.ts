@@ -10,7 +10,10 @@ export type JobActivities = Record<
 
 export type RecordJobActivities = Record<'stepHealthCheck' | 'followCustomization', JobStep>;
 
-export type ReportJobActivities = Record<'deliverDashboard' | 'followAssessment', JobStep>;
+export type ReportJobActivities = Record<
+  'deliverDashboard' | 'followAssessment' | 'followAnnualReview',
+  JobStep
+>;
 
 /** Each covers all tenants and is safe to repeat. */
 export type ScheduledActivities = Record<

@@ -58,3 +58,6 @@ export const assessment = (job: Job): Promise<void> =>
 
 export const paging = (job: Job): Promise<void> =>
   runJob(job, 'pageNext', 'Page on the next channel, unless somebody has acknowledged');
+
+export const annualReview = (job: Job): Promise<void> =>
+  runJob(job, 'followAnnualReview', 'Request or follow the signatures of the report or the renewal');

@@ -1,60 +1,15 @@
 /** Stops and pauses a ticket's clocks according to its record. */
 import type { Cause } from '@perennial/domain/sla/clock/rules';
-import type { Clock, ClockRevisionReason, Pause } from '@perennial/domain/sla/rules';
+import { pausesOf, stopOf } from '@perennial/domain/sla/course/rules';
+import type { Clock, ClockRevisionReason } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded, type TicketStateName } from '@perennial/domain/ticket/rules';
 import type { Draft } from './draft.ts';
 import type { TicketState } from './state.ts';
 
-const earliest = (...instants: (number | undefined)[]): number | undefined => {
-  const known = instants.filter((i) => i !== undefined);
-  return known.length === 0 ? undefined : Math.min(...known);
-};
-
-/** The time at which a clock's goal was reached, or undefined if it has not been. */
-const stopOf = (clock: Clock, { milestones: m }: TicketRecord): number | undefined => {
-  switch (clock.goal) {
-    case 'acknowledge':
-      return m.acknowledgedAt;
-    case 'triage':
-      return m.triagedAt;
-    case 'response':
-      return m.respondedAt;
-    case 'workaround':
-      return earliest(m.workaroundAt, m.resolvedAt);
-    case 'resolution':
-      // P3 needs both the solution and its change record.
-      if (clock.level !== 'P3') return m.resolvedAt;
-      return m.resolvedAt === undefined || m.recordedAt === undefined
-        ? undefined
-        : Math.max(m.resolvedAt, m.recordedAt);
-    case 'next-response': {
-      // The first public reply after the message stops the clock. Later ones do not move it.
-      if (clock.stoppedAt !== undefined) return clock.stoppedAt;
-      return earliest(
-        ...[m.lastPublicUpdateAt, m.resolvedAt].filter((at) => at !== undefined && at >= clock.startedAt),
-      );
-    }
-    case 'update':
-      return m.resolvedAt;
-    case 'manual':
-      return clock.stoppedAt;
-  }
-};
-
 /** A merge stops a breached clock, so that credits count its overrun. The stop is never early enough to withdraw the breach. */
 const stopAtMerge = ({ breachedAt }: Clock, { merged }: TicketRecord): number | undefined =>
   merged && breachedAt !== undefined ? Math.max(merged.at, breachedAt + 1) : undefined;
-
-const pausesOf = (clock: Clock, all: Pause[], stoppedAt: number | undefined): Pause[] =>
-  clock.kind === 'regulatory'
-    ? []
-    : all.filter(
-        (p) =>
-          (p.on === 'resolved' || clock.pausesOn.includes(p.on)) &&
-          (p.to === undefined || p.to > clock.startedAt) &&
-          (stoppedAt === undefined || p.from < stoppedAt),
-      );
 
 export const markClock = (state: TicketState, name: string, cause?: Cause): void => {
   const listed = state.toPlan.find((p) => p.name === name);

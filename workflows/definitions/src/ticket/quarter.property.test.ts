@@ -1,10 +1,12 @@
 /** Desks played by the real reducer: what a quarterly report says of them is what their event log says, read by itself. */
 
+import { replayTicket } from '@perennial/domain/annual-review/replay';
 import { promiseFacts } from '@perennial/domain/quarterly-report/promise-facts';
 import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
 import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
 import { plainly } from '@perennial/domain/quarterly-report/testing/plainly';
 import { ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
+import { pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import { type Level, levels } from '@perennial/domain/ticket/rules';
 import { sized } from '@perennial/testkit/env';
 import { aPolicy } from '@perennial/testkit/flow/a-ticket';
@@ -54,9 +56,10 @@ const aGame = fc.record({
 const played = (
   { level, after, steps }: { level: Level; after: number; steps: [keyof typeof acts, number][] },
   i: number,
+  under = terms,
 ) => {
   const openedAt = opening + after * hour;
-  const game = play({ level, openedAt, terms, number: 1_001 + i });
+  const game = play({ level, openedAt, terms: under, number: 1_001 + i });
   let now = openedAt;
   for (const [name, hours] of steps) {
     now += hours * hour;
@@ -81,7 +84,7 @@ const keptPlainly = (tickets: ReturnType<typeof played>[]) => {
 test('figures of random desks are those of a plain count of their event logs', () => {
   fc.assert(
     fc.property(fc.array(aGame, { maxLength: 8 }), (games) => {
-      const tickets = games.map(played);
+      const tickets = games.map((game, i) => played(game, i));
       const of = { period, until: period.to };
       const { figures } = quarterlyReport(
         someFacts({
@@ -114,4 +117,32 @@ test('such a desk answers, solves and reopens: the counts are of something', () 
     ...{ 'tickets-resolved': 1, 'reopen-rate': 50, 'satisfaction': 100, 'first-contact-resolution': 0 },
     ...{ 'first-response-time': hour, 'resolution-time': 8 * hour },
   });
+});
+
+test('a what-if gives what the desk would have recorded under the other terms', () => {
+  const office = { kind: 'weekdays', tz: 'Asia/Shanghai', from: '09:00', to: '18:00' };
+  const clocks = [
+    aPolicy('response', 2 * hour, { hours: office }),
+    aPolicy('workaround', 50 * hour, { pausesOn: [] }),
+    aPolicy('resolution', 20 * hour, { hours: office, pausesOn: ['customer', 'verifying'] }),
+  ];
+  const other = someTerms({ levels: { P1: { clocks }, P2: { clocks }, P3: { clocks } } });
+  const of = { period, until: period.to };
+  const outcomes = new Set();
+  fc.assert(
+    fc.property(aGame, (game) => {
+      const [past, expected] = [played(game, 0), played(game, 0, other)];
+      fc.pre(past.openedAt < period.to && past.events.every(({ at }) => at <= period.to));
+      const replayed = replayTicket(past, pausesInTimeline(past.events), {
+        ...of,
+        contract: other,
+        tier: 'standard',
+      });
+      const decided = promiseFacts([expected], of).filter(({ outcome }) => outcome !== 'running');
+      expect(replayed).toEqual(decided.map(({ group: _, ...promise }) => promise));
+      for (const { clock, outcome } of replayed) outcomes.add(`${clock} ${outcome}`);
+    }),
+    { numRuns: sized(150, 3_000) },
+  );
+  expect(outcomes.size).toBe(6);
 });

@@ -1,32 +1,12 @@
 /** Rebuilds the state of a ticket whose workflow is lost from what the store has: its record and its timeline. */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { ContractTerms } from '@perennial/domain/contract/rules';
+import { pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import type { Pause } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { begin } from './apply.ts';
 import { lastWritersAfter } from './last-writers.ts';
 import type { TicketState } from './state.ts';
-
-const isPausing = (on: unknown): on is Pause['on'] =>
-  ['customer', 'vendor', 'window', 'approving', 'verifying'].some((one) => one === on);
-
-/**
- * A clock stores only the pauses that apply to it. One that starts later, as after a priority change, may need the
- * others.
- */
-const pausesInTimeline = (events: readonly TicketEvent[]): Pause[] => {
-  const pauses: Pause[] = [];
-  for (const { kind, at, data, reason = '', actor, changes } of events) {
-    const change = changes.find(({ path }) => path === '/state');
-    if (!change) continue;
-    for (const pause of pauses) pause.to ??= at;
-    const on = kind === 'held' ? data.on : change.new;
-    if (isPausing(on)) pauses.push({ from: at, on, reason: kind === 'held' ? reason : on, by: actor.id });
-    if (kind === 'reopened' && typeof data.resolvedAt === 'number')
-      pauses.push({ from: data.resolvedAt, to: at, on: 'resolved', reason, by: actor.id });
-  }
-  return pauses;
-};
 
 /** The clocks' own copies win, so that no due date moves. */
 const pausesOf = ({ clocks }: TicketRecord, events: readonly TicketEvent[]): Pause[] => {

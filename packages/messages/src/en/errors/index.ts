@@ -1,6 +1,7 @@
 import { account } from './account.ts';
 import { agent } from './agent.ts';
 import { alert } from './alert.ts';
+import { annualReview } from './annual-review.ts';
 import { approval } from './approval.ts';
 import { article } from './article.ts';
 import { assist } from './assist.ts';
@@ -68,6 +69,7 @@ export const errors = {
   ...account,
   ...agent,
   ...alert,
+  ...annualReview,
   ...approval,
   ...article,
   ...assist,

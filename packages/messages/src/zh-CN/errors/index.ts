@@ -3,6 +3,7 @@ import type { Translation } from '../../translate.ts';
 import { account } from './account.ts';
 import { agent } from './agent.ts';
 import { alert } from './alert.ts';
+import { annualReview } from './annual-review.ts';
 import { approval } from './approval.ts';
 import { article } from './article.ts';
 import { assist } from './assist.ts';
@@ -70,6 +71,7 @@ export const errors = {
   ...account,
   ...agent,
   ...alert,
+  ...annualReview,
   ...approval,
   ...article,
   ...assist,

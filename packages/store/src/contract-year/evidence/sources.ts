@@ -1,3 +1,4 @@
+import { annualReviewEvidence } from '../../annual-review/evidence.ts';
 import { assessmentEvidence } from '../../assessment/evidence.ts';
 import { reportEvidence } from '../../bi/evidence.ts';
 import { documentEvidence, surveyEvidence, trainingEvidence } from '../../training/evidence.ts';
@@ -13,10 +14,8 @@ import { workEvidence } from './work.ts';
 
 /** The evidence of every feature. Each is read often, so it should need only a few indexed queries. */
 export const evidenceSources: EvidenceSource[] = [
-  assessmentEvidence,
-  reportEvidence,
+  ...[annualReviewEvidence, assessmentEvidence, reportEvidence],
   ...[availabilityEvidence, drillEvidence, healthCheckEvidence, securityReviewEvidence],
   ...[quarterlyReportEvidence, versionPlanEvidence, workEvidence],
   ...[documentEvidence, surveyEvidence, trainingEvidence],
-  // One line for each feature.
 ];

@@ -6,13 +6,24 @@ const contractForm = lazyRouteComponent(
   () => import('../features/contract/edit/page.tsx'),
   'ContractEditPage',
 );
+const ofRenewal = ({ renewal, from }: Record<string, unknown>) => textIn({ renewal, from });
 const releaseForm = lazyRouteComponent(() => import('../features/release/edit-page.tsx'), 'ReleaseEditPage');
 
 export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
   const getParentRoute = () => root;
   return [
-    createRoute({ getParentRoute, path: '/contracts/new', component: contractForm }),
-    createRoute({ getParentRoute, path: '/contracts/$id/amend', component: contractForm }),
+    createRoute({
+      getParentRoute,
+      path: '/contracts/new',
+      validateSearch: ofRenewal,
+      component: contractForm,
+    }),
+    createRoute({
+      getParentRoute,
+      path: '/contracts/$id/amend',
+      validateSearch: ofRenewal,
+      component: contractForm,
+    }),
     createRoute({
       getParentRoute,
       path: '/changes',

@@ -11,3 +11,8 @@ export const useMoney = (): ((amount: number, currency: string) => string) => {
     return format.format(amount / 10 ** (format.resolvedOptions().maximumFractionDigits ?? 2));
   };
 };
+
+/** How many minor units a major one has. */
+export const minorUnits = (currency = 'CNY'): number =>
+  10 **
+  (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2);

@@ -20,6 +20,7 @@ const pages: Record<string, string> = {
   course: '/training/courses/',
   session: '/training/sessions/',
   survey: '/surveys/',
+  annualreview: '/annual-reviews/',
   checkset: '/check-sets/',
 };
 

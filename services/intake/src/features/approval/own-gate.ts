@@ -1,3 +1,4 @@
+import { annualReviewSubject } from '@perennial/domain/annual-review/rules';
 import { assessmentSubject } from '@perennial/domain/assessment/rules';
 import { changeGate } from '@perennial/domain/change/approval';
 import { customizationSubject } from '@perennial/domain/customization/rules';
@@ -22,6 +23,7 @@ export const ownCommand = ({ subject: { type }, gate }: Gate): Message | undefin
   if (type === 'upgrade' && upgradeGates.some((one) => one === gate)) return msg('approval.gateOfUpgrade');
   if (type === 'change' && gate === changeGate) return msg('approval.gateOfChange');
   if (type === healthCheckSubject || type === customizationSubject) return msg('customization.ownGate');
+  if (type === annualReviewSubject) return msg('annualReview.ownGate');
   if (type === assessmentSubject) return msg('assessment.ownGate');
   if (type === revisionSubject) return msg('document.ownGate');
   return undefined;

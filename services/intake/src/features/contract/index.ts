@@ -6,3 +6,4 @@ export {
   impactSchema,
   slaTargetSchema,
 } from './responses.ts';
+export { contractSourceSchema } from './source.ts';

@@ -9,7 +9,7 @@ import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
 import { findContract } from './find.ts';
 
-const sourceSchema = model('ContractSource', {
+export const contractSourceSchema = model('ContractSource', {
   version: z.number().describe('Send it as `basedOn` when you apply the file'),
   file: z.record(z.string(), z.unknown()),
 });
@@ -22,7 +22,7 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
     summary: 'Get the newest version of a contract as a file to edit',
     description: 'Unlike the contract itself, it names a calendar version only where its author did.',
     tag: 'Contracts',
-    response: sourceSchema,
+    response: contractSourceSchema,
     handle: async (c) => {
       const { scope } = c.var;
       const { version, ...contract } = await findContract(store, scope, c.req.param('id'));
@@ -37,7 +37,7 @@ export const contractSourceRoutes: Routes = (app, { store, now }) => {
     summary: 'Get the standard contract as a file to edit',
     description: 'It runs for one year from today. Add `id` and `customer`.',
     tag: 'Contracts',
-    response: sourceSchema,
+    response: contractSourceSchema,
     handle: async (c) => {
       const timeZone = (await store.calendars.list(c.var.scope))[0]?.spec.tz ?? 'Asia/Shanghai';
       const from = localDate(timeZone, now());

@@ -15,9 +15,9 @@ import { importAdvisories } from '@perennial/use-cases/advisory/import';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../../deps.ts';
-import { readFileBody } from '../../http/read-file.ts';
+import { parseFileAs, readFileBody } from '../../http/read-file.ts';
 import { toResponse } from '../../http/to-response.ts';
-import { parseFileAs, siteOf } from './sites.ts';
+import { siteOf } from './sites.ts';
 
 const tag = 'Advisories';
 

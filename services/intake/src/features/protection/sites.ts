@@ -1,18 +1,16 @@
 import { invalidField, notFound } from '@perennial/domain/errors';
-import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { canonicalText } from '@perennial/domain/probe/check-set';
 import type { StoredRecord } from '@perennial/domain/record/define';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import { readReason } from '@perennial/service-kit/reason';
 import { everyItem } from '@perennial/store/every-item';
 import type { Store } from '@perennial/store/ports';
 import type { RecordRepository } from '@perennial/store/record/repository';
 import type { Context } from 'hono';
 import type { z } from 'zod';
-import { type FileBody, readFileBody } from '../../http/read-file.ts';
+import { parseFileAs, readFileBody } from '../../http/read-file.ts';
 
 export const siteOf = async ({ registers }: Store, scope: Scope, id: string): Promise<Site> => {
   const site = await registers.get(scope, 'sites', id);
@@ -29,13 +27,6 @@ export const sitesOf = async (
   return everyItem((page) =>
     registers.list(scope, 'sites', { ...page, ...(customer !== undefined && { where: { customer } }) }),
   );
-};
-
-/** @throws DomainError `request.invalid` with the line of each error. */
-export const parseFileAs = <T>(schema: z.ZodType<T>, { value, lineOf }: FileBody): T => {
-  const parsed = schema.safeParse(value);
-  if (!parsed.success) throw invalid(withLines(faultsOf(parsed.error), lineOf));
-  return parsed.data;
 };
 
 /** A policy is JSON or YAML. Its reason is a member, or the `X-Reason` header. */

@@ -1,3 +1,4 @@
+import { annualReview } from './annual-review.ts';
 import { approval } from './approval.ts';
 import { bi } from './bi.ts';
 import { change } from './change.ts';
@@ -22,6 +23,7 @@ export const help = {
   ...common,
   ...contract,
   ...contractYear,
+  ...annualReview,
   ...healthCheck,
   ...bi,
   ...identity,

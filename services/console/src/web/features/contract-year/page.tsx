@@ -10,13 +10,14 @@ import { useMe } from '../../api/me.ts';
 import { useYearT } from '../../i18n/contract-year.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
+import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Details, useOwnerName } from './details.tsx';
 import { Legend, type Selection, YearGrid } from './grid.tsx';
-import { Figures, lookOf, StateBadge, YearBadge } from './parts.tsx';
+import { lookOf, StateBadge, YearBadge } from './parts.tsx';
 
 const { useParams, useSearch, useNavigate } = getRouteApi('/contract-years/$id');
 
@@ -103,6 +104,9 @@ export const YearPage = () => {
         actions={
           <>
             <OtherYears year={year} />
+            <ButtonLink to="/annual-reviews/$id" params={{ id }} size="xs" variant="default">
+              {y('kind.annual-review')}
+            </ButtonLink>
             <ButtonLink to="/problems" size="xs" variant="default">
               {s('problems')}
             </ButtonLink>

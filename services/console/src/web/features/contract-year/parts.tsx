@@ -1,5 +1,5 @@
 /** What the portfolio and the year's page share. */
-import { Badge, Paper, SimpleGrid, Text } from '@mantine/core';
+import { Badge } from '@mantine/core';
 import type { ContractYearSummary, Obligation } from '@perennial/client/client';
 import {
   IconAlertCircleFilled,
@@ -10,7 +10,6 @@ import {
   IconCircleXFilled,
   IconClockCheck,
 } from '@tabler/icons-react';
-import type { ReactNode } from 'react';
 import { useYearT } from '../../i18n/contract-year.ts';
 
 /** Each state has its own shape, so that colour is not the only difference. */
@@ -64,18 +63,3 @@ export const YearBadge = ({ year: { closedAt, summary } }: { year: ContractYearS
     </Badge>
   );
 };
-
-export const Figures = ({ figures }: { figures: readonly (readonly [name: string, value: ReactNode])[] }) => (
-  <SimpleGrid cols={{ base: 2, sm: 4 }} spacing="sm">
-    {figures.map(([name, value]) => (
-      <Paper key={name} withBorder px="md" py="xs">
-        <Text size="xs" c="dimmed">
-          {name}
-        </Text>
-        <Text fz={22} fw={600}>
-          {value}
-        </Text>
-      </Paper>
-    ))}
-  </SimpleGrid>
-);

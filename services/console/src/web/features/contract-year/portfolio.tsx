@@ -10,11 +10,12 @@ import { useEntries, useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useYearT } from '../../i18n/contract-year.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
+import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
-import { Figures, YearBadge } from './parts.tsx';
+import { YearBadge } from './parts.tsx';
 
 const { useSearch, useNavigate } = getRouteApi('/contract-years');
 

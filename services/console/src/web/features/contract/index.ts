@@ -1,1 +1,1 @@
-export { type Contract, contractsQuery } from './queries.ts';
+export { type Contract, contractQuery, contractsQuery } from './queries.ts';

@@ -65,7 +65,10 @@ const AdvisoryPage = ({ id }: { id: string }) => {
           rows={[
             [s('advisory.summary'), data.summary],
             [s('advisory.aliases'), data.aliases.join(', ')],
-            [s('advisory.modified'), Date.parse(data.modifiedAt) > 0 && <Instant key="at" at={data.modifiedAt} />],
+            [
+              s('advisory.modified'),
+              Date.parse(data.modifiedAt) > 0 && <Instant key="at" at={data.modifiedAt} />,
+            ],
           ]}
         />
       </Stack>

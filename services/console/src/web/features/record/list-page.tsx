@@ -17,6 +17,7 @@ import { StateBadge, useLabel, useText } from './values.tsx';
 const route = getRouteApi('/records');
 
 const withOwnPages = [
+  'annual-reviews',
   'contract-years',
   'problems',
   'health-checks',

@@ -37,6 +37,7 @@ try {
     ...{ checkDrift: done, queueDigests: done, addShippedHolidays: done, warnOfHolidayData: done },
     ...{ remindOfAssessments: done, remindOfRegulations: done, remindOfImprovements: done },
     runChecks: async () => [],
+    followAnnualReview: scripted('annual-review'),
     runQueries: async () => [],
     ...{ deliverDashboard: scripted('dashboard-delivery'), followAssessment: scripted('assessment') },
     ...{ stepHealthCheck: scripted('health-check'), followCustomization: scripted('customization') },

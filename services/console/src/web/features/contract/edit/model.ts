@@ -2,9 +2,11 @@
  * Converts a contract file to the shape that the form edits, and back. The round trip is exact, and members that are
  * not named here pass through.
  */
+
 import type { Contract, LevelTerms } from '@perennial/client/client';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { type Json, valueAt } from '../../../parts/form/bind.ts';
+import { minorUnits } from '../../../parts/money.ts';
 
 type Terms = LevelTerms;
 type Clock = Terms['clocks'][number];
@@ -18,10 +20,6 @@ export const units = ['hours', 'minutes', 'seconds', 'days', 'daysEnd'] as const
 
 /** Equal hours have equal keys, whatever the order of their members. */
 export const hoursKey = (hours: object): string => JSON.stringify(hours, Object.keys(hours).sort());
-
-const minorUnits = (currency = 'CNY'): number =>
-  10 **
-  (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2);
 
 const mapValues = <A, B>(record: Partial<Record<string, A>>, map: (value: A) => B): Record<string, B> =>
   Object.fromEntries(

@@ -5,7 +5,7 @@ import { clockGoals } from '@perennial/domain/sla/policy/rules';
 import { clockNames } from '@perennial/domain/sla/rules';
 import { IconDownload, IconUpload } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { useParams } from '@tanstack/react-router';
+import { useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '../../../api/client.ts';
 import { useEntries } from '../../../api/directory.ts';
@@ -51,6 +51,7 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
   const { t, s, nameOf } = context;
   const file = source.file as ContractFile;
   const isNew = source.version === 0;
+  const { from } = useSearch({ strict: false });
   const [step, setStep] = useState<{ application: Application; preview: ContractResult }>();
   const clocks = choicesOf(
     clockGoals.filter((goal) => clockNames.some((name) => name === goal)),
@@ -147,6 +148,7 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
               label: s('terms.effectiveFrom'),
               hint: s('terms.effectiveHint'),
               optional: true,
+              initially: from,
               when: () => !isNew,
             },
             ...form.fields,
@@ -171,12 +173,15 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
 
 export const ContractEditPage = () => {
   const { id } = useParams({ strict: false });
+  const { renewal } = useSearch({ strict: false });
   const source = useQuery({
-    queryKey: ['contract-source', id],
-    queryFn: () =>
-      id === undefined
+    queryKey: ['contract-source', id, renewal],
+    queryFn: () => {
+      if (renewal) return api.get('/v1/annual-reviews/{no}/draft', { params: { no: renewal } });
+      return id === undefined
         ? api.get('/v1/contract-template')
-        : api.get('/v1/contracts/{id}/source', { params: { id } }),
+        : api.get('/v1/contracts/{id}/source', { params: { id } });
+    },
     // The form's changes are relative to the version that it opened with.
     staleTime: 'static',
     gcTime: 0,

@@ -1,0 +1,38 @@
+/** Saves the annual report and the renewal draft with the CLI, as a lead would. */
+import { execFile } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { say } from '@perennial/demo-erp/demo/program';
+import { rootOf } from '@perennial/devstack/here';
+import type { Ready } from '@perennial/devstack/ready';
+
+export const showReview = async (
+  { intake, reporting, keys }: Ready,
+  no: string,
+  folder: string,
+): Promise<void> => {
+  const connect = [
+    join(rootOf(), 'packages/cli/bin/perennial.mjs'),
+    '--intake',
+    intake,
+    '--reporting',
+    reporting,
+    '--key',
+    keys?.lead ?? '',
+  ];
+  const run = async (lang: string, ...args: string[]): Promise<string> =>
+    (await promisify(execFile)(process.execPath, [...connect, '--lang', lang, 'annual-review', ...args]))
+      .stdout;
+  say(
+    `The annual review, with the year's tickets replayed under each option:\n\n${await run('en', 'show', no)}`,
+  );
+  for (const lang of ['zh-CN', 'en']) {
+    const file = join(folder, `${no}-${lang}.pdf`);
+    await run(lang, 'report', no, '--out', file);
+    say(`The annual report: ${file}`);
+  }
+  const file = join(folder, `${no}-renewal.yaml`);
+  await writeFile(file, await run('en', 'draft', no));
+  say(`The renewal draft: ${file}`);
+};

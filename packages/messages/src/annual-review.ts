@@ -1,0 +1,33 @@
+/** The texts of annual reviews that the report, mail, the CLI and the console share. */
+import { annualReview as en } from './en/report/annual-review.ts';
+import { moneyText } from './money.ts';
+import { type Locale, translator } from './translate.ts';
+import { annualReview as zhCN } from './zh-CN/report/annual-review.ts';
+
+export const annualMessages = translator(en, zhCN);
+
+type Dates = { from: string; to: string };
+type Report = {
+  contract: { customer: string };
+  names: Record<string, { zh: string; en: string }>;
+  currency: string;
+  year: Dates;
+  renewal: Dates & { options: { name?: string | undefined; fee?: number | undefined }[] };
+};
+
+/** The parameters of a review's statements and mail. `option` counts from 1. */
+export const annualWords = (
+  { contract, names, currency, year, renewal }: Report,
+  locale: Locale,
+  option = 1,
+) => {
+  const t = annualMessages(locale);
+  const { name = t('option.keep'), fee } = renewal.options[option - 1] ?? {};
+  return {
+    customer: names[`customer/${contract.customer}`]?.[locale === 'en' ? 'en' : 'zh'] ?? contract.customer,
+    year: t('dates', year),
+    term: t('dates', renewal),
+    option: name,
+    fee: fee === undefined ? t('noFee') : moneyText(fee, currency, locale),
+  };
+};

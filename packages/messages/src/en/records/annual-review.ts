@@ -1,0 +1,4 @@
+export const annualReview = {
+  'singular': 'Annual review',
+  'plural': 'Annual reviews',
+} as const;

@@ -1,0 +1,148 @@
+/** Gathers a contract year's report. Writes nothing. */
+
+import { feeWith, nextYearOf } from '@perennial/domain/annual-review/renewal';
+import {
+  type AnnualReport,
+  type ReviewInput,
+  reviewLimits,
+  type ServiceLine,
+} from '@perennial/domain/annual-review/rules';
+import { costBenefit } from '@perennial/domain/annual-review/value';
+import { attainmentOf } from '@perennial/domain/attainment/attainment';
+import { currencyOf } from '@perennial/domain/contract/currency';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { adjustFee } from '@perennial/domain/fee/adjust';
+import { summarizeAssessments } from '../assessment/summary.ts';
+import { type ServiceDelivery, yearDelivery } from '../contract-year/delivered.ts';
+import type { StoreContext } from '../core/context.ts';
+import { everyItem } from '../every-item.ts';
+import type { Store } from '../ports.ts';
+import { problemSummary } from '../problem/summary.ts';
+import { quarterFacts } from '../quarterly-report/facts.ts';
+import { satisfactionSummary } from '../survey/satisfaction.ts';
+import { yearFigures } from './figures.ts';
+import { replayYear } from './what-if.ts';
+import type { ReviewedYear } from './year.ts';
+
+const lineOf = ({ services }: Contract, { obligations, evidence, ...use }: ServiceDelivery): ServiceLine => ({
+  ...use,
+  rate: services?.[use.service].rate,
+  // The review and the renewal cannot be done before this report exists.
+  obligations: obligations
+    .filter(({ kind, state }) => kind !== 'annual-review' && kind !== 'renewal' && state !== 'cancelled')
+    .map(({ kind, site, dueOn, state, late }) => ({ kind, site, dueOn, state, late })),
+  evidence: evidence
+    .toSorted((a, b) => a.at - b.at)
+    .slice(-reviewLimits.evidence)
+    .map(({ id, title, at, basis, link, demo }) => ({ id, title, at, basis, link, demo })),
+  evidenceCount: evidence.length,
+});
+
+/** The facts of 25,000 tickets are dropped as soon as they are added up. */
+const measured = async (context: StoreContext, store: Store, of: ReviewedYear) => {
+  const facts = await quarterFacts(context, { ...store, prevention: async () => undefined })(of);
+  const { contract, names = {}, actions = [], promises } = facts;
+  return {
+    contract,
+    names,
+    actions,
+    attainment: attainmentOf(promises),
+    ...(await yearFigures(store, of, facts)),
+  };
+};
+
+const renewalOf = async (
+  context: StoreContext,
+  store: Store,
+  of: ReviewedYear,
+  { options }: ReviewInput,
+  fee: number | undefined,
+) => {
+  const offered = [{ name: undefined, feeChangePct: 0 }, ...options].map(
+    ({ name, feeChangePct, ...scenario }) => ({
+      ...{ name, feeChangePct, scenario },
+      fee: fee === undefined ? undefined : feeWith(fee, feeChangePct),
+    }),
+  );
+  const { actual, results } = await replayYear(
+    context,
+    store,
+    of,
+    offered.map(({ scenario }) => scenario),
+  );
+  const { termsOn: _, ...next } = nextYearOf(of.contract, of.year);
+  return {
+    ...next,
+    actual,
+    options: offered.flatMap((option, i) => (results[i] ? { ...option, ...results[i] } : [])),
+  };
+};
+
+export const composeReport = async (
+  context: StoreContext,
+  store: Store,
+  of: ReviewedYear,
+  input: ReviewInput,
+): Promise<AnnualReport> => {
+  const { scope, contract, year, period, until, now } = of;
+  const { annualFee, feeAdjustment: formula, counterparts = [] } = contract;
+  const { customer: _, ...vendor } = scope;
+  const { downtime, ...figures } = await measured(context, store, of);
+  const [delivery, { problems }, assessments, people, modules] = await Promise.all([
+    yearDelivery(store, scope, year.id, now),
+    problemSummary(store, scope, contract, period, now),
+    summarizeAssessments(store, scope, { contract: contract.id, ...period, asOf: now }),
+    everyItem((page) => store.registers.list(vendor, 'people', page)),
+    everyItem((page) => store.registers.list(vendor, 'modules', page)),
+  ]);
+  const nameOf = (id: string): string => people.find((one) => one.id === id)?.name ?? id;
+  const [currency, services] = [
+    currencyOf(contract),
+    delivery?.services.map((one) => lineOf(contract, one)) ?? [],
+  ];
+  const accepted = assessments.filter((one) => one.currency === currency && one.accepted.count > 0);
+  const recommendations =
+    accepted.length === 0
+      ? undefined
+      : accepted.reduce((sum, one) => sum + one.accepted.annualBenefit - one.accepted.cost, 0);
+  const feeAdjustment = annualFee && formula && adjustFee(annualFee, formula, figures.whole.figures);
+  return {
+    ...{ v: 1, ...figures, until, currency, services, summary: input.summary },
+    names: {
+      ...figures.names,
+      ...Object.fromEntries(
+        modules.map(({ id, name, nameZh = name }) => [`module/${id}`, { zh: nameZh, en: name }]),
+      ),
+    },
+    year: { id: year.id, from: year.from, to: year.to },
+    isFinal: until === period.to,
+    demo: delivery?.demoUntil !== undefined,
+    availabilityTarget: contract.availability?.target,
+    satisfaction: await satisfactionSummary(store, scope, contract.id, period, now),
+    problems: problems.slice(-reviewLimits.problems).map(({ incidents, actions, ...problem }) => ({
+      ...{ ...problem, incidents: incidents.length },
+      actions: actions.map(({ what, done }) => ({ what, done })),
+    })),
+    value: costBenefit(
+      {
+        year,
+        annualFee: annualFee?.amount,
+        credits: figures.whole.credits,
+        services,
+        downtime,
+        recommendations,
+      },
+      input,
+    ),
+    counterparts: counterparts.map(({ module, vendor: own, customer }) => ({
+      module,
+      vendor: nameOf(own.person),
+      customer: customer.name,
+    })),
+    plan: input.plan.map((action) => ({ ...action, ownerName: nameOf(action.owner) })),
+    renewal: {
+      ...(await renewalOf(context, store, of, input, feeAdjustment?.next ?? annualFee?.amount)),
+      feeAdjustment,
+    },
+  };
+};

@@ -1,0 +1,18 @@
+import type {
+  AnnualReport,
+  Replay,
+  ReviewInput,
+  Scenario,
+  WhatIf,
+} from '@perennial/domain/annual-review/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+
+/** Each returns undefined if the scope has no such year. @throws DomainError `request.invalid` for a faulty scenario */
+export type AnnualReports = {
+  compose(scope: Scope, year: string, input?: ReviewInput): Promise<AnnualReport | undefined>;
+  whatIf(
+    scope: Scope,
+    year: string,
+    scenario: Scenario,
+  ): Promise<{ currency: string; actual: Replay; whatIf: WhatIf } | undefined>;
+};

@@ -1,0 +1,74 @@
+/** Replays a year's tickets under several scenarios in one pass, a batch at a time. */
+import { nextYearOf } from '@perennial/domain/annual-review/renewal';
+import { openTally, replayTicket } from '@perennial/domain/annual-review/replay';
+import type { Replay, Scenario, WhatIf } from '@perennial/domain/annual-review/rules';
+import { carriedOver, targetLines, underScenario } from '@perennial/domain/annual-review/scenario';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { type PausingEvent, pausesInTimeline } from '@perennial/domain/sla/course/rules';
+import type { StoreContext } from '../core/context.ts';
+import type { Store } from '../ports.ts';
+import { promisesOf } from '../quarterly-report/facts.ts';
+import { storyBatches } from '../report/stories.ts';
+import type { ReviewedYear } from './year.ts';
+
+const pausing = {
+  ...{ '_id': 0, 'no': 1, 'seq': 1, 'event.kind': 1, 'event.at': 1, 'event.actor.id': 1 },
+  'event.data': { on: '$event.data.on', resolvedAt: '$event.data.resolvedAt' },
+  'event.changes': { $filter: { input: '$event.changes', cond: { $eq: ['$$this.path', '/state'] } } },
+};
+
+const timelinesOf = async ({ rows }: StoreContext, tenant: string, nos: string[]) => {
+  const found = await rows.events
+    .find({ tenant, 'no': { $in: nos }, 'event.changes.path': '/state' })
+    .project<{ no: string; seq: number; event: PausingEvent }>(pausing)
+    .toArray();
+  return Map.groupBy(
+    found.toSorted((a, b) => a.seq - b.seq),
+    ({ no }) => no,
+  );
+};
+
+const hoursOf = ({ levels, phases = [] }: Contract) =>
+  [levels, ...phases.map((phase) => phase.levels)].flatMap((terms) =>
+    Object.values(terms).flatMap(({ clocks }) => clocks.map(({ hours }) => hours)),
+  );
+
+export const replayYear = async (
+  context: StoreContext,
+  store: Store,
+  of: ReviewedYear,
+  scenarios: readonly Scenario[],
+): Promise<{ actual: Replay; results: WhatIf[] }> => {
+  const { scope, contract, year, period, until, tier } = of;
+  const calendars = await store.calendars.lookup(scope.tenant, hoursOf(contract));
+  const { termsOn } = nextYearOf(contract, year);
+  const actual = openTally(contract);
+  const replays = scenarios.map((scenario) => {
+    const changed = carriedOver(underScenario(contract, scenario), termsOn, contract);
+    return { terms: { contract: changed, tier, period, until, calendars }, tally: openTally(contract) };
+  });
+  for await (const batch of storyBatches(context.rows, scope, { contract, period, now: until }, [
+    'milestones',
+    'imported',
+  ])) {
+    // Neither a migration's tickets nor history that was imported closed ever had an SLA.
+    const tickets = batch.filter(
+      ({ run, imported, clocks }) => run === undefined && !(imported && clocks.length === 0),
+    );
+    actual.add(await promisesOf(store, of, tickets));
+    const timelines = await timelinesOf(
+      context,
+      scope.tenant,
+      tickets.map(({ no }) => no),
+    );
+    for (const ticket of tickets) {
+      const pauses = pausesInTimeline(timelines.get(ticket.no)?.map(({ event }) => event) ?? []);
+      for (const { terms, tally } of replays) tally.add(replayTicket(ticket, pauses, terms));
+    }
+  }
+  const results = replays.map(({ terms, tally }) => ({
+    ...tally.result(),
+    targets: targetLines(terms.contract, tier),
+  }));
+  return { actual: actual.result(), results };
+};

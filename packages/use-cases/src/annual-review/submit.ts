@@ -1,0 +1,95 @@
+import { draftContract } from '@perennial/domain/annual-review/renewal';
+import {
+  type AnnualReport,
+  type AnnualReview,
+  type ReviewInput,
+  reviewLimits,
+} from '@perennial/domain/annual-review/rules';
+import type { ContractDraft } from '@perennial/domain/contract/rules';
+import { addDays, dateAt } from '@perennial/domain/contract-year/years';
+import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
+import { textHash } from '@perennial/domain/migration/report/hash';
+import { canonicalText } from '@perennial/domain/probe/check-set';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import type { Store } from '@perennial/store/ports';
+import type { UseCaseDeps } from '../deps.ts';
+
+/** The contract version that a report is about, as its author wrote it. */
+export const sourceOf = async (
+  { contracts }: Store,
+  scope: Scope,
+  { contract: { id, version } }: AnnualReport,
+): Promise<ContractDraft> => {
+  const [draft, stored] = await Promise.all([
+    contracts.draft(scope, id, version),
+    contracts.get(scope, id, version),
+  ]);
+  if (!stored) throw notFound(msg('contract.notFound', { contract: id }));
+  const { version: _, ...contract } = stored;
+  return draft ?? contract;
+};
+
+/** Nobody is offered an option whose contract could not be applied. */
+const checkOptions = (source: ContractDraft, report: AnnualReport): void => {
+  for (const [i, option] of report.renewal.options.entries()) {
+    const [fault] = draftContract(source, report, option).errors;
+    if (fault)
+      throw invalidField(
+        i === 0 ? '/year' : `/options/${i - 1}`,
+        'invalidContract',
+        msg('annualReview.badOption', { option: i + 1, path: fault.path, cause: fault.message }),
+      );
+  }
+};
+
+const checkOwners = async ({ registers }: Store, scope: Scope, { plan }: ReviewInput): Promise<void> => {
+  const people = await registers.getMany(
+    scope,
+    'people',
+    plan.map(({ owner }) => owner),
+  );
+  const i = plan.findIndex(({ owner }) => !people.has(owner));
+  if (plan[i])
+    throw invalidField(
+      `/plan/${i}/owner`,
+      'unknown',
+      msg('annualReview.unknownOwner', { person: plan[i].owner }),
+    );
+};
+
+/** Freezes a year's report. Its job then asks for the signatures. The same input again returns the open review. */
+export const submitReview = async (
+  { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
+  scope: Scope,
+  year: string,
+  input: ReviewInput,
+): Promise<AnnualReview> => {
+  await checkOwners(store, scope, input);
+  const report = await store.annualReports.compose(scope, year, input);
+  if (!report) throw notFound(msg('record.notFound', { id: year }));
+  const { id: contract, customer, timeZone } = report.contract;
+  const earliest = addDays(report.year.to, -reviewLimits.daysAhead);
+  if (dateAt(timeZone, now()) < earliest)
+    throw new DomainError('report.early', msg('annualReview.early', { year, date: earliest }));
+  checkOptions(await sourceOf(store, scope, report), report);
+  const text = canonicalText(report);
+  const review = await store.annualReviews.create(
+    scope,
+    {
+      customer,
+      year,
+      contract,
+      input,
+      text,
+      hash: textHash(text),
+      state: 'awaitingSignature',
+      signers: [],
+      openedAt: now(),
+    },
+    'submitted',
+  );
+  if (review.state === 'awaitingSignature' && canonicalText(review.input) === canonicalText(input))
+    return review;
+  throw new DomainError('record.illegalTransition', msg('annualReview.pending', { no: review.no }));
+};

@@ -1,0 +1,128 @@
+import type { AnnualReview } from '@perennial/client/client';
+import { currencyOf } from '@perennial/domain/contract/currency';
+import { useNavigate } from '@tanstack/react-router';
+import { api, postForm } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Codec, Field } from '../../parts/form/fields.ts';
+import { ButtonLink } from '../../parts/links.tsx';
+import { minorUnits, useMoney } from '../../parts/money.ts';
+import type { Contract } from '../contract/index.ts';
+import { useAnnualT } from './messages.ts';
+import { useScenarioFields } from './what-if.tsx';
+
+const changes = ['annual-reviews'];
+
+export const Submit = ({ year, contract }: { year: string; contract: Contract }) => {
+  const [[s, a, r], scenario, navigate] = [useAnnualT(), useScenarioFields(contract), useNavigate()];
+  const currency = currencyOf(contract);
+  const codec: Codec = { read: String, write: (text) => Math.round(Number(text) * minorUnits(currency)) };
+  const rows = (name: string, label: string, add: string, columns: Field[]): Field => ({
+    kind: 'rows',
+    name,
+    label,
+    add,
+    columns,
+    optional: true,
+  });
+  const fields: Field[] = [
+    { kind: 'text', name: 'summary', label: a('summary'), optional: true },
+    {
+      kind: 'number',
+      name: 'downtimeCostPerHour',
+      label: s('downtimeCost', { currency }),
+      codec,
+      optional: true,
+    },
+    rows('benefits', s('benefits'), s('addBenefit'), [
+      { kind: 'line', name: 'what', label: a('item'), half: true },
+      { kind: 'number', name: 'amount', label: s('amount', { currency }), codec, half: true },
+      { kind: 'line', name: 'assumption', label: a('assumption') },
+    ]),
+    rows('plan', a('plan'), s('addAction'), [
+      { kind: 'line', name: 'what', label: r('action') },
+      { kind: 'entry', of: 'people', name: 'owner', label: r('owner'), half: true },
+      { kind: 'date', name: 'dueOn', label: r('dueOn'), half: true },
+    ]),
+    rows('options', s('options'), s('addOption'), [
+      { kind: 'line', name: 'name', label: s('optionName'), half: true },
+      { kind: 'number', name: 'feeChangePct', label: s('feeChange'), half: true },
+      ...scenario,
+    ]),
+  ];
+  return (
+    <DialogButton
+      variant="filled"
+      label={s('submit')}
+      intro={s('submitIntro')}
+      form={bind(fields, undefined)}
+      send={async (body) => {
+        const { no } = await postForm('/v1/contract-years/{id}/annual-reviews', {
+          params: { id: year },
+          body,
+        });
+        await navigate({ to: '/annual-reviews/$id', params: { id: no } });
+      }}
+      changes={changes}
+    />
+  );
+};
+
+const Answer = ({ review: { no, state, currency, renewal } }: { review: AnnualReview }) => {
+  const [[s, a], money] = [useAnnualT(), useMoney()];
+  const choices = renewal.options.map(({ name = a('option.keep'), fee }, i) => ({
+    value: String(i + 1),
+    label: fee === undefined ? name : `${name} · ${money(fee, currency)}`,
+  }));
+  return (
+    <>
+      {state === 'signed' ? (
+        <DialogButton
+          label={s('decline')}
+          form={bind([{ kind: 'text', name: 'reason', label: s('reason') }], undefined)}
+          send={(body) => postForm('/v1/annual-reviews/{no}/decline', { params: { no }, body })}
+          changes={changes}
+        />
+      ) : null}
+      <DialogButton
+        variant="filled"
+        label={s('accept')}
+        intro={s('acceptIntro')}
+        form={{
+          fields: [{ kind: 'radios', name: 'option', label: a('option'), choices, initially: '1' }],
+          bodyOf: ({ option }) => ({ option: Number(option) }),
+        }}
+        send={(body) => api.post('/v1/annual-reviews/{no}/accept', { params: { no }, body })}
+        changes={changes}
+      />
+    </>
+  );
+};
+
+/** What the reader can do next. */
+export const NextStep = ({ review }: { review: AnnualReview }) => {
+  const [[s], { can }] = [useAnnualT(), useMe()];
+  const { no, state, choice, contract, renewal } = review;
+  if (state === 'signed' || state === 'declined')
+    return can('renewal.decide') ? <Answer review={review} /> : null;
+  if (state === 'accepted') {
+    if (!can('contract.write')) return null;
+    const search = { renewal: no, from: renewal.from };
+    return renewal.isAmendment ? (
+      <ButtonLink size="xs" to="/contracts/$id/amend" params={{ id: contract }} search={search}>
+        {s('openDraft')}
+      </ButtonLink>
+    ) : (
+      <ButtonLink size="xs" to="/contracts/new" search={search}>
+        {s('openDraft')}
+      </ButtonLink>
+    );
+  }
+  const approval = state === 'returned' ? undefined : (choice ?? review).approval;
+  return approval ? (
+    <ButtonLink size="xs" to="/approvals/$no" params={{ no: approval }}>
+      {s('sign')}
+    </ButtonLink>
+  ) : null;
+};

@@ -1,0 +1,82 @@
+import { Text } from '@mantine/core';
+import type { WhatIf } from '@perennial/client/client';
+import { levels } from '@perennial/domain/ticket/rules';
+import { whatIfRows } from '@perennial/i18n/what-if';
+import { useState } from 'react';
+import { postForm } from '../../api/client.ts';
+import { useClockName, useLocale } from '../../i18n/hooks.ts';
+import { bind } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import type { Field } from '../../parts/form/fields.ts';
+import { FieldsForm } from '../../parts/form/form.tsx';
+import { Rows } from '../../parts/report-table.tsx';
+import type { Contract } from '../contract/index.ts';
+import { useAnnualT } from './messages.ts';
+
+const clocks = ['acknowledge', 'triage', 'response', 'workaround', 'resolution'];
+
+export const useScenarioFields = ({ phases = [] }: Contract): Field[] => {
+  const [[s, , r], locale, clockName] = [useAnnualT(), useLocale(), useClockName()];
+  const stages = phases.map(({ name, nameZh = name }) => ({
+    value: name,
+    label: locale === 'en' ? name : nameZh,
+  }));
+  return [
+    {
+      kind: 'number',
+      name: 'targetPercent',
+      label: s('targetPercent'),
+      placeholder: '100',
+      optional: true,
+      half: true,
+    },
+    {
+      kind: 'pick',
+      name: 'wholeSystem',
+      label: s('wholeSystem'),
+      choices: stages,
+      optional: true,
+      half: true,
+      when: () => stages.length > 0,
+    },
+    { kind: 'flag', name: 'roundTheClock', label: s('roundTheClock'), optional: true },
+    {
+      ...{ kind: 'rows', name: 'targets', label: s('singleTargets'), add: s('addTarget'), optional: true },
+      columns: [
+        { kind: 'pick', name: 'level', label: r('level'), choices: choicesOf(levels, String) },
+        { kind: 'pick', name: 'clock', label: r('slaTarget'), choices: choicesOf(clocks, clockName) },
+        { kind: 'line', name: 'target', label: s('target'), placeholder: '30m' },
+      ],
+    },
+  ];
+};
+
+export const WhatIfForm = ({ year, contract }: { year: string; contract: Contract }) => {
+  const [[s, a, r], locale, fields] = [useAnnualT(), useLocale(), useScenarioFields(contract)];
+  const [result, setResult] = useState<WhatIf>();
+  return (
+    <>
+      <FieldsForm
+        intro={
+          <Text size="sm" c="dimmed">
+            {s('whatIfLead')}
+          </Text>
+        }
+        form={bind(fields, undefined)}
+        button={s('replay')}
+        send={(body) => postForm('/v1/contract-years/{id}/what-if', { params: { id: year }, body })}
+        onDone={setResult}
+      />
+      <div role="status" translate="no">
+        {result ? (
+          <Rows
+            headings={[r('slaTarget'), s('target'), a('actual'), a('scenario')]}
+            none=""
+            minWidth={560}
+            rows={whatIfRows(result, locale).map((cells) => ({ key: cells[0], cells }))}
+          />
+        ) : null}
+      </div>
+    </>
+  );
+};

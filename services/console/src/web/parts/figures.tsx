@@ -1,0 +1,18 @@
+/** A row of headline figures. */
+import { Paper, SimpleGrid, Text } from '@mantine/core';
+import type { ReactNode } from 'react';
+
+export const Figures = ({ figures }: { figures: readonly (readonly [name: string, value: ReactNode])[] }) => (
+  <SimpleGrid cols={{ base: 2, sm: 4 }} spacing="sm">
+    {figures.map(([name, value]) => (
+      <Paper key={name} withBorder px="md" py="xs">
+        <Text size="xs" c="dimmed">
+          {name}
+        </Text>
+        <Text fz={22} fw={600}>
+          {value}
+        </Text>
+      </Paper>
+    ))}
+  </SimpleGrid>
+);

@@ -1,0 +1,108 @@
+import { annualReview as type } from '@perennial/domain/annual-review/record';
+import { type AnnualReview, reportOf, reviewLimits } from '@perennial/domain/annual-review/rules';
+import { reviewBody, whatIfBody } from '@perennial/domain/annual-review/schema';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { closed } from '@perennial/domain/input/closed';
+import { reasonText } from '@perennial/domain/reason/schema';
+import { msg } from '@perennial/messages/message';
+import { readBody } from '@perennial/service-kit/body';
+import { route } from '@perennial/service-kit/route';
+import { answerProposal } from '@perennial/use-cases/annual-review/decide';
+import { submitReview } from '@perennial/use-cases/annual-review/submit';
+import { z } from 'zod';
+import type { Routes } from '../../deps.ts';
+import { parseFileAs, readFileBody } from '../../http/read-file.ts';
+import { toResponse } from '../../http/to-response.ts';
+import { contractSourceSchema } from '../contract/index.ts';
+import { addReadRoutes, findRecord } from '../record/index.ts';
+import { reviewSchema, whatIfSchema } from './responses.ts';
+
+const tag = type.labels.en.plural;
+
+const viewOf = (review: AnnualReview) => {
+  const { isFinal, currency, renewal } = reportOf(review);
+  return { ...review, isFinal, currency, renewal };
+};
+
+const answers = {
+  accept: {
+    summary: 'Choose an option of the renewal proposal',
+    description: 'The customer’s owner is asked to sign it. The signature drafts next year’s contract.',
+    body: closed({ option: z.int().min(1).default(1) }),
+  },
+  decline: { summary: 'Decline the renewal proposal', body: closed({ reason: reasonText }) },
+};
+
+export const annualReviewRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  addReadRoutes(app, type, store.annualReviews, { schema: reviewSchema, of: viewOf });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/contract-years/:id/what-if',
+    permission: 'report.read',
+    summary: 'Replay a year’s tickets under another SLA',
+    description: 'Stores nothing. `{}` replays them under the SLA that would carry on into the next year.',
+    tag,
+    body: whatIfBody,
+    response: whatIfSchema,
+    handle: async (c) => {
+      const id = c.req.param('id');
+      const result = await store.annualReports.whatIf(c.var.scope, id, await readBody(c, whatIfBody));
+      if (!result) throw notFound(msg('record.notFound', { id }));
+      return c.json(toResponse(whatIfSchema, result));
+    },
+  });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/contract-years/:id/annual-reviews',
+    permission: 'report.seal',
+    summary: 'Submit a contract year’s report for signature (JSON or YAML)',
+    description: `Freezes it, from ${reviewLimits.daysAhead} days before the year ends. The project manager and the customer’s owner sign it.`,
+    tag,
+    body: reviewBody,
+    response: reviewSchema,
+    statuses: { 201: 'The review', 409: 'It is too early, or another review of the year awaits a signature' },
+    handle: async (c) => {
+      const [year, input] = [c.req.param('id'), parseFileAs(reviewBody, await readFileBody(c))];
+      return c.json(
+        toResponse(reviewSchema, viewOf(await submitReview(deps, c.var.scope, year, input))),
+        201,
+      );
+    },
+  });
+
+  for (const [name, declared] of Object.entries(answers))
+    route(app, {
+      ...{ ...declared, tag, response: reviewSchema },
+      method: 'post',
+      path: `/v1/annual-reviews/:no/${name}`,
+      permission: 'renewal.decide',
+      handle: async (c) => {
+        const { scope } = c.var;
+        const review = await findRecord(store.annualReviews, scope, c.req.param('no') ?? '');
+        const answer = await readBody(c, declared.body);
+        return c.json(toResponse(reviewSchema, viewOf(await answerProposal(deps, scope, review, answer))));
+      },
+    });
+
+  route(app, {
+    method: 'get',
+    path: '/v1/annual-reviews/:no/draft',
+    permission: 'contract.write',
+    summary: 'Get next year’s contract as a file to apply',
+    description:
+      'An amendment of a longer term is applied with `effectiveFrom` set to the review’s `renewal.from`.',
+    tag,
+    response: contractSourceSchema,
+    statuses: { 200: 'The draft', 409: 'The proposal has not been accepted' },
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { no, contract, draft } = await findRecord(store.annualReviews, scope, c.req.param('no'));
+      if (!draft) throw new DomainError('record.illegalTransition', msg('annualReview.noDraft', { no }));
+      const amended = draft.id === contract ? await store.contracts.get(scope, contract) : undefined;
+      return c.json({ version: amended?.version ?? 0, file: draft });
+    },
+  });
+};

@@ -1,0 +1,12 @@
+import { locales } from '@perennial/messages/translate';
+import { z } from 'zod';
+import { annualDocument } from '../../annual-review/document.ts';
+import { annualInput, loadAnnual } from '../../annual-review/load.ts';
+import { procedureFor } from '../trpc.ts';
+
+/** An annual review as the document that is printed. */
+export const annual = procedureFor('report.read')
+  .input(annualInput.extend({ lang: z.enum(locales).default('zh-CN') }))
+  .query(async ({ ctx, input }) =>
+    annualDocument(await loadAnnual(ctx.store, ctx.scope, input.no), input.lang),
+  );
