@@ -24,7 +24,7 @@ export type Effect = Stamp & {
   result: (typeof effectResults)[number];
 };
 
-/** Absent from records that were entered by hand. */
+/** A record that was entered by hand has only `recorded`, and an old one has none of these. */
 export type TrainingDetails = {
   /** `reading` is a confirmed reading: its course is the document's number, and it never makes anybody competent. */
   method?: TrainingMethod | 'reading' | undefined;

@@ -27,7 +27,7 @@ const audiencesOf = ({ documents, courses }: Facts): [item: string, Audience][] 
 const isOpen = ({ periods }: Assignment): boolean => periods.at(-1)?.to === undefined;
 
 /** A request stores this many at once, and leaves the rest to the background job. */
-const perRequest = 200;
+const perRequest = 25;
 
 /** Opens and ends assignments, of one item or of all. Returns the facts with the new assignments. */
 export const syncAssignments = async ({ store, now }: Deps, caller: Scope, only?: string): Promise<Facts> => {

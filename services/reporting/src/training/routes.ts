@@ -67,7 +67,8 @@ const certificateFile = async (c: Context<Env>, format: ReportFormat, deps: Deps
     vendor: (await store.identity.vendors.get(scope.tenant))?.name ?? scope.tenant,
     lapsed: standing?.reason === 'new' ? undefined : standing?.reason,
   };
-  const text = canonicalText(record);
+  // Without what is added later, so that a printed certificate can still be checked.
+  const text = canonicalText({ ...record, effect: undefined, confirmedAt: undefined });
   const hash = textHash(text);
   const noted = {
     what: 'certificate',

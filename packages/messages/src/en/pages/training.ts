@@ -13,6 +13,7 @@ export const training = {
   'contract': 'Contract',
   'type': 'Type',
   'pdf': 'PDF',
+  'hash': 'Content hash',
   'causes': 'Because of',
   'dueBy': 'by {date}',
   'validUntil': 'until {date}',

@@ -16,6 +16,7 @@ export const training = {
   'contract': '合同',
   'type': '类型',
   'pdf': 'PDF',
+  'hash': '内容哈希',
   'causes': '变更来源',
   'dueBy': '{date} 前',
   'validUntil': '{date} 到期',

@@ -68,7 +68,8 @@ export const trainingRoutes: Routes = (app, { store, now }) => {
         throw invalid([
           { path: '/person', code: 'unknown', ...msg('person.notFound', { person: record.person }) },
         ]);
-      return c.json(view(await store.identity.training.add(scope, record)), 201);
+      const recorded = { by: scope.actor.id, at: now() };
+      return c.json(view(await store.identity.training.add(scope, { ...record, recorded })), 201);
     },
   });
 };

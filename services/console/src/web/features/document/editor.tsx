@@ -42,7 +42,7 @@ const Editor = ({ document, base }: { document?: ControlledDocument; base?: Docu
       choices: choicesOf(['text', 'file'] as const, (one) => r(`field.${one}`)),
     },
     {
-      kind: 'choice',
+      kind: 'pick',
       name: 'language',
       label: s('language'),
       choices: languages,

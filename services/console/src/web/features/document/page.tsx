@@ -98,7 +98,7 @@ const Details = ({ document, revision }: Props) => {
             [r('field.reviewer'), review && `${review.name} · ${instant(review.at)}`],
             [r('field.approver'), approval && `${approval.name} · ${instant(approval.at)}`],
             [r('field.keepUntil'), keepUntil],
-            ['SHA-256', <Code key="hash">{sha256}</Code>],
+            [s('hash'), <Code key="hash">{sha256}</Code>],
           ]}
         />
       </Section>
