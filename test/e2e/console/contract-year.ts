@@ -10,7 +10,7 @@ export const yearJourneys = (its: Its): void => {
     const page = await visits.open(`/contract-years/acme-service.${new Date().getUTCFullYear()}?lang=en`);
     const cell = await openDialog(page, page.getByRole('button', { name: /^Training, Dec/ }));
     await cell.getByText('Completed by a finished training session.').or(cell.getByText('Done')).waitFor();
-    expect(await cell.innerText()).toContain('何静');
+    expect(await cell.textContent()).toContain('何静');
     await closeDialog(page);
   });
 

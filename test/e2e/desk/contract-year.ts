@@ -1,27 +1,21 @@
 /** Every command of contract years and problems. */
-import { execFile } from 'node:child_process';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { terminal } from '@perennial/cli/testing/terminal';
 import { withPast } from '@perennial/devstack/demo/year/past';
-import { rootOf } from '@perennial/devstack/here';
 import { expect, test } from 'vitest';
 import { sharedStack } from './stack.ts';
 
 const perennial = async (words: string, ...args: string[]): Promise<string> => {
   const { intake, keys } = (await sharedStack()).ready;
-  const bin = join(rootOf(), 'packages/cli/bin/perennial.mjs');
-  const all = [
-    bin,
+  const { code, out, err } = await terminal()(
     ...words.split(' '),
     ...args,
     '--intake',
     intake,
     '--key',
-    keys?.lead ?? '',
-    '--lang',
-    'en',
-  ];
-  return (await promisify(execFile)(process.execPath, all)).stdout;
+    keys.lead,
+  );
+  if (code !== 0) throw new Error(err);
+  return out;
 };
 
 test('a contract year is read on the command line', async () => {

@@ -46,7 +46,7 @@ export const playYears = async ({
   wakeAt,
   around,
 }: YearPlay): Promise<number[][]> => {
-  Runtime.install({ logger: new DefaultLogger('WARN') });
+  Runtime.install({ logger: new DefaultLogger('ERROR') });
   const { address, namespace } = temporal;
   const queue = `year-${randomUUID()}`;
   const logger = createLogger('worker', 'error');

@@ -38,7 +38,6 @@ const requests: [day: number, kind: Case['kind'], title: string][] = [
   [138, 'upgrade', '上海工厂安装 8.4.2 维护版本'],
   [159, 'report', '供应商准时交付率报表增加物料类别'],
   [243, 'compliance', '更新数据保护说明'],
-  [292, 'advice', '年终盘点方案评审'],
 ];
 
 export const seedRequests: YearSeed = async (past) => {

@@ -97,7 +97,7 @@ export const YearGrid = ({
             <Table.Th className={classes.amount}>{y('used')}</Table.Th>
             {year.months.map((month) => (
               <Table.Th key={month.from} className={classes.month} data-current={current(month)}>
-                {monthName(month)}
+                <time dateTime={month.from}>{monthName(month)}</time>
               </Table.Th>
             ))}
           </Table.Tr>
