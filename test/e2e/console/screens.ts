@@ -88,6 +88,8 @@ export const screensOf = ({
       { at: '/tickets', open: { keys: '?' } },
       { at: '/tickets', open: { keys: 'Control+k' } },
       ...pages('/knowledge', '/knowledge/K-1001', '/knowledge/K-1001/edit', '/knowledge/K-1004?tab=history'),
+      ...pages('/dashboards', ...['reports', 'metrics', 'mappings'].map((tab) => `/dashboards?tab=${tab}`)),
+      ...[adding('/dashboards?tab=mappings'), adding('/prevention?tab=assessments')],
       ...adminScreens,
       ...pages('/contract-years', year, '/problems', `/problems/${problem}`),
       above(year, '#content td button'),

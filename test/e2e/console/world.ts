@@ -24,6 +24,8 @@ export type World = {
   scope: Scope;
   /** A temporary folder, in which scripted sites are allowed. */
   folder: string;
+  /** The URL of the PostgreSQL server, with a role that may create databases. */
+  databaseServer: string;
   /** Runs statements in the source or target database of the migrations. */
   inDatabase: (name: DatabaseName, ...statements: string[]) => Promise<(string | null)[][]>;
   ticket: (no: string) => Promise<TicketRecord | undefined>;
@@ -74,6 +76,7 @@ export const openWorld = async (): Promise<World> => {
   const scope: Scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'journey' };
   return {
     ...{ stack, aside, desk, scope, folder, inDatabase },
+    databaseServer: databases.url,
     visits: visitsTo(stack.ready, desk.page),
     ticket: async (no) => (await aside.store.tickets.get(scope, no))?.record,
     attributes: async (workflow) => {

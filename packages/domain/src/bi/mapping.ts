@@ -28,6 +28,10 @@ const engineNames = {
   mariadb: 'mysql',
 } as const;
 
+/** Targets are often written as `"99.5"` or `99.5%`. */
+const unquoted = (value: unknown): unknown =>
+  typeof value === 'string' && /^\d+(\.\d+)? ?%?$/.test(value) ? Number.parseFloat(value) : value;
+
 const binding = (id: ErpMetricId) => {
   const { version, unit, dimensions: allowed } = metricOf(id);
   return closed({
@@ -44,9 +48,13 @@ const binding = (id: ErpMetricId) => {
       .default([])
       .overwrite((all) => [...new Set(all)]),
     target: z
-      .number()
-      .min(0)
-      .max(unit === 'percent' ? 100 : 1e9)
+      .preprocess(
+        unquoted,
+        z
+          .number()
+          .min(0)
+          .max(unit === 'percent' ? 100 : 1e9),
+      )
       .optional(),
   }).optional();
 };

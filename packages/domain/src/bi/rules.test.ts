@@ -57,7 +57,7 @@ test('a delivery follows the site’s clock through a change to summer time', ()
 });
 
 test.each([
-  ['postgresql', 'DELETE FROM lot', 'without DELETE'],
+  ['postgresql', 'DELETE FROM lot', 'not DELETE'],
   ['postgresql', 'WITH gone AS (UPDATE lot SET a = 1 RETURNING *) SELECT * FROM gone', 'without UPDATE'],
   ['postgresql', 'SELECT 1 INTO copy', 'without INTO'],
   ['postgresql', 'SELECT 1 FROM lot FOR UPDATE', 'without FOR UPDATE'],
@@ -92,6 +92,19 @@ test('a mapping names a misspelt metric, a foreign dimension and another version
     '/metrics/stock-acuracy',
     '/metrics/trace-time/dimensions/0',
     '/metrics/trace-time/version',
+  ]);
+});
+
+test('a target may have a percent sign, and pasted spaces become plain ones outside strings', () => {
+  const sql = "SELECT\u00a0'a\u00a0b',\u3000:to";
+  const { file } = readMapping({
+    product: 'erp',
+    engine: 'postgres',
+    metrics: { 'stock-accuracy': { sql, target: '99.5%' } },
+  });
+  expect([file.metrics['stock-accuracy'].target, withParameters(sql, file.engine, () => '@')]).toEqual([
+    99.5,
+    "SELECT 'a\u00a0b', @",
   ]);
 });
 

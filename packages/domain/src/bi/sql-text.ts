@@ -34,7 +34,11 @@ const kinds = ['blank', 'quoted', 'unclosed', 'parameter', 'word'] as const;
 /** Without the semicolon that ends the statement. */
 const tokensOf = (sql: string, engine: Engine): Token[] => {
   const tokens = [...sql.matchAll(lexers[engine])].map(
-    ({ 0: text, groups }): Token => ({ kind: kinds.find((kind) => groups?.[kind]) ?? 'sign', text }),
+    ({ 0: text, groups }): Token => ({
+      kind: kinds.find((kind) => groups?.[kind]) ?? 'sign',
+      // A database reads a no-break or full-width space as part of a name.
+      text: groups?.blank ? text.replaceAll(/[^\S\n\t]/g, ' ') : text,
+    }),
   );
   return tokens.slice(0, tokens.findLastIndex(({ kind, text }) => kind !== 'blank' && text !== ';') + 1);
 };
@@ -46,7 +50,8 @@ export const sqlFault = (sql: string, engine: Engine): Message | undefined => {
   const tokens = tokensOf(sql, engine).filter(({ kind }) => kind !== 'blank');
   const words = tokens.map(({ text }) => text.toUpperCase());
   const first = words.find((word) => word !== '(') ?? '';
-  if (first !== 'SELECT' && first !== 'WITH') return msg('bi.sqlWrites', { keyword: first.slice(0, 40) });
+  if (first !== 'SELECT' && first !== 'WITH') return msg('bi.sqlStart', { word: first.slice(0, 40) });
+  if (sql.includes('\0')) return msg('bi.sqlNul');
   let depth = 0;
   for (const [i, { kind, text }] of tokens.entries()) {
     const [before = '', word = '', after = ''] = [words[i - 1], words[i], words[i + 1]];

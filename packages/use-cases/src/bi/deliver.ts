@@ -99,7 +99,8 @@ export const sendDashboard = async (
   if (viewers.length === 0) return undefined;
   let [report] = (await store.dashboardReports.list(scope, { key })).items;
   if (!report) {
-    const results = await queryMetrics(deps, scope, dashboard, dashboard.charts);
+    // As the customer, so that a site which has gone to another one is not found.
+    const results = await queryMetrics(deps, { ...scope, customer }, dashboard, dashboard.charts);
     if (wait && isUnreachable(results)) return undefined;
     const counts =
       viewers.some((one) => one.customer !== undefined) &&

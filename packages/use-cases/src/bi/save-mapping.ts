@@ -51,6 +51,9 @@ const checkSites = async (store: Store, scope: Scope, { id, file }: Draft): Prom
   const [sites, mappings] = await Promise.all([allSites(store, scope), mappingsOf(store, scope)]);
   const unknown = file.sites?.find((named) => !sites.some((site) => site.id === named));
   if (unknown !== undefined) throw invalidField('/sites', 'unknown', msg('site.notFound', { site: unknown }));
+  const { product } = file;
+  if (!file.sites && !sites.some(({ installed }) => installed?.some((one) => one.product === product)))
+    throw invalidField('/product', 'unknown', msg('bi.unknownProduct', { product }));
   const rivals = mappings.filter(
     (one) => one.id !== id && one.retiredAt === undefined && !one.file.sites === !file.sites,
   );

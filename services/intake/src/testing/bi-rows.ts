@@ -1,8 +1,10 @@
 /** Acme's mapping, dashboard, report and assessment, and their rows in the tenancy and reason tests. */
-import { siteFigureIds } from '@perennial/domain/assessment/rules';
 
-const mappingFile = (target = 90) => ({
-  ...{ product: 'unused', engine: 'postgresql' },
+import { siteFigureIds } from '@perennial/domain/assessment/rules';
+import { siteRow } from '@perennial/domain/register/site';
+
+const mappingFile = (site = 'acme-only', target = 90) => ({
+  ...{ product: 'erp', sites: [site], engine: 'postgresql' },
   metrics: { 'stock-accuracy': { sql: 'SELECT 1', target } },
 });
 
@@ -68,7 +70,7 @@ export const biTenancyRows = [
   row('GET /v1/metric-mappings', [403], [200]),
   row('GET /v1/metric-mappings/:id', [403], [404]),
   row('GET /v1/metric-mappings/:id/versions', [403], [404]),
-  row('PUT /v1/metric-mappings/:id', [403], [422], { ...mappingFile(), sites: ['acme-only'] }),
+  row('PUT /v1/metric-mappings/:id', [403], [422], mappingFile()),
   row('POST /v1/metric-mappings/:id/try', [403], [404], {}),
   row('DELETE /v1/metric-mappings/:id', [403], [404], undefined, '?reason=ours'),
   row('GET /v1/dashboards/:no/viewers', [404], [404]),
@@ -87,8 +89,14 @@ const none = (why, ...routes) => Object.fromEntries(routes.map((route) => [route
 
 const aMapping = async (world) => {
   const id = crypto.randomUUID();
-  await world.as('lead', 'PUT', `/v1/metric-mappings/${id}`, { body: mappingFile() });
-  return { path: `/v1/metric-mappings/${id}`, by: 'lead', stream: `metric-mapping/${id}` };
+  await world.store.registers.put(
+    world.scopeOf('lead'),
+    'sites',
+    [siteRow.parse({ id, name: id, customer: 'gamma' })],
+    'test',
+  );
+  await world.as('lead', 'PUT', `/v1/metric-mappings/${id}`, { body: mappingFile(id) });
+  return { id, path: `/v1/metric-mappings/${id}`, by: 'lead', stream: `metric-mapping/${id}` };
 };
 
 export const biReasons = {
@@ -105,10 +113,10 @@ export const biReasons = {
   ...none('it is a draft until it is signed', 'POST /v1/assessments/:no', 'POST /v1/assessments/:no/submit'),
   ...none('only declining needs one', 'POST /v1/assessments/:no/decisions'),
   'PUT /v1/metric-mappings/:id': {
-    change: async ({ world }) => ({
-      ...(await aMapping(world)),
-      file: { raw: JSON.stringify(mappingFile(95)), type: 'application/json' },
-    }),
+    change: async ({ world }) => {
+      const { id, ...change } = await aMapping(world);
+      return { ...change, file: { raw: JSON.stringify(mappingFile(id, 95)), type: 'application/json' } };
+    },
   },
   'DELETE /v1/metric-mappings/:id': { change: ({ world }) => aMapping(world) },
   'POST /v1/assessments/:no/withdraw': {

@@ -1,5 +1,9 @@
 export const bi = {
   'bi.sqlWrites': 'A mapping can only read: use one SELECT statement, without {keyword}.',
+  'bi.sqlStart': 'A mapping can only read: the SQL must begin with SELECT or WITH, not {word}.',
+  'bi.sqlNul': 'The SQL contains a NUL character. Remove it.',
+  'bi.unknownProduct':
+    'No site has product {product} installed. Correct the name, or list the sites under `sites`.',
   'bi.sqlSeveral': 'The SQL has more than one statement. Use one SELECT statement.',
   'bi.sqlUnclosed': 'The SQL has an unmatched {sign}.',
   'bi.sqlParameter': 'Unknown parameter {name}. Use {known}.',

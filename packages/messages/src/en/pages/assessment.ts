@@ -6,6 +6,7 @@ export const assessment = {
   'state': 'State',
   'recommendations': 'Recommendations',
   'decided': '{n} of {count} decided',
+  'undecided': '{title}: decide on {n, plural, one {# recommendation} other {# recommendations}}',
   'older': 'Show older',
   'empty': 'No assessments yet',
   'empty.about':

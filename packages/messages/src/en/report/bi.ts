@@ -135,7 +135,7 @@ export const bi = {
   'formula.sum': '{numerator}',
   'formula.rolled': '{numerator} ÷ {denominator} for each step, multiplied',
   'formula.turns': '{numerator} ÷ ({denominator} ÷ months) × 365 ÷ days',
-  'untried': 'Not tried yet: no site is reached directly',
+  'untried': 'Not tried: it applies to no site with a direct database connection',
   'rowsCut': 'Only the first {n, number} rows are shown. Choose a shorter period or add a filter.',
   'cli.filter': 'Use NAME=VALUE, with one of {names}.',
   'sharing.private': 'Private',

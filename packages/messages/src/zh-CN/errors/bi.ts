@@ -3,6 +3,9 @@ import type { Translation } from '../../translate.ts';
 
 export const bi = {
   'bi.sqlWrites': '映射只能读取数据：请使用单条 SELECT 语句，不能包含 {keyword}',
+  'bi.sqlStart': '映射只能读取数据：SQL 必须以 SELECT 或 WITH 开头，不能是 {word}',
+  'bi.sqlNul': 'SQL 中含有 NUL 字符，请删除',
+  'bi.unknownProduct': '没有站点安装产品 {product}。请检查产品名称，或用 `sites` 指定站点',
   'bi.sqlSeveral': 'SQL 包含多条语句，请只写一条 SELECT 语句',
   'bi.sqlUnclosed': 'SQL 中的 {sign} 没有配对',
   'bi.sqlParameter': '参数 {name} 不存在，可用参数：{known}',

@@ -124,7 +124,7 @@ export const bi = {
   'formula.sum': '{numerator}',
   'formula.rolled': '各工序（{numerator} ÷ {denominator}）连乘',
   'formula.turns': '{numerator} ÷（{denominator} ÷ 月数）× 365 ÷ 天数',
-  'untried': '尚未试运行：没有可直连的站点',
+  'untried': '尚未试运行：适用的站点中没有可直连数据库的',
   'rowsCut': '仅显示前 {n, number} 行，请缩短统计期间或增加筛选条件',
   'cli.filter': '请按 名称=值 填写，名称可选：{names}',
   'sharing.private': '仅自己',

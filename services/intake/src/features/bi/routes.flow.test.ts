@@ -62,7 +62,7 @@ const raw = (path) =>
 
 test('a mapping is refused at its line with the cause, and only a change makes a version', async () => {
   for (const [sql, cause] of [
-    ['DELETE FROM counts', 'without DELETE'],
+    ['DELETE FROM counts', 'not DELETE'],
     ['SELECT day FROM counts', 'lacks the columns numerator'],
   ])
     expect((await put(yaml(sql), '?reason=test')).json.errors).toMatchObject([
@@ -72,6 +72,15 @@ test('a mapping is refused at its line with the cause, and only a change makes a
     version: 1,
     trial: { site: 'acme-shanghai' },
   });
+  expect(
+    (
+      await put(
+        yaml()
+          .replace(/sites.*\n/, '')
+          .replace('erp', 'epr'),
+      )
+    ).json.detail,
+  ).toContain('No site has product epr');
   const changed = `${yaml()}nearExpiryDays: 90\n`;
   expect((await put(changed, '?dryRun=true')).json.version).toBe(2);
   expect((await put(changed)).status).toBe(422);

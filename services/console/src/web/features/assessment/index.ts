@@ -1,1 +1,2 @@
 export { AssessmentsTab } from './tab.tsx';
+export { UndecidedAssessments } from './undecided.tsx';

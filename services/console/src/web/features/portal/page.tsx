@@ -2,8 +2,9 @@
 
 import { Button, Grid, Stack, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { Link } from '@tanstack/react-router';
+import { Link, lazyRouteComponent } from '@tanstack/react-router';
 import { Suspense } from 'react';
+import { useMe } from '../../api/me.ts';
 import { queries } from '../../api/reporting.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -12,6 +13,11 @@ import { Inbox } from '../approval/index.ts';
 import { TicketTable, useLiveTickets } from '../ticket/index.ts';
 import { Duties } from '../training/index.ts';
 import { Answers } from './awaiting-reply.tsx';
+
+const UndecidedAssessments = lazyRouteComponent(
+  () => import('../assessment/index.ts'),
+  'UndecidedAssessments',
+);
 
 const OpenTickets = () => {
   const t = useT();
@@ -25,6 +31,7 @@ const OpenTickets = () => {
 
 export const PortalPage = () => {
   const t = useT();
+  const { can } = useMe();
   useLiveTickets();
   return (
     <Stack>
@@ -56,6 +63,7 @@ export const PortalPage = () => {
             <Answers />
             <Suspense>
               <Duties />
+              {can('assessment.decide') ? <UndecidedAssessments /> : null}
             </Suspense>
             <Title order={2} size="h5">
               {t('common.awaitingYourSignature')}

@@ -1,0 +1,24 @@
+import { Paper } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { api } from '../../api/client.ts';
+import { TextLink } from '../../parts/links.tsx';
+import { useAssessmentT } from './shared.tsx';
+
+/** For the portal: delivered assessments with recommendations that wait for the customer. */
+export const UndecidedAssessments = () => {
+  const [s, r] = useAssessmentT();
+  const { data } = useQuery({
+    queryKey: ['assessments', 'delivered'],
+    queryFn: ({ signal }) => api.get('/v1/assessments', { query: { state: 'delivered' }, signal }),
+  });
+  return data?.items.map(({ no, kind, findings }) => {
+    const n = findings.filter(({ decision }) => !decision).length;
+    return n === 0 ? null : (
+      <Paper key={no} withBorder p="sm">
+        <TextLink to="/assessments/$no" params={{ no }} size="sm">
+          {s('undecided', { title: `${r(`kind.${kind}`)} ${no}`, n })}
+        </TextLink>
+      </Paper>
+    );
+  });
+};
