@@ -129,9 +129,9 @@ const ofPlan = {
 /** The person's comment and links go. Their scores stay, because signed reports have counted them. */
 const ofSurvey = {
   sweep: (row: Rows['surveys'], { terms, pseudonym, person }: Mine) => {
-    const survey = row.survey as Survey;
-    const own = survey.invitations.find((one) => one.person === person);
-    if (!own || (own.links.length === 0 && own.answer?.comment === undefined))
+    const survey = row.survey as Survey | undefined;
+    const own = survey?.invitations.find((one) => one.person === person);
+    if (!survey || !own || (own.links.length === 0 && own.answer?.comment === undefined))
       return scrub(row, terms, pseudonym);
     const { comment: _, ...answer } = own.answer ?? {};
     const emptied = { ...own, links: [], ...(own.answer && { answer }) };

@@ -55,7 +55,9 @@ export const withTraining = (store) => {
     tenant === 'demo-vendor' && customer === 'acme' ? items : [];
   const repository = (items) => ({
     get: async (scope) => own(scope, items)[0],
-    list: async (scope) => ({ items: own(scope, items) }),
+    list: async (scope, { customer = scope.customer } = {}) => ({
+      items: own({ ...scope, customer }, items),
+    }),
   });
   const none = async () => [];
   return {

@@ -1,4 +1,5 @@
 import { dayAt } from '@perennial/domain/distribution/dates';
+import { eachService } from '@perennial/domain/entitlement/each-service';
 import { documentEvidence, trainingEvidence } from '@perennial/store/training/evidence';
 import ICAL from 'ical.js';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -230,9 +231,13 @@ test('a session draws on the contract, and a cancelled one gives its unit back',
     entitlement: { unit: 'count', amount: 1, per: 'year' },
     atZero: 'refuse',
   };
-  await t.store.contracts.put(t.system, aContract('bohai', { services: { training } }), {
-    reason: 'training',
-  });
+  await t.store.contracts.put(
+    t.system,
+    aContract('bohai', { services: { ...eachService(() => ({ included: false })), training } }),
+    {
+      reason: 'training',
+    },
+  );
   const one = () => plan('stock', { customer: 'bohai', attendees: ['bea'] });
   const { no } = (await one()).json;
   expect((await one()).json.code).toBe('entitlement.exhausted');
