@@ -26,6 +26,7 @@ const adminScreens: Screen[] = [
 
 /** The running year of Acme's contract. */
 const year = `/contract-years/acme-service.${new Date().getUTCFullYear()}`;
+const review = year.replace('contract-years', 'annual-reviews');
 
 export type Records = {
   migration: string;
@@ -93,6 +94,8 @@ export const screensOf = ({
       ...adminScreens,
       ...pages('/contract-years', year, '/problems', `/problems/${problem}`),
       above(year, '#content td button'),
+      ...pages(review, `${review}?tab=what-if`),
+      adding(review),
       above(`/problems/${problem}`, '#content section:nth-of-type(2) button'),
       ...trainingScreens,
       ...pages('/search?q=inventory', '/records', `/records/improvements/${improvement}`),

@@ -7,11 +7,16 @@ import { parseArgs } from 'node:util';
 import { runDemo, say } from '@perennial/demo-erp/demo/program';
 import { startStack } from '@perennial/demo-erp/demo/stack';
 import { toldToStop } from '@perennial/demo-erp/demo/told-to-stop';
-import { seedAnnualReview } from '@perennial/devstack/demo/year/annual-review';
+import { reviewOf, reviewScenes } from '@perennial/devstack/demo/year/annual-review';
 import { firstYearOf } from '@perennial/devstack/demo/year/mark';
 import { withPast } from '@perennial/devstack/demo/year/past';
 import { yearSeeds } from '@perennial/devstack/demo/year/seeds';
-import { addPastContract, seedDesk, seedQuarterlyReports } from '@perennial/devstack/demo/year/whole-year';
+import {
+  addPastContract,
+  seedAvailability,
+  seedDesk,
+  seedQuarterlyReports,
+} from '@perennial/devstack/demo/year/whole-year';
 import type { Ready } from '@perennial/devstack/ready';
 import { environment } from '../env.ts';
 import { playYear, showServices } from './play.ts';
@@ -28,11 +33,11 @@ const work = async (ready: Ready): Promise<void> => {
     say(
       `Writing the dated history of contract ${contract}. It is marked as demo history; its signatures are not real.`,
     );
-    for (const seed of [seedDesk, ...Object.values(yearSeeds), seedQuarterlyReports]) await seed(past);
-    const review = await seedAnnualReview(past);
-    await playYear(ready, past);
+    for (const seed of [seedDesk, seedAvailability, ...Object.values(yearSeeds), seedQuarterlyReports])
+      await seed(past);
+    await playYear(ready, past, reviewScenes(past));
     await showServices(past);
-    await showReview(ready, review, output);
+    await showReview(ready, (await reviewOf(past)).no, output);
     say(`The year in the console: ${ready.console}/contract-years/${firstYearOf(past).id}`);
   });
 };

@@ -1,8 +1,11 @@
 /** Runs the year's workflow over its history with skipped time, and says what it does. */
+
 import { say } from '@perennial/demo-erp/demo/program';
+import type { Scene } from '@perennial/devstack/demo/year/annual-review';
 import { firstYearOf, markAsDemo } from '@perennial/devstack/demo/year/mark';
 import type { Past } from '@perennial/devstack/demo/year/past';
 import type { Ready } from '@perennial/devstack/ready';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Obligation } from '@perennial/domain/contract-year/rules';
 import { dateAt } from '@perennial/domain/contract-year/years';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
@@ -29,8 +32,12 @@ const newsOf = (
   return notifiedUntil === old.notifiedUntil ? undefined : `${owner} is reminded`;
 };
 
-export const playYear = async (ready: Ready, past: Past): Promise<void> => {
+export const playYear = async (ready: Ready, past: Past, scenes: readonly Scene[]): Promise<void> => {
   const { store, scope, contract } = past;
+  const waiting = scenes.map(({ day, play }) => ({
+    play,
+    at: startOf(contract) + day * dayMs + 10 * 3_600_000,
+  }));
   const job = firstYearOf(past);
   const evidence = (await deliveryOf(past)).services.flatMap((one) =>
     one.evidence.filter(({ kind }) => kind),
@@ -38,10 +45,15 @@ export const playYear = async (ready: Ready, past: Past): Promise<void> => {
   let before: Obligation[] | undefined;
   const [runs = []] = await playYears({
     ...{ temporal: { address: ready.temporal, namespace: ready.namespace }, consoleUrl: ready.console },
-    ...{ jobs: [job], from: startOf(contract), wakeAt: evidence.map(({ at }) => at).sort((a, b) => a - b) },
+    ...{
+      jobs: [job],
+      from: startOf(contract),
+      wakeAt: [...evidence, ...waiting].map(({ at }) => at).sort((a, b) => a - b),
+    },
     around: (_, at, step) =>
       past.at(at, async () => {
         if (!before) await markAsDemo(past);
+        while (waiting[0] && waiting[0].at <= at) await waiting.shift()?.play();
         const progress = await step(store);
         const { obligations = [] } = (await store.contractYears.get(scope, job.id)) ?? {};
         const date = dateAt(contract.timeZone, at);

@@ -11,7 +11,9 @@ import { costBenefit } from '@perennial/domain/annual-review/value';
 import { attainmentOf } from '@perennial/domain/attainment/attainment';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
+import { notFound } from '@perennial/domain/errors';
 import { adjustFee } from '@perennial/domain/fee/adjust';
+import { msg } from '@perennial/messages/message';
 import { summarizeAssessments } from '../assessment/summary.ts';
 import { type ServiceDelivery, yearDelivery } from '../contract-year/delivered.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -95,11 +97,10 @@ export const composeReport = async (
     everyItem((page) => store.registers.list(vendor, 'people', page)),
     everyItem((page) => store.registers.list(vendor, 'modules', page)),
   ]);
+  // Only an amendment that is not in force yet has this year.
+  if (!delivery) throw notFound(msg('contractYear.notFound', { id: year.id }));
   const nameOf = (id: string): string => people.find((one) => one.id === id)?.name ?? id;
-  const [currency, services] = [
-    currencyOf(contract),
-    delivery?.services.map((one) => lineOf(contract, one)) ?? [],
-  ];
+  const [currency, services] = [currencyOf(contract), delivery.services.map((one) => lineOf(contract, one))];
   const accepted = assessments.filter((one) => one.currency === currency && one.accepted.count > 0);
   const recommendations =
     accepted.length === 0
@@ -116,7 +117,7 @@ export const composeReport = async (
     },
     year: { id: year.id, from: year.from, to: year.to },
     isFinal: until === period.to,
-    demo: delivery?.demoUntil !== undefined,
+    demo: delivery.demoUntil !== undefined,
     availabilityTarget: contract.availability?.target,
     satisfaction: await satisfactionSummary(store, scope, contract.id, period, now),
     problems: problems.slice(-reviewLimits.problems).map(({ incidents, actions, ...problem }) => ({

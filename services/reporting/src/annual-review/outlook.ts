@@ -1,6 +1,8 @@
 /** What the year was worth, and what comes next. */
+
 import type { Benefit, CostBenefit, ValueLine } from '@perennial/domain/annual-review/rules';
 import { targetText } from '@perennial/i18n/what-if';
+import { label } from '@perennial/messages/labels';
 import type { Block, Cell } from '../document/model.ts';
 import { tableOr } from '../quarterly-report/blocks.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
@@ -19,7 +21,7 @@ const basisOf = (
   });
 };
 
-export const valueSection: SectionOf = ({ value }, fmt) => {
+export const valueSection: SectionOf = ({ value, services }, fmt) => {
   const { a, amount } = fmt;
   const table = (title: string, lines: (ValueLine | Benefit)[], sum: number): Block => ({
     kind: 'table',
@@ -36,12 +38,18 @@ export const valueSection: SectionOf = ({ value }, fmt) => {
     ]),
     total: [fmt.t('total'), '', amount(sum)],
   });
-  // Without a fee or without any benefit figure, the difference would look like a finding.
-  const isComparable =
-    value.costs[0]?.amount !== undefined && value.benefits.some((line) => line.amount !== undefined);
-  const balance: Block[] = isComparable
-    ? [{ kind: 'text', text: a('balance', { amount: amount(value.benefit - value.cost) }) }]
-    : [];
+  const unpriced = services.filter(
+    ({ rate, used, evidenceCount }) => rate === undefined && used + evidenceCount > 0,
+  );
+  const names = new Intl.ListFormat(fmt.lang).format(
+    unpriced.map(({ service }) => label(fmt.lang, 'service', service)),
+  );
+  // While a delivered service has no price, the difference would understate what the customer got.
+  const isComplete = unpriced.length === 0 && value.costs[0]?.amount !== undefined;
+  const text = isComplete
+    ? a('balance', { amount: amount(value.benefit - value.cost) })
+    : a('unpriced', { names });
+  const balance: Block[] = isComplete || names ? [{ kind: 'text', text }] : [];
   return {
     title: a('value'),
     lead: a('valueLead'),

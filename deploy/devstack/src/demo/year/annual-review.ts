@@ -1,40 +1,51 @@
 /** The end of `demo:year`: the annual review is signed, and Acme accepts a stricter SLA. */
+import type { AnnualReview, ReviewInput } from '@perennial/domain/annual-review/rules';
 import { answerProposal } from '@perennial/use-cases/annual-review/decide';
 import { applyOutcome, approvalOf } from '@perennial/use-cases/annual-review/follow';
 import { submitReview } from '@perennial/use-cases/annual-review/submit';
 import { firstYearOf } from './mark.ts';
 import type { Past } from './past.ts';
 
-/** Returns the review's number. It is made a fortnight before the term ends, so that the renewal is decided in time. */
-export const seedAnnualReview = async (past: Past): Promise<string> => {
-  const { store, scope, contract, now, on, sign } = past;
+/** Work that needs the contract year as it is on that day, so it runs while the year is played. */
+export type Scene = { day: number; play: () => Promise<void> };
+
+const inputOf = (next: number): ReviewInput => ({
+  downtimeCostPerHour: 2_000_000,
+  benefits: [
+    {
+      what: '药监检查准备',
+      amount: 6_000_000,
+      assumption: '两次检查，每次少用 3 人 × 5 天，按每人天 2,000 元计。',
+    },
+  ],
+  plan: [
+    { what: '为 UDI 上报接口增加积压监控', owner: 'wu-tao', dueOn: `${next}-02-28` },
+    { what: '将 P3 工单的首次响应纳入每周例会', owner: 'chen-jie', dueOn: `${next}-03-31` },
+  ],
+  options: [
+    { name: '时限缩短 25% Faster', targetPercent: 75, feeChangePct: 6 },
+    { name: '全天候 24×7', roundTheClock: true, feeChangePct: 10 },
+  ],
+});
+
+export const reviewOf = async (past: Past): Promise<AnnualReview> => {
+  const [review] = (await past.store.annualReviews.list(past.scope, { year: firstYearOf(past).id })).items;
+  if (!review) throw new Error(`Contract ${past.contract.id} has no annual review`);
+  return review;
+};
+
+/** The review is made a fortnight before the term ends, so that the renewal is decided in time. */
+export const reviewScenes = (past: Past): Scene[] => {
+  const { store, scope, contract, now, sign } = past;
   const deps = { store, now, wake: () => {}, consoleUrl: '' };
-  const next = Number(contract.from.slice(0, 4)) + 1;
-  const review = await on(350, async () => {
-    const submitted = await submitReview(deps, scope, firstYearOf(past).id, {
-      downtimeCostPerHour: 2_000_000,
-      benefits: [
-        {
-          what: '药监检查准备',
-          amount: 6_000_000,
-          assumption: '两次检查，每次少用 3 人 × 5 天，按每人天 2,000 元计。',
-        },
-      ],
-      plan: [
-        { what: '为 UDI 上报接口增加积压监控', owner: 'wu-tao', dueOn: `${next}-02-28` },
-        { what: '将 P3 工单的首次响应纳入每周例会', owner: 'chen-jie', dueOn: `${next}-03-31` },
-      ],
-      options: [
-        { name: '时限缩短 25% Faster', targetPercent: 75, feeChangePct: 6 },
-        { name: '全天候 24×7', roundTheClock: true, feeChangePct: 10 },
-      ],
-    });
-    return applyOutcome(deps, scope, submitted, await sign(approvalOf(submitted)));
-  });
-  if (!review) throw new Error(`The year of ${contract.id} has not ended`);
-  await on(357, async () => {
-    const chosen = await answerProposal(deps, scope, review, { option: 2 });
-    await applyOutcome(deps, scope, chosen, await sign(approvalOf(chosen)));
-  });
-  return review.no;
+  const signed = async (review: AnnualReview): Promise<void> =>
+    void (await applyOutcome(deps, scope, review, await sign(approvalOf(review))));
+  const input = inputOf(Number(contract.from.slice(0, 4)) + 1);
+  return [
+    { day: 349, play: async () => signed(await submitReview(deps, scope, firstYearOf(past).id, input)) },
+    {
+      day: 356,
+      play: async () => signed(await answerProposal(deps, scope, await reviewOf(past), { option: 2 })),
+    },
+  ];
 };

@@ -1,8 +1,9 @@
 /** What `demo:year` adds to the seeds of `npm start`: four quarters of tickets, and their signed reports. */
 import { policies } from '@perennial/domain/approval/policies';
 import { addMonths } from '@perennial/domain/contract-year/years';
+import { monitorBody, withDefaults } from '@perennial/domain/monitor/schema';
 import { reviewGate } from '@perennial/domain/quarterly-report/review';
-import { startOf } from '@perennial/store/contract/effective';
+import { endOf, startOf } from '@perennial/store/contract/effective';
 import { pastContract } from '../contracts.ts';
 import { seedChanges } from '../history/changes.ts';
 import { casesOf } from '../history/seed.ts';
@@ -49,4 +50,43 @@ export const seedQuarterlyReports: YearSeed = async (past) => {
       });
       await store.quarterlyReports.reviewed(scope, key, { approval, state: 'sent', letters: [] });
     });
+};
+
+/** Days of the year on which the plant was down, and for how many minutes. */
+const outages = new Map([
+  [41, 35],
+  [132, 110],
+  [209, 20],
+  [300, 50],
+]);
+
+/** A monitor that was read once a day, and removed at the end of the year. It opens no ticket. */
+export const seedAvailability: YearSeed = async ({ store, scope, contract, at, on }) => {
+  const [id, site] = ['history', await store.registers.get(scope, 'sites', 'acme-shanghai')];
+  if (!site) throw new Error('The demo has no site acme-shanghai');
+  const watched = {
+    name: 'ERP',
+    probe: { how: 'http', url: 'site:/' },
+    everyMs: 86_400_000,
+    failAfter: 1,
+    recoverAfter: 1,
+    level: 'none',
+  };
+  const put = [{ id, settings: withDefaults(monitorBody.parse(watched)) }];
+  await on(0, () => store.monitors.save(scope, site, { put, reason: undefined }));
+  for (let day = 0; day < 365; day += 1)
+    await on(day, async (start) => {
+      const end = start + (outages.get(day) ?? 0) * 60_000;
+      const result = (instant: number, verdict: 'up' | 'down') => ({
+        at: instant,
+        verdict,
+        tookMs: 120,
+        evidence: '',
+      });
+      const results = [...(end > start ? [result(start, 'down')] : []), result(end, 'up')];
+      await at(end, () => store.monitors.record([{ tenant: scope.tenant, site: site.id, id, results }]));
+    });
+  await at(endOf(contract), () =>
+    store.monitors.save(scope, site, { put: [], remove: [id], reason: 'demo history' }),
+  );
 };

@@ -25,7 +25,10 @@ options: [{ name: Faster, targetPercent: 25, feeChangePct: 10 }]`;
     credits: { clauses: [{ id: 'late', on: {}, amount: { fixed: 5_000 } }] },
     feeAdjustment: { terms: [{ id: 'wages', percent: 2 }] },
   };
-  await t.store.contracts.put(t.scope, aContract('acme', terms), { reason: 'test' });
+  await t.store.contracts.put(t.scope, aContract('acme', terms), {
+    reason: 'test',
+    effectiveFrom: t.clock.now,
+  });
   // Two P3 tickets, resolved within their 24 hours: after 2 and after 10.
   for (const hours of [2, 10]) {
     const { no } = (

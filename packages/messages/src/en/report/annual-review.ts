@@ -53,6 +53,7 @@ export const annualReview = {
   'assumption': 'Basis and assumption',
   'cost': 'Cost',
   'benefit': 'Estimated benefit',
+  'unpriced': 'These services were delivered too, but the contract has no rate to value them by: {names}.',
   'balance': 'Benefit less cost: {amount}',
   'value.fee': 'Annual fee',
   'value.billed': 'Work beyond the entitlements',
@@ -63,8 +64,7 @@ export const annualReview = {
   'basis.fee': 'As agreed; by days for a shorter year.',
   'basis.billed': 'At the contract’s rates.',
   'basis.credits': 'All that were not waived or withdrawn.',
-  'basis.services':
-    'What they would have cost at the contract’s rates. Services without a rate are left out.',
+  'basis.services': 'What they would have cost at the contract’s rates.',
   'basis.downtime':
     'The target allows {allowed} of downtime, and {down} was measured. An hour is assumed to cost {cost}.',
   'basis.noDowntime': 'Needs an availability target, measurements and the cost of an hour of downtime.',

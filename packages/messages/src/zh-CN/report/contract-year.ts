@@ -11,7 +11,7 @@ export const contractYear = {
   'kind.assessment': '咨询评估',
   'kind.survey': '满意度调查',
   'kind.quarterly-report': '季度评估报告',
-  'kind.annual-review': '年度评审',
+  'kind.annual-review': '年度评估',
   'kind.renewal': '续约',
 
   'needs.version-plan': '版本计划中有本期的条目',

@@ -9,7 +9,11 @@ export type Printed = Answers['reports']['annual'];
 type Block = Printed['sections'][number]['blocks'][number];
 type Cell = Printed['facts'][number][1];
 
-const colors = { good: 'teal', bad: 'red', open: 'dimmed' };
+const colors = {
+  good: 'var(--mantine-color-teal-light-color)',
+  bad: 'var(--mantine-color-red-light-color)',
+  open: 'dimmed',
+};
 
 const CellView = ({ cell }: { cell: Cell }) => {
   if (typeof cell === 'string') return cell;

@@ -51,7 +51,10 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
           >
             <Group gap="xs" flex={1} align="flex-start">
               {shownOf(field.columns, row).map((column) => (
-                <Box key={column.name} flex={column.kind === 'text' ? '1 1 100%' : '1 1 140px'}>
+                <Box
+                  key={column.name}
+                  flex={column.kind === 'text' || column.kind === 'rows' ? '1 1 100%' : '1 1 140px'}
+                >
                   <Cell
                     field={column}
                     required={!isOptional(column, row)}
