@@ -1,5 +1,6 @@
 /** What an erasure does to each collection: a new one does not compile before somebody has said what holds there. */
 
+import { reviewStates } from '@perennial/domain/annual-review/rules';
 import { erasedText, type RetainedKind } from '@perennial/domain/erasure/rules';
 import { holds, scrub } from '@perennial/domain/erasure/scrub';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
@@ -200,7 +201,11 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   visits: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
   drills: { none: 'ids, scripts and measurements, which must keep their signed hash' },
   securityReviews: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
-  annualReviews: { retain: 'signatures' },
+  annualReviews: {
+    ...texts,
+    retain: 'signatures',
+    only: ({ state }) => reviewStates.some((one) => one === state && one !== 'returned'),
+  },
   assessments: { ...texts, retain: 'signatures', only: ({ state }) => state === 'delivered' },
   healthChecks: { ...texts, retain: 'signatures', only: ({ state }) => state === 'sent' },
   surveys: ofSurvey,

@@ -59,7 +59,8 @@ ${of.sections.map(sectionMarkup)}
 
 /** One file that needs no other: fonts, figures and styles lie in it, and no script does. */
 export const documentPage = async (of: PrintedDocument): Promise<string> => {
-  const body = withoutControls(String(await bodyOf(of)));
+  // The font is Chinese, and its ’ is as wide as a Han character.
+  const body = withoutControls(String(await bodyOf(of))).replace(/(?<=[A-Za-z])’/g, "'");
   const fonts = await fontFaces(body + of.kind + of.pages.join(''));
   return String(
     await html`<!doctype html>
