@@ -97,7 +97,9 @@ export const YearGrid = ({
             <Table.Th className={classes.amount}>{y('used')}</Table.Th>
             {year.months.map((month) => (
               <Table.Th key={month.from} className={classes.month} data-current={current(month)}>
-                <time dateTime={month.from}>{monthName(month)}</time>
+                <time dateTime={month.from} translate="no">
+                  {monthName(month)}
+                </time>
               </Table.Th>
             ))}
           </Table.Tr>
