@@ -52,6 +52,8 @@ type Route<Path extends string, Body extends ResponseBody> = {
   query?: z.ZodObject;
   /** The body of every successful response. */
   response: Body;
+  /** The media type of a file that a successful response can be instead. */
+  orFile?: `${string}/${string}`;
   /** Descriptions of the responses, by status. Default: `{ 200: 'OK' }`. */
   statuses?: Record<number, string>;
   /** Takes an Idempotency-Key. */
@@ -81,14 +83,16 @@ const parameter = /:(\w+)/g;
 
 const problem = { 'application/problem+json': { schema: problemSchema } };
 
-const contentOf = (body: ResponseBody): object =>
+const fileOf = (type: string): object => ({ [type]: { schema: { type: 'string', format: 'binary' } } });
+
+const contentOf = (body: ResponseBody, orFile?: string): object =>
   body === null
     ? {}
     : {
         content:
           typeof body === 'string'
-            ? { [body]: { schema: { type: 'string', format: 'binary' } } }
-            : { 'application/json': { schema: body } },
+            ? fileOf(body)
+            : { 'application/json': { schema: body }, ...(orFile && fileOf(orFile)) },
       };
 
 export const route = <Path extends string, Body extends ResponseBody>(
@@ -108,7 +112,10 @@ export const route = <Path extends string, Body extends ResponseBody>(
   const params = [...path.matchAll(parameter)].map(([, name]) => [name, z.string()]);
   const responses = Object.entries(statuses).map(([status, text]) => [
     status,
-    { description: text, ...(Number(status) < 400 ? contentOf(response) : { content: problem }) },
+    {
+      description: text,
+      ...(Number(status) < 400 ? contentOf(response, definition.orFile) : { content: problem }),
+    },
   ]);
   declareRoute(app, method, path, permission);
   app.on(method, path, definition.handle);

@@ -21,10 +21,10 @@ export const runErpQueries = async (
   const timeoutMs = Math.min(longest * Math.ceil(queries.length / 4), longest + 45_000) + 15_000;
   try {
     const handle = await client.withDeadline(Date.now() + 5_000, () =>
-      client.workflow.start<(batch: QueryBatch) => Promise<ProbeResult[]>>('erp-query', {
+      client.workflow.start<(batch: QueryBatch, localMs: number) => Promise<ProbeResult[]>>('erp-query', {
         workflowId: `erp-query/${tenant}/${randomUUID()}`,
         taskQueue,
-        args: [batch],
+        args: [batch, 500],
         workflowExecutionTimeout: timeoutMs,
         typedSearchAttributes: new TypedSearchAttributes([
           { key: searchAttributes.tenant, value: tenant },

@@ -2,7 +2,8 @@
 
 import { approvalActivities } from '@perennial/activities/approval/create';
 import { backgroundActivities, type PagingOptions } from '@perennial/activities/background/create';
-import { biActivities } from '@perennial/activities/bi/create';
+import { biActivities, queryRunner } from '@perennial/activities/bi/create';
+import { queryActivities } from '@perennial/activities/bi/queries';
 import { yearActivities } from '@perennial/activities/contract-year/create';
 import { preventiveActivities } from '@perennial/activities/health-check/create';
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
@@ -80,6 +81,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
   const records = recordActivities({ ...store, ...steps, origin, now: Date.now });
   const upgrading = { store, connectors, origin, now: Date.now };
   const answerJob = answerMigrationJob({ jobs: store.migrationJobs, handlers: jobHandlers(steps) });
+  const { startQueries, runQueries } = queryActivities(queryRunner(deps));
   return Promise.all([
     Worker.create({
       ...base,
@@ -87,6 +89,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       workflowBundle,
       activities: {
         ...{ planClocks, callStep, draftApproval, projectTicket },
+        startQueries,
         ...approvals,
         ...records,
         ...reportActivities({ ...store, now: Date.now }),
@@ -118,6 +121,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
           logger: deps.logger,
           consoleUrl: deps.paging?.consoleUrl ?? '',
         }),
+        runQueries,
         ...biActivities({
           store: deps.store,
           connectors,

@@ -117,8 +117,16 @@ const build = ({ engine, timeoutSeconds }: MappingFile, id: ErpMetricId, binding
   };
 };
 
+/** Building a dashboard's statements takes about as long as running them. */
+const built = new Map<string, Statements>();
+
 /** Returns undefined for a metric that the mapping does not bind. */
 export const statementsOf = (file: MappingFile, id: ErpMetricId): Statements | undefined => {
   const binding = file.metrics[id];
-  return binding && build(file, id, binding);
+  if (!binding) return undefined;
+  const key = [file.engine, file.timeoutSeconds, id, binding.dimensions, binding.sql].join('\n');
+  const statements = built.get(key) ?? build(file, id, binding);
+  if (built.size >= 500) built.clear();
+  built.set(key, statements);
+  return statements;
 };

@@ -19,10 +19,9 @@ export const queryRunner =
     return runBatch(connectors, { tenant, site, signed: () => store.checkSets.signed(tenant, id) }, queries);
   };
 
-export const biActivities = (given: Given): ReportJobActivities & { runQueries: RunQueries } => {
+export const biActivities = (given: Given): ReportJobActivities => {
   const deps = { ...given, runQueries: queryRunner(given), wake: () => {} };
   return {
-    runQueries: deps.runQueries,
     deliverDashboard: (job) => beating(() => deliverIfDue(deps, job)),
     followAnnualReview: (job) => beating(() => followAnnualReview(deps, job)),
     followAssessment: (job) => beating(() => followAssessment(deps, job)),

@@ -99,6 +99,7 @@ export const metricRoutes: Routes = (app, given) => {
     summary: 'Get metrics as one flat table, in JSON or CSV, for other BI tools',
     query: resultsQuery,
     response: flat,
+    orFile: 'text/csv',
     handle: async (c) => {
       const { site, period, metric: named, by, format, ...filters } = readQuery(c, resultsQuery);
       const questions = (named ?? erpMetricIds).map((metric) => ({
@@ -121,6 +122,7 @@ export const metricRoutes: Routes = (app, given) => {
     description: `At most ${biLimits.rows}, the largest misses first. An incomplete CSV file is refused.`,
     query: rowsQuery,
     response: rowsSchema,
+    orFile: 'text/csv',
     handle: async (c) => {
       const { site, period, metric, format, ...filters } = readQuery(c, rowsQuery);
       const found = await queryRows(deps, c.var.scope, { site, period, filters }, metric);

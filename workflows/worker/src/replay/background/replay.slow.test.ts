@@ -10,6 +10,7 @@ const names = [
   'shipped-holidays',
   'diagnosis',
   'erp-query',
+  'erp-query-local',
 ];
 
 testReplays({

@@ -43,7 +43,12 @@ try {
     ...{ stepHealthCheck: scripted('health-check'), followCustomization: scripted('customization') },
   };
   const base = { connection: await NativeConnection.connect({ address }), namespace };
-  const flow = await Worker.create({ ...base, taskQueue, workflowBundle: await bundleWorkflows() });
+  const flow = await Worker.create({
+    ...base,
+    taskQueue,
+    workflowBundle: await bundleWorkflows(),
+    activities: { startQueries: async () => null },
+  });
   const io = await Worker.create({ ...base, taskQueue: 'record-io', activities });
   const texts = new Map<string, string>();
   const record = async (name: string, workflowId: string): Promise<void> => {
@@ -67,6 +72,12 @@ try {
     const batch = { tenant: 'north', site: 'acme-shanghai', queries: [] };
     await client.workflow.start('erp-query', { workflowId: 'erp-query', taskQueue, args: [batch] });
     await record('erp-query', 'erp-query');
+    await client.workflow.start('erp-query', {
+      workflowId: 'erp-query-local',
+      taskQueue,
+      args: [batch, 500],
+    });
+    await record('erp-query-local', 'erp-query-local');
   };
   await flow.runUntil(io.runUntil(play));
   writeHistories(texts, folder);
