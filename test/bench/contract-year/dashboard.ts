@@ -1,14 +1,16 @@
 /** Each dashboard template through the API, against its statements run one after the other on an open connection. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { fillOperations } from '@perennial/demo-erp/bi/fill';
 import { operationsOf } from '@perennial/demo-erp/bi/operations';
-import { demoMapping, mappingOf } from '@perennial/demo-erp/bi/testing/site';
 import { demoTenant, seedDemo } from '@perennial/devstack/demo/seed';
 import { rootOf } from '@perennial/devstack/here';
 import type { QueryBatch } from '@perennial/domain/bi/batch';
+import { readMapping } from '@perennial/domain/bi/mapping';
 import { templateIds, templates } from '@perennial/domain/bi/templates';
 import { dayMs } from '@perennial/domain/calendar/dates';
+import { parseFile } from '@perennial/domain/input/yaml/parse';
 import { sourceOf } from '@perennial/domain/probe/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/store/open';
@@ -25,6 +27,16 @@ const timed = async (work: () => Promise<unknown>): Promise<number> => {
   const began = performance.now();
   await work();
   return performance.now() - began;
+};
+
+const demoMapping = () => {
+  const parsed = parseFile(
+    readFileSync(join(rootOf(), 'packages/cli/examples/metric-mapping.yaml'), 'utf8'),
+    false,
+  );
+  const read = readMapping('value' in parsed ? parsed.value : undefined);
+  if ('faults' in read) throw new Error('the demo mapping is invalid');
+  return read.file;
 };
 
 export const dashboard: Part<unknown> = async (_, reps, say) => {
@@ -48,7 +60,7 @@ export const dashboard: Part<unknown> = async (_, reps, say) => {
   await client.connect();
   const row = { ...(await findSite(store, scope, site)), readOnlyConnection: 'env:BENCH_ERP' } as const;
   await store.registers.put(scope, 'sites', [row], 'bench');
-  const file = mappingOf(demoMapping);
+  const file = demoMapping();
   const send = async (method: string, path: string, body: object): Promise<string> => {
     const headers = { 'Authorization': `Bearer ${ready.keys?.lead}`, 'Content-Type': 'application/json' };
     const response = await fetch(`${ready.intake}${path}`, { method, headers, body: JSON.stringify(body) });
