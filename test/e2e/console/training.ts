@@ -80,7 +80,9 @@ export const trainingJourneys = (its: Its): void => {
 
     await writeFile(join(folder, 'text.md'), '# Recall');
     const no = numberIn(await qa('document add --title Recall --type procedure --text text.md --staff'));
-    expect(await qa(`document edit ${no} --file text.md --retraining no`)).toMatch(/1 +Draft/);
+    expect(await qa(`document edit ${no} --file text.md --retraining no --json`)).toMatch(
+      /"name": ?"text.md"/,
+    );
     expect(await qa(`document submit ${no} --approver project-manager`)).toContain(`${no}.review.1`);
     expect(await qa(`document recall ${no} --reason early`)).toMatch(/1 +Draft/);
     expect(await qa(`document discard ${no} --reason twice`)).toMatch(/1 +Discarded/);

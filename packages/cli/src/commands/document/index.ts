@@ -71,7 +71,7 @@ export const addDocuments: AddCommands = (program, cli) => {
   const withFiles = async <Body extends { text?: string; file?: string }>(body: Body): Promise<Body> => ({
     ...body,
     ...(body.text !== undefined && { text: decode(await readBytes(cli, body.text)) }),
-    ...(body.file !== undefined && { file: (await attach(cli, body.file)).sha256 }),
+    ...(body.file !== undefined && { file: (await attach(cli, body.file)).body.sha256 }),
   });
 
   const add = parent.command('add');
