@@ -10,7 +10,7 @@ import { demoMapping, mappingOf, siteOn } from './testing/site.ts';
 const today = '2026-09-17';
 /** Still the 16th in UTC. */
 const now = Date.parse(`${today}T01:00:00+08:00`);
-const tables = operationsOf({ seed: 4, today: Date.parse(today) / 86_400_000, days: 620 });
+const tables = operationsOf({ seed: 16, today: Date.parse(today) / 86_400_000, days: 620 });
 const file = mappingOf(demoMapping);
 const all = erpMetricIds.map((metric) => ({ metric, by: 'month' }));
 let [server, site] = [];
