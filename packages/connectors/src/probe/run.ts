@@ -19,6 +19,8 @@ const outageCode =
 const isOutage = (error: unknown): boolean => {
   if (!(error instanceof Error)) return false;
   if (error.name === 'TimeoutError' || error.message.startsWith('Connection terminated')) return true;
+  // MariaDB's statement timeout, which mysql2 has no code for.
+  if ('errno' in error && error.errno === 1969) return true;
   return ('code' in error && outageCode.test(String(error.code))) || isOutage(error.cause);
 };
 
