@@ -29,7 +29,12 @@ export const services: NodeProcess[] = [
     main: 'services/notification/src/main.ts',
     nodeArgs: ['--max-semi-space-size=2', '--heap-growing-percent=20', '--expose-gc'],
   },
-  { name: 'reporting', main: 'services/reporting/src/main.ts' },
+  // A report over a year of tickets leaves much garbage.
+  {
+    name: 'reporting',
+    main: 'services/reporting/src/main.ts',
+    nodeArgs: ['--max-semi-space-size=16', '--heap-growing-percent=40'],
+  },
   { name: 'console', main: 'services/console/src/main.ts' },
   // With V8's defaults, the garbage of 4,000 monitors doubles its memory.
   {

@@ -1,5 +1,6 @@
 /** The annual report and a what-if over one contract's tickets, which the real reducer has played. */
-import { readFileSync } from 'node:fs';
+
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { casesOf, writeCase } from '@perennial/devstack/demo/history/seed';
 import { demoRegisters } from '@perennial/devstack/demo/registers';
@@ -8,38 +9,50 @@ import { withPast } from '@perennial/devstack/demo/year/past';
 import { addPastContract } from '@perennial/devstack/demo/year/whole-year';
 import { rootOf } from '@perennial/devstack/here';
 import { dayMs } from '@perennial/domain/calendar/dates';
+import { indexArchived } from '@perennial/store/archive-index/write';
 import { startOf } from '@perennial/store/contract/effective';
+import { contextOf, withClient } from '@perennial/store/core/bulk-client';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack } from '@perennial/testkit/stack/start';
-import type { Part, Say } from '../part.ts';
+import type { Part } from '../part.ts';
 
-const writers = 4;
+const [firstNumber, played] = [100_000, 125];
 
-/** Each writer has its own range of numbers, so that they do not conflict on a page of the archive's index. */
-const writeTickets = (uri: string, contract: string, count: number, say: Say): Promise<void> =>
+/** Spread over the year. */
+const playTickets = (uri: string, contract: string): Promise<void> =>
   withPast({ uri, contract, until: Date.now() }, async ({ store, scope, contract: terms }) => {
     const cases = casesOf().lastQuarter.filter(
       ({ site, type }) => site.startsWith('acme-') && type !== 'request',
     );
-    const [registers, each] = [demoRegisters(''), Math.ceil(count / writers)];
-    const write = async (first: number): Promise<void> => {
-      for (let i = first; i < Math.min(count, first + each); i += 1) {
-        const [of, openedAt] = [
-          cases[i % cases.length],
-          startOf(terms) + Math.floor((i / count) * 350 * dayMs),
-        ];
-        const written =
-          of &&
-          (await writeCase(
-            { store, scope, registers, now: openedAt + 60 * dayMs },
-            { of, openedAt },
-            100_000 + i,
-          ));
-        if (!written) throw new Error(`ticket ${i} did not end`);
-        if (first === 0 && i % 1_000 === 999) say(`${(i + 1) * writers} of ${count} tickets`);
-      }
-    };
-    await Promise.all(Array.from({ length: writers }, (_, i) => write(i * each)));
+    for (let i = 0; i < played; i += 1) {
+      const [of, openedAt] = [
+        cases[i % cases.length],
+        startOf(terms) + Math.floor((i / played) * 350 * dayMs),
+      ];
+      const history = { store, scope, registers: demoRegisters(''), now: openedAt + 60 * dayMs };
+      if (!of || !(await writeCase(history, { of, openedAt }, firstNumber + i)))
+        throw new Error(`ticket ${i} did not end`);
+    }
+  });
+
+/** Copies their rows and events under new numbers, because playing each would take many minutes. */
+const copyTickets = (uri: string, count: number): Promise<void> =>
+  withClient(uri, async (client) => {
+    const { rows, transact } = contextOf(client);
+    const tickets = await rows.archive.find({ number: { $gte: firstNumber } }).toArray();
+    const events = await rows.events.find({ no: { $in: tickets.map(({ record }) => record.no) } }).toArray();
+    for (let shift = played; shift < count; shift += played) {
+      const copy = <Row>(originals: Row[]): Row[] =>
+        JSON.parse(
+          JSON.stringify(originals).replace(
+            /(?<=T-|"number":)100\d{3}\b/g,
+            (number) => `${Number(number) + shift}`,
+          ),
+        );
+      const copies = copy(tickets);
+      await Promise.all([rows.archive.insertMany(copies), rows.events.insertMany(copy(events))]);
+      await transact((session) => indexArchived(rows, session, copies));
+    }
   });
 
 export const annualReport: Part<{ tickets: number }> = async ({ tickets }, reps, say) => {
@@ -52,10 +65,17 @@ export const annualReport: Part<{ tickets: number }> = async ({ tickets }, reps,
     const { mongodb, intake, reporting, keys } = stack.ready;
     const year = new Date().getUTCFullYear() - 1;
     const contract = await addPastContract(mongodb, year);
-    await writeTickets(mongodb, contract, tickets, say);
+    await playTickets(mongodb, contract);
+    await copyTickets(mongodb, tickets);
+    say(`${tickets} tickets are stored`);
     const headers = { 'authorization': `Bearer ${keys?.lead}`, 'content-type': 'application/json' };
     const measure = async (id: string, service: 'intake' | 'reporting', url: string, body?: string) => {
-      const times: number[] = [];
+      const proc = `/proc/${stack.pids()[service]}`;
+      const megabytes = (): number =>
+        Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`${proc}/status`, 'utf8'))?.[1]) / 1_024;
+      // Resets Linux's peak resident size.
+      writeFileSync(`${proc}/clear_refs`, '5');
+      const [before, times]: [number, number[]] = [megabytes(), []];
       for (let rep = 0; rep < reps; rep += 1) {
         const began = performance.now();
         const response = await fetch(url, { headers, ...(body && { method: 'POST', body }) });
@@ -65,13 +85,10 @@ export const annualReport: Part<{ tickets: number }> = async ({ tickets }, reps,
         if (body && JSON.parse(text).whatIf.due < tickets)
           throw new Error(`${id} has missed tickets: ${text}`);
       }
-      // Linux's peak resident size, which includes the process's own start.
-      const peak =
-        Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${stack.pids()[service]}/status`, 'utf8'))?.[1]) /
-        1_024;
       return [
         resultOf(id, times, 's', { op: '<=', target: 10 }),
-        resultOf(`${id}_memory`, [peak], 'MB', { op: '<', target: 400 }),
+        resultOf(`${id}_memory`, [megabytes()], 'MB', { op: '<', target: 400 }),
+        resultOf(`${id}_memory_before`, [before], 'MB'),
       ];
     };
     return [

@@ -20,7 +20,7 @@ const told = {
 } as const;
 
 /** Tickets read at once. */
-const together = 500;
+const together = 200;
 
 /** What the vendor agrees within itself is no customer's business. */
 const seenBy =
