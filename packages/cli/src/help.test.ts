@@ -4,10 +4,11 @@ import { expect, test } from 'vitest';
 import { describe } from './help.ts';
 import { widthOf } from './output/fit.ts';
 import { createProgram } from './program.ts';
+import { serviceCommands } from './service-commands.ts';
 import { terminal } from './testing/terminal.ts';
 
 const perennial = terminal();
-const program = () => createProgram({ settings: { lang: 'en' } }).program;
+const program = () => createProgram({ settings: { lang: 'en' } }, serviceCommands).program;
 
 /** Every command, visible option and argument, with its description. */
 const entriesOf = (command: CommandUnknownOpts, path = 'perennial'): [string, string][] => [

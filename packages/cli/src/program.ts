@@ -1,55 +1,36 @@
+import { parseArgs } from 'node:util';
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { locales } from '@perennial/messages/translate';
 import { type AddCommands, type Cli, cliOf } from './cli.ts';
-import { addAgents } from './commands/agent/index.ts';
-import { addAnnualReviews } from './commands/annual-review/index.ts';
 import { addApprovals } from './commands/approval/index.ts';
-import { addAssessments } from './commands/assessment/index.ts';
 import { addAttach } from './commands/attachment/index.ts';
 import { addAudit } from './commands/audit/index.ts';
-import { addBi } from './commands/bi/index.ts';
 import { addCalendars } from './commands/calendar/index.ts';
-import { addCapacity } from './commands/capacity/index.ts';
 import { addChanges } from './commands/change/index.ts';
 import { addChangeNotices } from './commands/change-notice/index.ts';
 import { addContracts } from './commands/contract/index.ts';
-import { addContractYears } from './commands/contract-year/index.ts';
 import { addCredits } from './commands/credit/index.ts';
-import { addCustomizations } from './commands/customization/index.ts';
 import { addDeliveries } from './commands/delivery/index.ts';
-import { addDocuments } from './commands/document/index.ts';
-import { addFreezes } from './commands/fleet/freeze.ts';
-import { addFleet } from './commands/fleet/index.ts';
-import { addHealthChecks } from './commands/health-check/index.ts';
 import { addLogin } from './commands/identity/login.ts';
 import { addAccess } from './commands/identity/matrix.ts';
 import { addKeys } from './commands/key/index.ts';
 import { addMigrations } from './commands/migration/index.ts';
-import { addMonitors } from './commands/monitor/index.ts';
 import { addBackup } from './commands/operate/backup.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addVendor } from './commands/operate/vendor.ts';
 import { addPeople } from './commands/people/index.ts';
-import { addProblems } from './commands/problem/index.ts';
-import { addBackupPolicies, addDrills } from './commands/protection/recovery.ts';
-import { addAdvisories, addSecurityReviews } from './commands/protection/security.ts';
 import { addRecords } from './commands/record/index.ts';
 import { addCustomers } from './commands/register/customer.ts';
 import { addRegisters } from './commands/register/index.ts';
-import { addRegulations } from './commands/regulation/index.ts';
-import { addReleases } from './commands/release/index.ts';
 import { addReports } from './commands/report/index.ts';
 import { addSla } from './commands/report/sla.ts';
 import { addRuns } from './commands/run/index.ts';
 import { addSearch } from './commands/search/index.ts';
 import { addSecrets } from './commands/secret/index.ts';
 import { addSecurityEvents } from './commands/security-event/index.ts';
-import { addSurveys } from './commands/survey/index.ts';
 import { addTickets } from './commands/ticket/index.ts';
 import { addBoard } from './commands/ticket/watch.ts';
 import { addTicketImport } from './commands/ticket-import/index.ts';
-import { addCourses } from './commands/training/courses.ts';
-import { addTraining } from './commands/training/index.ts';
 import { addUpgrades } from './commands/upgrade/index.ts';
 import { addWebhooks } from './commands/webhook/index.ts';
 import { describe, helpConfiguration, LocalizedCommand } from './help.ts';
@@ -59,20 +40,13 @@ import { choice, parsed } from './options/common.ts';
 import { inertIo } from './output/inert.ts';
 
 /** In the order of `--help`. */
-const features: readonly AddCommands[] = [
+const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   ...[addStack, addVendor, addBackup],
   ...[addTickets, addBoard, addSearch, addAttach, addDeliveries, addTicketImport],
-  addAnnualReviews,
-  ...[addHealthChecks, addCapacity, addCustomizations],
-  ...[addContractYears, addProblems],
-  ...[addDocuments, addCourses, addTraining, addSurveys],
   ...[addRegisters, addCustomers, addWebhooks],
   ...[addContracts, addCalendars, addRuns, addCredits, addSla, addReports, addRecords],
   ...[addApprovals, addMigrations, addUpgrades, addChanges, addChangeNotices],
-  ...[addReleases, addFreezes, addFleet, addRegulations, addAgents],
-  ...[addBackupPolicies, addDrills, addSecurityReviews, addAdvisories],
-  ...[addBi, addAssessments],
-  addMonitors,
+  ...services,
   ...[addLogin, addPeople, addAccess, addKeys, addSecrets, addSecurityEvents, addAudit],
 ];
 
@@ -88,7 +62,10 @@ const seconds = (text: string): number => {
 };
 
 /** Parsing the program runs the command. Throws `CommanderError` after printing help, and `CliFailure`. */
-export const createProgram = (terminal: Terminal): { program: Command; cli: Cli } => {
+export const createProgram = (
+  terminal: Terminal,
+  services: readonly AddCommands[] = [],
+): { program: Command; cli: Cli } => {
   const program = new LocalizedCommand('perennial');
   const cli = cliOf(
     inertIo(terminal, () => cli.flags.json === true),
@@ -110,7 +87,20 @@ export const createProgram = (terminal: Terminal): { program: Command; cli: Cli 
     .configureHelp(helpConfiguration)
     .configureOutput({ writeOut: cli.out, writeErr: cli.err })
     .exitOverride();
-  for (const add of features) add(program, cli);
+  for (const add of featuresWith(services)) add(program, cli);
   describe(program);
   return { program, cli };
+};
+
+/** Loads the commands of the contract's services only if the line names no other command, so that those start quickly. */
+export const programFor = async (
+  argv: string[],
+  terminal: Terminal,
+): Promise<{ program: Command; cli: Cli }> => {
+  const core = createProgram(terminal);
+  const valued = core.program.options.filter(({ required }) => required);
+  const options = Object.fromEntries(valued.map((option) => [option.name(), { type: 'string' } as const]));
+  const [name] = parseArgs({ args: argv, strict: false, options }).positionals;
+  if (core.program.commands.some((command) => command.name() === name)) return core;
+  return createProgram(terminal, (await import('./service-commands.ts')).serviceCommands);
 };

@@ -4,7 +4,7 @@ import { locales } from '@perennial/messages/translate';
 import { CliFailure, type ExitCode, exitCode } from './failure.ts';
 import type { Terminal } from './io.ts';
 import { withReader } from './language.ts';
-import { createProgram } from './program.ts';
+import { programFor } from './program.ts';
 
 const isAbort = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';
 
@@ -13,7 +13,7 @@ const hasRemedy = (error: unknown): error is Error & { remedy: string } =>
   error instanceof Error && 'remedy' in error && typeof error.remedy === 'string';
 
 const execute = async (argv: string[], terminal: Terminal): Promise<ExitCode> => {
-  const { program, cli } = createProgram(terminal);
+  const { program, cli } = await programFor(argv, terminal);
   try {
     await program.parseAsync(argv, { from: 'user' });
     return exitCode.ok;

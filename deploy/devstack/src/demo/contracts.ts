@@ -102,7 +102,10 @@ export const demoDrafts = (year: number, calendar: number): DemoContract[] => {
 
 /** Acme's contract for one earlier year. */
 export const pastContract = (year: number, calendar: number): DemoContract => {
-  const draft: ContractDraft = { ...annual(year, `acme-${year}`, year), availability: { target: 99.9, per: 'month' } };
+  const draft: ContractDraft = {
+    ...annual(year, `acme-${year}`, year),
+    availability: { target: 99.9, per: 'month' },
+  };
   return {
     draft,
     contract: sound(
