@@ -44,6 +44,8 @@ const asked: Record<string, (caller: Caller, customer?: string) => Promise<unkno
     unlessMissing(caller.sla.report({ contract: `${customer}-2026`, period: '2026-01' })),
   'reports.quarterly': (caller, customer = 'acme') =>
     unlessMissing(caller.reports.quarterly({ contract: `${customer}-2026`, period: '2026-Q1' })),
+  'reports.annual': (caller, customer = 'acme') =>
+    unlessMissing(caller.reports.annual({ no: `${customer}-2026.2026` })),
   'reports.earlier': (caller, customer = 'acme') =>
     unlessMissing(caller.reports.earlier({ contract: `${customer}-2026`, period: '2026-Q2' })),
   'reports.evidence': (caller, customer = 'acme') =>
@@ -89,6 +91,7 @@ test.each(procedures)('%s shows a customer its own records and nothing else', as
   if (name === 'tickets.directory') expect(answer).toContain('acme-plant');
   // Its one promise runs still; `kept.test.ts` has others.
   else if (name === 'sla.kept') expect(answer).toBe('{"rows":[],"total":null}');
+  else if (name === 'reports.annual') expect(answer).toContain('"no":"acme-2026.2026"');
   else if (name === 'reports.earlier') expect(answer).toContain('"contract":"acme-2026"');
   else if (name === 'reports.quarterly') expect(answer).toContain('"customer":"acme"');
   else if (name !== 'sla.attainment' && name !== 'sla.report') expect(answer).toContain('T-acme');

@@ -18,11 +18,3 @@ export const anAnnualReport = {
     options: [{ ...replay, targets: [], feeChangePct: 0 }],
   },
 };
-
-export const annualRecords = {
-  annualReviews: { get: async () => undefined },
-  annualReports: {
-    compose: async ({ tenant, customer = 'acme' }, id) =>
-      tenant === 'demo-vendor' && customer === 'acme' && id === year.id ? anAnnualReport : undefined,
-  },
-};

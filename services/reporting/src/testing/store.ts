@@ -13,7 +13,7 @@ import type {
 } from '@perennial/store/ports';
 import type { ReportingStore } from '../ports.ts';
 import { aHealthCheck } from './a-health-check.ts';
-import { annualRecords } from './annual-review.ts';
+import { anAnnualReport } from './annual-review.ts';
 import { biRecords } from './bi.ts';
 import { aDrill } from './drill.ts';
 import { registersOf } from './registers.ts';
@@ -120,7 +120,11 @@ export const memoryStore = () => {
         )?.stored;
       },
     },
-    ...annualRecords,
+    annualReviews: { get: async () => undefined },
+    annualReports: {
+      compose: async (scope, id) =>
+        contractOf(scope, id.slice(0, -5)) && id === anAnnualReport.year.id ? anAnnualReport : undefined,
+    },
     ...biRecords,
     healthChecks: {
       get: async ({ tenant, customer = 'acme' }, no) =>

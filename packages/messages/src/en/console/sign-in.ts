@@ -139,6 +139,7 @@ export const signIn = {
   'error.role.notAsked': 'Your role is not required to sign this approval.',
   'error.role.seatTaken': 'This role already has all the signatures it needs.',
   'error.role.otherCustomer': 'This approval belongs to another customer.',
+  'error.person.barred': 'You wrote or reviewed this revision, so somebody else must sign it.',
   'error.person.author': 'You cannot approve your own request.',
   'error.person.alreadySigned':
     'You have already signed. To change your decision, revoke that signature first.',

@@ -132,6 +132,7 @@ export const signIn = {
   'error.role.notAsked': '此审批不需要您的角色签署。',
   'error.role.seatTaken': '该角色的签名已齐。',
   'error.role.otherCustomer': '此审批属于其他客户。',
+  'error.person.barred': '您参与过该版本的编写或审核，须由其他人签署。',
   'error.person.author': '申请人不能批准自己的申请。',
   'error.person.alreadySigned': '您已签署。如需更改，请先撤回。',
   'error.person.executor': '执行人不能批准。',
