@@ -8,6 +8,22 @@ import type { TicketFact } from './rules.ts';
 /** All that a fact is made of. */
 export type TicketHappening = Pick<TicketEvent, 'kind' | 'at' | 'data'>;
 
+/** The events, and the fields of their data, that this file reads. The store fetches no others. */
+export const factKinds: TicketEvent['kind'][] = [
+  ...([
+    'opened',
+    'triaged',
+    'releveled',
+    'responded',
+    'message-received',
+    'held',
+    'resumed',
+    'resolved',
+  ] as const),
+  ...(['accepted', 'reopened', 'cancelled', 'closed', 'clock-breached', 'breach-withdrawn'] as const),
+];
+export const factData = ['channel', 'level', 'class', 'on', 'heldMs', 'rating', 'kind', 'clock'];
+
 const oneOf = <T extends string>(all: readonly T[], value: unknown): T | undefined =>
   all.find((one) => one === value);
 

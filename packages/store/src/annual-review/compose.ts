@@ -1,6 +1,7 @@
 /** Gathers a contract year's report. Writes nothing. */
 
 import { feeWith, nextYearOf } from '@perennial/domain/annual-review/renewal';
+import { openTally } from '@perennial/domain/annual-review/replay';
 import {
   type AnnualReport,
   type ReviewInput,
@@ -8,7 +9,6 @@ import {
   type ServiceLine,
 } from '@perennial/domain/annual-review/rules';
 import { costBenefit } from '@perennial/domain/annual-review/value';
-import { attainmentOf } from '@perennial/domain/attainment/attainment';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { notFound } from '@perennial/domain/errors';
@@ -23,7 +23,7 @@ import { problemSummary } from '../problem/summary.ts';
 import { quarterFacts } from '../quarterly-report/facts.ts';
 import { satisfactionSummary } from '../survey/satisfaction.ts';
 import { yearFigures } from './figures.ts';
-import { replayYear } from './what-if.ts';
+import { openReplay } from './what-if.ts';
 import type { ReviewedYear } from './year.ts';
 
 const lineOf = ({ services }: Contract, { obligations, evidence, ...use }: ServiceDelivery): ServiceLine => ({
@@ -40,42 +40,26 @@ const lineOf = ({ services }: Contract, { obligations, evidence, ...use }: Servi
   evidenceCount: evidence.length,
 });
 
-/** The facts of 25,000 tickets are dropped as soon as they are added up. */
-const measured = async (context: StoreContext, store: Store, of: ReviewedYear) => {
-  const facts = await quarterFacts(context, { ...store, prevention: async () => undefined })(of);
-  const { contract, names = {}, actions = [], promises } = facts;
-  return {
-    contract,
-    names,
-    actions,
-    attainment: attainmentOf(promises),
-    ...(await yearFigures(store, of, facts)),
-  };
-};
-
-const renewalOf = async (
-  context: StoreContext,
-  store: Store,
-  of: ReviewedYear,
-  { options }: ReviewInput,
-  fee: number | undefined,
-) => {
+/** One pass over the year's tickets gives both its figures and the what-if of each option. */
+const measured = async (context: StoreContext, store: Store, of: ReviewedYear, { options }: ReviewInput) => {
   const offered = [{ name: undefined, feeChangePct: 0 }, ...options].map(
-    ({ name, feeChangePct, ...scenario }) => ({
-      ...{ name, feeChangePct, scenario },
-      fee: fee === undefined ? undefined : feeWith(fee, feeChangePct),
-    }),
+    ({ name, feeChangePct, ...scenario }) => ({ name, feeChangePct, scenario }),
   );
-  const { actual, results } = await replayYear(
+  const replay = await openReplay(
     context,
     store,
     of,
     offered.map(({ scenario }) => scenario),
   );
-  const { termsOn: _, ...next } = nextYearOf(of.contract, of.year);
+  const facts = await quarterFacts(context, { ...store, prevention: async () => undefined })(
+    of,
+    replay.batches,
+  );
+  const [tally, results] = [openTally(of.contract), replay.results()];
+  tally.add(facts.promises);
+  const { contract, names = {}, actions = [] } = facts;
   return {
-    ...next,
-    actual,
+    ...{ contract, names, actions, actual: tally.result(), ...(await yearFigures(store, of, facts)) },
     options: offered.flatMap((option, i) => (results[i] ? { ...option, ...results[i] } : [])),
   };
 };
@@ -89,14 +73,15 @@ export const composeReport = async (
   const { scope, contract, year, period, until, now } = of;
   const { annualFee, feeAdjustment: formula, counterparts = [] } = contract;
   const { customer: _, ...vendor } = scope;
-  const { downtime, ...figures } = await measured(context, store, of);
-  const [delivery, { problems }, assessments, people, modules] = await Promise.all([
-    yearDelivery(store, scope, year.id, now),
-    problemSummary(store, scope, contract, period, now),
-    summarizeAssessments(store, scope, { contract: contract.id, ...period, asOf: now }),
-    everyItem((page) => store.registers.list(vendor, 'people', page)),
-    everyItem((page) => store.registers.list(vendor, 'modules', page)),
-  ]);
+  const [{ downtime, actual, options, ...figures }, delivery, { problems }, assessments, people, modules] =
+    await Promise.all([
+      measured(context, store, of, input),
+      yearDelivery(store, scope, year.id, now),
+      problemSummary(store, scope, contract, period, now),
+      summarizeAssessments(store, scope, { contract: contract.id, ...period, asOf: now }),
+      everyItem((page) => store.registers.list(vendor, 'people', page)),
+      everyItem((page) => store.registers.list(vendor, 'modules', page)),
+    ]);
   // Only an amendment that is not in force yet has this year.
   if (!delivery) throw notFound(msg('contractYear.notFound', { id: year.id }));
   const nameOf = (id: string): string => people.find((one) => one.id === id)?.name ?? id;
@@ -107,8 +92,10 @@ export const composeReport = async (
       ? undefined
       : accepted.reduce((sum, one) => sum + one.accepted.annualBenefit - one.accepted.cost, 0);
   const feeAdjustment = annualFee && formula && adjustFee(annualFee, formula, figures.whole.figures);
+  const fee = feeAdjustment?.next ?? annualFee?.amount;
+  const { termsOn: _day, ...next } = nextYearOf(contract, year);
   return {
-    ...{ v: 1, ...figures, until, currency, services, summary: input.summary },
+    ...{ v: 1, ...figures, attainment: actual.attainment, until, currency, services, summary: input.summary },
     names: {
       ...figures.names,
       ...Object.fromEntries(
@@ -142,8 +129,8 @@ export const composeReport = async (
     })),
     plan: input.plan.map((action) => ({ ...action, ownerName: nameOf(action.owner) })),
     renewal: {
-      ...(await renewalOf(context, store, of, input, feeAdjustment?.next ?? annualFee?.amount)),
-      feeAdjustment,
+      ...{ ...next, feeAdjustment, actual },
+      options: options.map((option) => ({ ...option, fee: fee && feeWith(fee, option.feeChangePct) })),
     },
   };
 };

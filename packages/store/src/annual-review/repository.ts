@@ -30,7 +30,7 @@ export const annualReports = (context: StoreContext, storeOf: () => Store): Annu
       const {
         actual,
         results: [whatIf],
-      } = await inTurn(() => replayYear(context, storeOf(), of, [scenario]));
+      } = await inTurn(() => replayYear(context, storeOf(), of, scenario));
       return whatIf && { currency: currencyOf(of.contract), actual, whatIf };
     },
   };

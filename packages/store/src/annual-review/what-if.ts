@@ -7,8 +7,7 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { type PausingEvent, pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { Store } from '../ports.ts';
-import { promisesOf } from '../quarterly-report/facts.ts';
-import { storyBatches } from '../report/stories.ts';
+import { promisesOf, ticketBatches } from '../quarterly-report/facts.ts';
 import type { ReviewedYear } from './year.ts';
 
 const pausing = {
@@ -17,9 +16,18 @@ const pausing = {
   'event.changes': { $filter: { input: '$event.changes', cond: { $eq: ['$$this.path', '/state'] } } },
 };
 
+const paused = { $in: ['waiting', 'approving', 'verifying'] };
+/** The events that begin or end a pause. */
+const aroundPauses = {
+  $or: [
+    { 'event.kind': 'reopened' },
+    { 'event.changes': { $elemMatch: { path: '/state', $or: [{ old: paused }, { new: paused }] } } },
+  ],
+};
+
 const timelinesOf = async ({ rows }: StoreContext, tenant: string, nos: string[]) => {
   const found = await rows.events
-    .find({ tenant, 'no': { $in: nos }, 'event.changes.path': '/state' })
+    .find({ tenant, 'no': { $in: nos }, ...aroundPauses })
     .project<{ no: string; seq: number; event: PausingEvent }>(pausing)
     .toArray();
   return Map.groupBy(
@@ -33,42 +41,48 @@ const hoursOf = ({ levels, phases = [] }: Contract) =>
     Object.values(terms).flatMap(({ clocks }) => clocks.map(({ hours }) => hours)),
   );
 
-export const replayYear = async (
+/** `batches` yields the year's tickets, and replays each batch on its way. `results` is complete once they have all passed. */
+export const openReplay = async (
   context: StoreContext,
   store: Store,
   of: ReviewedYear,
   scenarios: readonly Scenario[],
-): Promise<{ actual: Replay; results: WhatIf[] }> => {
+) => {
   const { scope, contract, year, period, until, tier } = of;
   const calendars = await store.calendars.lookup(scope.tenant, hoursOf(contract));
   const { termsOn } = nextYearOf(contract, year);
-  const actual = openTally(contract);
   const replays = scenarios.map((scenario) => {
     const changed = carriedOver(underScenario(contract, scenario), termsOn, contract);
     return { terms: { contract: changed, tier, period, until, calendars }, tally: openTally(contract) };
   });
-  for await (const batch of storyBatches(context.rows, scope, { contract, period, now: until }, [
-    'milestones',
-    'imported',
-  ])) {
-    // Neither a migration's tickets nor history that was imported closed ever had an SLA.
-    const tickets = batch.filter(
-      ({ run, imported, clocks }) => run === undefined && !(imported && clocks.length === 0),
-    );
-    actual.add(await promisesOf(store, of, tickets));
-    const timelines = await timelinesOf(
-      context,
-      scope.tenant,
-      tickets.map(({ no }) => no),
-    );
-    for (const ticket of tickets) {
-      const pauses = pausesInTimeline(timelines.get(ticket.no)?.map(({ event }) => event) ?? []);
-      for (const { terms, tally } of replays) tally.add(replayTicket(ticket, pauses, terms));
+  async function* batches() {
+    for await (const batch of ticketBatches(context, of)) {
+      // History that was imported closed never had an SLA.
+      const tickets = batch.filter(({ imported, clocks }) => !(imported && clocks.length === 0));
+      const timelines = await timelinesOf(
+        context,
+        scope.tenant,
+        tickets.map(({ no }) => no),
+      );
+      for (const ticket of tickets) {
+        const pauses = pausesInTimeline(timelines.get(ticket.no)?.map(({ event }) => event) ?? []);
+        for (const { terms, tally } of replays) tally.add(replayTicket(ticket, pauses, terms));
+      }
+      yield batch;
     }
   }
-  const results = replays.map(({ terms, tally }) => ({
-    ...tally.result(),
-    targets: targetLines(terms.contract, tier),
-  }));
-  return { actual: actual.result(), results };
+  const results = (): WhatIf[] =>
+    replays.map(({ terms, tally }) => ({ ...tally.result(), targets: targetLines(terms.contract, tier) }));
+  return { batches: batches(), results };
+};
+
+export const replayYear = async (
+  context: StoreContext,
+  store: Store,
+  of: ReviewedYear,
+  scenario: Scenario,
+): Promise<{ actual: Replay; results: WhatIf[] }> => {
+  const [replay, actual] = [await openReplay(context, store, of, [scenario]), openTally(of.contract)];
+  for await (const batch of replay.batches) actual.add(await promisesOf(store, of, batch));
+  return { actual: actual.result(), results: replay.results() };
 };

@@ -16,7 +16,12 @@ import type {
   TicketFact,
   UseFact,
 } from '@perennial/domain/quarterly-report/rules';
-import { type TicketHappening, ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
+import {
+  factData,
+  factKinds,
+  type TicketHappening,
+  ticketFact,
+} from '@perennial/domain/quarterly-report/ticket-fact';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { approvalKey } from '../approval/row.ts';
 import type { HoldingRow } from '../core/collections.ts';
@@ -53,6 +58,15 @@ export type FactDeps = {
 
 export type Of = { scope: Scope; contract: Contract; period: QuarterFacts['period']; until: number };
 
+/** Without a migration's tickets, which are in its own report. */
+export async function* ticketBatches({ rows }: StoreContext, { scope, contract, period, until }: Of) {
+  for await (const batch of storyBatches(rows, scope, { contract, period, now: until }, [
+    'milestones',
+    'imported',
+  ]))
+    yield batch.filter(({ run }) => run === undefined);
+}
+
 /** Nothing for a ticket that has reserved something at most. */
 const drawnOf = (row: HoldingRow): DrawFact | undefined => {
   const { service, unit, holding, uncovered, rate } = row;
@@ -61,7 +75,10 @@ const drawnOf = (row: HoldingRow): DrawFact | undefined => {
 };
 
 type Told = { no: string; seq: number; event: TicketHappening };
-const told = { '_id': 0, 'no': 1, 'seq': 1, 'event.kind': 1, 'event.at': 1, 'event.data': 1 } as const;
+const told = {
+  ...{ '_id': 0, 'no': 1, 'seq': 1, 'event.kind': 1, 'event.at': 1 },
+  ...Object.fromEntries(factData.map((field) => [`event.data.${field}`, 1])),
+};
 
 const ticketsOf = async (
   { rows }: StoreContext,
@@ -71,7 +88,7 @@ const ticketsOf = async (
   const held = await rows.holdings.find({ _id: { $in: records.map(holdingId) } }).toArray();
   const drawn = new Map(held.map((row) => [row.ticket, drawnOf(row)]));
   const found = await rows.events
-    .find({ tenant, no: { $in: records.map(({ no }) => no) } })
+    .find({ tenant, 'no': { $in: records.map(({ no }) => no) }, 'event.kind': { $in: factKinds } })
     .project<Told>(told)
     .toArray();
   const streams = Map.groupBy(
@@ -173,12 +190,10 @@ const termsOf = (contract: Contract): QuarterFacts['contract'] => {
 /** `scope` reaches the contract's customer and nobody else: whoever asks gets the same facts. */
 export const quarterFacts =
   (context: StoreContext, deps: FactDeps) =>
-  async (of: Of): Promise<QuarterFacts> => {
+  async (of: Of, batches = ticketBatches(context, of)): Promise<QuarterFacts> => {
     const { scope, contract, period, until } = of;
     const [tickets, promises]: [TicketFact[], PromiseFact[]] = [[], []];
-    for await (const batch of storyBatches(context.rows, scope, { contract, period, now: until })) {
-      // A migration's tickets are in its own report.
-      const records = batch.filter(({ run }) => run === undefined);
+    for await (const records of batches) {
       tickets.push(...(await ticketsOf(context, of, records)));
       promises.push(...(await promisesOf(deps, of, records)));
     }

@@ -22,11 +22,8 @@ const told = {
 /** Tickets read at once. */
 const together = 200;
 
-/** What the vendor agrees within itself is no customer's business. */
-const seenBy =
-  ({ customer }: Scope) =>
-  <Story extends TicketStory>(story: Story): Story =>
-    customer === undefined ? story : { ...story, clocks: story.clocks.filter(({ kind }) => kind === 'sla') };
+/** A customer sees only these. The server leaves the others out, because decoding clocks is most of a report's work. */
+const slaClocks = { $filter: { input: '$record.clocks', cond: { $eq: ['$$this.kind', 'sla'] } } };
 
 const numbersOf = async (
   { tickets, archiveIndex }: StoreContext['rows'],
@@ -62,19 +59,29 @@ export async function* storyBatches<More extends keyof TicketRecord = never>(
     now,
   } = range;
   if (scope.customer !== undefined && scope.customer !== customer) return;
-  const projection = { ...told, ...Object.fromEntries(more.map((field) => [`record.${field}`, 1])) };
+  const projection = {
+    ...told,
+    ...(scope.customer !== undefined && { 'record.clocks': slaClocks }),
+    ...Object.fromEntries(more.map((field) => [`record.${field}`, 1])),
+  };
   const numbers = await numbersOf(rows, scope, range);
-  for (let i = 0; i < numbers.length; i += together) {
+  const read = async (first: number) => {
     const _id = {
-      $in: numbers.slice(i, i + together).map((number) => ticketKey(scope.tenant, ticketNo(number))),
+      $in: numbers.slice(first, first + together).map((number) => ticketKey(scope.tenant, ticketNo(number))),
     };
     const stories = new Map<number, TicketStory & Pick<TicketRecord, More>>();
+    // In this order, so that a ticket that is archived meanwhile is found.
     for (const collection of [rows.tickets, rows.archive])
-      for (const { record } of await collection.find({ _id }, { projection }).toArray())
+      for (const { record } of await collection
+        .find({ _id }, { projection, batchSize: together + 1 })
+        .toArray())
         stories.set(record.number, record);
+    return stories;
+  };
+  for (let i = 0; i < numbers.length; i += together) {
+    const stories = await read(i);
     yield [...stories.values()]
       .filter(({ contract, openedAt }) => contract.id === id && openedAt < Math.min(period.to, now))
-      .map(seenBy(scope))
       .filter(
         ({ updatedAt, clocks }) =>
           updatedAt >= period.from ||
