@@ -6,6 +6,7 @@ import { carriedOver, targetLines, underScenario } from '@perennial/domain/annua
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type PausingEvent, pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import type { StoreContext } from '../core/context.ts';
+import { readAhead } from '../core/read-ahead.ts';
 import type { Store } from '../ports.ts';
 import { promisesOf, ticketBatches } from '../quarterly-report/facts.ts';
 import type { ReviewedYear } from './year.ts';
@@ -56,7 +57,7 @@ export const openReplay = async (
     return { terms: { contract: changed, tier, period, until, calendars }, tally: openTally(contract) };
   });
   async function* batches() {
-    for await (const batch of ticketBatches(context, of)) {
+    for await (const batch of readAhead(ticketBatches(context, of))) {
       // History that was imported closed never had an SLA.
       const tickets = batch.filter(({ imported, clocks }) => !(imported && clocks.length === 0));
       const timelines = await timelinesOf(

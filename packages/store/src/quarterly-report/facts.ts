@@ -26,6 +26,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { approvalKey } from '../approval/row.ts';
 import type { HoldingRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
+import { readAhead } from '../core/read-ahead.ts';
 import { holdingId } from '../entitlement/book.ts';
 import { everyItem } from '../every-item.ts';
 import type {
@@ -193,7 +194,7 @@ export const quarterFacts =
   async (of: Of, batches = ticketBatches(context, of)): Promise<QuarterFacts> => {
     const { scope, contract, period, until } = of;
     const [tickets, promises]: [TicketFact[], PromiseFact[]] = [[], []];
-    for await (const records of batches) {
+    for await (const records of readAhead(batches)) {
       tickets.push(...(await ticketsOf(context, of, records)));
       promises.push(...(await promisesOf(deps, of, records)));
     }
