@@ -33,6 +33,8 @@ test('a table is copied by two lanes while three writers change it; after the ba
   let changed = 0;
   const busy = new Set<number>();
   const { promise: allAreBusy, resolve: tellAllAreBusy } = Promise.withResolvers<void>();
+  // New keys come from one counter, so that the writers never collide, however long the copy takes.
+  let next = 10_000;
   const write = async (seed: number) => {
     const client = await writer(world);
     let state = seed;
@@ -40,8 +42,6 @@ test('a table is copied by two lanes while three writers change it; after the ba
       state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
       return (state >>> 8) % below;
     };
-    // Each has keys of its own to move rows to, so that they meet on rows and not on errors.
-    let next = seed * 10_000;
     while (!stop.signal.aborted) {
       const id = random(3_200) + 1;
       const statements = [

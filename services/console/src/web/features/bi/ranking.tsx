@@ -33,7 +33,7 @@ export const Bars = ({ figure, onPick }: ChartProps) => {
     <div>
       {shown.map(({ label, value }) => (
         <UnstyledButton key={label} className={classes.bar} onClick={() => onPick(label)}>
-          <Text span inherit truncate title={labelOf(label)} translate="no">
+          <Text span inherit style={{ overflowWrap: 'anywhere' }} translate="no">
             {labelOf(label)}
           </Text>
           <svg width="100%" height={14} aria-hidden="true">
