@@ -26,7 +26,7 @@ const launch = (): NonNullable<typeof running> => {
     return reply();
   };
   const ready = reply<DemoErp['urls']>().then((urls) => ({ urls, runQueries }));
-  // Whoever awaits it reports the failure.
+  // The caller that awaits it reports the failure.
   ready.catch(() => undefined);
   return { child, ready };
 };

@@ -37,7 +37,7 @@ export const replan = (
   const ids = new Set(kept.map(({ id }) => id));
   const added = planned.flatMap((plan): Obligation | [] => {
     if (ids.has(plan.id)) return [];
-    // Only obligations of an earlier plan can stand in for a new one.
+    // Only obligations of an earlier plan can replace a new one.
     const earlierOnes = kept.filter((one) => !plans.has(one.id) && isAlike(one, plan));
     const isServed = earlierOnes.some(
       ({ evidence }) => evidence && includes(plan, dateAt(timeZone, evidence.about ?? evidence.at)),

@@ -9,7 +9,7 @@ import { stepYear, type YearDeps } from './step.ts';
 
 const maxRows = 80;
 
-/** After this time the relay takes the workflow for lost, and starts it again. */
+/** After this time the relay considers the workflow lost and restarts it. */
 const graceMs = 600_000;
 
 const detailsOf = ({ contract, from, to, summary, obligations }: ContractYear, locale: Locale): string => {
