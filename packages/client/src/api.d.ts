@@ -17,6 +17,7 @@ export type Operations = {
   'get /auth/passkeys': { response: { items: Passkey[] } };
   'get /auth/wecom/{tenant}/{channel}': { query: { next?: string }; response: undefined };
   'get /auth/wecom/{tenant}/{channel}/callback': { response: undefined };
+  'get /codec/access': { response: undefined };
   'get /hooks/wecom/{tenant}/{channel}': { response: Blob };
   'get /v1/advisories': { query: { site?: string }; response: { items: AdvisorySummary[]; nextCursor?: string } };
   'get /v1/advisories/{id}': { response: Advisory };

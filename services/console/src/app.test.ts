@@ -92,6 +92,8 @@ test.each([
   ['/v1/tickets?limit=2', 'intake'],
   ['/auth/sign-out', 'intake'],
   ['/sign-in', 'intake'],
+  ['/agents/huaxin/suzhou/messages', 'intake'],
+  ['/codec/decode', 'intake'],
   ['/trpc/tickets.board?batch=1', 'reporting'],
   ['/exports/sla.xlsx', 'reporting'],
   ['/v1/deliveries?state=parked', 'notification'],

@@ -32,6 +32,8 @@ const proxied = [
     'intake',
     ['/v1/*', '/hooks/*', '/auth/*', '/sign-in/*', '/accept/*', '/assets/*', '/docs/*', '/openapi.json/*'],
   ],
+  // Not used by the console itself. With these, a reverse proxy needs only one upstream.
+  ['intake', ['/agents/*', '/codec/*']],
 ] as const;
 
 export const createConsole = async ({ links, upstream, folder, proxySecret }: ConsoleDeps): Promise<Hono> => {

@@ -381,6 +381,7 @@ const table: Row[] = [
     bohai: [403],
     other: [403],
   },
+  { route: 'GET /codec/access', path: () => '/codec/access', bohai: [403], other: [204] },
   ...['decode', 'encode'].map(
     (what): Row => ({
       route: `POST /codec/${what}`,

@@ -25,6 +25,17 @@ export const codecRoutes: Routes = (app, { store }) => {
   };
   app.use('/codec/*', bodyLimit({ maxSize: codecBytes, onError }));
   route(app, {
+    method: 'get',
+    path: '/codec/access',
+    permission: 'codec.decode',
+    summary: 'Check that the caller may read workflows',
+    description: 'For a reverse proxy that puts Temporal UI behind sign-in (forward authentication).',
+    tag,
+    statuses: { 204: 'The caller may decrypt workflow payloads' },
+    response: null,
+    handle: async (c) => c.body(null, 204),
+  });
+  route(app, {
     method: 'post',
     path: '/codec/decode',
     permission: 'codec.decode',

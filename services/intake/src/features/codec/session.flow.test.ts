@@ -107,3 +107,13 @@ test("a customer's people and whoever has signed out read nothing", async () => 
   expect(await trail('wang')).toEqual([]);
   expect(await trail('gone')).toHaveLength(1);
 });
+
+test("a proxy in front of Temporal UI learns that only the vendor's signed-in staff may pass", async () => {
+  const access = async (cookies?: string) => (await world.ask('GET', '/codec/access', { cookies })).status;
+  const cookies = await cookiesOf('gate', 'agent');
+  expect(await access(cookies)).toBe(204);
+  expect(await access(await cookiesOf('zhao', 'customer', 'acme'))).toBe(403);
+  expect(await access()).toBe(401);
+  await world.ask('POST', '/auth/sign-out', { cookies, origin: consoleOrigin, body: {} });
+  expect(await access(cookies)).toBe(401);
+});
