@@ -6,6 +6,7 @@ import { rootOf } from '@perennial/devstack/here';
 import { bundleWorkflows, prebuiltBundle } from '@perennial/worker/bundle';
 import { bundle } from './bundle.ts';
 import { licencesOf } from './licences.ts';
+import { bundleSiteAgent, siteAgentFile } from './site-agent.ts';
 
 const root = rootOf();
 const dist = join(root, 'dist');
@@ -18,3 +19,4 @@ const inWorkflows = [...code.matchAll(/"[./]*(node_modules\/[^"]+)"/g)].map(([, 
   join(root, path),
 );
 writeFileSync(join(dist, 'licences.md'), licencesOf([...modules, ...inWorkflows]));
+writeFileSync(join(dist, siteAgentFile), await bundleSiteAgent(root), { mode: 0o755 });
