@@ -1,0 +1,3 @@
+# One vendor's backlog must not delay another's tasks.
+matching.enableFairness:
+  - value: true
