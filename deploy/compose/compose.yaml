@@ -30,7 +30,7 @@ x-health: &health
     - CMD
     - node
     - -e
-    - 'fetch(`http://127.0.0.1:$${process.env.PORT}/readyz`).then((response) => process.exit(response.ok ? 0: 1))'
+    - "fetch(`http://127.0.0.1:$${process.env.PORT}/readyz`).then((response) => process.exit(response.ok ? 0: 1))"
   interval: 15s
   timeout: 10s
   start_period: 90s
@@ -262,7 +262,7 @@ services:
       # All four services are in this container, whose other addresses change when it is recreated.
       TEMPORAL_BROADCAST_ADDRESS: 127.0.0.1
       DYNAMIC_CONFIG_FILE_PATH: /scripts/dynamic-config.yaml
-      TEMPORAL_ALLOW_NO_AUTH: 'true'
+      TEMPORAL_ALLOW_NO_AUTH: "true"
       LOG_LEVEL: warn
     volumes: ["./temporal:/scripts:ro"]
     healthcheck:

@@ -1,4 +1,14 @@
-export type DaemonKey = 'temporal' | 'mongodb' | 'postgres' | 'mongoTools' | 'store';
+export type DaemonKey =
+  | 'temporal'
+  | 'mongodb'
+  | 'postgres'
+  | 'mongoTools'
+  | 'helm'
+  | 'kubernetes'
+  | 'etcd'
+  | 'compose'
+  | 'caddy'
+  | 'store';
 export type DaemonPin = {
   name: string;
   version: string;

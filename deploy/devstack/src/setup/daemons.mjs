@@ -50,6 +50,56 @@ export const daemons = {
     },
     remedy: 'run the tests and benchmarks that need mongodump on Linux x64',
   },
+  helm: {
+    name: 'Helm',
+    version: '4.2.0',
+    binary: 'bin/helm',
+    conda: {
+      name: 'kubernetes-helm',
+      sha256: { 'linux-x64': '3ffe57d53a8e727ac8c896efad0c2cd334bda2aa9d79332a0b63beccbbff693b' },
+    },
+    remedy: 'run the tests of the deployment files on Linux x64',
+  },
+  kubernetes: {
+    name: 'Kubernetes',
+    version: '1.34.3',
+    binary: 'bin/kube-apiserver',
+    conda: {
+      name: 'kubernetes-server',
+      sha256: { 'linux-x64': '631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1dc558f66adef0024c907' },
+    },
+    remedy: 'run the tests of the deployment files on Linux x64',
+  },
+  etcd: {
+    name: 'etcd',
+    version: '3.4.16',
+    binary: 'bin/etcd',
+    conda: {
+      name: 'etcd',
+      sha256: { 'linux-x64': '0ecaf7feef2caa0eb0d9f7fb5054c40a54d269167020ec870f8697617361e8a4' },
+    },
+    remedy: 'run the tests of the deployment files on Linux x64',
+  },
+  compose: {
+    name: 'Docker Compose',
+    version: '5.5.1',
+    binary: 'bin/docker-compose',
+    conda: {
+      name: 'docker-compose',
+      sha256: { 'linux-x64': '3e0d851dd1a79de75ae7b07d4821179dac2724d870a76b207a6832670bec1bc0' },
+    },
+    remedy: 'run the tests of the deployment files on Linux x64',
+  },
+  caddy: {
+    name: 'Caddy',
+    version: '2.11.2',
+    binary: 'bin/caddy',
+    conda: {
+      name: 'caddy',
+      sha256: { 'linux-x64': 'b8bdc235d38389f7cce76b8f75ce36d47e3f5bb7af631883328d9793be350622' },
+    },
+    remedy: 'run the tests of the deployment files on Linux x64',
+  },
   /** The embedded store of format 1. Its data folders can be read by no other program. */
   store: {
     name: 'the former embedded store',
