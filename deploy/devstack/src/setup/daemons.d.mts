@@ -13,6 +13,8 @@ export type DaemonPin = {
   name: string;
   version: string;
   binary: string;
+  /** The argument that prints its version. Default: `--version`. */
+  versionArg?: string;
   wheel?: { requirements: string; platforms: Record<string, string[]> };
   /** `sha256` by platform; on other platforms only the version is pinned. */
   conda?: { name: string; sha256: Record<string, string> };

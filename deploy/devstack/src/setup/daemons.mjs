@@ -54,6 +54,7 @@ export const daemons = {
     name: 'Helm',
     version: '4.2.0',
     binary: 'bin/helm',
+    versionArg: 'version',
     conda: {
       name: 'kubernetes-helm',
       sha256: { 'linux-x64': '3ffe57d53a8e727ac8c896efad0c2cd334bda2aa9d79332a0b63beccbbff693b' },

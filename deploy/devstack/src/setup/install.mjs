@@ -19,7 +19,7 @@ const install = (pin, final) => {
   try {
     const machine = `${process.platform}-${process.arch}`;
     (pin.conda ? installConda : installWheel)(pin, { machine, scratch, into, final });
-    const probe = run(join(into, pin.binary), ['--version']);
+    const probe = run(join(into, pin.binary), [pin.versionArg ?? '--version']);
     if (!probe.ok)
       throw new SetupFailure(`${pin.name} does not start on this machine`, pin.remedy, probe.output);
     rmSync(final, { recursive: true, force: true });
