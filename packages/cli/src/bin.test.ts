@@ -1,8 +1,9 @@
 import { execFile, execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type ApiDouble, apiDouble } from './testing/api-double.ts';
 import { aTicket } from './testing/ticket.ts';
 
@@ -31,6 +32,21 @@ test('the program runs from any folder with its settings from the environment', 
   expect(code).toBe(0);
   expect(stdout).toContain('客户');
   expect(api.seen[0]?.headers.authorization).toBe('Bearer pk_env');
+});
+
+test('--version prints the version only as the sole argument', async () => {
+  const { version } = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'));
+  expect(await outcome(process.execPath, ['--version'])).toEqual({
+    code: 0,
+    stdout: `${version}\n`,
+    stderr: '',
+  });
+  const other = await apiDouble();
+  onTestFinished(() => other.close());
+  other.reply({ body: {} });
+  const env = { PERENNIAL_INTAKE: other.url, PERENNIAL_KEY: 'pk_env' };
+  await outcome(process.execPath, ['contract', 'show', 'acme', '--version', '3', '--json'], env);
+  expect(JSON.stringify(other.seen[0])).toMatch(/contracts\/acme.*version\D+3/);
 });
 
 test('the exit code of a refusal is the exit code of the process', async () => {
