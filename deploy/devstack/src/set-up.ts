@@ -8,6 +8,7 @@ const failedAt =
   (what: string, remedy: string) =>
   (error: unknown): never => {
     if (error instanceof StartFailure) throw error;
+    if (error instanceof Error && 'remedy' in error) throw new StartFailure(error.message, `${error.remedy}`);
     throw new StartFailure(
       `failed to set up ${what}`,
       remedy,

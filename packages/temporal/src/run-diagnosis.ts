@@ -40,7 +40,7 @@ export const runDiagnosis = async (
           { key: searchAttributes.tenant, value: tenant },
           { key: searchAttributes.kind, value: 'diagnosis' },
           { key: searchAttributes.site, value: site },
-          { key: searchAttributes.module, value: module },
+          { key: searchAttributes.module, value: [module] },
         ]),
         priority: { fairnessKey: tenant.slice(0, 64) },
       }),

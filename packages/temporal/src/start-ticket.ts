@@ -34,10 +34,10 @@ const attributesOf = (t: TicketStart): TypedSearchAttributes =>
     { key: searchAttributes.kind, value: 'ticket' },
     { key: searchAttributes.phase, value: t.state },
     { key: searchAttributes.slaState, value: 'running' },
-    { key: searchAttributes.priority, value: t.level },
+    { key: searchAttributes.priority, value: [t.level] },
     { key: searchAttributes.customer, value: t.customer },
     { key: searchAttributes.site, value: t.site },
-    { key: searchAttributes.module, value: t.module },
+    { key: searchAttributes.module, value: [t.module] },
     ...(t.dueAt === undefined
       ? []
       : [

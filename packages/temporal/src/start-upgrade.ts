@@ -42,7 +42,7 @@ export const startUpgrade = async (
         { key: searchAttributes.kind, value: 'upgrade' },
         { key: searchAttributes.phase, value: phase },
         ...(customer === undefined ? [] : [{ key: searchAttributes.customer, value: customer }]),
-        { key: searchAttributes.release, value: `${release.product}@${release.version}` },
+        { key: searchAttributes.release, value: [`${release.product}@${release.version}`] },
         { key: searchAttributes.assignee, value: author.id },
       ]),
       ...describedAs({ no, summary, details }, display),
