@@ -20,6 +20,7 @@ import { sweepSurveys } from '@perennial/use-cases/survey/sweep';
 import { sweepTraining } from '@perennial/use-cases/training/sweep';
 import { Context } from '@temporalio/activity';
 import { beating } from '../migration/beating.ts';
+import { reportStoppedRuns } from './stopped-runs.ts';
 
 /** Runs one step of a tenant at a time. Two recalculations that meet at a ticket would otherwise both send it new terms. */
 const onePerTenant = (step: JobStep): JobStep => {
@@ -71,6 +72,11 @@ export const backgroundActivities = (
       await sweepSurveys({ ...deps, consoleUrl });
       await warnOfRotaGaps(deps);
     }),
-    warnOfHolidayData: activity(warnOfHolidayData),
+    // The name is in recorded histories. It serves the administrators' warnings.
+    warnOfHolidayData: activity(async () => {
+      const { client, info } = Context.current();
+      const flowQueue = info.taskQueue.replace(/-io$/, '-flow');
+      await Promise.all([warnOfHolidayData(deps), reportStoppedRuns(deps, client, flowQueue)]);
+    }),
   };
 };

@@ -17,6 +17,14 @@ export const system = {
   'holidayData.text':
     'Calendar {calendar} has no public holidays for {year}. Due dates in that year are provisional: holidays count as working days.\n\nUpdate Perennial, or import the {year} holidays in the console (Administration > Calendars) or with:\n{command}\n\nOpen tickets are then recalculated.\n',
 
+  'stoppedRun.cancelled': 'A workflow of {no} was cancelled in Temporal',
+  'stoppedRun.terminated': 'A workflow of {no} was terminated in Temporal',
+  'stoppedRun.text':
+    'The workflow {workflowId} (run {runId}) was stopped from outside Perennial. Its deadlines no longer fire and its work does not continue. Its history in Temporal UI shows who stopped it.',
+  'stoppedRun.reconcile': 'To restart it from the stored record, run: perennial reconcile',
+  'stoppedRun.reset':
+    'Check the sites and databases first, because a step may have been interrupted. To continue, reset the workflow to its last workflow task in Temporal.',
+
   'webhookDisabled.subject': 'Webhook {id} was disabled',
   'webhookDisabled.text':
     'Webhook {id} was disabled because its endpoint answered 410 Gone. It receives no further events.\n\nTo enable it and resend the failed deliveries, use the console (Administration) or:\n{commands}',

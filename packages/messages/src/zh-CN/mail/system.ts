@@ -20,6 +20,14 @@ export const system = {
   'holidayData.text':
     '工作日历 {calendar} 缺少 {year} 年的节假日安排。该年度的节假日暂按工作日计算，相关工单的截止时间将标记为“暂定”。\n\n请升级 Perennial，或在控制台“系统管理 > 工作日历”中导入 {year} 年放假安排，也可执行：\n{command}\n\n导入后，未关闭工单的截止时间会自动重新计算。\n',
 
+  'stoppedRun.cancelled': '{no} 的工作流已在 Temporal 中被取消',
+  'stoppedRun.terminated': '{no} 的工作流已在 Temporal 中被终止',
+  'stoppedRun.text':
+    '工作流 {workflowId}（运行 {runId}）已被人从 Perennial 之外停止，时限不再触发，后续步骤也不会执行。操作人可在 Temporal UI 的历史记录中查看。',
+  'stoppedRun.reconcile': '如需按已保存的记录重新启动，请执行：perennial reconcile',
+  'stoppedRun.reset':
+    '可能有步骤被中断，请先检查相关站点和数据库。如需继续，请在 Temporal 中将该工作流重置（Reset）到最后一个工作流任务。',
+
   'webhookDisabled.subject': 'Webhook {id} 已停用',
   'webhookDisabled.text':
     'Webhook {id} 的接收端返回 410 Gone，系统已将其停用，后续事件不再推送。\n\n如需重新启用并补发失败的通知，请在控制台“系统管理”中操作，或执行：\n{commands}',
