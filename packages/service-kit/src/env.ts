@@ -149,7 +149,17 @@ export const sealerSetting = {
     .enum(['intake', 'worker'])
     .default('intake')
     .describe(
-      'Which process seals the audit log; give intake and the worker the same value. With `worker`, both need the same `AUDIT_ANCHORS` folder. `perennial up` and `perennial serve all` default to `worker`.',
+      'Which process seals the audit log; give intake and the worker the same value. With `worker`, both need the same `AUDIT_ANCHORS` folder or `AUDIT_ANCHORS_URI`. `perennial up` and `perennial serve all` default to `worker`.',
+    ),
+  AUDIT_ANCHORS_URI: z
+    .string()
+    .regex(
+      /^mongodb(\+srv)?:\/\/[^/]+\/[^?]/,
+      'needs a MongoDB address with a database name, mongodb://host/anchors',
+    )
+    .optional()
+    .describe(
+      'Connection string of a second MongoDB database for the audit anchors, which processes on several hosts share in place of the `AUDIT_ANCHORS` folder. Never restore it together with the store.',
     ),
 };
 

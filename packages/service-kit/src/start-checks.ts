@@ -8,9 +8,9 @@ const retryMs = 500;
 const isUnavailable = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] === 503;
 
 /** Exit code 2, as for a bad setting. Written as plain text, so that it is readable at any log level. */
-const exitWith = (e: unknown): never => {
+export const exitWith = (e: unknown, what = 'Start-up failed'): never => {
   const remedy = e instanceof Error && 'remedy' in e ? `\nremedy: ${e.remedy}` : '';
-  process.stderr.write(`Start-up failed: ${e instanceof Error ? e.message : e}${remedy}\n`);
+  process.stderr.write(`${what}: ${e instanceof Error ? e.message : e}${remedy}\n`);
   process.exit(2);
 };
 
@@ -36,4 +36,19 @@ export const checkAtStart = async (
     })();
   };
   await Promise.all(Object.entries(checks).map(run));
+};
+
+/** Repeats a cheap check for as long as the process runs, and exits when it fails with a remedy. */
+export const keepChecking = async (
+  logger: Logger,
+  check: () => Promise<void>,
+  intervalMs = 5_000,
+): Promise<never> => {
+  for (;;) {
+    await wait(intervalMs, undefined, { ref: false });
+    await check().catch((err: unknown) => {
+      if (err instanceof Error && 'remedy' in err) exitWith(err, 'Stopping');
+      if (!isUnavailable(err)) logger.warn({ err }, 'a periodic check failed; will retry');
+    });
+  }
 };

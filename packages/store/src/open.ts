@@ -72,7 +72,7 @@ import { secretRepository } from './secret/named.ts';
 import { wrapper } from './secret/wrap.ts';
 import { securityEventRepository } from './security-event/repository.ts';
 import { checkServer, checkSetUp } from './set-up/check.ts';
-import { setUp } from './set-up/format.ts';
+import { formatOf, setUp } from './set-up/format.ts';
 import { signatureRepository } from './signature/repository.ts';
 import { siteUpgradeRepository } from './site-upgrade/repository.ts';
 import { startOutbox } from './start/repository.ts';
@@ -212,6 +212,7 @@ export const openStore = (options: StoreOptions): Store => {
         .then(() => finishRestore(db))
         .then(() => setUp(uri, context)),
     checkSetUp: () => finishRestore(db).then(() => checkSetUp(db, context, { uri, wrapper: wrapping })),
+    checkFormat: async () => void (await formatOf(context)),
     missingIndexes: () => missingIndexes(db),
     serverTime: async () => (await db.command({ hello: 1 })).localTime.getTime(),
     ping: async (timeoutMs = 2_000) => {

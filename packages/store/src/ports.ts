@@ -236,6 +236,8 @@ export interface Store extends RecordRepositories {
    * @throws StoreNotUsable naming the cause and the remedy.
    */
   checkSetUp(): Promise<void>;
+  /** Reads one row. @throws StoreNotUsable if a newer build has migrated the store to an incompatible format. */
+  checkFormat(): Promise<void>;
   /** What `ensureIndexes` would create, as `collection` or `collection.index`. */
   missingIndexes(): Promise<string[]>;
   /** The server's clock, in epoch milliseconds. */

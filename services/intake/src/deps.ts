@@ -74,7 +74,7 @@ export type IntakeDeps = InboundDeps & {
   /** Looks up DKIM keys. Without it, no mail is verified by its signature. */
   resolveTxt?: ResolveTxt;
   /** The newest audit checkpoints that are kept outside the store. */
-  anchors?: Pick<Anchors, 'newest'>;
+  anchors?: Pick<Anchors, 'newest'> | undefined;
   /** The workers of each task queue. */
   workers?: () => Promise<QueueWorkers[]>;
   /** Hosts (`host:port`) that webhooks may have without TLS; by default none. */

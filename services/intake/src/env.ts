@@ -68,5 +68,6 @@ export const defaultAnchors = (mongodbUri: string, env: Record<string, string | 
 
 export const readSettings = () => {
   const env = defineEnv(settings);
+  if (env.AUDIT_ANCHORS_URI !== undefined) return env;
   return { ...env, AUDIT_ANCHORS: env.AUDIT_ANCHORS ?? defaultAnchors(env.MONGODB_URI, process.env) };
 };

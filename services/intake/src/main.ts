@@ -8,8 +8,7 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { poll } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart } from '@perennial/service-kit/start-checks';
-import { fileAnchors } from '@perennial/store/audit/anchors';
+import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
 import { openAuthDatabase } from '@perennial/store/identity/auth-database';
 import { listeningEveryMs } from '@perennial/store/monitor/runs';
 import { openStore } from '@perennial/store/open';
@@ -30,6 +29,7 @@ import { runMigrationJob } from '@perennial/temporal/run-migration-job';
 import { startJob } from '@perennial/temporal/start-job';
 import { tryCheck } from '@perennial/temporal/try-check';
 import { listWorkers } from '@perennial/temporal/workers';
+import { openAnchors } from '@perennial/use-cases/audit/open-anchors';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
 import { converse } from '@perennial/use-cases/chat/converse';
 import { drainInbound } from '@perennial/use-cases/inbound/drain';
@@ -47,11 +47,13 @@ import { startRow } from './relay/start-row.ts';
 
 const env = readSettings();
 const logger = createLogger('intake', env.LOG_LEVEL);
+const { anchors, mirror, close: closeAnchors } = await openAnchors(env, logger);
 const store = openStore({
   uri: env.MONGODB_URI,
   masterKey: env.PERENNIAL_MASTER_KEY,
   numbers: {
     anchors: env.AUDIT_ANCHORS,
+    mirror,
     highestStarted: (series, from): Promise<number> => highestStarted(client, series, from),
     onError: (err, message) => logger.warn({ err }, message),
   },
@@ -69,6 +71,7 @@ await checkAtStart(logger, {
   MongoDB: store.checkSetUp,
   Temporal: () => checkNamespace({ connection, namespace }),
 });
+void keepChecking(logger, store.checkFormat);
 const relay = runRelay({
   starts: store.starts,
   start: startRow(client, env.INTAKE_URL, { heartbeatMs: env.MIGRATION_HEARTBEAT_MS, displayOf }),
@@ -89,7 +92,6 @@ const indexer = poll({
 });
 const command: IntakeDeps['command'] = (workflowId, envelope) => commandTicket(client, workflowId, envelope);
 const master = env.PERENNIAL_MASTER_KEY;
-const anchors = fileAnchors(env.AUDIT_ANCHORS);
 const sealer = env.AUDIT_SEALER === 'intake' ? runSealer({ ...store, master, anchors, logger }) : undefined;
 const identity = createIdentity({
   store,
@@ -192,6 +194,7 @@ serve({
     async () => sealer?.stop(),
     () => connection.close(),
     database.close,
+    closeAnchors,
     () => store.close(),
   ],
 });

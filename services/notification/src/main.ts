@@ -8,7 +8,7 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { createCounter } from '@perennial/service-kit/metrics';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart } from '@perennial/service-kit/start-checks';
+import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
 import { openStore } from '@perennial/store/open';
 import { createNotification } from './app.ts';
 import { runDispatcher } from './dispatch/dispatch.ts';
@@ -21,6 +21,7 @@ const env = readSettings();
 const logger = createLogger('notification', env.LOG_LEVEL);
 const store = openStore({ uri: env.MONGODB_URI, masterKey: env.PERENNIAL_MASTER_KEY });
 await checkAtStart(logger, { MongoDB: store.checkSetUp });
+void keepChecking(logger, store.checkFormat);
 const { channels, close } = createChannels({
   smtpUrl: env.SMTP_URL,
   from: env.MAIL_FROM,

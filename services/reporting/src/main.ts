@@ -7,7 +7,7 @@ import { adoptDeclared, requireDeclared } from '@perennial/service-kit/may-decla
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { refusalNotes } from '@perennial/service-kit/refusals';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart } from '@perennial/service-kit/start-checks';
+import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
 import { openStore } from '@perennial/store/open';
 import { createReporting } from './app.ts';
 import { openPrinter } from './document/pdf.ts';
@@ -18,6 +18,7 @@ const env = readSettings();
 const logger = createLogger('reporting', env.LOG_LEVEL);
 const store = openStore({ uri: env.MONGODB_URI });
 await checkAtStart(logger, { MongoDB: store.checkSetUp });
+void keepChecking(logger, store.checkFormat);
 const stopping = new AbortController();
 const printer = openPrinter(env.CHROMIUM_PATH);
 const { app } = createApp({

@@ -58,6 +58,13 @@ export const settings = {
     .describe(
       'On a worker: folder in which the numbers that it issues are recorded, so that no restore reuses them.',
     ),
+  WORKER_BUILD_ID: z
+    .string()
+    .regex(/^\w[\w.+-]{0,99}$/, 'needs up to 100 letters, digits, dots and hyphens, such as 0.2.0')
+    .optional()
+    .describe(
+      "Turns on Temporal's worker versioning. Give the worker and the copy worker of a release the same value. They get no tasks until `perennial promote` has been run with it.",
+    ),
   PERENNIAL_COMMANDS: commandTable.describe(
     'Programs that checks and rollback steps of kind `command` may run, as JSON: `{"name":{"file":"/usr/bin/check","args":["{site}"]}}`.',
   ),
@@ -71,15 +78,12 @@ export const settings = {
 
 export const readSettings = () => defineEnv(settings);
 
-/** The sealer's folder if the worker seals. @throws Error if there is none, because restores would go undetected. */
-export const sealerAnchors = ({
-  AUDIT_SEALER,
-  AUDIT_ANCHORS,
-}: Pick<ReturnType<typeof readSettings>, 'AUDIT_SEALER' | 'AUDIT_ANCHORS'>): string | undefined => {
-  if (AUDIT_SEALER !== 'worker') return undefined;
-  if (AUDIT_ANCHORS === undefined)
-    throw new Error('AUDIT_SEALER=worker requires AUDIT_ANCHORS. Set it to the folder that intake uses.');
-  return AUDIT_ANCHORS;
+/** The anchors if the worker seals. @throws Error if there are none, because restores would go undetected. */
+export const sealerAnchors = <T>(sealer: 'intake' | 'worker', anchors: T | undefined): T | undefined => {
+  if (sealer !== 'worker') return undefined;
+  if (anchors === undefined)
+    throw new Error('AUDIT_SEALER=worker requires AUDIT_ANCHORS or AUDIT_ANCHORS_URI. Set it as for intake.');
+  return anchors;
 };
 
 /**

@@ -6,13 +6,13 @@ import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
 import { createGauge } from '@perennial/service-kit/metrics';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart } from '@perennial/service-kit/start-checks';
-import { fileAnchors } from '@perennial/store/audit/anchors';
+import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
 import { openStore } from '@perennial/store/open';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { connectTemporal, temporalOptions } from '@perennial/temporal/connect';
 import { highestStarted } from '@perennial/temporal/highest-started';
+import { openAnchors } from '@perennial/use-cases/audit/open-anchors';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
 import { DefaultLogger, NativeConnection, Runtime, type Worker } from '@temporalio/worker';
 import { readSettings, sealerAnchors, secretsFrom } from './env.ts';
@@ -27,21 +27,24 @@ export const runProcess = async (
   const env = readSettings();
   const logger = createLogger(name, env.LOG_LEVEL);
   const temporal = await connectTemporal({ lazy: true });
+  const outside = await openAnchors(env, logger);
   const store = openStore({
     uri: env.MONGODB_URI,
     masterKey: env.PERENNIAL_MASTER_KEY,
     numbers: {
       anchors: env.AUDIT_ANCHORS,
+      mirror: outside.mirror,
       highestStarted: (series, from) => highestStarted(temporal.client, series, from),
       onError: (err, message) => logger.warn({ err }, message),
     },
   });
   await checkAtStart(logger, { MongoDB: store.checkSetUp });
-  const anchors = name === 'worker' ? sealerAnchors(env) : undefined;
+  void keepChecking(logger, store.checkFormat);
+  const anchors = name === 'worker' ? sealerAnchors(env.AUDIT_SEALER, outside.anchors) : undefined;
   const sealer =
     anchors === undefined
       ? undefined
-      : runSealer({ ...store, master: env.PERENNIAL_MASTER_KEY, anchors: fileAnchors(anchors), logger });
+      : runSealer({ ...store, master: env.PERENNIAL_MASTER_KEY, anchors, logger });
   const { namespace, ...connectionOptions } = temporalOptions();
 
   // What the SDK says goes the way of our own log; the process is stopped in one place, by `serve`.
@@ -79,6 +82,7 @@ export const runProcess = async (
   const workers = await create({
     connection,
     namespace,
+    buildId: env.WORKER_BUILD_ID,
     dataConverter,
     store,
     logger,
@@ -133,6 +137,7 @@ export const runProcess = async (
       () => connection.close(),
       () => commands.close(),
       () => temporal.connection.close(),
+      outside.close,
       () => store.close(),
     ],
   });

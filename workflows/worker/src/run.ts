@@ -27,6 +27,7 @@ import type { ConnectorHost } from '@perennial/connectors/ports';
 import type { CheckRequest } from '@perennial/domain/probe/rules';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { Store } from '@perennial/store/ports';
+import { versionedAs } from '@perennial/temporal/deployment';
 import type { DataConverter } from '@temporalio/common';
 import { type NativeConnection, Worker, type WorkflowBundleOption } from '@temporalio/worker';
 import { openPlaces } from './places.ts';
@@ -34,6 +35,8 @@ import { openPlaces } from './places.ts';
 export type WorkerDeps = {
   connection: NativeConnection;
   namespace: string;
+  /** Turns on worker versioning. */
+  buildId?: string | undefined;
   /** How payloads are encrypted; only recorded histories go without. */
   dataConverter?: DataConverter;
   store: Store;
@@ -49,9 +52,10 @@ export type FlowDeps = WorkerDeps & {
   maxCachedWorkflows?: number;
 };
 
-const baseOf = ({ connection, namespace, dataConverter }: WorkerDeps) => ({
+const baseOf = ({ connection, namespace, buildId, dataConverter }: WorkerDeps) => ({
   connection,
   namespace,
+  ...versionedAs(buildId),
   ...(dataConverter ? { dataConverter } : {}),
   shutdownGraceTime: '5s' as const,
   // With a heartbeat's answer comes word that nobody wants the work any more: an abort waits for no more than this.

@@ -1,8 +1,10 @@
 import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { appendFile, open, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { environment } from '@perennial/devstack/env';
 import { writeJson } from '@perennial/devstack/process/files';
 import { fileAnchors, memoryAnchors } from '@perennial/store/audit/anchors';
+import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
 import type { RestoreReport } from '@perennial/store/backup/prepare';
 import { restoreStore } from '@perennial/store/backup/restore';
 import type { Chunk } from '@perennial/store/backup/stage';
@@ -49,7 +51,7 @@ const restoreInto = async (
   { dir, masterKey, anchors, temporalFile }: Installation,
   uri: string,
   { manifest, frames }: { manifest: Manifest; frames: ReturnType<typeof readArchive> },
-  { keepTemporal, signal }: RestoreOptions,
+  { keepTemporal, signal, env = environment }: RestoreOptions,
 ) => {
   const stagedPath = (name: FileName): string => join(dir ?? '', `${name}.restoring`);
   const wanted = fileNames.filter(
@@ -68,11 +70,13 @@ const restoreInto = async (
       staged.add(frame.name);
     }
   }
+  const folder = anchors === undefined ? memoryAnchors() : fileAnchors(anchors);
+  const shared = env.AUDIT_ANCHORS_URI ? sharedAnchors(env.AUDIT_ANCHORS_URI, uri, folder) : undefined;
   discard();
   try {
     const report = await restoreStore({
       ...{ uri, masterKey, manifest: manifest.store, chunks: chunks() },
-      anchorOf: (anchors === undefined ? memoryAnchors() : fileAnchors(anchors)).newest,
+      anchorOf: (shared ?? folder).newest,
       beforeCommit: async () => {
         signal.throwIfAborted();
         if (dir !== undefined) writeSecrets(dir, masterKey, manifest);
@@ -86,6 +90,7 @@ const restoreInto = async (
     });
     return { ...report, temporal: staged.has('temporal.db') ? ('restored' as const) : ('kept' as const) };
   } finally {
+    await shared?.close();
     discard();
   }
 };

@@ -1,4 +1,5 @@
 import { environment } from '@perennial/devstack/env';
+import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
 import { openStore } from '@perennial/store/open';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { Client, Connection } from '@temporalio/client';
@@ -14,21 +15,25 @@ export const reconcileCommand = async (
   const { dryRun, tenant, env = environment } = options;
   const { mongodb: uri, masterKey, temporal, intakeUrl, anchors } = resolveTarget(options);
   if (!temporal) throw new OperatorFailure('The address of Temporal is not known', 'set TEMPORAL_ADDRESS');
+  const shared = env.AUDIT_ANCHORS_URI ? sharedAnchors(env.AUDIT_ANCHORS_URI, uri) : undefined;
   const store = openStore({
     uri,
     masterKey,
-    numbers: { anchors, onError: (_, message) => options.log(message) },
+    numbers: { anchors, mirror: shared?.mirror, onError: (_, message) => options.log(message) },
   });
   const connection = Connection.lazy(temporal.connection);
   const dataConverter = encryptingConverter(store.dataKeys, undefined, env.PAYLOAD_ENCRYPTION !== 'off');
   const client = new Client({ connection, namespace: temporal.namespace, dataConverter });
   try {
     await store.checkSetUp();
-    return await reconcile({ store, client, dryRun, intakeUrl }, { uri, tenant });
+    await shared?.sync();
+    const result = await reconcile({ store, client, dryRun, intakeUrl }, { uri, tenant });
+    if (!dryRun) await shared?.sync();
+    return result;
   } catch (error) {
     return failedAs('Reconciling', 'run `perennial doctor`, then run this command again')(error);
   } finally {
-    await Promise.all([connection.close(), store.close()]);
+    await Promise.all([connection.close(), store.close(), shared?.close()]);
   }
 };
 

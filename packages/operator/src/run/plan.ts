@@ -25,7 +25,9 @@ const planAll = (base: number, given: Record<string, string>): Planned[] => {
     NOTIFICATION_URL: local.notification,
     REPORTING_URL: local.reporting,
     // Intake has this default itself; the workers must use the same folder.
-    ...(given.MONGODB_URI ? { AUDIT_ANCHORS: defaultAnchors(given.MONGODB_URI, given) } : {}),
+    ...(given.MONGODB_URI && !given.AUDIT_ANCHORS_URI
+      ? { AUDIT_ANCHORS: defaultAnchors(given.MONGODB_URI, given) }
+      : {}),
     AUDIT_SEALER: 'worker',
     ...consoleProxyEnv(local, given),
   };

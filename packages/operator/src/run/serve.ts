@@ -18,7 +18,7 @@ const nodeArguments = (name: ProcessName): string[] =>
 
 /** Without a writable folder, intake would run with anchors that never reach the disk. */
 const anchorFaults = (env: Environment, warn: (line: string) => void): string[] => {
-  if (!env.MONGODB_URI) return [];
+  if (!env.MONGODB_URI || (env.AUDIT_ANCHORS_URI && !env.AUDIT_ANCHORS)) return [];
   const folder = env.AUDIT_ANCHORS || defaultAnchors(env.MONGODB_URI, env);
   try {
     mkdirSync(folder, { recursive: true });

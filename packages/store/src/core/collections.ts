@@ -80,7 +80,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
   MonitorRows &
   ArticleRows & {
     /** One row. `keyCheck`: an empty value wrapped with the master key, to recognise that key. */
-    storeInfo: { _id: 'store'; format: number; keyCheck?: string };
+    storeInfo: { _id: 'store'; format: number; oldestCompatible?: number; keyCheck?: string };
     counters: { _id: string; value: number };
     /** `{tenant}/{no}`. */
     tickets: TicketRow;

@@ -4,6 +4,7 @@
  */
 import { closeSync, constants, mkdirSync, openSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Mirror } from '../audit/shared-anchors.ts';
 
 /** The numbers `{stem}{n}` of one tenant, such as `T-1001` or `C-1001.change.2`. */
 export type Series = { tenant: string; kind: string; stem: string };
@@ -11,13 +12,15 @@ export type Series = { tenant: string; kind: string; stem: string };
 export type NumberGuardOptions = {
   /** The folder of the audit anchors, which no restore of the store replaces. */
   anchors?: string | undefined;
+  /** The anchors that processes on other hosts share. */
+  mirror?: Mirror | undefined;
   /** The highest number from `from` on that has a workflow; 0 if there is none. */
   highestStarted?: (series: Series, from: number) => Promise<number>;
   /** Called when a source fails. Numbers are still issued: a P1 ticket must not depend on either source. */
   onError?: (err: unknown, message: string) => void;
 };
 
-export type NumberGuard = Pick<NumberGuardOptions, 'anchors' | 'onError'> & {
+export type NumberGuard = Pick<NumberGuardOptions, 'anchors' | 'mirror' | 'onError'> & {
   /** The highest number that was recorded as issued; 0 if there is none. */
   floor(series: Series): number;
   record(series: Series, number: number): void;
@@ -44,7 +47,12 @@ const extend = (folder: string, name: string, length: number): void => {
   }
 };
 
-export const numberGuard = ({ anchors, highestStarted, onError }: NumberGuardOptions = {}): NumberGuard => {
+export const numberGuard = ({
+  anchors,
+  mirror,
+  highestStarted,
+  onError,
+}: NumberGuardOptions = {}): NumberGuard => {
   const folder = anchors === undefined ? undefined : join(anchors, 'numbers');
   const issued = new Map<string, number>();
   const inFolder = (work: (folder: string) => number | undefined): number => {
@@ -57,15 +65,17 @@ export const numberGuard = ({ anchors, highestStarted, onError }: NumberGuardOpt
   };
   return {
     anchors,
+    mirror,
     onError,
     floor(series) {
       const name = nameOf(series);
       const onDisk = inFolder((dir) => statSync(join(dir, name), { throwIfNoEntry: false })?.size);
-      return Math.max(issued.get(name) ?? 0, onDisk);
+      return Math.max(issued.get(name) ?? 0, onDisk, mirror?.floor(name) ?? 0);
     },
     record(series, number) {
       const name = nameOf(series);
       issued.set(name, Math.max(issued.get(name) ?? 0, number));
+      mirror?.record(name, number);
       inFolder((dir) => void extend(dir, name, number));
     },
     async highestStarted(series, from) {

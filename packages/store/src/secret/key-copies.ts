@@ -11,11 +11,12 @@ type KeyRow = Rows['dataKeys'];
 
 export type KeyCopies = { keep(row: KeyRow): void; all(): KeyRow[] };
 
-/** In memory, and in the folder of the audit anchors if there is one. */
+/** In memory, and with the audit anchors if there are any. */
 export const keyCopies = ({
   anchors,
+  mirror,
   onError,
-}: Pick<NumberGuardOptions, 'anchors' | 'onError'> = {}): KeyCopies => {
+}: Pick<NumberGuardOptions, 'anchors' | 'mirror' | 'onError'> = {}): KeyCopies => {
   const folder = anchors === undefined ? undefined : join(anchors, 'keys');
   const inMemory = new Map<string, KeyRow>();
   const inFolder = (work: (folder: string) => void): void => {
@@ -28,6 +29,7 @@ export const keyCopies = ({
   return {
     keep(row) {
       inMemory.set(row._id, row);
+      mirror?.keepKey(row);
       inFolder((dir) => {
         const file = join(dir, `${encodeURIComponent(row._id)}.json`);
         const text = JSON.stringify(row);
@@ -38,7 +40,7 @@ export const keyCopies = ({
       });
     },
     all() {
-      const found = new Map<string, KeyRow>();
+      const found = new Map(mirror?.keys().map((row) => [row._id, row]));
       inFolder((dir) => {
         for (const name of existsSync(dir) ? readdirSync(dir) : []) {
           if (!name.endsWith('.json')) continue;

@@ -48,10 +48,20 @@ test('a store of format 1 is migrated, and knows its master key by the keys that
 
 test('a store of a newer format is refused and left as it is', async () => {
   await setUp();
-  await info.updateOne({ _id: 'store' }, { $set: { format: storeFormat + 1 } });
+  const newer = { format: storeFormat + 1, oldestCompatible: storeFormat + 1 };
+  await info.updateOne({ _id: 'store' }, { $set: newer });
+  await expect(open(right).checkFormat()).rejects.toMatchObject({ kind: 'newerFormat' });
   await expect(open(right).checkSetUp()).rejects.toMatchObject({ kind: 'newerFormat' });
   await expect(open(right).ensureIndexes()).rejects.toMatchObject({ kind: 'newerFormat' });
-  expect(await info.findOne()).toEqual({ _id: 'store', format: storeFormat + 1 });
+  expect(await info.findOne()).toEqual({ _id: 'store', ...newer });
+});
+
+test('a newer format that is compatible with this build is used, and not lowered', async () => {
+  await setUp();
+  await info.updateOne({ _id: 'store' }, { $set: { format: storeFormat + 1 } });
+  await open(right).checkSetUp();
+  await open(right).ensureIndexes();
+  expect(await info.findOne()).toMatchObject({ format: storeFormat + 1 });
 });
 
 test('a dropped index or collection is named, and the set-up creates it again', async () => {

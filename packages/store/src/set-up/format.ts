@@ -12,12 +12,18 @@ import { StoreNotUsable } from './not-usable.ts';
  */
 export const storeFormat = 5;
 
-/** Returns undefined for a store that was never set up. @throws StoreNotUsable for a newer format. */
+/**
+ * The format of the oldest build that may still use a store of `storeFormat`. Leave it when a format only adds
+ * collections, indexes or optional fields, so that the previous release can run beside this one. Otherwise raise it too.
+ */
+export const oldestCompatibleFormat = 5;
+
+/** Returns undefined for a store that was never set up. @throws StoreNotUsable for a newer, incompatible format. */
 export const formatOf = async ({ rows }: StoreContext): Promise<number | undefined> => {
-  const format = (await rows.storeInfo.findOne({ _id: 'store' }))?.format;
+  const { format, oldestCompatible } = (await rows.storeInfo.findOne({ _id: 'store' })) ?? {};
   // The set-up of format 1 wrote this mark last.
   if (format === undefined) return (await rows.counters.findOne({ _id: archiveIndexMark })) ? 1 : undefined;
-  if (format <= storeFormat) return format;
+  if (Math.min(format, oldestCompatible ?? format) <= storeFormat) return format;
   throw new StoreNotUsable(
     'newerFormat',
     `The store has format ${format}, but this build of Perennial reads formats up to ${storeFormat}`,
@@ -27,12 +33,13 @@ export const formatOf = async ({ rows }: StoreContext): Promise<number | undefin
 
 /** Every step can be repeated and the format is written last, so an interrupted run is resumed by the next one. */
 export const setUp = async (uri: string, context: StoreContext): Promise<void> => {
-  await formatOf(context);
+  // The indexes of a newer format belong to the newer build.
+  if (((await formatOf(context)) ?? 0) > storeFormat) return;
   await withClient(uri, (client) => ensureCollections(client.db()));
   await ensureArchiveIndex(context);
   await context.rows.storeInfo.updateOne(
     { _id: 'store' },
-    { $max: { format: storeFormat } },
+    { $max: { format: storeFormat, oldestCompatible: oldestCompatibleFormat } },
     { upsert: true },
   );
 };

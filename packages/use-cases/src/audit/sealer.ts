@@ -12,7 +12,7 @@ export type SealerDeps = {
   master: Uint8Array;
   logger: Logger;
   /** The newest checkpoints, held outside the store. Default: in memory. */
-  anchors?: Anchors;
+  anchors?: Anchors | undefined;
   /** Receives an event when a log has lost entries that were signed. */
   securityEvents?: WatchDeps['securityEvents'];
 };

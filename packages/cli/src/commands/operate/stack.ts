@@ -51,6 +51,15 @@ export const addStack: AddCommands = (program, cli) => {
     await setupCommand({ data: flags.data, cwd }, (line) => cli.out(`${line}\n`));
   });
 
+  program
+    .command('promote')
+    .argument('<build>')
+    .action(async (build) => {
+      const { promoteCommand } = await import('@perennial/operator/run/promote');
+      await promoteCommand({ data: flags.data, cwd }, build);
+      cli.printResult({ build }, () => t('operate.promoted', { build }));
+    });
+
   program.command('doctor').action(async () => {
     const { diagnose, reportText } = await import('@perennial/operator/doctor/doctor');
     const report = await diagnose({ data: flags.data, cwd });

@@ -1,4 +1,5 @@
 export const operate = {
+  'operate.promoted': 'The workers of the build {build} now get all tasks.',
   'operate.failed': 'failed: {checks}',
   'operate.notChecked': 'not checked: {checks}',
   'operate.confirmRestore': 'Replace the current data with the backup of {takenAt}? [y/N]',

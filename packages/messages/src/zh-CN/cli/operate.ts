@@ -2,6 +2,7 @@ import type { operate as en } from '../../en/cli/operate.ts';
 import type { Translation } from '../../translate.ts';
 
 export const operate = {
+  'operate.promoted': '全部任务已切换到版本 {build} 的 worker。',
   'operate.failed': '未通过：{checks}',
   'operate.notChecked': '未能检查：{checks}',
   'operate.confirmRestore': '是否用 {takenAt} 的备份替换当前数据？[y/N]',

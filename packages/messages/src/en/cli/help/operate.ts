@@ -12,6 +12,8 @@ export const operate = {
   'serve': 'run production processes, configured by environment variables',
   'serve <process>': 'process to run',
   'setup': "create the Temporal namespace and search attributes, and the store's indexes",
+  'promote': 'send all workflow and activity tasks to the workers of one build',
+  'promote <build>': 'the WORKER_BUILD_ID of the workers',
   'doctor': 'check the installation and explain how to fix each failure',
   'doctor.after': 'Exit codes: 0 healthy, 1 a check failed, 6 no check failed but one could not run',
   'init': 'create a vendor with starter data and its first administrator; safe to run again',

@@ -15,6 +15,8 @@ export const operate = {
   'serve': '运行生产环境进程，通过环境变量配置',
   'serve <process>': '要运行的进程',
   'setup': '创建 Temporal 命名空间、搜索属性和数据库索引',
+  'promote': '将全部工作流和活动任务切换到指定版本的 worker',
+  'promote <build>': 'worker 的 WORKER_BUILD_ID',
   'doctor': '检查安装环境，并给出每个问题的解决方法',
   'doctor.after': '退出码：0 正常，1 有检查未通过，6 没有未通过的检查，但有检查无法执行',
   'init': '创建服务商、初始数据和首位管理员；可重复执行',
