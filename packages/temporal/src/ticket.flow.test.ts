@@ -92,7 +92,7 @@ test('Temporal UI says what the ticket is about and where it stands', async () =
   expect(staticSummary).toBe('T-1042 · P2 · Acme · picking list empty');
   expect(staticDetails).toContain('http://localhost:4000/tickets/T-1042');
   expect(typedSearchAttributes.get(searchAttributes.tenant)).toBe('demo-vendor');
-  expect(typedSearchAttributes.get(searchAttributes.priority)).toBe('P2');
+  expect(typedSearchAttributes.get(searchAttributes.priority)).toEqual(['P2']);
   expect(typedSearchAttributes.get(searchAttributes.slaDueAt)).toEqual(new Date('2026-01-05T01:00:00Z'));
   expect(priority).toMatchObject({ priorityKey: 3, fairnessKey: 'demo-vendor' });
 });
