@@ -11,11 +11,12 @@ import type { AppEnv } from './app-env.ts';
 import { localeOf } from './language.ts';
 import type { Logger } from './logger.ts';
 import { declareRoute } from './may-declare.ts';
-import { createMetrics, type Metrics } from './metrics.ts';
+import { createGauges, createMetrics, type Metrics, scrape } from './metrics.ts';
 import { known, problemResponse } from './problem.ts';
 import { limitAddresses, limitRefused } from './rate-limit.ts';
 import type { NoteRefusal } from './refusals.ts';
 import { securityHeaders } from './security-headers.ts';
+import { traceRequests } from './trace-requests.ts';
 
 export type App = OpenAPIHono<AppEnv>;
 
@@ -59,6 +60,12 @@ const runChecks = (checks: Record<string, Check>, required: boolean): Promise<Ch
     }
   });
 
+const isUp = (check: Check) => (): Promise<number> =>
+  check().then(
+    () => 1,
+    () => 0,
+  );
+
 /** `/readyz`: 200 with `ok` or `degraded`, or 503 with `unavailable` if a required dependency is down. */
 const addHealth = (app: App, metrics: Metrics, checks: CheckSets): void => {
   declareRoute(app, 'get', '/healthz', { public: 'whoever runs the process asks without a key' });
@@ -76,9 +83,16 @@ const addHealth = (app: App, metrics: Metrics, checks: CheckSets): void => {
     const status = failed.some((r) => r.required) ? 'unavailable' : failed.length > 0 ? 'degraded' : 'ok';
     return c.json({ status, checks: results }, status === 'unavailable' ? 503 : 200);
   });
-  app.get('/metrics', async (c) =>
-    c.body(await metrics.registry.metrics(), 200, { 'Content-Type': metrics.registry.contentType }),
+  const reads = Object.entries({ ...checks.required, ...checks.soft }).map(([name, check]) => [
+    name,
+    isUp(check),
+  ]);
+  createGauges(
+    metrics,
+    { name: 'dependency_up', help: '1 if the check of /readyz passes, else 0', label: 'dependency' },
+    Object.fromEntries(reads),
   );
+  app.get('/metrics', () => scrape(metrics));
 };
 
 /** The caller's opaque ids for the log, once it is authenticated. */
@@ -108,6 +122,7 @@ export const createApp = (options: AppOptions): { app: App; metrics: Metrics } =
   } = options;
   const app = new OpenAPIHono<AppEnv>();
   const metrics = createMetrics(name);
+  app.use(traceRequests());
   app.use(async (c, next) => {
     const given = c.req.header('X-Request-Id');
     const requestId = given && validRequestId.test(given) ? given : randomUUID();

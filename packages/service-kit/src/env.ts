@@ -37,6 +37,32 @@ const address = z
   .url({ protocol: /^https?$/, error: 'needs an address such as https://intake.example' })
   .transform((url) => url.replace(/\/$/, ''));
 
+const ratioRule = 'needs a number from 0 to 1';
+
+/** The standard names. The exporter reads the headers itself; they are declared here to be documented. */
+export const tracingSettings = {
+  OTEL_EXPORTER_OTLP_ENDPOINT: z
+    .url({
+      protocol: /^https?$/,
+      error: 'needs the URL of an OTLP/HTTP collector, such as http://collector:4318',
+    })
+    .transform((url) => url.replace(/\/$/, ''))
+    .optional()
+    .describe(
+      'Base URL of an OTLP/HTTP collector, such as `http://collector:4318`. Without it, tracing is off.',
+    ),
+  OTEL_EXPORTER_OTLP_HEADERS: z
+    .string()
+    .optional()
+    .describe('Headers for the collector, separated by commas: `authorization=Bearer%20KEY`.'),
+  OTEL_TRACES_SAMPLER_ARG: z.coerce
+    .number(ratioRule)
+    .min(0, ratioRule)
+    .max(1, ratioRule)
+    .default(1)
+    .describe('Share of new traces that are exported, from 0 to 1.'),
+};
+
 /** Settings of every service. Descriptions are published in docs/configuration.md and .env.example. */
 export const commonSettings = (defaultPort: number) => ({
   PORT: port
@@ -50,6 +76,7 @@ export const commonSettings = (defaultPort: number) => ({
     .enum(['trace', 'debug', 'info', 'warn', 'error', 'silent'])
     .default('info')
     .describe('One of `trace`, `debug`, `info`, `warn`, `error` and `silent`.'),
+  ...tracingSettings,
 });
 
 export const storeSettings = {

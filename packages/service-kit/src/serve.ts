@@ -1,6 +1,7 @@
 import { serve as listen } from '@hono/node-server';
 import { type ProxyTrust, withClientAddress } from './client-address.ts';
 import type { Logger } from './logger.ts';
+import { stopTracing } from './tracing.ts';
 
 export type ServeOptions = {
   fetch: (request: Request, env: object) => Response | Promise<Response>;
@@ -46,7 +47,7 @@ export const serve = ({
     const cut = setTimeout(() => 'closeAllConnections' in server && server.closeAllConnections(), drainMs);
     cut.unref();
     server.close(() => {
-      closers
+      [...closers, stopTracing]
         .reduce((before, close) => before.then(close), Promise.resolve())
         .then(
           () => process.exit(0),

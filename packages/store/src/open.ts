@@ -38,6 +38,7 @@ import { drawsOf, meterOf } from './entitlement/meter.ts';
 import { entitlementRepository } from './entitlement/repository.ts';
 import { erasureRepository } from './erasure/repository.ts';
 import { exportLog } from './export/log.ts';
+import { healthRepository } from './health/repository.ts';
 import { holidayRepository } from './holiday/repository.ts';
 import { identityStore } from './identity/open.ts';
 import { inboundRepository } from './inbound/repository.ts';
@@ -136,6 +137,7 @@ export const openStore = (options: StoreOptions): Store => {
     starts: guarded(startOutbox(context)),
     notices: guarded(noticeRepository(context)),
     deliveries: guarded(deliveryRepository(context)),
+    health: guarded(healthRepository(context)),
     digests: guarded(digestRepository(context)),
     registers: guarded(registers),
     contracts: guarded(contracts),

@@ -34,6 +34,7 @@ import type { Draws } from './entitlement/draws.ts';
 import type { EntitlementRepository } from './entitlement/port.ts';
 import type { ErasureRepository } from './erasure/port.ts';
 import type { ExportLog } from './export/port.ts';
+import type { HealthRepository } from './health/repository.ts';
 import type { HolidayRepository } from './holiday/port.ts';
 import type { IdentityStore } from './identity/port.ts';
 import type { InboundRepository } from './inbound/port.ts';
@@ -165,6 +166,7 @@ export interface Store extends RecordRepositories {
   starts: StartOutbox;
   notices: NoticeRepository;
   deliveries: DeliveryRepository;
+  health: HealthRepository;
   digests: DigestRepository;
   registers: RegisterRepository;
   contracts: ContractRepository;

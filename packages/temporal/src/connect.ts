@@ -1,6 +1,7 @@
 import { Client, Connection } from '@temporalio/client';
 import type { DataConverter } from '@temporalio/common';
 import { loadClientConnectConfig } from '@temporalio/envconfig';
+import { traceHeaders } from './trace-headers.ts';
 
 export type Temporal = { connection: Connection; client: Client; namespace: string };
 
@@ -57,6 +58,11 @@ export const connectTemporal = async (
   const connection = Connection.lazy(connectionOptions);
   if (!options.lazy) await answers(connection, rest.address);
   const { dataConverter } = options;
-  const client = new Client({ connection, namespace, ...(dataConverter ? { dataConverter } : {}) });
+  const client = new Client({
+    connection,
+    namespace,
+    interceptors: { workflow: [traceHeaders] },
+    ...(dataConverter ? { dataConverter } : {}),
+  });
   return { connection, client, namespace };
 };

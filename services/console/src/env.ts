@@ -6,8 +6,10 @@ import {
   optionalAddress,
   parseEnv,
   temporalUiUrl,
+  tracingSettings,
 } from '@perennial/service-kit/env';
 import { proxySettings, proxyTrustOf } from '@perennial/service-kit/proxy-settings';
+import type { TracingSettings } from '@perennial/service-kit/tracing';
 
 export type Links = {
   intake: string;
@@ -24,6 +26,7 @@ export type ConsoleEnv = {
   links: Links;
   upstream?: Partial<Links>;
   proxies?: ProxyTrust;
+  tracing?: TracingSettings;
 };
 
 const { PORT, HOST } = commonSettings(4000);
@@ -37,6 +40,7 @@ export const settings = {
   PORT,
   HOST,
   ...proxySettings,
+  ...tracingSettings,
   INTAKE_URL: intakeUrl,
   NOTIFICATION_URL: addressSetting('http://localhost:4200').describe('URL of the notification service.'),
   REPORTING_URL: addressSetting('http://localhost:4300').describe('URL of the reporting service.'),
@@ -55,6 +59,7 @@ export const readEnv = (given: Record<string, string | undefined>): ConsoleEnv =
   if (!parsed.ok)
     throw new Error(parsed.faults.map(({ name, message }) => `setting ${name}: ${message}`).join('\n'));
   const { env } = parsed;
+  const { OTEL_EXPORTER_OTLP_ENDPOINT, OTEL_TRACES_SAMPLER_ARG } = env;
   const upstream = {
     ...(env.INTAKE_INTERNAL_URL ? { intake: env.INTAKE_INTERNAL_URL } : {}),
     ...(env.NOTIFICATION_INTERNAL_URL ? { notification: env.NOTIFICATION_INTERNAL_URL } : {}),
@@ -71,6 +76,9 @@ export const readEnv = (given: Record<string, string | undefined>): ConsoleEnv =
       ...(env.MAIL_URL ? { mail: env.MAIL_URL } : {}),
     },
     ...(env.PROXY_SECRET || env.TRUSTED_PROXIES.length > 0 ? { proxies: proxyTrustOf(env) } : {}),
+    ...(OTEL_EXPORTER_OTLP_ENDPOINT
+      ? { tracing: { OTEL_EXPORTER_OTLP_ENDPOINT, OTEL_TRACES_SAMPLER_ARG } }
+      : {}),
     ...(Object.keys(upstream).length > 0 ? { upstream } : {}),
   };
 };

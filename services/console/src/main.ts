@@ -1,14 +1,18 @@
 import { serve } from '@hono/node-server';
 import { withClientAddress } from '@perennial/service-kit/client-address';
+import { createLogger } from '@perennial/service-kit/logger';
+import { startTracing, stopTracing } from '@perennial/service-kit/tracing';
 import { createConsole } from './app.ts';
 import { built, ensureBuilt } from './build.ts';
 import { environment, readEnv } from './env.ts';
+import { observed } from './observed.ts';
 
-const { port, host, links, upstream, proxies } = readEnv(environment);
+const { port, host, links, upstream, proxies, tracing } = readEnv(environment);
+if (tracing) await startTracing('console', tracing, createLogger('console', 'warn'));
 await ensureBuilt();
 const app = await createConsole({ links, upstream, folder: built, proxySecret: proxies?.secret });
 // The console shows the secret to the services; it does not accept it from its own clients.
-const fetch = withClientAddress(app.fetch, { networks: proxies?.networks ?? [] });
+const fetch = withClientAddress(observed(app).fetch, { networks: proxies?.networks ?? [] });
 const server = serve({ fetch, port, hostname: host });
 server.once('error', (error) => {
   process.stderr.write(`console failed to listen on ${host}:${port}: ${error.message}\n`);
@@ -16,6 +20,6 @@ server.once('error', (error) => {
 });
 // Live boards keep their connections open indefinitely.
 process.on('SIGTERM', () => {
-  server.close(() => process.exit(0));
+  server.close(() => stopTracing().then(() => process.exit(0)));
   if ('closeAllConnections' in server) server.closeAllConnections();
 });

@@ -1,6 +1,8 @@
 /** Proxies a request to another service with its path, cookie and origin unchanged. Responses are streamed. */
 
 import { DomainError } from '@perennial/domain/errors';
+import { currentTraceparent } from '@perennial/domain/trace/context';
+import { traceHeader } from '@perennial/domain/trace/rules';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import { clientAddressOf, proxySecretHeader } from '@perennial/service-kit/client-address';
@@ -17,6 +19,8 @@ export const passOn =
     const headers = new Headers(c.req.raw.headers);
     headers.set('X-Forwarded-For', clientAddressOf(c) ?? 'unknown');
     if (secret !== undefined) headers.set(proxySecretHeader, secret);
+    const traceparent = currentTraceparent();
+    if (traceparent !== undefined) headers.set(traceHeader, traceparent);
     // EventSource cannot set headers, so a stream names its language in the URL.
     const lang = locales.find((one) => one === url.searchParams.get('lang'));
     if (lang && headers.get('Accept') === 'text/event-stream') {

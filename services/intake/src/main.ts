@@ -9,6 +9,7 @@ import { poll } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { startTracing } from '@perennial/service-kit/tracing';
 import { openAuthDatabase } from '@perennial/store/identity/auth-database';
 import { listeningEveryMs } from '@perennial/store/monitor/runs';
 import { openStore } from '@perennial/store/open';
@@ -47,6 +48,7 @@ import { startRow } from './relay/start-row.ts';
 
 const env = readSettings();
 const logger = createLogger('intake', env.LOG_LEVEL);
+await startTracing('intake', env, logger);
 const { anchors, mirror, close: closeAnchors } = await openAnchors(env, logger);
 const store = openStore({
   uri: env.MONGODB_URI,
@@ -162,7 +164,8 @@ const inbound = poll({
   onError: (err) => logger.warn({ err }, 'failed to read the inbound queue; will retry'),
 });
 const listening = poll({
-  work: () => store.monitors.noteListening().then(() => false),
+  work: () =>
+    Promise.all([store.monitors.noteListening(), store.health.markActive('intake')]).then(() => false),
   intervalMs: listeningEveryMs,
   onError: (err) => logger.warn({ err }, 'failed to record that heartbeats can be received; will retry'),
 });

@@ -38,6 +38,19 @@ export const settings = {
     .describe(
       'Reply-To of the vendors that have no mail channel. `+{token}` stands for the reply token. Default: the address of `MAIL_FROM` with `+{token}`.',
     ),
+  DEAD_MANS_SWITCH_URL: z
+    .url({
+      protocol: /^https?$/,
+      error: 'needs the URL of a heartbeat monitor, such as https://monitor.example/ping/KEY',
+    })
+    .refine(
+      (url) => !/^https?:\/\/[^/]*@/i.test(url),
+      'must not hold a user or password; put the key in the path or query',
+    )
+    .optional()
+    .describe(
+      'URL of an outside heartbeat monitor. It gets a GET every 30 s while intake, the worker, Temporal, the store and the dispatcher all work.',
+    ),
   CONSOLE_URL: consoleUrl,
   INTAKE_URL: intakeUrl,
 };

@@ -5,20 +5,23 @@ import { systemDns } from '@perennial/channels/email/verify';
 import { providerChannels } from '@perennial/channels/providers';
 import { createChannels } from '@perennial/channels/registry';
 import { createLogger } from '@perennial/service-kit/logger';
-import { createCounter } from '@perennial/service-kit/metrics';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { startTracing } from '@perennial/service-kit/tracing';
 import { openStore } from '@perennial/store/open';
 import { createNotification } from './app.ts';
 import { runDispatcher } from './dispatch/dispatch.ts';
 import { composeMail } from './email/compose.ts';
 import { runMailboxes } from './email/listen.ts';
 import { readSettings } from './env.ts';
+import { runDeadMansSwitch } from './health/dead-mans-switch.ts';
+import { watchDesk } from './health/watch.ts';
 import { webhookTarget } from './webhook-target.ts';
 
 const env = readSettings();
 const logger = createLogger('notification', env.LOG_LEVEL);
+await startTracing('notification', env, logger);
 const store = openStore({ uri: env.MONGODB_URI, masterKey: env.PERENNIAL_MASTER_KEY });
 await checkAtStart(logger, { MongoDB: store.checkSetUp });
 void keepChecking(logger, store.checkFormat);
@@ -40,10 +43,7 @@ const { app, metrics } = createNotification({
   logger,
   origins: [new URL(env.CONSOLE_URL).origin],
 });
-const counter = createCounter(metrics, 'deliveries_total', 'Deliveries by channel and outcome', [
-  'channel',
-  'outcome',
-]);
+const { hooks, idleMs } = watchDesk(metrics, store.health, Date.now);
 const dispatcher = runDispatcher({
   store,
   channels: { ...channels, ...providerChannels(store, env.PERENNIAL_WEBHOOK_ALLOW) },
@@ -51,8 +51,12 @@ const dispatcher = runDispatcher({
   now: Date.now,
   intakeUrl: env.INTAKE_URL,
   consoleUrl: env.CONSOLE_URL,
-  onOutcome: ({ channel }, outcome) => counter.inc({ channel, outcome }),
+  ...hooks,
 });
+const deadMansSwitch =
+  env.DEAD_MANS_SWITCH_URL === undefined
+    ? undefined
+    : runDeadMansSwitch({ url: env.DEAD_MANS_SWITCH_URL, idleMs, logger });
 const mailboxes = runMailboxes({
   store,
   logger,
@@ -67,5 +71,11 @@ serve({
   port: env.PORT,
   proxies: proxyTrustOf(env),
   logger,
-  closers: [mailboxes.stop, dispatcher.stop, async () => close(), () => store.close()],
+  closers: [
+    mailboxes.stop,
+    dispatcher.stop,
+    async () => deadMansSwitch?.stop(),
+    async () => close(),
+    () => store.close(),
+  ],
 });

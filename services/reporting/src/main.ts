@@ -1,4 +1,5 @@
 /** Composition root of reporting: reads projections, writes nothing but what an auditor reads and what leaves as a file. */
+
 import { createApp } from '@perennial/service-kit/app';
 import { authenticate } from '@perennial/service-kit/auth';
 import { createLogger } from '@perennial/service-kit/logger';
@@ -8,6 +9,7 @@ import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { refusalNotes } from '@perennial/service-kit/refusals';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { startTracing } from '@perennial/service-kit/tracing';
 import { openStore } from '@perennial/store/open';
 import { createReporting } from './app.ts';
 import { openPrinter } from './document/pdf.ts';
@@ -16,6 +18,7 @@ import { shareReads } from './live/share-reads.ts';
 
 const env = readSettings();
 const logger = createLogger('reporting', env.LOG_LEVEL);
+await startTracing('reporting', env, logger);
 const store = openStore({ uri: env.MONGODB_URI });
 await checkAtStart(logger, { MongoDB: store.checkSetUp });
 void keepChecking(logger, store.checkFormat);

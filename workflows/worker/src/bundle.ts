@@ -10,6 +10,9 @@ const bundle = (): Promise<{ code: string }> =>
   bundleWorkflowCode({
     failureConverterPath,
     workflowsPath: fileURLToPath(import.meta.resolve('@perennial/definitions/workflows')),
+    workflowInterceptorModules: [
+      fileURLToPath(import.meta.resolve('@perennial/definitions/telemetry/interceptors')),
+    ],
     logger: new DefaultLogger('WARN'),
     // Stack traces need the map, and file and line of it; the sources themselves lie on the disk of whoever reads one.
     webpackConfigHook: (config) => ({ ...config, devtool: 'inline-nosources-cheap-module-source-map' }),

@@ -7,6 +7,7 @@ import { createLogger, type Logger } from '@perennial/service-kit/logger';
 import { createGauge } from '@perennial/service-kit/metrics';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { startTracing } from '@perennial/service-kit/tracing';
 import { openStore } from '@perennial/store/open';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { commandTicket } from '@perennial/temporal/command-ticket';
@@ -14,10 +15,12 @@ import { connectTemporal, temporalOptions } from '@perennial/temporal/connect';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { openAnchors } from '@perennial/use-cases/audit/open-anchors';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
-import { DefaultLogger, NativeConnection, Runtime, type Worker } from '@temporalio/worker';
+import { DefaultLogger, NativeConnection, type Worker } from '@temporalio/worker';
 import { readSettings, sealerAnchors, secretsFrom } from './env.ts';
 import { loadKeys, patientRing } from './patient-keys.ts';
 import type { WorkerDeps } from './run.ts';
+import { markActive } from './telemetry/mark-active.ts';
+import { installRuntime } from './telemetry/sdk-metrics.ts';
 
 /** Serves until told to stop. `create` makes the workers once everything they stand on is there. */
 export const runProcess = async (
@@ -26,6 +29,7 @@ export const runProcess = async (
 ): Promise<void> => {
   const env = readSettings();
   const logger = createLogger(name, env.LOG_LEVEL);
+  await startTracing(name, env, logger);
   const temporal = await connectTemporal({ lazy: true });
   const outside = await openAnchors(env, logger);
   const store = openStore({
@@ -48,12 +52,10 @@ export const runProcess = async (
   const { namespace, ...connectionOptions } = temporalOptions();
 
   // What the SDK says goes the way of our own log; the process is stopped in one place, by `serve`.
-  Runtime.install({
-    logger: new DefaultLogger('WARN', ({ level, message, meta }) =>
-      logger[level === 'ERROR' ? 'error' : 'warn']({ ...meta }, message),
-    ),
-    shutdownSignals: [],
-  });
+  const sdkLogger = new DefaultLogger('WARN', ({ level, message, meta }) =>
+    logger[level === 'ERROR' ? 'error' : 'warn']({ ...meta }, message),
+  );
+  const sdkMetrics = await installRuntime(name, { logger: sdkLogger, shutdownSignals: [] }, logger);
   let missingKeys = 0;
   const dataConverter = encryptingConverter(
     patientRing(store.dataKeys),
@@ -88,6 +90,7 @@ export const runProcess = async (
     logger,
     paging: { consoleUrl: env.CONSOLE_URL, allow: env.PERENNIAL_WEBHOOK_ALLOW },
     connectors,
+    activityInterceptors: name === 'worker' ? [markActive(store.health, logger)] : [],
   });
   const monitoring =
     name === 'worker'
@@ -116,6 +119,7 @@ export const runProcess = async (
       },
     },
   });
+  metrics.sources.push(sdkMetrics);
   createGauge(
     metrics,
     'payload_keys_missing_total',

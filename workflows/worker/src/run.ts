@@ -29,8 +29,14 @@ import type { Logger } from '@perennial/service-kit/logger';
 import type { Store } from '@perennial/store/ports';
 import { versionedAs } from '@perennial/temporal/deployment';
 import type { DataConverter } from '@temporalio/common';
-import { type NativeConnection, Worker, type WorkflowBundleOption } from '@temporalio/worker';
+import {
+  type ActivityInterceptorsFactory,
+  type NativeConnection,
+  Worker,
+  type WorkflowBundleOption,
+} from '@temporalio/worker';
 import { openPlaces } from './places.ts';
+import { traceActivities, traceSinks } from './telemetry/spans.ts';
 
 export type WorkerDeps = {
   connection: NativeConnection;
@@ -42,6 +48,7 @@ export type WorkerDeps = {
   store: Store;
   connectors: ConnectorHost;
   paging?: PagingOptions;
+  activityInterceptors?: ActivityInterceptorsFactory[];
 };
 
 export type FlowDeps = WorkerDeps & {
@@ -52,10 +59,17 @@ export type FlowDeps = WorkerDeps & {
   maxCachedWorkflows?: number;
 };
 
-const baseOf = ({ connection, namespace, buildId, dataConverter }: WorkerDeps) => ({
+const baseOf = ({
+  connection,
+  namespace,
+  buildId,
+  dataConverter,
+  activityInterceptors = [],
+}: WorkerDeps) => ({
   connection,
   namespace,
   ...versionedAs(buildId),
+  interceptors: { activity: [traceActivities, ...activityInterceptors] },
   ...(dataConverter ? { dataConverter } : {}),
   shutdownGraceTime: '5s' as const,
   // With a heartbeat's answer comes word that nobody wants the work any more: an abort waits for no more than this.
@@ -91,6 +105,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       ...base,
       taskQueue: queues.flow,
       workflowBundle,
+      sinks: traceSinks,
       activities: {
         ...{ planClocks, callStep, draftApproval, projectTicket },
         startQueries,

@@ -1,6 +1,7 @@
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { traced } from '@perennial/domain/trace/context';
 import { appendAudit } from '../audit/append.ts';
 import { followApproval } from '../change/follow-approval.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -65,6 +66,7 @@ export const requestApproval =
           dueAt: now(),
           attempts: 0,
           createdAt: now(),
+          ...traced(),
         },
         { session },
       );

@@ -2,6 +2,7 @@
  * Batches concurrent calls. Calls that arrive while a batch runs share the next one, and a single call does not wait.
  * A batch starts after all of its calls were made, so a shared read is never staler than a separate one.
  */
+import { withTraceparent } from '@perennial/domain/trace/context';
 import { isConflict } from './transaction.ts';
 
 type Waiting<In, Out> = { item: In; resolve: (out: Out) => void; reject: (e: unknown) => void };
@@ -32,7 +33,8 @@ export const batched = <In, Out>(run: (items: In[]) => Promise<Out[]>, most = 64
       waiting.push({ item, resolve, reject });
       if (serving) return;
       serving = true;
-      void serve();
+      // A batch serves many callers, so it must not stay in the trace of the first.
+      void withTraceparent(undefined, serve);
     });
 };
 

@@ -8,6 +8,7 @@ import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
 import type { Counter, Entitlement, Holding, ServiceKey } from '@perennial/domain/entitlement/rules';
 import { perRecordType, type RecordCollection } from '@perennial/domain/record/types';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Traced } from '@perennial/domain/trace/context';
 import type { mongo } from 'mongoose';
 import type { AgentRow, AgentTaskRow } from '../agent/row.ts';
 import type { AlertRow } from '../alert/row.ts';
@@ -65,7 +66,7 @@ import type { UpgradeRow, UpgradeWarningsRow } from '../upgrade/row.ts';
 import type { SealedSecret } from '../webhook/row.ts';
 import type { KfChatRow, KfSyncRow } from '../wecom/row.ts';
 
-export type Queued = {
+export type Queued = Traced & {
   state: 'queued' | 'parked';
   dueAt: number;
   attempts: number;

@@ -2,6 +2,7 @@ import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
+import type { Traced } from '@perennial/domain/trace/context';
 import type { Invitation } from '@perennial/domain/training/invitation';
 import type { Page } from '../core/page.ts';
 
@@ -19,7 +20,7 @@ export type Letter =
 
 export type DeliveryState = 'queued' | 'sent' | 'parked';
 
-export type Delivery = {
+export type Delivery = Traced & {
   /** `{workflowId}/{seq}/{recipient}/{channel}`: unique, so a repeated dispatch makes no second one. */
   id: string;
   tenant: string;

@@ -1,3 +1,4 @@
+import { traced } from '@perennial/domain/trace/context';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Delivery } from './port.ts';
@@ -12,7 +13,7 @@ export const queueDeliveries = async (
   for (const { id: _id, nextAttemptAt: dueAt, ...rest } of deliveries) {
     // Not a caught duplicate-key error, which would abort the caller's transaction.
     if (await rows.deliveries.findOne({ _id }, { session })) continue;
-    await rows.deliveries.insertOne({ _id, dueAt, ...rest }, { session });
+    await rows.deliveries.insertOne({ _id, dueAt, ...rest, ...traced() }, { session });
     queued += 1;
   }
   return queued;

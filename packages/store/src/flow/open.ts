@@ -1,5 +1,6 @@
 import type { FlowEvent } from '@perennial/domain/flow/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { traced } from '@perennial/domain/trace/context';
 import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -58,6 +59,7 @@ export const openFlow = <P, R extends Record_, Row extends RunRow<R>>(
         dueAt: at,
         attempts: 0,
         createdAt: at,
+        ...traced(),
       },
       { session },
     );

@@ -1,9 +1,10 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Traced } from '@perennial/domain/trace/context';
 import type { Delivery } from '../delivery/port.ts';
 
 /** A ticket event waiting to be turned into deliveries. */
-export type NoticeRow = {
+export type NoticeRow = Traced & {
   /** `{workflowId}/{seq}` */
   id: string;
   tenant: string;

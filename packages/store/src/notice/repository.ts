@@ -6,7 +6,7 @@ import type { NoticeRepository } from '../ports.ts';
 export const noticeRepository = ({ rows, transact }: StoreContext): NoticeRepository => ({
   async lease(now, leaseMs, limit) {
     const found = await leaseRows(rows.notices, transact, now, leaseMs, limit);
-    return found.map(({ _id, tenant, customer, workflowId, event, record, attempts }) => ({
+    return found.map(({ _id, tenant, customer, workflowId, event, record, attempts, traceparent }) => ({
       id: _id,
       tenant,
       customer,
@@ -14,6 +14,7 @@ export const noticeRepository = ({ rows, transact }: StoreContext): NoticeReposi
       event,
       record,
       attempts,
+      ...(traceparent && { traceparent }),
     }));
   },
   async expand(id, deliveries) {

@@ -1,5 +1,6 @@
 import { type Refusal, refusals } from '@perennial/domain/approval/rules';
 import type { Signature } from '@perennial/domain/signature/rules';
+import { traced } from '@perennial/domain/trace/context';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
@@ -74,7 +75,7 @@ export const makeSignature =
         args: [{ signature: id, requestId, target }],
       };
       await rows.starts.insertOne(
-        { _id: wakeUpId, tenant, input, state: 'queued', dueAt, attempts: 0, createdAt: dueAt },
+        { _id: wakeUpId, tenant, input, state: 'queued', dueAt, attempts: 0, createdAt: dueAt, ...traced() },
         { session },
       );
       return { made: true, wakeUpId };

@@ -1,4 +1,6 @@
-export type StartRow = {
+import type { Traced } from '@perennial/domain/trace/context';
+
+export type StartRow = Traced & {
   id: string;
   workflowId: string;
   tenant: string;

@@ -4,13 +4,14 @@ import type { StoreContext } from '../core/context.ts';
 import { failRow, leaseRows } from '../core/queue.ts';
 import type { StartOutbox, StartRow } from '../ports.ts';
 
-const startOf = ({ _id, tenant, input, attempts, createdAt }: Rows['starts']): StartRow => ({
+const startOf = ({ _id, tenant, input, attempts, createdAt, traceparent }: Rows['starts']): StartRow => ({
   id: _id,
   workflowId: _id,
   tenant,
   input,
   attempts,
   createdAt,
+  ...(traceparent && { traceparent }),
 });
 
 export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {

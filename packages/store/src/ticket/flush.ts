@@ -1,5 +1,6 @@
 import type { RecordIdentity } from '@perennial/domain/flow/identity/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { traced } from '@perennial/domain/trace/context';
 import type { mongo } from 'mongoose';
 import { indexArchived } from '../archive-index/write.ts';
 import { appendAudit } from '../audit/append.ts';
@@ -158,8 +159,8 @@ const writeAll = (
         .filter((d) => !d.stale)
         .map(({ flush, row, openRev }) => ({ row, archive: flush.archive, openRev })),
     );
-    const events = done.flatMap(({ flush: { record, workflowId, untold }, missing }) =>
-      missing.map((event) => ({ record, event, workflowId, untold })),
+    const events = done.flatMap(({ flush: { record, workflowId, untold, trace }, missing }) =>
+      missing.map((event) => ({ record, event, workflowId, untold, trace })),
     );
     if (events.length > 0) {
       const eventRows = events.map(({ record, event, workflowId }) => eventRowOf(record, event, workflowId));
@@ -167,7 +168,10 @@ const writeAll = (
       await queueTickets(rows, session, eventRows);
       const notices = events
         .filter(({ untold }) => !untold)
-        .map(({ record, event, workflowId }) => noticeRowOf(record, event, workflowId, now()));
+        .map(({ record, event, workflowId, trace }) => ({
+          ...noticeRowOf(record, event, workflowId, now()),
+          ...trace,
+        }));
       if (notices.length > 0) await rows.notices.insertMany(notices, { session });
       await followTickets(store, session, events);
       const entries = done.flatMap(({ flush: { record, workflowId, runId }, missing }) =>
@@ -223,7 +227,7 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
     return flushes.flatMap((flush) => outcomes.get(flush) ?? []);
   }, isOutage);
   return async (flush: TicketFlush) => {
-    const { row, left: _, ...outcome } = await write(flush);
+    const { row, left: _, ...outcome } = await write({ ...flush, trace: traced() });
     if (!outcome.stale && !flush.archive)
       await keepAhead(row.position, now, (position) =>
         rows.tickets.updateOne({ _id: row._id }, { $set: { position } }),

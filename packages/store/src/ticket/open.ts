@@ -1,4 +1,5 @@
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type Traced, traced } from '@perennial/domain/trace/context';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import { batchedWrites } from '../core/batch.ts';
@@ -22,7 +23,7 @@ import { eventRowOf, noticeRowOf } from './write-events.ts';
 export const requestKey = (scope: Scope, key: string): string =>
   `${scope.tenant}/${scope.customer ?? ''}/${key}`;
 
-type Opening = { scope: Scope; write: OpenWrite };
+type Opening = { scope: Scope; write: OpenWrite; trace: Traced };
 
 const requestIdOf = ({ scope, write: { request } }: Opening): string | undefined =>
   request && requestKey(scope, request.key);
@@ -73,14 +74,16 @@ const insertAll = async (
   const events = writes.map(({ record, event, start }) => eventRowOf(record, event, start.workflowId));
   await rows.events.insertMany(events, { session });
   await queueTickets(rows, session, events);
-  const notices = writes.map(({ record, event, start }) =>
-    noticeRowOf(record, event, start.workflowId, now()),
-  );
+  const notices = openings.map(({ write: { record, event, start }, trace }) => ({
+    ...noticeRowOf(record, event, start.workflowId, now()),
+    ...trace,
+  }));
   await rows.notices.insertMany(notices, { session });
-  const starts = writes.map(({ record: { tenant }, start: { workflowId, input } }) => ({
-    _id: workflowId,
-    tenant,
-    input,
+  const starts = openings.map(({ write: { record, start }, trace }) => ({
+    _id: start.workflowId,
+    tenant: record.tenant,
+    input: start.input,
+    ...trace,
     state: 'queued' as const,
     dueAt: now(),
     attempts: 0,
@@ -181,5 +184,6 @@ export const openTicket = (store: StoreContext, { contractOf }: { contractOf: Kn
     const restamped = restampOpened(store, opened);
     return answers.map((answer) => restamped.then(() => answer));
   }, isOutage);
-  return async (scope: Scope, write: OpenWrite): Promise<OpenOutcome> => open({ scope, write });
+  return async (scope: Scope, write: OpenWrite): Promise<OpenOutcome> =>
+    open({ scope, write, trace: traced() });
 };

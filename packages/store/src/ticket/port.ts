@@ -4,6 +4,7 @@ import type { ClockState } from '@perennial/domain/sla/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Level, TicketStateName } from '@perennial/domain/ticket/rules';
+import type { Traced } from '@perennial/domain/trace/context';
 import type { Page } from '../core/page.ts';
 import type { EntitlementRefusal, TicketEntitlement } from '../entitlement/port.ts';
 
@@ -57,6 +58,8 @@ export type TicketFlush = {
   untold?: true;
   /** Throw `MissingEvents` instead of leaving a gap in the ticket's events. */
   contiguous?: true;
+  /** Set by the repository before the flush joins a batch. */
+  trace?: Traced;
 };
 
 export interface TicketRepository {

@@ -2,6 +2,7 @@
 
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
+import { inSpan, workflowIdAttribute } from '@perennial/service-kit/tracing';
 import type { StartOutbox, StartRow } from '@perennial/store/ports';
 
 export type RelayDeps = {
@@ -28,12 +29,14 @@ export const relayOnce = async (
   const rows = await starts.lease(now(), leaseMs, batch);
   const waiting = [...rows];
   let away = false;
-  const work = async (): Promise<void> => {
-    for (let row = waiting.shift(); row && !away && !over(); row = waiting.shift()) {
+  const relay = (row: StartRow): Promise<void> => {
+    const attributes = { ...workflowIdAttribute(row.workflowId), 'perennial.attempt': row.attempts + 1 };
+    return inSpan('relay', { kind: 'CONSUMER', parent: row.traceparent, attributes }, async (span) => {
       try {
         await start(row);
         await starts.done(row.id);
       } catch (e) {
+        span.fail(e);
         const error = e instanceof Error ? e.message : String(e);
         // An outage says nothing of the row: it counts no try, and nobody else of this batch need find out.
         away ||= isTransient(e);
@@ -45,7 +48,10 @@ export const relayOnce = async (
         if (!isTransient(e))
           await starts.failed(row.id, error, now() + Math.min(60_000, 500 * 2 ** row.attempts), park);
       }
-    }
+    });
+  };
+  const work = async (): Promise<void> => {
+    for (let row = waiting.shift(); row && !away && !over(); row = waiting.shift()) await relay(row);
   };
   await Promise.all(Array.from({ length: Math.min(lanes, rows.length) }, work));
   return rows.length;

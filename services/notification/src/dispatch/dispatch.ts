@@ -6,7 +6,10 @@ import { isPersonalChannel } from '@perennial/domain/notice/channel';
 import { letterText } from '@perennial/i18n/letter';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
+import { inSpan, type Span, workflowIdAttribute } from '@perennial/service-kit/tracing';
 import type { DeliveryFailure } from '@perennial/store/delivery/port';
+import type { NotificationQueue } from '@perennial/store/health/repository';
+import type { NoticeRow } from '@perennial/store/notice/port';
 import type { Delivery, Store } from '@perennial/store/ports';
 import { type ExpandDeps, expandNotice } from '../expand/expand.ts';
 import { backOffMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
@@ -17,6 +20,8 @@ export type DispatchDeps = ExpandDeps & {
   channels: Channels;
   logger: Logger;
   onOutcome?: (delivery: Delivery, outcome: 'sent' | 'failed' | 'parked') => void;
+  /** Called when a loop has read its queue or finished a row, whatever the outcome. */
+  onProgress?: (queue: NotificationQueue) => void;
 };
 
 const leaseMs = 60_000;
@@ -26,22 +31,31 @@ const lanes = 8;
 
 const reasonOf = (e: unknown): string => (e instanceof Error ? e.message : String(e));
 
+const expandOne = async (deps: DispatchDeps, row: NoticeRow, span: Span): Promise<void> => {
+  const { store, now, logger } = deps;
+  try {
+    await store.notices.expand(row.id, await expandNotice(deps, row));
+  } catch (e) {
+    span.fail(e);
+    const park = row.attempts + 1 >= noticeTries;
+    logger[park ? 'error' : 'warn'](
+      { notice: row.id, error: reasonOf(e), park },
+      'failed to expand the event into deliveries',
+    );
+    await store.notices.failed(row.id, reasonOf(e), now() + backOffMs(row.attempts), park);
+  }
+};
+
 /** Expands what waits; answers how many events were taken. */
 export const expandOnce = async (deps: DispatchDeps): Promise<number> => {
-  const { store, now, logger } = deps;
-  const rows = await store.notices.lease(now(), leaseMs, 50);
+  const rows = await deps.store.notices.lease(deps.now(), leaseMs, 50);
   for (const row of rows) {
-    try {
-      await store.notices.expand(row.id, await expandNotice(deps, row));
-    } catch (e) {
-      const park = row.attempts + 1 >= noticeTries;
-      logger[park ? 'error' : 'warn'](
-        { notice: row.id, error: reasonOf(e), park },
-        'failed to expand the event into deliveries',
-      );
-      await store.notices.failed(row.id, reasonOf(e), now() + backOffMs(row.attempts), park);
-    }
+    const attributes = { ...workflowIdAttribute(row.workflowId), 'perennial.event': row.event.kind };
+    await inSpan('expand event', { kind: 'CONSUMER', parent: row.traceparent, attributes }, (span) =>
+      expandOne(deps, row, span),
+    );
   }
+  deps.onProgress?.('notices');
   return rows.length;
 };
 
@@ -91,11 +105,12 @@ const recordFailure = async (
   await settle(deps, delivery, { error, at, retryAt, park, attempted: true });
 };
 
-const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): Promise<void> => {
+const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery, span: Span): Promise<void> => {
   const { store, channels, now, onOutcome } = deps;
   const { id, address, tenant, ticket, letter, locale } = delivery;
   const pause = pauses.get(destinationOf(delivery));
   if (pause && now() < pause.until) {
+    span.fail('paused');
     const park = isOverdue(delivery, now());
     return settle(deps, delivery, {
       error: pause.error,
@@ -120,10 +135,23 @@ const sendOne = async (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): 
       ...payload,
     });
   } catch (e) {
+    span.fail(e);
     return recordFailure(deps, pauses, delivery, e);
   }
   await store.deliveries.sent(id, now());
   onOutcome?.(delivery, 'sent');
+};
+
+const sendInSpan = (deps: DispatchDeps, pauses: Pauses, delivery: Delivery): Promise<void> => {
+  const { channel, event, attempts, traceparent: parent } = delivery;
+  const attributes = {
+    'perennial.channel': channel,
+    'perennial.event': event,
+    'perennial.attempt': attempts + 1,
+  };
+  return inSpan(`deliver ${channel}`, { kind: 'CLIENT', parent, attributes }, (span) =>
+    sendOne(deps, pauses, delivery, span),
+  );
 };
 
 /** Sends what is due; answers how many deliveries were taken. */
@@ -131,9 +159,13 @@ export const sendOnce = async (deps: DispatchDeps, pauses: Pauses = new Map()): 
   const due = await deps.store.deliveries.lease(deps.now(), leaseMs, 64);
   const waiting = [...due];
   const lane = async (): Promise<void> => {
-    for (let next = waiting.shift(); next; next = waiting.shift()) await sendOne(deps, pauses, next);
+    for (let next = waiting.shift(); next; next = waiting.shift()) {
+      await sendInSpan(deps, pauses, next);
+      deps.onProgress?.('deliveries');
+    }
   };
   await Promise.all(Array.from({ length: Math.min(lanes, due.length) }, lane));
+  deps.onProgress?.('deliveries');
   return due.length;
 };
 

@@ -1,0 +1,37 @@
+/** What operators monitor, across all tenants: the queues of notifications, and when each process last did its work. */
+import type { StoreContext } from '../core/context.ts';
+
+export type Component = 'intake' | 'worker';
+export type NotificationQueue = 'notices' | 'deliveries';
+
+export interface HealthRepository {
+  markActive(component: Component): Promise<void>;
+  /** Ms since the last `markActive` of any replica; Infinity if there was none. */
+  idleMs(component: Component): Promise<number>;
+  /** Ms for which the oldest due row has waited; 0 if none is due. A row that awaits its retry is not due. */
+  overdueMs(queue: NotificationQueue): Promise<number>;
+  /** Dead-lettered rows, counted up to 10,000. */
+  parked(queue: NotificationQueue): Promise<number>;
+}
+
+const keyOf = (component: Component): string => `active-${component}`;
+
+export const healthRepository = ({ rows, now }: StoreContext): HealthRepository => ({
+  async markActive(component) {
+    await rows.counters.updateOne({ _id: keyOf(component) }, { $set: { value: now() } }, { upsert: true });
+  },
+  async idleMs(component) {
+    const row = await rows.counters.findOne({ _id: keyOf(component) });
+    return row ? Math.max(0, now() - row.value) : Number.POSITIVE_INFINITY;
+  },
+  async overdueMs(queue) {
+    const [oldest] = await rows[queue]
+      .find({ state: 'queued' })
+      .sort({ dueAt: 1 })
+      .limit(1)
+      .project<{ dueAt: number }>({ dueAt: 1 })
+      .toArray();
+    return oldest ? Math.max(0, now() - oldest.dueAt) : 0;
+  },
+  parked: (queue) => rows[queue].countDocuments({ state: 'parked' }, { limit: 10_000 }),
+});
