@@ -29,7 +29,7 @@ export const steps = (): [command: string, body: object][] => [
 ];
 
 /** Repeats one request with one key until it is answered; only an outage is worth repeating. */
-const insist = async (url: string, key: string, body: object): Promise<Answer> => {
+export const insist = async (url: string, key: string, body: object): Promise<Answer> => {
   const idempotencyKey = randomUUID();
   const until = Date.now() + recoveryMs;
   for (;;) {

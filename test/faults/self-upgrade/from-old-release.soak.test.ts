@@ -1,0 +1,62 @@
+/** From commit 4d4da4a, with its embedded store, to this build: stop, migrate, start. */
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { environment, inherited } from '@perennial/devstack/env';
+import { rootOf } from '@perennial/devstack/here';
+import { randomBase } from '@perennial/devstack/ports';
+import { readReady } from '@perennial/devstack/ready';
+import { onTestFinished, test } from 'vitest';
+import { buildOf } from './builds.ts';
+import { runScenario } from './scenario.ts';
+
+/** As `npm start` in that checkout. */
+const startIn = async (cwd: string, dir: string, portBase: number, settings: Record<string, string>) => {
+  const args = ['deploy/devstack/src/start.ts', '--dir', dir, '--port-base', `${portBase}`, '--no-stories'];
+  const child = execFile(process.execPath, args, {
+    cwd,
+    env: { ...inherited(environment, true), ...settings },
+  });
+  const ended = new Promise((resolve) => child.once('exit', resolve));
+  const stop = async (): Promise<void> => {
+    child.kill();
+    await ended;
+  };
+  onTestFinished(stop, 60_000);
+  let output = '';
+  await new Promise<void>((resolve, reject) => {
+    for (const stream of [child.stdout, child.stderr])
+      stream?.on('data', (chunk) => {
+        output += chunk;
+        if (output.includes('Perennial is up')) resolve();
+      });
+    void ended.then(() => reject(new Error(`failed to start in ${cwd}:\n${output}`)));
+  });
+  const ready = readReady(dir);
+  if (!ready) throw new Error(`${dir} has no ready.json`);
+  return { ready, stop };
+};
+
+test('what commit 4d4da4a began, this build finishes', { timeout: 1_200_000 }, async () => {
+  const old = await buildOf('4d4da4a');
+  const [dir, portBase] = [join(old, 'data'), await randomBase()];
+  let settings: Record<string, string> = {};
+  let stopOld = async (): Promise<void> => {};
+  await runScenario({
+    plans: {
+      demoPlan: (await import(join(old, 'deploy/demo-erp/src/demo/plan.ts'))).demoPlan,
+      planFor: (await import(join(old, 'deploy/demo-site/src/demo/plan-for.ts'))).planFor,
+    },
+    async start(given) {
+      settings = given;
+      const { ready, stop } = await startIn(old, dir, portBase, settings);
+      stopOld = stop;
+      return ready;
+    },
+    async replace(front) {
+      await stopOld();
+      const { ready } = await startIn(rootOf(), dir, portBase, settings);
+      front.releaseSigners();
+      return ready.mongodb;
+    },
+  });
+});
