@@ -39,16 +39,31 @@ export const checkAtStart = async (
 };
 
 /** Repeats a cheap check for as long as the process runs, and exits when it fails with a remedy. */
-export const keepChecking = async (
+const keepChecking = async (
   logger: Logger,
   check: () => Promise<void>,
-  intervalMs = 5_000,
+  intervalMs: number,
 ): Promise<never> => {
+  let logged = '';
   for (;;) {
     await wait(intervalMs, undefined, { ref: false });
     await check().catch((err: unknown) => {
       if (err instanceof Error && 'remedy' in err) exitWith(err, 'Stopping');
-      if (!isUnavailable(err)) logger.warn({ err }, 'a periodic check failed; will retry');
+      if (isUnavailable(err) || `${err}` === logged) return;
+      logged = `${err}`;
+      logger.warn({ err }, 'a periodic check failed; will retry');
     });
   }
+};
+
+type WatchedStore = { checkFormat(): Promise<void>; abortAbandoned(): Promise<number> };
+
+/** What every process does for a store that it shares with others, which may be newer or may die. */
+export const watchStore = (logger: Logger, store: WatchedStore): void => {
+  const unlock = async (): Promise<void> => {
+    const count = await store.abortAbandoned();
+    if (count > 0) logger.warn({ count }, 'aborted the transactions of a dead or frozen process');
+  };
+  void keepChecking(logger, store.checkFormat, 5_000);
+  void keepChecking(logger, unlock, 1_000);
 };

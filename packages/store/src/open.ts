@@ -22,6 +22,7 @@ import { chatRepository } from './chat/repository.ts';
 import { checkSetRepository } from './check-set/repository.ts';
 import { contractRepository } from './contract/repository.ts';
 import { yearReads } from './contract-year/reads.ts';
+import { abandonedTransactions } from './core/abandoned.ts';
 import { openClient } from './core/client.ts';
 import { collectionsOf } from './core/collections.ts';
 import type { StoreContext } from './core/context.ts';
@@ -215,6 +216,7 @@ export const openStore = (options: StoreOptions): Store => {
         .then(() => setUp(uri, context)),
     checkSetUp: () => finishRestore(db).then(() => checkSetUp(db, context, { uri, wrapper: wrapping })),
     checkFormat: async () => void (await formatOf(context)),
+    abortAbandoned: abandonedTransactions(client),
     missingIndexes: () => missingIndexes(db),
     serverTime: async () => (await db.command({ hello: 1 })).localTime.getTime(),
     ping: async (timeoutMs = 2_000) => {

@@ -240,6 +240,8 @@ export interface Store extends RecordRepositories {
   checkSetUp(): Promise<void>;
   /** Reads one row. @throws StoreNotUsable if a newer build has migrated the store to an incompatible format. */
   checkFormat(): Promise<void>;
+  /** Call it periodically. Aborts the transactions of dead or frozen processes, and returns their count. */
+  abortAbandoned(): Promise<number>;
   /** What `ensureIndexes` would create, as `collection` or `collection.index`. */
   missingIndexes(): Promise<string[]>;
   /** The server's clock, in epoch milliseconds. */

@@ -8,7 +8,7 @@ import { createLogger } from '@perennial/service-kit/logger';
 import { poll } from '@perennial/service-kit/poll';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
 import { openAuthDatabase } from '@perennial/store/identity/auth-database';
 import { listeningEveryMs } from '@perennial/store/monitor/runs';
@@ -73,7 +73,7 @@ await checkAtStart(logger, {
   MongoDB: store.checkSetUp,
   Temporal: () => checkNamespace({ connection, namespace }),
 });
-void keepChecking(logger, store.checkFormat);
+watchStore(logger, store);
 const relay = runRelay({
   starts: store.starts,
   start: startRow(client, env.INTAKE_URL, { heartbeatMs: env.MIGRATION_HEARTBEAT_MS, displayOf }),

@@ -7,7 +7,7 @@ import { createChannels } from '@perennial/channels/registry';
 import { createLogger } from '@perennial/service-kit/logger';
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
 import { openStore } from '@perennial/store/open';
 import { createNotification } from './app.ts';
@@ -24,7 +24,7 @@ const logger = createLogger('notification', env.LOG_LEVEL);
 await startTracing('notification', env, logger);
 const store = openStore({ uri: env.MONGODB_URI, masterKey: env.PERENNIAL_MASTER_KEY });
 await checkAtStart(logger, { MongoDB: store.checkSetUp });
-void keepChecking(logger, store.checkFormat);
+watchStore(logger, store);
 const { channels, close } = createChannels({
   smtpUrl: env.SMTP_URL,
   from: env.MAIL_FROM,

@@ -8,7 +8,7 @@ import { adoptDeclared, requireDeclared } from '@perennial/service-kit/may-decla
 import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { refusalNotes } from '@perennial/service-kit/refusals';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
 import { openStore } from '@perennial/store/open';
 import { createReporting } from './app.ts';
@@ -21,7 +21,7 @@ const logger = createLogger('reporting', env.LOG_LEVEL);
 await startTracing('reporting', env, logger);
 const store = openStore({ uri: env.MONGODB_URI });
 await checkAtStart(logger, { MongoDB: store.checkSetUp });
-void keepChecking(logger, store.checkFormat);
+watchStore(logger, store);
 const stopping = new AbortController();
 const printer = openPrinter(env.CHROMIUM_PATH);
 const { app } = createApp({

@@ -6,7 +6,7 @@ import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
 import { createGauge } from '@perennial/service-kit/metrics';
 import { serve } from '@perennial/service-kit/serve';
-import { checkAtStart, keepChecking } from '@perennial/service-kit/start-checks';
+import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
 import { openStore } from '@perennial/store/open';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
@@ -43,7 +43,7 @@ export const runProcess = async (
     },
   });
   await checkAtStart(logger, { MongoDB: store.checkSetUp });
-  void keepChecking(logger, store.checkFormat);
+  watchStore(logger, store);
   const anchors = name === 'worker' ? sealerAnchors(env.AUDIT_SEALER, outside.anchors) : undefined;
   const sealer =
     anchors === undefined

@@ -50,6 +50,10 @@ export const openClient = (
     serverSelectionTimeoutMS: serverSelectionTimeoutMs,
     connectTimeoutMS: serverSelectionTimeoutMs,
     socketTimeoutMS: socketTimeoutMs,
+    // A frozen primary keeps its connections open. The driver fails the calls that wait for it only after one missed
+    // heartbeat, which must come before the election; the default is 10 s.
+    heartbeatFrequencyMS: 2_000,
+    ...(/[?&]appName=/i.test(uri) ? {} : { appName: 'perennial' }),
     maxPoolSize,
     writeConcern: { w: 'majority', journal: true },
     readPreference: 'primary',

@@ -6,7 +6,9 @@ import { type Message, msg } from '@perennial/messages/message';
 const outageNames =
   /^Mongo(ose)?\w*(ServerSelection|Network|NotConnected|Pool|Topology|Timeout|Expired)\w*Error$/;
 /** Transient server errors: unreachable, shutting down, not primary, interrupted, or no majority in time. */
-const outageCodes = new Set([6, 7, 64, 89, 91, 134, 189, 262, 9001, 10107, 11600, 11602, 13435, 13436]);
+const outageCodes = new Set([
+  6, 7, 64, 89, 91, 134, 189, 262, 9001, 10107, 11600, 11601, 11602, 13435, 13436,
+]);
 const outageLabels = [
   'TransientTransactionError',
   'UnknownTransactionCommitResult',

@@ -3,6 +3,8 @@ import { proxyActivities, proxyLocalActivities, workflowInfo } from '@temporalio
 import type { TicketActivities } from '../activities.ts';
 
 const retry = { initialInterval: '500ms', maximumInterval: '10s' } as const;
+/** A command waits for these activities, so they must resume soon after the store does. */
+const quickRetry = { ...retry, maximumInterval: '2s' } as const;
 
 const { planClocks } = proxyLocalActivities<TicketActivities>({
   startToCloseTimeout: '10s',
@@ -15,7 +17,7 @@ export const activitiesFor = ({ no, tenant }: TicketRecord) => {
   const short = (summary: string, priorityKey: number, startToCloseTimeout: '5s' | '10s') =>
     proxyActivities<TicketActivities>({
       startToCloseTimeout,
-      retry,
+      retry: quickRetry,
       summary,
       priority: { priorityKey, fairnessKey: tenant },
     });
