@@ -23,7 +23,14 @@ const store = { MONGODB_URI: 'mongodb://127.0.0.1:27017/' };
 test('defaults stand where nothing is said, and an empty value says nothing', () => {
   expect(parseEnv(shape, { ...store, PORT: '', UI: '' })).toEqual({
     ok: true,
-    env: { PORT: 4100, HOST: '127.0.0.1', LOG_LEVEL: 'info', OTEL_TRACES_SAMPLER_ARG: 1, SELF: 'http://localhost:4100', ...store },
+    env: {
+      PORT: 4100,
+      HOST: '127.0.0.1',
+      LOG_LEVEL: 'info',
+      OTEL_TRACES_SAMPLER_ARG: 1,
+      SELF: 'http://localhost:4100',
+      ...store,
+    },
   });
 });
 

@@ -23,6 +23,7 @@ const appWith = (limit: MiddlewareHandler<AppEnv>) => {
   });
   app.use(limit);
   app.get('/who/:tenant/:id', (c) => c.text('ok'));
+  app.get('/v1/hooks/alertmanager', (c) => c.text('ok'));
   app.get('/in', (c) => c.text('ok'));
   app.get('/refused', (c) => c.text('no', 401, { 'WWW-Authenticate': 'Bearer' }));
   return app;
@@ -81,4 +82,12 @@ test('bad keys become 429, and whoever has a good one is let in', async () => {
     statuses.push((await app.request(path)).status);
   expect(statuses).toEqual([200, 401, 401, 429, 200]);
   expect((await app.request('/refused')).headers.get('www-authenticate')).toBeNull();
+});
+
+test('an alert hook over its limit gets a 503, which senders retry', async () => {
+  const app = appWith(limitCallers(rate));
+  const send = () => app.request('/v1/hooks/alertmanager');
+  expect([(await send()).status, (await send()).status]).toEqual([200, 200]);
+  const refused = await send();
+  expect([refused.status, refused.headers.has('Retry-After')]).toEqual([503, true]);
 });

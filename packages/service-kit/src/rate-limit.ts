@@ -50,7 +50,8 @@ const setRateHeaders = (headers: Headers, { name, rate }: Limiter, { left, reset
 const refusal = (limiter: Limiter, budget: Budget, c: Context<AppEnv>): Response => {
   const { points, seconds } = limiter.rate;
   const error = new DomainError(
-    'limit.rate',
+    // Alertmanager never retries a 4xx, so a 429 would lose the alert.
+    c.req.path.startsWith('/v1/hooks/') ? 'flow.unavailable' : 'limit.rate',
     msg('request.rateLimited', { points, seconds, wait: budget.resetS }),
     { retryAfterS: budget.resetS },
   );
