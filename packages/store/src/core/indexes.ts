@@ -6,6 +6,9 @@ import type { Rows } from './collections.ts';
 
 type Index = [Record<string, 1 | -1>, { sparse?: boolean; unique?: boolean; expireAfterSeconds?: number }?];
 
+/** For `leaseRowsFairly`. */
+const fairQueue = { state: 1, tenant: 1, dueAt: 1, _id: 1 } as const;
+
 const indexes: Record<keyof Rows, Index[]> = {
   storeInfo: [],
   counters: [],
@@ -20,10 +23,11 @@ const indexes: Record<keyof Rows, Index[]> = {
   archiveIndex: [[{ tenant: 1, page: 1 }]],
   events: [[{ tenant: 1, no: 1, seq: 1 }]],
   requests: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
-  starts: [[{ state: 1, dueAt: 1 }], [{ state: 1, createdAt: 1 }]],
-  notices: [[{ state: 1, dueAt: 1 }]],
+  starts: [[{ state: 1, createdAt: 1 }], [fairQueue]],
+  notices: [[{ state: 1, dueAt: 1 }], [fairQueue]],
   deliveries: [
     [{ state: 1, dueAt: 1 }],
+    [fairQueue],
     [{ tenant: 1, ticket: 1 }],
     [{ tenant: 1, state: 1 }],
     [{ tenant: 1, createdAt: -1 }],

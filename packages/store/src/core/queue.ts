@@ -3,11 +3,31 @@
  * makes it due again.
  */
 import type { mongo } from 'mongoose';
-import type { Transact } from './transaction.ts';
+import type { Session, Transact } from './transaction.ts';
 
 type QueueRow = { _id: string; state: string; dueAt: number };
 
 type AnyCollection<Row extends QueueRow> = mongo.Collection<Row>;
+
+const oldest = <Row extends QueueRow>(
+  collection: AnyCollection<Row>,
+  session: Session,
+  filter: mongo.Filter<Row>,
+  limit: number,
+): Promise<mongo.WithId<Row>[]> =>
+  collection.find(filter, { session }).sort({ dueAt: 1, _id: 1 }).limit(limit).toArray();
+
+const postpone = async <Row extends QueueRow>(
+  collection: AnyCollection<Row>,
+  session: Session,
+  rows: mongo.WithId<Row>[],
+  dueAt: number,
+): Promise<mongo.WithId<Row>[]> => {
+  const update = { $set: { dueAt } as mongo.MatchKeysAndValues<Row> };
+  if (rows.length > 0)
+    await collection.updateMany(byId<Row>({ $in: rows.map(({ _id }) => _id) }), update, { session });
+  return rows;
+};
 
 /** Leases up to `limit` due rows for `leaseMs`. Two consumers never hold the same row. */
 export const leaseRows = async <Row extends QueueRow>(
@@ -22,18 +42,34 @@ export const leaseRows = async <Row extends QueueRow>(
   const due = { ...only, state: 'queued', dueAt: { $lte: now } } as mongo.Filter<Row>;
   if (!(await collection.findOne(due))) return [];
   return transact(async (session) => {
-    const found = await collection.find(due, { session }).sort({ dueAt: 1, _id: 1 }).limit(limit).toArray();
-    if (found.length > 0)
-      await collection.bulkWrite(
-        found.map(({ _id }) => ({
-          updateOne: {
-            filter: byId<Row>(_id),
-            update: { $set: { dueAt: now + leaseMs } as mongo.MatchKeysAndValues<Row> },
-          },
-        })),
-        { session },
-      );
-    return found;
+    return postpone(collection, session, await oldest(collection, session, due, limit), now + leaseMs);
+  });
+};
+
+/**
+ * As `leaseRows`, but the tenants take turns, so that one tenant's backlog does not delay another's row. The collection
+ * needs an index on state, tenant, dueAt and _id.
+ */
+export const leaseRowsFairly = async <Row extends QueueRow & { tenant: string }>(
+  collection: AnyCollection<Row>,
+  transact: Transact,
+  now: number,
+  leaseMs: number,
+  limit: number,
+): Promise<mongo.WithId<Row>[]> => {
+  const due = { state: 'queued', dueAt: { $lte: now } } as mongo.Filter<Row>;
+  const waiting: unknown[] = await collection.distinct('tenant', due);
+  if (waiting.length === 0) return [];
+  // With more tenants than rows in a lease, none of them may always be left out.
+  const first = Math.floor(Math.random() * waiting.length);
+  const tenants = [...waiting.slice(first), ...waiting.slice(0, first)].slice(0, limit);
+  const share = Math.floor(limit / tenants.length);
+  return transact(async (session) => {
+    const turns: mongo.WithId<Row>[][] = Array.from({ length: share }, () => []);
+    for (const tenant of tenants)
+      for (const [turn, row] of (await oldest(collection, session, { ...due, tenant }, share)).entries())
+        turns[turn]?.push(row);
+    return postpone(collection, session, turns.flat(), now + leaseMs);
   });
 };
 

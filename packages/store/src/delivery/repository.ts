@@ -1,6 +1,6 @@
 import { noticeChannels } from '@perennial/domain/notice/rules';
 import type { StoreContext } from '../core/context.ts';
-import { leaseRows } from '../core/queue.ts';
+import { leaseRowsFairly } from '../core/queue.ts';
 import type { DeliveryRepository } from '../ports.ts';
 import { fallBack } from './fall-back.ts';
 import { listDeliveries } from './list.ts';
@@ -17,7 +17,7 @@ export const deliveryRepository = (context: StoreContext): DeliveryRepository =>
       return (await rows.deliveries.findOne({ _id: { $in: ids } })) !== null;
     },
     async lease(at, leaseMs, limit) {
-      return (await leaseRows(rows.deliveries, transact, at, leaseMs, limit)).map(deliveryOf);
+      return (await leaseRowsFairly(rows.deliveries, transact, at, leaseMs, limit)).map(deliveryOf);
     },
     async sent(id, at) {
       await rows.deliveries.updateOne(

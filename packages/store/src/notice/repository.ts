@@ -1,11 +1,11 @@
 import type { StoreContext } from '../core/context.ts';
-import { failRow, leaseRows } from '../core/queue.ts';
+import { failRow, leaseRowsFairly } from '../core/queue.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import type { NoticeRepository } from '../ports.ts';
 
 export const noticeRepository = ({ rows, transact }: StoreContext): NoticeRepository => ({
   async lease(now, leaseMs, limit) {
-    const found = await leaseRows(rows.notices, transact, now, leaseMs, limit);
+    const found = await leaseRowsFairly(rows.notices, transact, now, leaseMs, limit);
     return found.map(({ _id, tenant, customer, workflowId, event, record, attempts, traceparent }) => ({
       id: _id,
       tenant,

@@ -9,14 +9,15 @@ import { StoreNotUsable } from './not-usable.ts';
  * Raise it with every change that needs `setUp` to run on existing stores, such as a new index.
  * 1: has no row in `storeInfo`. 2: has one. 3: has the search index, articles and imported tickets.
  * 4: has channels, inbound messages, field support and prevention. 5: has the records of the contract year.
+ * 6: has the indexes by which tenants share the queues.
  */
-export const storeFormat = 5;
+export const storeFormat = 6;
 
 /**
  * The format of the oldest build that may still use a store of `storeFormat`. Leave it when a format only adds
  * collections, indexes or optional fields, so that the previous release can run beside this one. Otherwise raise it too.
  */
-export const oldestCompatibleFormat = 5;
+export const oldestCompatibleFormat = 6;
 
 /** Returns undefined for a store that was never set up. @throws StoreNotUsable for a newer, incompatible format. */
 export const formatOf = async ({ rows }: StoreContext): Promise<number | undefined> => {

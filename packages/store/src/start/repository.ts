@@ -1,7 +1,7 @@
 import { batched } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
-import { failRow, leaseRows } from '../core/queue.ts';
+import { failRow, leaseRowsFairly } from '../core/queue.ts';
 import type { StartOutbox, StartRow } from '../ports.ts';
 
 const startOf = ({ _id, tenant, input, attempts, createdAt, traceparent }: Rows['starts']): StartRow => ({
@@ -28,12 +28,12 @@ export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
     return Promise.all(instants.map(anyBefore));
   });
   const end = batched(async (ids: string[]): Promise<null[]> => {
-    await rows.starts.bulkWrite(ids.map((_id) => ({ deleteOne: { filter: { _id } } })));
+    await rows.starts.deleteMany({ _id: { $in: ids } });
     return ids.map(() => null);
   });
   return {
     async lease(now, leaseMs, limit) {
-      return (await leaseRows(rows.starts, transact, now, leaseMs, limit)).map(startOf);
+      return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit)).map(startOf);
     },
     async done(id) {
       await end(id);

@@ -25,6 +25,8 @@ export type DispatchDeps = ExpandDeps & {
 };
 
 const leaseMs = 60_000;
+/** Expanding is quick and can be repeated, so the events of a killed process need not wait as long as its deliveries. */
+const noticeLeaseMs = 15_000;
 const noticeTries = 5;
 /** Sent side by side: one slow receiver holds up only its own lane. */
 const lanes = 8;
@@ -48,7 +50,7 @@ const expandOne = async (deps: DispatchDeps, row: NoticeRow, span: Span): Promis
 
 /** Expands what waits; answers how many events were taken. */
 export const expandOnce = async (deps: DispatchDeps): Promise<number> => {
-  const rows = await deps.store.notices.lease(deps.now(), leaseMs, 50);
+  const rows = await deps.store.notices.lease(deps.now(), noticeLeaseMs, 50);
   for (const row of rows) {
     const attributes = { ...workflowIdAttribute(row.workflowId), 'perennial.event': row.event.kind };
     await inSpan('expand event', { kind: 'CONSUMER', parent: row.traceparent, attributes }, (span) =>
