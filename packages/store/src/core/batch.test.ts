@@ -99,3 +99,24 @@ test('rows come by id, and one that is not there is null', async () => {
   ]);
   expect(find.mock.calls).toEqual([[['a', 'b', 'c']]]);
 });
+
+test('writes that contend for one row do not multiply into a transaction each', async () => {
+  const open = { now: 0, most: 0 };
+  const write = batchedWrites<number, number>(async (items, budgetMs) => {
+    open.most = Math.max(open.most, ++open.now);
+    await new Promise((resolve) => setImmediate(resolve));
+    open.now -= 1;
+    if (budgetMs !== undefined) throw conflict();
+    return items;
+  }, never);
+  const items = Array.from({ length: 200 }, (_, i) => i);
+  expect(await Promise.all(items.map((item) => write(item)))).toEqual(items);
+  expect(open.most).toBeLessThanOrEqual(6);
+});
+
+test('a batch that lost a conflict is retried as a batch', async () => {
+  const run = vi.fn(async (items: number[]) => items).mockRejectedValueOnce(conflict());
+  const write = batchedWrites(run, never);
+  expect(await Promise.all([write(1), write(2)])).toEqual([1, 2]);
+  expect(run).toHaveBeenCalledTimes(2);
+});

@@ -2,7 +2,9 @@
  * Batches concurrent calls. Calls that arrive while a batch runs share the next one, and a single call does not wait.
  * A batch starts after all of its calls were made, so a shared read is never staler than a separate one.
  */
+
 import { withTraceparent } from '@perennial/domain/trace/context';
+import pLimit from 'p-limit';
 import { isConflict } from './transaction.ts';
 
 type Waiting<In, Out> = { item: In; resolve: (out: Out) => void; reject: (e: unknown) => void };
@@ -38,36 +40,42 @@ export const batched = <In, Out>(run: (items: In[]) => Promise<Out[]>, most = 64
     });
 };
 
-/**
- * How long a shared transaction is retried. A killed writer holds its locks for a minute, and only the calls that need
- * those rows should wait for it.
- */
-const sharedMs = 300;
+/** How long a batch retries conflicts before it makes way for the next one. */
+const firstTryMs = 300;
+/** Longer than it takes to abort the transaction of a killed writer. */
+const secondTryMs = 3_000;
+const separateAtOnce = 4;
 
 /**
- * Batches writes into one transaction. After a conflict or an invalid write, each is retried separately, without
- * delaying the next batch. An outage fails them all.
+ * Batches writes into one transaction. An outage fails them all. A batch with a conflict moves to a second queue, so
+ * that it does not delay the next one. If it fails there too, or has an invalid write, each write is tried separately.
+ * The number of open transactions stays small: many that retry on one contended row would keep aborting each other.
  */
 export const batchedWrites = <In, Out>(
   run: (items: In[], budgetMs?: number) => Promise<Out[]>,
   isOutage: (e: unknown) => boolean,
   most = 32,
 ) => {
-  const alone = async (item: In): Promise<Out> => {
-    const [out] = await run([item]);
-    if (out === undefined) throw new Error('a write answered nothing');
+  type Write = (item: In) => Promise<Out>;
+  const limit = pLimit(separateAtOnce);
+  const separately: Write = async (item) => {
+    const [out] = await limit(() => run([item]));
+    if (out === undefined) throw new Error('a write returned no result');
     return out;
   };
-  // Wrapped in an object, so that the batch ends before the separate retries do.
-  const together = batched<In, { out: Promise<Out> }>(async (items) => {
-    try {
-      return (await run(items, sharedMs)).map((out) => ({ out: Promise.resolve(out) }));
-    } catch (e) {
-      if (isOutage(e) && !isConflict(e)) throw e;
-      return items.map((item) => ({ out: alone(item) }));
-    }
-  }, most);
-  return async (item: In): Promise<Out> => (await together(item)).out;
+  const queue = (budgetMs: number, afterConflict: Write): Write => {
+    // Wrapped in an object, so that the batch ends before its retries do.
+    const together = batched<In, { out: Promise<Out> }>(async (items) => {
+      try {
+        return (await run(items, budgetMs)).map((out) => ({ out: Promise.resolve(out) }));
+      } catch (e) {
+        if (isOutage(e) && !isConflict(e)) throw e;
+        return items.map((item) => ({ out: isConflict(e) ? afterConflict(item) : separately(item) }));
+      }
+    }, most);
+    return async (item) => (await together(item)).out;
+  };
+  return queue(firstTryMs, queue(secondTryMs, separately));
 };
 
 /** Identical reads in one batch are sent once. */

@@ -7,7 +7,7 @@ import { hashOf, sha256 } from '../core/hash.ts';
 import { queueForIndex } from '../search/queue.ts';
 import { entriesOf } from '../ticket/audit-entry.ts';
 import { positionAt } from '../ticket/position.ts';
-import { restampOpened } from '../ticket/restamp.ts';
+import { restamp } from '../ticket/restamp.ts';
 import { rowOf } from '../ticket/row.ts';
 import { eventRowOf } from '../ticket/write-events.ts';
 import type { ImportWrite, SourceKey, TicketImportRepository } from './port.ts';
@@ -98,6 +98,6 @@ export const addImported =
       );
       return { numbers, open };
     });
-    await restampOpened(store, open);
+    await restamp(store, open);
     return numbers;
   };

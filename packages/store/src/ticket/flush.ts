@@ -18,7 +18,8 @@ import type { TicketFlush } from '../ports.ts';
 import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import { type Left, type Memory, memoryOf } from './memory.ts';
-import { keepAhead, positionAt } from './position.ts';
+import { positionAt } from './position.ts';
+import { restamp } from './restamp.ts';
 import type { TicketRow } from './row.ts';
 import { rowOf, ticketKey } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
@@ -201,7 +202,6 @@ const inRounds = (flushes: TicketFlush[]): TicketFlush[][] => {
 
 /** Record and events of one flush, in one transaction. An older or repeated flush still adds the events that are missing. */
 export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
-  const { rows, now } = store;
   const memory = memoryOf();
   const writeRound = async (round: TicketFlush[], budgetMs?: number): Promise<Outcome[]> => {
     const attempt = () => writeAll(store, round, { ...deps, memory }, budgetMs);
@@ -213,7 +213,7 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
       throw e;
     }
   };
-  const write = batchedWrites<TicketFlush, Outcome>(async (flushes, budgetMs) => {
+  const write = batchedWrites<TicketFlush, Promise<Outcome>>(async (flushes, budgetMs) => {
     const outcomes = new Map<TicketFlush, Outcome>();
     for (const round of inRounds(flushes)) {
       const written = await writeRound(round, budgetMs);
@@ -224,14 +224,13 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
         if (outcome.left) memory.keep(flush, outcome.left);
       });
     }
-    return flushes.flatMap((flush) => outcomes.get(flush) ?? []);
+    const changed = [...outcomes].flatMap(([{ archive }, { stale, row }]) => (stale || archive ? [] : [row]));
+    // The callers wait for it, the next batch does not.
+    const restamped = restamp(store, changed);
+    return flushes.flatMap((flush) => outcomes.get(flush) ?? []).map((one) => restamped.then(() => one));
   }, isOutage);
   return async (flush: TicketFlush) => {
-    const { row, left: _, ...outcome } = await write({ ...flush, trace: traced() });
-    if (!outcome.stale && !flush.archive)
-      await keepAhead(row.position, now, (position) =>
-        rows.tickets.updateOne({ _id: row._id }, { $set: { position } }),
-      );
-    return outcome;
+    const { written, stale } = await write({ ...flush, trace: traced() });
+    return { written, stale };
   };
 };

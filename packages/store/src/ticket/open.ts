@@ -14,7 +14,7 @@ import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import type { KnownContracts } from './known-contracts.ts';
 import { positionAt } from './position.ts';
-import { restampOpened } from './restamp.ts';
+import { restamp } from './restamp.ts';
 import type { TicketRow } from './row.ts';
 import { rowOf, ticketKey } from './row.ts';
 import { eventRowOf, noticeRowOf } from './write-events.ts';
@@ -181,7 +181,7 @@ export const openTicket = (store: StoreContext, { contractOf }: { contractOf: Kn
   const open = batchedWrites<Opening, Promise<OpenOutcome>>(async (openings, budgetMs) => {
     const { answers, opened } = await openAll(store, contractOf, openings, budgetMs);
     // The callers wait for it, the next round does not.
-    const restamped = restampOpened(store, opened);
+    const restamped = restamp(store, opened);
     return answers.map((answer) => restamped.then(() => answer));
   }, isOutage);
   return async (scope: Scope, write: OpenWrite): Promise<OpenOutcome> =>

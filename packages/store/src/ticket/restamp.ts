@@ -3,23 +3,21 @@ import { isOutage } from '../core/outage.ts';
 import { keepAhead } from './position.ts';
 import type { TicketRow } from './row.ts';
 
-/** Keeps the tickets one transaction has just opened ahead of live readers; after a prompt commit it writes nothing. */
-export const restampOpened = async (
-  { rows, transact, now }: StoreContext,
-  opened: TicketRow[],
-): Promise<void> => {
-  if (opened.length === 0) return;
+/** Keeps the tickets one transaction has just written ahead of live readers; after a prompt commit it writes nothing. */
+export const restamp = async ({ rows, transact, now }: StoreContext, written: TicketRow[]): Promise<void> => {
+  if (written.length === 0) return;
   const stamp = (position: number) =>
     transact((session) =>
-      rows.tickets.bulkWrite(
-        opened.map(({ _id }) => ({ updateOne: { filter: { _id }, update: { $set: { position } } } })),
+      rows.tickets.updateMany(
+        { _id: { $in: written.map(({ _id }) => _id) } },
+        { $set: { position } },
         { session },
       ),
     );
   try {
-    await keepAhead(Math.min(...opened.map((row) => row.position)), now, stamp);
+    await keepAhead(Math.min(...written.map((row) => row.position)), now, stamp);
   } catch (e) {
-    // They are stored: a caller who is told of an outage would open them again. Boards read anew each minute.
+    // They are stored: a caller who is told of an outage would write them again. Boards read anew each minute.
     if (!isOutage(e)) throw e;
   }
 };
