@@ -6,13 +6,16 @@ import { bundleWorkflowCode, DefaultLogger } from '@temporalio/worker';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 
+const workflowsPath = fileURLToPath(import.meta.resolve('@perennial/definitions/workflows'));
+const interceptorsPath = fileURLToPath(import.meta.resolve('@perennial/definitions/telemetry/interceptors'));
+
 const bundle = (): Promise<{ code: string }> =>
   bundleWorkflowCode({
     failureConverterPath,
-    workflowsPath: fileURLToPath(import.meta.resolve('@perennial/definitions/workflows')),
-    workflowInterceptorModules: [
-      fileURLToPath(import.meta.resolve('@perennial/definitions/telemetry/interceptors')),
-    ],
+    workflowsPath,
+    workflowInterceptorModules: [interceptorsPath],
+    // Otherwise every run evaluates and keeps its own copy of all modules. They hold no state, so runs can share them.
+    preloadModules: [workflowsPath, interceptorsPath, failureConverterPath],
     logger: new DefaultLogger('WARN'),
     // Stack traces need the map, and file and line of it; the sources themselves lie on the disk of whoever reads one.
     webpackConfigHook: (config) => ({ ...config, devtool: 'inline-nosources-cheap-module-source-map' }),
