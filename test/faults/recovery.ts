@@ -1,5 +1,2 @@
-/**
- * How long what follows a kill is waited for. A process that dies inside a transaction leaves its rows locked until the
- * store ends it, a minute later; its own start and the pauses between attempts come on top.
- */
+/** How long a test waits for recovery from a fault before it gives up. It is generous, because it measures nothing. */
 export const recoveryMs = 180_000;

@@ -1,11 +1,7 @@
 /** Processes are killed at seeded random moments while tickets go through their life; afterwards everything has to add up. */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
-import { createDemoKeys } from '@perennial/devstack/demo/keys';
-import { seedRegisters } from '@perennial/devstack/demo/seed';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { openStore } from '@perennial/store/open';
 import { type Aside, openAside } from '@perennial/testkit/stack/aside';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -14,10 +10,10 @@ import { readFaults } from './env.ts';
 import { pick, seeded } from './random.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
 import { recoveryMs } from './recovery.ts';
+import { responseMs, scope, seedForFaults } from './seed.ts';
 
 const { faults, seed } = readFaults();
 const victims = ['worker', 'intake', 'notification', 'temporal', 'store'] as const;
-const scope: Scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'faults' };
 const masterKey = randomBytes(32);
 let stack: TestStack;
 let aside: Aside;
@@ -31,37 +27,7 @@ beforeAll(async () => {
       PERENNIAL_WEBHOOK_ALLOW: receiver.host,
       PERENNIAL_MASTER_KEY: masterKey.toString('base64'),
     },
-    seed: async ({ mongodb, intake }) => {
-      const filled = openStore({ uri: mongodb, masterKey });
-      const sites = await seedRegisters(filled, intake, Date.now());
-      const contract = (await filled.contracts.list(scope)).find((c) => c.customer === 'acme');
-      if (!contract) throw new Error('the demo has no contract');
-      const { version: _, phases = [], ...terms } = contract;
-      // A promise short enough to come due while somebody is dead.
-      const P1 = {
-        clocks: terms.levels.P1.clocks
-          .filter((c) => c.name === 'response')
-          .map((c) => ({ ...c, target: { ms: 5_000 }, steps: [] })),
-      };
-      await filled.contracts.put(
-        scope,
-        {
-          ...terms,
-          levels: { ...terms.levels, P1 },
-          phases: phases.map((phase) => ({ ...phase, levels: { ...phase.levels, P1 } })),
-        },
-        { reason: 'a promise short enough' },
-      );
-      await filled.registers.put(
-        scope,
-        'webhooks',
-        [{ id: 'faults', url: receiver.url, secret: receiver.secret, active: true }],
-        undefined,
-      );
-      const keys = await createDemoKeys(filled, Date.now());
-      await filled.close();
-      return { keys, sites };
-    },
+    seed: (addresses) => seedForFaults(addresses, masterKey, receiver),
   });
   aside = await openAside(stack);
 });
@@ -167,7 +133,7 @@ test(`${faults} kills (seed ${seed}): nothing is lost, nothing happens twice`, {
     (e) => e.kind === 'clock-breached',
   );
   const record = (await store.tickets.get(scope, unattended.no))?.record;
-  expect(breaches.map((e) => e.at)).toEqual([(record?.openedAt ?? 0) + 5_000]);
+  expect(breaches.map((e) => e.at)).toEqual([(record?.openedAt ?? 0) + responseMs]);
 
   const expected = new Set<string>();
   for (const { no } of [...answers, unattended])
