@@ -14,6 +14,7 @@ import type { Sizes } from './clocks/world.ts';
 import { console } from './console/subject.ts';
 import { contractYear } from './contract-year/subject.ts';
 import { faults } from './faults/subject.ts';
+import { memory } from './memory/subject.ts';
 import { migrate, migrateCases } from './migrate/subject.ts';
 import { monitoring } from './monitoring/subject.ts';
 import type { Measured, Say } from './part.ts';
@@ -49,6 +50,7 @@ const subjects: Record<
   registers,
   channels,
   monitoring,
+  memory,
   'contract-year': contractYear,
   backup: (reps, say, { tickets }) => backup(reps, say, tickets),
   search: (reps, say, { tickets }) => search(reps, say, tickets),

@@ -20,6 +20,8 @@ export type World = {
   /** API key of an agent of the demo's vendor. */
   key: string;
   bareQueue: string;
+  /** Of every process that takes part, by name. */
+  pids: Record<string, number>;
   stop: () => Promise<void>;
 };
 
@@ -51,7 +53,8 @@ export const startWorld = async (): Promise<World> => {
     const { client } = temporal;
     const bare = await connectTemporal({ address });
     closers.push(() => bare.connection.close());
-    closers.push((await startBeside('test/bench/baseline/worker.ts', [address, bareQueue])).stop);
+    const bareWorker = await startBeside('test/bench/baseline/worker.ts', [address, bareQueue]);
+    closers.push(bareWorker.stop);
     return {
       client,
       bareClient: bare.client,
@@ -59,6 +62,7 @@ export const startWorld = async (): Promise<World> => {
       intake: ready.intake,
       key: ready.keys.agent,
       bareQueue,
+      pids: { ...stack.pids(), bareWorker: bareWorker.pid },
       stop,
     };
   } catch (e) {
