@@ -35,7 +35,7 @@ export const services: NodeProcess[] = [
     main: 'services/reporting/src/main.ts',
     nodeArgs: ['--max-semi-space-size=16', '--heap-growing-percent=40'],
   },
-  { name: 'console', main: 'services/console/src/main.ts' },
+  { name: 'console', main: 'services/console/src/main.ts', nodeArgs: ['--max-semi-space-size=4'] },
   // With V8's defaults, the garbage of 4,000 monitors doubles its memory.
   {
     name: 'worker',
@@ -91,6 +91,8 @@ export const serviceSpec = (
   args: [...(process_.nodeArgs ?? []), entryPoint(process_.main)],
   env: {
     LOG_LEVEL: 'info',
+    // glibc would keep freed memory in a separate arena for each thread.
+    MALLOC_ARENA_MAX: '2',
     // What was compiled once is not compiled at each start.
     NODE_COMPILE_CACHE: join(place.root, '.devstack', 'compiled'),
     ...place.env,

@@ -1,6 +1,8 @@
 /** Builds the browser code with Vite when its sources have changed. */
+import { execFile } from 'node:child_process';
 import { chmod, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { hashOfSources } from '@perennial/service-kit/built-once';
 import { environment } from './env.ts';
@@ -9,6 +11,7 @@ const workspace = join(import.meta.dirname, '..');
 const web = join(import.meta.dirname, 'web');
 /** Where the host finds the files it serves. */
 export const built = join(workspace, 'dist');
+const installed = import.meta.filename.endsWith('.js');
 const stamp = '.sources';
 
 const sources = [
@@ -71,11 +74,14 @@ const build = async (hash: string): Promise<void> => {
 const builtFrom = (): Promise<string | undefined> =>
   readFile(join(built, stamp), 'utf8').catch(() => undefined);
 
+const currentHash = (): Promise<string> => hashOfSources(join(workspace, '../..'), sources);
+
 /** Builds the pages if their sources have changed. The installed package, which is JavaScript, ships them built. */
 export const ensureBuilt = async (): Promise<void> => {
-  if (import.meta.filename.endsWith('.js')) return;
-  const hash = await hashOfSources(join(workspace, '../..'), sources);
-  if ((await builtFrom()) !== hash) await build(hash);
+  if (installed || (await builtFrom()) === (await currentHash())) return;
+  // In another process, because Vite's memory is never given back.
+  const { stderr } = await promisify(execFile)(process.execPath, [import.meta.filename]);
+  process.stderr.write(stderr);
 };
 
-if (process.argv[1] === import.meta.filename) await ensureBuilt();
+if (process.argv[1] === import.meta.filename && !installed) await build(await currentHash());

@@ -9,6 +9,7 @@ export const mailSpec = (place: Place, ports: Ports): ChildSpec => ({
   name: 'mail',
   command: process.execPath,
   args: [
+    '--optimize-for-size',
     entryPoint('deploy/devstack/src/mail/main.ts'),
     ...['--folder', join(place.dir, 'mail'), '--smtp', `${ports.smtp}`, '--http', `${ports.mailUi}`],
     ...['--intake', `http://127.0.0.1:${ports.intake}`, '--console', `http://localhost:${ports.console}`],

@@ -8,6 +8,7 @@ export const temporalUiSpec = (place: Place, ports: Ports, intakeUrl: string): C
   name: 'temporalUi',
   command: process.execPath,
   args: [
+    '--optimize-for-size',
     entryPoint('deploy/devstack/src/temporal-ui/main.ts'),
     ...['--http', `${ports.temporalUi}`, '--behind', `${ports.temporalUiBehind}`],
     ...['--sign-in', `${intakeUrl}/sign-in`],

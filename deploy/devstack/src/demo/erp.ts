@@ -16,7 +16,10 @@ let running: { child: ChildProcess; ready: Promise<DemoErp> } | undefined;
 
 const launch = (): NonNullable<typeof running> => {
   const main = join(rootOf(), 'deploy/demo-erp/src/bi/main.ts');
-  const child = fork(main, erpSites, { execArgv: [], stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+  const child = fork(main, erpSites, {
+    execArgv: ['--optimize-for-size'],
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+  });
   const ended = text(child.stderr ?? Readable.from([])).then((log) => {
     throw new Error(/^\w*(?:Error|Failure): (.*)/m.exec(log)?.[1] ?? `its process ended: ${log.slice(-300)}`);
   });
