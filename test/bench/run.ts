@@ -1,8 +1,4 @@
-/**
- * `npm run bench -- SUBJECT [--json] [--reps N]`, for clocks, console, search and backup also `[--tickets N]`, for clocks `[--outage SECONDS]`, for migrate `[--case NAME]... [--rows N] [--tables N]`,
- * for upgrade `[--sites N]`, for faults `[--kills N] [--seed N]`: measures and reports, also what misses its target. Exit 0 when everything could be measured, 1 when a part could not, 2 when it
- * was called wrongly.
- */
+/** `npm run bench -- SUBJECT`. Exits with 0 even if a target is missed, 1 if a part could not be measured, and 2 for wrong usage. */
 
 import { parseArgs } from 'node:util';
 import { audit } from './audit/subject.ts';
@@ -11,6 +7,7 @@ import { channels } from './channels/subject.ts';
 import { cli } from './cli/subject.ts';
 import { clocks } from './clocks/subject.ts';
 import type { Sizes } from './clocks/world.ts';
+import { cluster, clusterCases } from './cluster/subject.ts';
 import { console } from './console/subject.ts';
 import { contractYear } from './contract-year/subject.ts';
 import { faults } from './faults/subject.ts';
@@ -43,6 +40,7 @@ const subjects: Record<
   ticket,
   cli,
   clocks,
+  cluster,
   audit,
   migrate,
   upgrade,
@@ -58,12 +56,20 @@ const subjects: Record<
 };
 
 const say: Say = (line) => process.stderr.write(`${line}\n`);
+const usage = `usage: npm run bench -- SUBJECT [--json] [--reps N]
+subjects: ${Object.keys(subjects).join(', ')}
+  --reps N          repetitions; default 5
+  --case NAME       migrate, cluster: only these parts; repeatable
+  --tickets N       clocks (default 10000), contract-year (25000), backup, cluster, console, search (100000)
+  --outage SECONDS  clocks; default 120
+  --rows N          migrate; default 2000000
+  --tables N        migrate; default 2000
+  --sites N         upgrade; default 200
+  --years N         contract-year; default 1000
+  --kills N         faults; default 30
+  --seed N          faults; default 1`;
 const refuse = (why: string): never => {
-  say(why);
-  say(
-    `usage: npm run bench -- SUBJECT [--json] [--reps N]; subjects: ${Object.keys(subjects).join(', ')}; N from 1, default 5; ` +
-      'clocks, console, search and backup take --tickets N (from 20, default 10000 for clocks, else 100000), clocks and --outage SECONDS (from 10, default 120), migrate --rows N (from 10000, default 2000000), --tables N (from 20, default 2000) and --case NAME (repeatable; default all), upgrade --sites N (from 4, default 200), contract-year --years N (from 2, default 1000) and --tickets N (default 25000), faults --kills N (from 1, default 30) and --seed N (from 1)',
-  );
+  say(`${why}\n${usage}`);
   process.exit(2);
 };
 
@@ -78,7 +84,7 @@ const given = () => {
         outage: { type: 'string', default: '120' },
         rows: { type: 'string', default: '2000000' },
         tables: { type: 'string', default: '2000' },
-        case: { type: 'string', multiple: true, default: Object.keys(migrateCases) },
+        case: { type: 'string', multiple: true },
         sites: { type: 'string', default: '200' },
         years: { type: 'string', default: '1000' },
         kills: { type: 'string', default: '30' },
@@ -103,21 +109,21 @@ const [subject = '', ...more] = positionals;
 const measure = Object.hasOwn(subjects, subject) ? subjects[subject] : undefined;
 const reps = wholeNumber('reps', 1);
 const otherTickets = subject === 'contract-year' ? 25_000 : 10_000;
-const usualTickets = ['console', 'search', 'backup'].includes(subject) ? 100_000 : otherTickets;
+const usualTickets = ['console', 'search', 'backup', 'cluster'].includes(subject) ? 100_000 : otherTickets;
+const knownCases = Object.keys(subject === 'cluster' ? clusterCases : migrateCases);
 const sizes = {
   tickets: values.tickets === undefined ? usualTickets : wholeNumber('tickets', 20),
   outageS: wholeNumber('outage', 10),
   rows: wholeNumber('rows', 10_000),
   tables: wholeNumber('tables', 20),
-  cases: values.case,
+  cases: values.case ?? knownCases,
   sites: wholeNumber('sites', 4),
   years: wholeNumber('years', 2),
   kills: wholeNumber('kills', 1),
   seed: wholeNumber('seed', 1),
 };
-const unknown = values.case.find((name) => !Object.hasOwn(migrateCases, name));
-if (unknown !== undefined)
-  refuse(`there is no case ${unknown}; there are: ${Object.keys(migrateCases).join(', ')}`);
+const unknown = sizes.cases.find((name) => !knownCases.includes(name));
+if (unknown !== undefined) refuse(`there is no case ${unknown}; there are: ${knownCases.join(', ')}`);
 if (!measure) refuse(subject === '' ? 'which subject?' : `there is no subject ${subject}`);
 else if (more.length > 0) refuse(`one subject at a time; what is ${more.join(' ')}?`);
 else {

@@ -8,11 +8,10 @@ const megabytes = (text: string, field: string): number =>
 
 export const peakMb = (pid: number | undefined): number => megabytes(read(pid, 'status'), 'VmHWM');
 
-/** `proportional` divides each shared page among its processes, so it is the one that can be added up. */
-export const memoryMb = (pid: number): { resident: number; proportional: number } => {
-  const text = read(pid, 'smaps_rollup');
-  return { resident: megabytes(text, 'Rss'), proportional: megabytes(text, 'Pss') };
-};
+export const residentMb = (pid: number | undefined): number => megabytes(read(pid, 'status'), 'VmRSS');
+
+/** Divides each shared page among its processes, so that the figures of several can be added up. */
+export const proportionalMb = (pid: number): number => megabytes(read(pid, 'smaps_rollup'), 'Pss');
 
 /** User and system time of all threads. */
 export const cpuMs = (pid: number | undefined): number => {

@@ -1,6 +1,6 @@
 /** From a real Dovecot to tickets. */
+
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { imapKind } from '@perennial/domain/channel/kinds/email';
 import { personRow } from '@perennial/domain/register/schema';
@@ -11,6 +11,7 @@ import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import type { Part } from '../part.ts';
 import { timed } from '../ticket/load.ts';
 import { post } from '../ticket/tickets.ts';
+import { peakMb } from '../usage.ts';
 import { inWorld, type World } from './world.ts';
 
 const address = 'support@vendor.example';
@@ -97,10 +98,6 @@ export const mailLatency: Part<World> = (world, reps, say) =>
     return [percentileOf('mail_to_ticket_p95', samples, 95, 's', { op: '<=', target: 3 })];
   });
 
-/** From Linux's /proc. */
-const peakMegabytes = (pid: number | undefined): number =>
-  Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1_024;
-
 const drain = (world: World) =>
   withMailbox(world, async (dovecot, connect) => {
     for (let i = 0; i < backlog; i += 1)
@@ -117,14 +114,14 @@ const drain = (world: World) =>
     if (messages.length !== backlog) throw new Error(`${backlog} mails became ${messages.length} messages`);
     return {
       rate,
-      listener: peakMegabytes(stack.pids().notification),
-      intake: peakMegabytes(stack.pids().intake),
+      listener: peakMb(stack.pids().notification),
+      intake: peakMb(stack.pids().intake),
     };
   });
 
 const postAll = async (world: World) => ({
   posts: backlog / (await timed(backlog, 16, (i) => post(world, `load ${i}`))),
-  intakeOfPosts: peakMegabytes(world.stack.pids().intake),
+  intakeOfPosts: peakMb(world.stack.pids().intake),
 });
 
 /** Both sides start on a new stack, where the workflows and notifications of their tickets run alongside. */

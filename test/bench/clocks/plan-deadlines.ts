@@ -1,7 +1,7 @@
 import type { Say } from '../part.ts';
 import { timed } from '../ticket/load.ts';
 import { type Deadline, openTicket, type Planned } from './tickets.ts';
-import type { World } from './world.ts';
+import type { Desk } from './world.ts';
 
 const lanes = 16;
 /** What the last to be opened has left until the first deadline, at least. */
@@ -18,7 +18,7 @@ const deadlineAt = (first: number, everyMs: number, i: number): Deadline => ({
  * @throws when opening took longer than `perTicketMs` made expect.
  */
 export const planDeadlines = async (
-  world: World,
+  world: Desk,
   { count, everyMs, perTicketMs }: { count: number; everyMs: number; perTicketMs: number },
   say: Say,
 ): Promise<{ planned: Planned[]; first: number; last: number }> => {
@@ -36,7 +36,7 @@ export const planDeadlines = async (
 
 /** Opens tickets that have nothing to say; answers their numbers and the ms each took. */
 export const openQuiet = async (
-  world: World,
+  world: Desk,
   count: number,
   say: Say,
 ): Promise<{ numbers: string[]; perTicketMs: number }> => {

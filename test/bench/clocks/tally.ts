@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { timed } from '../ticket/load.ts';
 import { type Planned, scope } from './tickets.ts';
-import type { World } from './world.ts';
+import type { Desk } from './world.ts';
 
 export type Tally = {
   /** Planned, and never said. */
@@ -21,11 +21,11 @@ export type Tally = {
 const said = (event: TicketEvent): boolean =>
   event.kind === 'clock-warning' || event.kind === 'clock-breached';
 
-const eventsOf = async ({ store }: World, no: string): Promise<TicketEvent[]> =>
+const eventsOf = async ({ store }: Desk, no: string): Promise<TicketEvent[]> =>
   (await store.tickets.timeline(scope, no, { limit: 100 })).items.filter(said);
 
 /** Waits until each has said something or patience ends; whoever is still silent then has lost its word. */
-const silence = async (world: World, planned: Planned[], patienceMs: number): Promise<void> => {
+const silence = async (world: Desk, planned: Planned[], patienceMs: number): Promise<void> => {
   const until = Date.now() + patienceMs;
   let silent = planned;
   while (silent.length > 0 && Date.now() < until) {
@@ -41,7 +41,7 @@ const silence = async (world: World, planned: Planned[], patienceMs: number): Pr
 
 /** `others` are tickets that had nothing to say. */
 export const tally = async (
-  world: World,
+  world: Desk,
   planned: Planned[],
   others: string[],
   patienceMs: number,

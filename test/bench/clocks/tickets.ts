@@ -4,7 +4,7 @@ import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
-import type { World } from './world.ts';
+import type { Desk } from './world.ts';
 
 const day = 86_400_000;
 export const tenant = 'clocks-bench';
@@ -27,7 +27,7 @@ const loud = (openedAt: number, { kind, at }: Deadline): ClockPolicy =>
 let opened = 0;
 
 /** Opens one with three clocks, of which one brings `deadline`, or none does for weeks; answers its number. */
-export const openTicket = async ({ client, store }: World, deadline?: Deadline): Promise<string> => {
+export const openTicket = async ({ client, store }: Desk, deadline?: Deadline): Promise<string> => {
   const openedAt = Date.now();
   const response = deadline ? loud(openedAt, deadline) : quiet('response', 30);
   const clocks = [quiet('acknowledge', 20, 'ola'), response, quiet('resolution', 40)];

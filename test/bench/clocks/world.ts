@@ -29,6 +29,9 @@ export type World = Sizes & {
   stop: () => Promise<void>;
 };
 
+/** What it takes to open tickets and read their events, on any stack. */
+export type Desk = Pick<World, 'client' | 'store' | 'tickets'>;
+
 const readyAt = async (worker: string): Promise<boolean> => {
   const response = await fetch(`${worker}/readyz`, { signal: AbortSignal.timeout(1_000) }).catch(
     (e: unknown) => e,

@@ -1,24 +1,19 @@
 /** The scheduler under load: lateness, memory, the cost to tickets, and the time from a failure to its ticket. */
 
-import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { nextRun } from '@perennial/domain/monitor/schedule';
 import { median, percentile, percentileOf, resultOf } from '@perennial/testkit/bench/statistics';
 import { bundleWorkflows } from '@perennial/worker/bundle';
 import type { Part } from '../part.ts';
 import { post } from '../ticket/tickets.ts';
+import { cpuMs, residentMb } from '../usage.ts';
 import { addSite, type Fleet, monitorsPerSite, openFleet, scope } from './fleet.ts';
 
 export type Size = { few: number; sites: number; everyMs: number };
 
-/** From Linux's /proc. */
 const usageOf = ({ stack }: Fleet) => {
-  const read = (file: string) => readFileSync(`/proc/${stack.pids().worker}/${file}`, 'utf8');
-  const [user = 0, system = 0] = read('stat').split(' ').slice(13, 15).map(Number);
-  return {
-    megabytes: Number(/VmRSS:\s*(\d+)/.exec(read('status'))?.[1]) / 1_024,
-    cpuMs: (user + system) * 10,
-  };
+  const { worker } = stack.pids();
+  return { megabytes: residentMb(worker), cpuMs: cpuMs(worker) };
 };
 
 /** The median milliseconds of opening a ticket, two a second. */

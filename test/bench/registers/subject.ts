@@ -1,5 +1,5 @@
 /** Imports of 5,000 and of 50,000 people through intake: time and memory should grow no faster than the rows. */
-import { readFileSync } from 'node:fs';
+
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
 import { openStore } from '@perennial/store/open';
@@ -7,16 +7,13 @@ import { resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack } from '@perennial/testkit/stack/start';
 import { z } from 'zod';
 import { type Measured, type Part, runParts, type Say } from '../part.ts';
+import { peakMb } from '../usage.ts';
 
 const sizes = { small: 5_000, large: 50_000 };
 const counts = z.object({ created: z.int(), updated: z.int() });
 
 const csvOf = (header: string, rows: number, row: (i: number) => string): string =>
   `${header}\n${Array.from({ length: rows }, (_, i) => row(i)).join('\n')}\n`;
-
-/** From Linux's /proc. */
-const peakMegabytes = (pid: number | undefined): number =>
-  Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1_024;
 
 /** On a new stack, so that each size meets the same store and its own memory peak. */
 const measure = async (rows: number) => {
@@ -46,7 +43,7 @@ const measure = async (rows: number) => {
         throw new Error(`the import of ${rows} rows failed: ${text.slice(0, 500)}`);
       return (performance.now() - began) / 1_000;
     };
-    const before = peakMegabytes(stack.pids().intake);
+    const before = peakMb(stack.pids().intake);
     const create = await seconds(
       csvOf('工号,姓名,角色,组,邮箱', rows, (i) => `E${i},员工${i},客服,wms,e${i}@vendor.example`),
       'created',
@@ -55,7 +52,7 @@ const measure = async (rows: number) => {
       csvOf('工号,手机号', rows, (i) => `E${i},${13_800_000_000 + i}`),
       'updated',
     );
-    return { create, update, memory: peakMegabytes(stack.pids().intake) - before };
+    return { create, update, memory: peakMb(stack.pids().intake) - before };
   } finally {
     await stack.stop();
   }

@@ -8,6 +8,7 @@ import { post } from './tickets.ts';
 import type { World } from './world.ts';
 
 const count = 96;
+const warmUps = 5;
 const lanes = 16;
 const patienceMs = 60_000;
 
@@ -43,7 +44,9 @@ export const intakeRates: Part<World> = async (world, reps, say): Promise<Result
   const { client } = world;
   const ours = (name: string) => () => rates(client, (i) => post(world, `load ${name}-${i}`));
   const bare = (name: string) => () => rates(client, (i) => startBareTicket(world, `bare-${name}-${i}`));
-  await inTurns(0, ours('warm-up'), bare('warm-up'));
+  // Until V8 has optimised the code, it takes twice the CPU time.
+  for (let round = 0; round < warmUps; round += 1)
+    await inTurns(0, ours(`warm-up-${round}`), bare(`warm-up-${round}`));
   const posts: number[] = [];
   const relays: number[] = [];
   for (let rep = 0; rep < reps; rep += 1) {
@@ -57,7 +60,7 @@ export const intakeRates: Part<World> = async (world, reps, say): Promise<Result
     );
   }
   return [
-    resultOf('post_ratio', posts, 'x', { op: '>=', target: 0.6 }),
-    resultOf('relay_ratio', relays, 'x', { op: '>=', target: 0.7 }),
+    resultOf('post_ratio', posts, 'x', { op: '>=', target: 1 }),
+    resultOf('relay_ratio', relays, 'x', { op: '>=', target: 0.85 }),
   ];
 };

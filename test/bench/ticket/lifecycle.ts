@@ -47,7 +47,7 @@ export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]
   }
   await listed(world, last);
   return [
-    resultOf('lifecycle_ratio', ratios, 'x', { op: '<=', target: 1.25 }),
+    resultOf('lifecycle_ratio', ratios, 'x', { op: '<=', target: 1.15 }),
     resultOf('events_typical', events, 'events', { op: '<=', target: 130 }),
   ];
 };

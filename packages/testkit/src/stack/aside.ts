@@ -12,7 +12,10 @@ export type Aside = { store: Store; temporal: Temporal; close: () => Promise<voi
 export const openAside = async ({
   ready,
   masterKey,
-}: Pick<TestStack, 'ready' | 'masterKey'>): Promise<Aside> => {
+}: {
+  ready: Pick<TestStack['ready'], 'mongodb' | 'temporal' | 'namespace'>;
+  masterKey: Uint8Array;
+}): Promise<Aside> => {
   const store = openStore({ uri: ready.mongodb, masterKey });
   const temporal = await connectTemporal({
     address: ready.temporal.replace('localhost', '127.0.0.1'),
