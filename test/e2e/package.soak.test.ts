@@ -2,9 +2,10 @@
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { parseEnv } from 'node:util';
 import { nextCode } from '@perennial/devstack/demo/login';
 import { rootOf } from '@perennial/devstack/here';
 import { isFree, randomBase } from '@perennial/devstack/ports';
@@ -187,4 +188,72 @@ test('installed globally: the demo, a PDF, the audit verifier and the site agent
   const installed = join(prefix, 'lib', 'node_modules', 'perennial');
   expect(existsSync(join(installed, '.env.example'))).toBe(true);
   expect(existsSync(join(installed, 'dist', '.devstack'))).toBe(false);
+});
+
+test('the commands and settings of the systemd units, as plain processes', { timeout }, async () => {
+  const [root, base] = [join(home, 'server'), await randomBase()];
+  const servers = await startStack();
+  onTestFinished(servers.stop);
+  const mail = await aMailServer();
+  // The files' absolute paths and fixed ports are moved, so that the test needs no root.
+  const read = (name: string) =>
+    readFileSync(join(rootOf(), 'deploy/systemd', name), 'utf8')
+      .replace(/\/(opt|var\/\w+)\/perennial/g, `${root}$&`)
+      .replace(/:4(\d00)/g, (_, offset) => `:${base + Number(offset)}`)
+      .replaceAll('https://desk.example.com', `http://localhost:${base}`);
+  const valuesOf = (unit: string, key: string) =>
+    [...read(unit).matchAll(new RegExp(`^${key}=(.*)`, 'gm'))].map(([, value]) => value);
+  const secret = () => randomBytes(32).toString('base64');
+  const filledIn = {
+    ...parseEnv(read('perennial.env')),
+    MONGODB_URI: servers.ready.mongodb.replace('/perennial', '/units'),
+    TEMPORAL_ADDRESS: servers.ready.temporal.replace('localhost', '127.0.0.1'),
+    SMTP_URL: mail.SMTP_URL,
+    MAIL_FROM: 'desk@huaxin.example',
+    ...{ PERENNIAL_MASTER_KEY: secret(), AUTH_SECRET: secret(), PROXY_SECRET: secret() },
+  };
+  const launch = (unit: string, instance = '', overrides: Env = {}) => {
+    const env = { ...parseEnv(valuesOf(unit, 'Environment').join(' ').replaceAll(' ', '\n')), ...filledIn };
+    const script = valuesOf(unit, 'ExecStart').join(' && ').replace('%i', instance);
+    const [cwd] = valuesOf(unit, 'WorkingDirectory');
+    const child = spawn('sh', ['-c', instance ? `exec ${script}` : script], {
+      cwd,
+      env: { ...env, ...overrides },
+      stdio: ['ignore', 'ignore', 'inherit'],
+    });
+    onTestFinished(() => void child.kill());
+    return child;
+  };
+  const prefix = join(root, 'opt/perennial');
+  await runAsUser(rootOf(), ['deploy/image/install.sh', tarball, prefix], {
+    PATH: `${dirname(process.execPath)}:${userEnv().PATH}`,
+  });
+  symlinkSync(process.execPath, join(prefix, 'bin/node'));
+  for (const folder of ['lib', 'backups'])
+    mkdirSync(join(root, 'var', folder, 'perennial'), { recursive: true });
+
+  expect(await once(launch('perennial-setup.service'), 'exit')).toEqual([0, null]);
+  const offsets = {
+    'console': 0,
+    'intake': 100,
+    'notification': 200,
+    'reporting': 300,
+    'worker': 400,
+    'copy-worker': 401,
+  };
+  const running = Object.entries(offsets).map(([name, offset]) =>
+    launch('perennial@.service', name, { PORT: `${base + offset}` }),
+  );
+  for (const offset of Object.values(offsets))
+    await vi.waitFor(() => textOf(`http://127.0.0.1:${base + offset}/readyz`), 120_000);
+  const settings = { ...filledIn, PERENNIAL_INTAKE: `http://localhost:${base}` };
+  await firstTicket(aTerminal('administrator', settings, join(prefix, 'bin/perennial')), mail);
+  expect(await once(launch('perennial-backup.service'), 'exit')).toEqual([0, null]);
+  expect(readdirSync(join(root, 'var/backups/perennial'))).toEqual([
+    expect.stringMatching(/^perennial-.*\.backup$/),
+  ]);
+  for (const child of running) {
+    child.kill('SIGTERM');
+    expect(await once(child, 'exit')).toEqual([0, null]);
+  }
 });

@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
+import { cpuDuring } from '../usage.ts';
 import { liveBare } from './bare.ts';
 import { inTurns, timed } from './load.ts';
 import { assertSameWork, workOf } from './same-work.ts';
@@ -26,15 +27,14 @@ export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]
   say(`lifecycle: both take ${assertSameWork(work, bareWork)}`);
   const ratios: number[] = [];
   const events: number[] = [];
-  let last = '';
   const round = (name: string, rep: number, lived: string[]) =>
     inTurns(
       rep,
       () => timed(count, lanes, async () => lived.push(await liveDirectly(world))),
       () => timed(count, lanes, (i) => liveBare(world, `bare-life-${name}-${i}`, work)),
     );
-  // Processes of minutes old are what is compared, not their first seconds: one round of each is not counted.
-  await round('warm-up', 0, []);
+  // Until V8 has optimised the code, it takes more CPU time.
+  for (const name of ['warm-up-1', 'warm-up-2', 'warm-up-3']) await round(name, 0, []);
   for (let rep = 0; rep < reps; rep += 1) {
     const lived: string[] = [];
     const took = await round(`${rep}`, rep, lived);
@@ -42,10 +42,17 @@ export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]
     const lengths: number[] = [];
     for (const id of lived) lengths.push((await client.workflow.getHandle(id).describe()).historyLength);
     events.push(Math.max(...lengths));
-    last = lived.at(-1) ?? '';
     say(`lifecycle ${rep + 1}/${reps}: ours ${took.ours.toFixed(2)} s, bare ${took.bare.toFixed(2)} s`);
   }
-  await listed(world, last);
+  const profile = async (live: (i: number) => Promise<unknown>): Promise<string> => {
+    const used = Object.entries(await cpuDuring(world.pids, () => timed(count, lanes, live)));
+    return used.map(([name, ms]) => `${name} ${(ms / count).toFixed(0)}`).join(', ');
+  };
+  say(
+    `lifecycle: CPU ms per bare workflow: ${await profile((i) => liveBare(world, `bare-life-cpu-${i}`, work))}`,
+  );
+  say(`lifecycle: CPU ms per ticket: ${await profile(() => liveDirectly(world))}`);
+  await listed(world, await liveDirectly(world));
   return [
     resultOf('lifecycle_ratio', ratios, 'x', { op: '<=', target: 1.15 }),
     resultOf('events_typical', events, 'events', { op: '<=', target: 130 }),

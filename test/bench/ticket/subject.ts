@@ -11,7 +11,7 @@ export const ticket = async (reps: number, say: Say): Promise<Measured> => {
   const world = await startWorld();
   try {
     return await runParts(
-      { bundleSize, lifecycle, intakeRates, projectionLag, timerLateness },
+      { bundleSize, intakeRates, lifecycle, projectionLag, timerLateness },
       world,
       reps,
       say,

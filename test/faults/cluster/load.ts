@@ -19,7 +19,7 @@ export type Load = {
   stop: () => Promise<void>;
 };
 
-const intervalMs = 1_000;
+const intervalMs = 2_000;
 const maxClients = 200;
 
 /** The event that each of `steps` causes. */

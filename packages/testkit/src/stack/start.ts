@@ -78,7 +78,7 @@ export const startStack = async (options: TestStackOptions = {}): Promise<TestSt
     mail: options.mail ?? services.length > 0,
     services,
     ...(options.serviceEnv ? { serviceEnv: options.serviceEnv } : {}),
-    // A killed process leaves its rows locked until the server ends its transaction: a minute by default.
+    // Without a running service, nothing else aborts the transaction of a process that a test has killed.
     storeParameters: [`transactionLifetimeLimitSeconds=${sized(12, 60)}`, ...(options.storeParameters ?? [])],
     disposable: options.disposable ?? false,
     detached: false,

@@ -19,7 +19,7 @@ export type SealerDeps = {
 
 /**
  * Short enough that another sealer takes over within the 2 s. A sealer that dies inside its transaction locks the log
- * until MongoDB aborts the transaction, a minute later.
+ * until another process aborts the transaction.
  */
 const leaseMs = 1_000;
 
