@@ -65,5 +65,5 @@ export const watchStore = (logger: Logger, store: WatchedStore): void => {
     if (count > 0) logger.warn({ count }, 'aborted the transactions of a dead or frozen process');
   };
   void keepChecking(logger, store.checkFormat, 5_000);
-  void keepChecking(logger, unlock, 1_000);
+  void keepChecking(logger, unlock, 2_000);
 };

@@ -42,7 +42,7 @@ export const batched = <In, Out>(run: (items: In[]) => Promise<Out[]>, most = 64
 
 /** How long a batch retries conflicts before it makes way for the next one. */
 const firstTryMs = 300;
-/** Longer than it takes to abort the transaction of a killed writer. */
+/** Long enough to win against other processes' batches. A row that is still locked then has a dead writer. */
 const secondTryMs = 3_000;
 const separateAtOnce = 4;
 
