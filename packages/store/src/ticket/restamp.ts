@@ -4,16 +4,12 @@ import { keepAhead } from './position.ts';
 import type { TicketRow } from './row.ts';
 
 /** Keeps the tickets one transaction has just written ahead of live readers; after a prompt commit it writes nothing. */
-export const restamp = async ({ rows, transact, now }: StoreContext, written: TicketRow[]): Promise<void> => {
+export const restamp = async ({ rows, now }: StoreContext, written: TicketRow[]): Promise<void> => {
   if (written.length === 0) return;
+  const ids = written.map(({ _id }) => _id);
+  // Only live boards read the position. Waiting for a majority would double the work just when commits are slow.
   const stamp = (position: number) =>
-    transact((session) =>
-      rows.tickets.updateMany(
-        { _id: { $in: written.map(({ _id }) => _id) } },
-        { $set: { position } },
-        { session },
-      ),
-    );
+    rows.tickets.updateMany({ _id: { $in: ids } }, { $set: { position } }, { writeConcern: { w: 1 } });
   try {
     await keepAhead(Math.min(...written.map((row) => row.position)), now, stamp);
   } catch (e) {

@@ -14,8 +14,8 @@ import { settled } from './position.ts';
 
 const scope: Scope = { tenant: 'north', actor: systemActor, requestId: 'test' };
 
-/** Opens two tickets at once on a store where each commit takes a second, and which is away after `commits` of them. */
-const openSlowly = async (commits = Number.POSITIVE_INFINITY) => {
+/** Opens two tickets at once on a store where each commit takes a second, and which may fail right after it. */
+const openSlowly = async ({ failsAfterwards = false } = {}) => {
   const uri = freshDatabase();
   const clock = { now: Date.parse('2026-01-05T09:00:00+08:00') };
   const now = () => clock.now;
@@ -25,18 +25,18 @@ const openSlowly = async (commits = Number.POSITIVE_INFINITY) => {
     await Promise.all([store.close(), client.close()]);
   });
   await store.ensureIndexes();
-  let committed = 0;
   const slow: StoreContext = {
     rows: collectionsOf(client.db()),
     now,
     transact: async (work) => {
-      if (committed >= commits) throw new mongoose.mongo.MongoNetworkError('connection reset');
       const result = await transactor(client)(work);
-      committed += 1;
       clock.now += 1_000;
       return result;
     },
   };
+  if (failsAfterwards)
+    slow.rows.tickets.updateMany = () =>
+      Promise.reject(new mongoose.mongo.MongoNetworkError('connection reset'));
   const open = openTicket(slow, { contractOf: knownContracts(slow) });
   const outcomes = await Promise.all(
     [1_001, 1_002].map((number) => {
@@ -56,7 +56,7 @@ test('a reader that has kept up with the clock still gets the tickets', async ()
 });
 
 test('tickets that are stored are answered as opened, though the store goes away right after', async () => {
-  const { store, outcomes } = await openSlowly(1);
+  const { store, outcomes } = await openSlowly({ failsAfterwards: true });
   expect(outcomes.map(({ kind }) => kind)).toEqual(['created', 'created']);
   expect(await store.tickets.get(scope, 'T-1002')).toMatchObject({ record: { no: 'T-1002' } });
 });
