@@ -1,4 +1,4 @@
-/** Clients that work on tickets and send alerts at a fixed rate, retry as the API tells them to, and record every response. */
+/** Clients that work on tickets and send alerts at a bounded rate, retry as the API tells them to, and record every response. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { steps } from '../driver.ts';
@@ -12,15 +12,17 @@ export type Load = {
   unanswered: string[];
   /** Clients that gave up. */
   failures: string[];
-  /** Multiplies the rate. */
+  /** Multiplies the rate and the number of concurrent clients. */
   factor: number;
-  running: () => number;
+  /** Resolves when the clients that are running now have finished. */
+  caughtUp: () => Promise<unknown>;
   /** Starts no more clients, and resolves when all have finished. */
   stop: () => Promise<void>;
 };
 
 const intervalMs = 2_000;
-const maxClients = 200;
+/** Keeps the load within what a small machine can serve. */
+const maxClients = 4;
 
 /** The event that each of `steps` causes. */
 const eventOf: Record<string, string> = {
@@ -99,7 +101,7 @@ export const startLoad = (addresses: string[], key: string, random: () => number
   const kinds = [workThrough, leaveUnanswered, alert];
   let started = 0;
   const timer = setInterval(() => {
-    for (let i = 0; i < load.factor && clients.size < maxClients; i += 1) {
+    for (let i = 0; i < load.factor && clients.size < maxClients * load.factor; i += 1) {
       started += 1;
       const client = (kinds[started % kinds.length] ?? alert)(started)
         .catch((error: unknown) => load.failures.push(`${error}`))
@@ -114,7 +116,7 @@ export const startLoad = (addresses: string[], key: string, random: () => number
     unanswered: [],
     failures: [],
     factor: 1,
-    running: () => clients.size,
+    caughtUp: () => Promise.all(clients),
     stop: async () => {
       clearInterval(timer);
       await Promise.all(clients);

@@ -10,7 +10,6 @@ import { collectEvidence } from './evidence.ts';
 import { firstCommandAfter, killAtRandom, type Scene, scenarios, untilReady } from './faults.ts';
 import { startLoad } from './load.ts';
 import { startCluster } from './start.ts';
-import { until } from './until.ts';
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
@@ -38,7 +37,7 @@ const longestWaitSince = ({ load }: Scene, instant: number): number =>
 const recover = async ({ cluster, load }: Scene): Promise<void> => {
   await untilReady(cluster);
   await firstCommandAfter(load, Date.now());
-  await until('the clients to catch up', () => load.running() <= 1);
+  await load.caughtUp();
 };
 
 /** Returns the missed limits. */
@@ -112,8 +111,6 @@ const run = async (): Promise<string[]> => {
   }
 };
 
-// Exiting runs the handlers that end the cluster's processes.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(1));
 const violations = await run().catch((error: unknown) => [
   error instanceof StartFailure
     ? `${error.detail}\n${error.message}: ${error.remedy}`

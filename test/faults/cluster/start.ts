@@ -1,7 +1,8 @@
 /** A cluster on loopback: three mongod, Temporal's four services on PostgreSQL, and two replicas of each Perennial process. */
+
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
@@ -11,6 +12,7 @@ import { environment, inherited } from '@perennial/devstack/env';
 import { dirOf, rootOf } from '@perennial/devstack/here';
 import { choosePorts, type Ports, randomBase, wantedPorts } from '@perennial/devstack/ports';
 import { awaitReady } from '@perennial/devstack/process/await-ready';
+import { claim, release } from '@perennial/devstack/process/claim';
 import { newFamily } from '@perennial/devstack/process/family';
 import type { ChildSpec, Supervised } from '@perennial/devstack/process/supervised';
 import { consoleProxyEnv, serviceSpec, services } from '@perennial/devstack/services';
@@ -53,8 +55,12 @@ const urlsOf = (ports: Ports): Cluster['replicas'][number] => ({
 export const startCluster = async ({ say, settings, smallDisk }: ClusterOptions): Promise<Cluster> => {
   const root = rootOf();
   const place = { root, dir: join(dirOf(root), 'cluster'), env: inherited(environment, true) };
-  rmSync(place.dir, { recursive: true, force: true });
-  mkdirSync(place.dir, { recursive: true, mode: 0o700 });
+  // Exiting runs the handlers that end the cluster's processes.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(1));
+  // A claim also ends the processes that a killed run has left.
+  if (!(await claim(place.dir, say)).taken) throw new Error(`A cluster is already running in ${place.dir}`);
+  for (const name of readdirSync(place.dir))
+    if (name !== 'supervisor.lock') rmSync(join(place.dir, name), { recursive: true });
   const base = await randomBase();
   const portSets = [await choosePorts(wantedPorts(base)), await choosePorts(wantedPorts(base + 20))] as const;
   let lastPort = base + 450;
@@ -77,6 +83,7 @@ export const startCluster = async ({ say, settings, smallDisk }: ClusterOptions)
     await family.stop();
     await postgres.stop();
     disk?.close();
+    release(place.dir);
   };
   try {
     const temporal = await prepareTemporal(place, new URL(postgres.url), nextPort, say);
