@@ -9,7 +9,7 @@ import { timed } from '../ticket/load.ts';
 import { cpuDuring, proportionalMb } from '../usage.ts';
 import type { World } from './world.ts';
 
-const count = 100;
+const count = 40;
 const idleMs = 10_000;
 /** Search attributes follow half a minute after a ticket's last change. */
 const afterMs = 32_000;

@@ -11,8 +11,8 @@ import type { Part, Say } from '../part.ts';
 import { timed } from '../ticket/load.ts';
 import type { World } from './world.ts';
 
-const plan = { count: 40, everyMs: 500, perTicketMs: 20 };
-const burst = { tickets: 1_000, clients: 32 };
+const plan = { count: 40, everyMs: 500, perTicketMs: 50 };
+const burst = { tickets: 400, clients: 32 };
 
 /** The time from each due instant until its event is stored. `meanwhile` starts at the first. */
 const latenessMs = (world: World, say: Say, meanwhile: () => Promise<unknown>): Promise<number[]> =>
