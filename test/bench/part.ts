@@ -30,3 +30,7 @@ export const runParts = async <W>(
     }
   return { results, failed };
 };
+
+/** The parts that `--case` names. */
+export const chosen = <W>(parts: Record<string, Part<W>>, cases: string[]): Record<string, Part<W>> =>
+  Object.fromEntries(Object.entries(parts).filter(([name]) => cases.includes(name)));

@@ -18,7 +18,7 @@ import type { Measured, Say } from './part.ts';
 import { registers } from './registers/subject.ts';
 import { asJson, asTable, machineNow } from './report.ts';
 import { search } from './search/subject.ts';
-import { ticket } from './ticket/subject.ts';
+import { ticket, ticketCases } from './ticket/subject.ts';
 import { upgrade } from './upgrade/subject.ts';
 
 const subjects: Record<
@@ -59,7 +59,7 @@ const say: Say = (line) => process.stderr.write(`${line}\n`);
 const usage = `usage: npm run bench -- SUBJECT [--json] [--reps N]
 subjects: ${Object.keys(subjects).join(', ')}
   --reps N          repetitions; default 5
-  --case NAME       migrate, cluster: only these parts; repeatable
+  --case NAME       cluster, migrate, ticket: only these parts; repeatable
   --tickets N       clocks (default 10000), contract-year (25000), backup, cluster, console, search (100000)
   --outage SECONDS  clocks; default 120
   --rows N          migrate; default 2000000
@@ -110,7 +110,9 @@ const measure = Object.hasOwn(subjects, subject) ? subjects[subject] : undefined
 const reps = wholeNumber('reps', 1);
 const otherTickets = subject === 'contract-year' ? 25_000 : 10_000;
 const usualTickets = ['console', 'search', 'backup', 'cluster'].includes(subject) ? 100_000 : otherTickets;
-const knownCases = Object.keys(subject === 'cluster' ? clusterCases : migrateCases);
+const knownCases = Object.keys(
+  { cluster: clusterCases, migrate: migrateCases, ticket: ticketCases }[subject] ?? {},
+);
 const sizes = {
   tickets: values.tickets === undefined ? usualTickets : wholeNumber('tickets', 20),
   outageS: wholeNumber('outage', 10),

@@ -49,7 +49,11 @@ export const untilWorkedOff = async (world: Desk, say: Say): Promise<void> => {
  * Ten deadlines a second among many open tickets, each with three clocks: how late warnings and breaches are told, and
  * whether each is told once. Once, whatever the repetitions: opening the tickets takes minutes.
  */
-export const eventLateness: Part<Desk> = async (world, _reps, say): Promise<Result[]> => {
+export const eventLateness: Part<Desk & { tickets: number }> = async (
+  world,
+  _reps,
+  say,
+): Promise<Result[]> => {
   const count = Math.min(most, Math.floor(world.tickets / 2));
   const { numbers, perTicketMs } = await openQuiet(world, world.tickets - count, say);
   await untilWorkedOff(world, say);

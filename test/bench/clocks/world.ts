@@ -30,7 +30,7 @@ export type World = Sizes & {
 };
 
 /** What it takes to open tickets and read their events, on any stack. */
-export type Desk = Pick<World, 'client' | 'store' | 'tickets'>;
+export type Desk = Pick<World, 'client' | 'store'>;
 
 const readyAt = async (worker: string): Promise<boolean> => {
   const response = await fetch(`${worker}/readyz`, { signal: AbortSignal.timeout(1_000) }).catch(

@@ -1,7 +1,7 @@
 import { eventLateness } from '../clocks/event-lateness.ts';
-import { type Measured, runParts, type Say } from '../part.ts';
+import { fairness } from '../clocks/fairness.ts';
+import { chosen, type Measured, runParts, type Say } from '../part.ts';
 import { cost } from './cost.ts';
-import { fairness } from './fairness.ts';
 import { withWorld } from './world.ts';
 
 /** Lateness comes last, because its open tickets would slow the others down. */
@@ -13,6 +13,5 @@ export const cluster = (
   say: Say,
   { tickets, cases }: { tickets: number; cases: string[] },
 ): Promise<Measured> => {
-  const chosen = Object.entries(clusterCases).filter(([name]) => cases.includes(name));
-  return withWorld(tickets, say, (world) => runParts(Object.fromEntries(chosen), world, reps, say));
+  return withWorld(tickets, say, (world) => runParts(chosen(clusterCases, cases), world, reps, say));
 };

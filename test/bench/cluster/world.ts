@@ -2,16 +2,10 @@ import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
 import { type Cluster, startCluster } from '@perennial/test-faults/cluster/start';
 import { openAside } from '@perennial/testkit/stack/aside';
-import type { Desk } from '../clocks/world.ts';
+import type { World as Served } from '../clocks/fairness.ts';
 import type { Say } from '../part.ts';
 
-export type World = Desk & {
-  cluster: Cluster;
-  /** The address of an intake replica; they take turns. */
-  intakeFor: (turn: number) => string;
-  /** An agent's key of the demo vendor. */
-  key: string;
-};
+export type World = Served & { cluster: Cluster; tickets: number };
 
 export const withWorld = async <T>(
   tickets: number,
@@ -27,5 +21,13 @@ export const withWorld = async <T>(
   const intakeFor = (turn: number): string => cluster.replicas[turn % cluster.replicas.length]?.intake ?? '';
   await seedRegisters(store, intakeFor(0), Date.now());
   const { agent: key } = await createDemoKeys(store, Date.now());
-  return await work({ cluster, client: temporal.client, store, tickets, intakeFor, key });
+  return await work({
+    cluster,
+    mongodb: ready.mongodb,
+    client: temporal.client,
+    store,
+    tickets,
+    intakeFor,
+    key,
+  });
 };

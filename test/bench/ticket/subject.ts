@@ -1,21 +1,27 @@
-import { type Measured, runParts, type Say } from '../part.ts';
+import { fairness } from '../clocks/fairness.ts';
+import { chosen, type Measured, type Part, runParts, type Say } from '../part.ts';
 import { bundleSize } from './bundle-size.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { projectionLag } from './projection-lag.ts';
 import { timerLateness } from './timer-lateness.ts';
-import { startWorld } from './world.ts';
+import { startWorld, type World } from './world.ts';
 
-/** All figures of the ticket flow, on a private stack. Timers last: what they leave open would slow the others down. */
-export const ticket = async (reps: number, say: Say): Promise<Measured> => {
+/** The last two leave many tickets open, which would slow the others down. */
+export const ticketCases: Record<string, Part<World>> = {
+  bundle: bundleSize,
+  intake: intakeRates,
+  lifecycle,
+  projection: projectionLag,
+  fairness: (world, reps, say) => fairness({ ...world, intakeFor: () => world.intake }, reps, say),
+  timers: timerLateness,
+};
+
+/** The figures of the ticket flow, on a private local stack. */
+export const ticket = async (reps: number, say: Say, { cases }: { cases: string[] }): Promise<Measured> => {
   const world = await startWorld();
   try {
-    return await runParts(
-      { bundleSize, intakeRates, lifecycle, projectionLag, timerLateness },
-      world,
-      reps,
-      say,
-    );
+    return await runParts(chosen(ticketCases, cases), world, reps, say);
   } finally {
     await world.stop();
   }

@@ -20,6 +20,7 @@ export type World = {
   /** API key of an agent of the demo's vendor. */
   key: string;
   bareQueue: string;
+  mongodb: string;
   /** Of every process that takes part, by name. */
   pids: Record<string, number>;
   stop: () => Promise<void>;
@@ -62,6 +63,7 @@ export const startWorld = async (): Promise<World> => {
       intake: ready.intake,
       key: ready.keys.agent,
       bareQueue,
+      mongodb: ready.mongodb,
       pids: { ...stack.pids(), bareWorker: bareWorker.pid },
       stop,
     };

@@ -4,19 +4,27 @@ import { withClient } from '@perennial/store/core/bulk-client';
 import { until } from '@perennial/test-faults/cluster/until';
 import { openTicket } from '@perennial/test-faults/driver';
 import { percentile, type Result, resultOf } from '@perennial/testkit/bench/statistics';
-import { untilWorkedOff } from '../clocks/event-lateness.ts';
-import { planDeadlines } from '../clocks/plan-deadlines.ts';
-import { tenant } from '../clocks/tickets.ts';
 import type { Part, Say } from '../part.ts';
 import { timed } from '../ticket/load.ts';
-import type { World } from './world.ts';
+import { untilWorkedOff } from './event-lateness.ts';
+import { planDeadlines } from './plan-deadlines.ts';
+import { tenant } from './tickets.ts';
+import type { Desk } from './world.ts';
+
+export type World = Desk & {
+  mongodb: string;
+  /** The address of an intake replica; they take turns. */
+  intakeFor: (turn: number) => string;
+  /** An agent's key of the demo vendor. */
+  key: string;
+};
 
 const plan = { count: 40, everyMs: 500, perTicketMs: 50 };
 const burst = { tickets: 400, clients: 32 };
 
 /** The time from each due instant until its event is stored. `meanwhile` starts at the first. */
 const latenessMs = (world: World, say: Say, meanwhile: () => Promise<unknown>): Promise<number[]> =>
-  withClient(world.cluster.mongodb.uri, async (client) => {
+  withClient(world.mongodb, async (client) => {
     const late: number[] = [];
     const match = { 'fullDocument.tenant': tenant, 'fullDocument.event.kind': /^clock-/ };
     await using events = client
