@@ -8,7 +8,7 @@ import { post } from './tickets.ts';
 import type { World } from './world.ts';
 
 const count = 96;
-const warmUps = 5;
+const warmUps = 4;
 const lanes = 16;
 const patienceMs = 60_000;
 
@@ -22,7 +22,7 @@ const firstTaskDone = async (client: Client, workflowId: string): Promise<void> 
       if (!(e instanceof WorkflowNotFoundError)) throw e;
     }
     if (Date.now() > until) throw new Error(`${workflowId} had no first workflow task in ${patienceMs} ms`);
-    await wait(20);
+    await wait(100);
   }
 };
 

@@ -117,6 +117,8 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
         ...restoreHoldActivities(store),
       },
       maxCachedWorkflows: deps.maxCachedWorkflows ?? 2_000,
+      // One thread runs them in order of arrival. A backlog must stay on the server, which serves the vendors in turns.
+      maxConcurrentWorkflowTaskExecutions: 10,
     }),
     Worker.create({
       ...base,

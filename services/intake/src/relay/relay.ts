@@ -17,11 +17,11 @@ export type RelayDeps = {
 /** Longer than a start may take. A row that met an outage is looked at again when this has run out. */
 const leaseMs = 8_000;
 const batch = 64;
-/** Starts under way at once: more only queue up at the server. */
-const lanes = 16;
+/** Concurrent starts. More would only queue up at the server, ahead of other vendors' timers. */
+const lanes = 8;
 const maxAttempts = 10;
 /** For this long, a burst of new records gets the CPU to be accepted, and their starts go one at a time. */
-const yieldMs = 2_000;
+const yieldMs = 3_000;
 
 /**
  * Starts one batch and returns its size. `over` ends it early, and the remaining rows are due again when their lease
@@ -69,7 +69,7 @@ export const relayOnce = async (
 };
 
 /** `wake` is called for each new record. One within this time of the last means that a burst is still going on. */
-const burstGapMs = 200;
+const burstGapMs = 500;
 
 export const runRelay = (deps: RelayDeps, intervalMs = 250): Poller => {
   let wokenAt = Number.NEGATIVE_INFINITY;
