@@ -151,16 +151,3 @@ test('an outbox that cannot be read is tried again', async () => {
   await vi.waitFor(() => expect(started).toEqual(['a']));
   await relay.stop();
 });
-
-test('during a burst, starts go one at a time until a row has waited 3 s', async () => {
-  const running = { now: 0, seen: [] as number[] };
-  const w = world([...'abcdefgh'], async () => {
-    running.seen.push(++running.now);
-    await new Promise((resolve) => setImmediate(resolve));
-    running.now -= 1;
-    w.clock.now += 750;
-  });
-  await relayOnce(w.deps, undefined, () => true);
-  expect(running.seen).toEqual([1, 1, 1, 1, 1, 2, 3, 4]);
-  expect(w.rows.size).toBe(0);
-});

@@ -18,19 +18,13 @@ export type RelayDeps = {
 const leaseMs = 8_000;
 const batch = 64;
 /** Concurrent starts. More would only queue up at the server, ahead of other vendors' timers. */
-const lanes = 8;
+const lanes = 4;
 const maxAttempts = 10;
-/** For this long, a burst of new records gets the CPU to be accepted, and their starts go one at a time. */
-const yieldMs = 3_000;
 
-/**
- * Starts one batch and returns its size. `over` ends it early, and the remaining rows are due again when their lease
- * expires. `isBursting` tells whether new records are still arriving.
- */
+/** One turn: answers how many rows were taken. `over` ends it early; rows not reached keep their lease until it runs out. */
 export const relayOnce = async (
   { starts, start, isTransient, now, logger }: RelayDeps,
   over: () => boolean = () => false,
-  isBursting: () => boolean = () => false,
 ): Promise<number> => {
   const rows = await starts.lease(now(), leaseMs, batch);
   const waiting = [...rows];
@@ -56,34 +50,16 @@ export const relayOnce = async (
       }
     });
   };
-  const work = async (goesOn: () => boolean): Promise<void> => {
-    while (goesOn() && !away && !over()) {
-      const row = waiting.shift();
-      if (!row) return;
-      await relay(row);
-    }
+  const work = async (): Promise<void> => {
+    for (let row = waiting.shift(); row && !away && !over(); row = waiting.shift()) await relay(row);
   };
-  await work(() => isBursting() && waiting.every(({ createdAt }) => now() - createdAt < yieldMs));
-  await Promise.all(Array.from({ length: Math.min(lanes, waiting.length) }, () => work(() => true)));
+  await Promise.all(Array.from({ length: Math.min(lanes, rows.length) }, work));
   return rows.length;
 };
 
-/** `wake` is called for each new record. One within this time of the last means that a burst is still going on. */
-const burstGapMs = 500;
-
-export const runRelay = (deps: RelayDeps, intervalMs = 250): Poller => {
-  let wokenAt = Number.NEGATIVE_INFINITY;
-  const isBursting = (): boolean => deps.now() - wokenAt < burstGapMs;
-  const { wake, stop } = poll({
-    work: async (stopping) => (await relayOnce(deps, () => stopping.aborted, isBursting)) > 0,
+export const runRelay = (deps: RelayDeps, intervalMs = 250): Poller =>
+  poll({
+    work: async (stopping) => (await relayOnce(deps, () => stopping.aborted)) > 0,
     intervalMs,
     onError: (err) => deps.logger.warn({ err }, 'failed to read the start outbox; will retry'),
   });
-  return {
-    wake: () => {
-      wokenAt = deps.now();
-      wake();
-    },
-    stop,
-  };
-};
