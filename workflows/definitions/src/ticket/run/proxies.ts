@@ -4,7 +4,7 @@ import type { TicketActivities } from '../activities.ts';
 
 const retry = { initialInterval: '500ms', maximumInterval: '10s' } as const;
 /** A command waits for these activities, so they must resume soon after the store does. */
-const quickRetry = { ...retry, maximumInterval: '2s' } as const;
+const quickRetry = { ...retry, maximumInterval: '1s' } as const;
 
 const { planClocks } = proxyLocalActivities<TicketActivities>({
   startToCloseTimeout: '10s',
