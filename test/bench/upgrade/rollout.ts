@@ -51,7 +51,7 @@ export const rollout =
       const waves = Array.from({ length: sites / few }, () => few);
       const began = performance.now();
       await bareClient.workflow.execute('bareFleet', {
-        ...{ taskQueue: bareQueue, workflowId: id, workflowExecutionTimeout: '10m' },
+        ...{ taskQueue: bareQueue, workflowId: id, workflowExecutionTimeout: '2h' },
         args: [waves, activities, Math.ceil(own / waves.length)],
       });
       return { seconds: (performance.now() - began) / 1_000, id };

@@ -11,6 +11,7 @@ import type { UpgradeActivities } from '@perennial/definitions/upgrade/activitie
 import { openStore } from '@perennial/store/open';
 import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
 import { bundleWorkflows } from '@perennial/worker/bundle';
+import { workflowTasksAtOnce } from '@perennial/worker/run';
 import { signedByName } from '@perennial/worker/testing/signed-by-name';
 import { DefaultLogger, NativeConnection, Runtime, Worker } from '@temporalio/worker';
 import { heldMb } from './held-memory.ts';
@@ -46,6 +47,7 @@ const workers = await Promise.all([
     ...base,
     taskQueue: `${queue}-flow`,
     workflowBundle: await bundleWorkflows(),
+    maxConcurrentWorkflowTaskExecutions: workflowTasksAtOnce,
     activities: {
       ...siteRecords(deps),
       ...upgradeRecords(deps),

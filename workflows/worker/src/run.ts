@@ -83,6 +83,9 @@ const stepDepsOf = ({ store, connectors }: WorkerDeps): StepDeps => ({
   reports: store.migrationReports,
 });
 
+/** One thread runs them in order of arrival. A backlog must stay on the server, which serves the vendors in turns. */
+export const workflowTasksAtOnce = 10;
+
 export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
   const { queues, workflowBundle, connectors } = deps;
   const store = selfHealing(deps.store);
@@ -117,8 +120,7 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
         ...restoreHoldActivities(store),
       },
       maxCachedWorkflows: deps.maxCachedWorkflows ?? 2_000,
-      // One thread runs them in order of arrival. A backlog must stay on the server, which serves the vendors in turns.
-      maxConcurrentWorkflowTaskExecutions: 10,
+      maxConcurrentWorkflowTaskExecutions: workflowTasksAtOnce,
     }),
     Worker.create({
       ...base,
