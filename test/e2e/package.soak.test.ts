@@ -2,7 +2,16 @@
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -231,6 +240,24 @@ test('the commands and settings of the systemd units, as plain processes', { tim
   symlinkSync(process.execPath, join(prefix, 'bin/node'));
   for (const folder of ['lib', 'backups'])
     mkdirSync(join(root, 'var', folder, 'perennial'), { recursive: true });
+
+  const units = readdirSync(join(rootOf(), 'deploy/systemd')).filter((name) =>
+    /^perennial(?!-site).*\.(service|target|timer)$/.test(name),
+  );
+  const verify = (edit = (text: string) => text) => {
+    for (const name of units) writeFileSync(join(root, name), edit(read(name)));
+    return runAsUser(root, [
+      'sh',
+      '-c',
+      'systemd-analyze verify "$@" 2>&1',
+      'sh',
+      ...units.map((name) => `./${name}`),
+    ]);
+  };
+  if (existsSync('/usr/bin/systemd-analyze')) {
+    expect(await verify()).toBe('');
+    expect(await verify((text) => text.replace('Restart=always', 'Restart=often'))).toContain('often');
+  }
 
   expect(await once(launch('perennial-setup.service'), 'exit')).toEqual([0, null]);
   const offsets = {
