@@ -8,7 +8,11 @@ import type { Locale } from '@perennial/messages/translate';
 import { formatDuration } from '../duration.ts';
 
 /** Each figure's name and value. Availability keeps its decimals, because targets such as 99.95 % need them. */
-export const preventionFacts = (figures: Prevention, locale: Locale): [string, string][] =>
+export const preventionFacts = (
+  figures: Prevention,
+  locale: Locale,
+  t: ReturnType<typeof quarterlyMessages> = quarterlyMessages(locale),
+): [string, string][] =>
   preventionRows(figures).map(([name, value]) => {
     const hours = `${value / 3_600_000} h`;
     const texts = {
@@ -16,5 +20,5 @@ export const preventionFacts = (figures: Prevention, locale: Locale): [string, s
       count: String(value),
       duration: name === 'customizationMs' ? hours : formatDuration(value, locale),
     };
-    return [quarterlyMessages(locale)(`prevention.${name}`), texts[preventionUnits[name]]];
+    return [t(`prevention.${name}`), texts[preventionUnits[name]]];
   });

@@ -98,7 +98,7 @@ const Report = ({ of }: { of: Of }) => {
         {report.prevention ? (
           <Grid.Col span={{ base: 12, lg: 8 }}>
             <Section title={tReport('prevention')}>
-              <Facts rows={preventionFacts(report.prevention, locale)} />
+              <Facts rows={preventionFacts(report.prevention, locale, tReport)} />
             </Section>
           </Grid.Col>
         ) : null}
