@@ -6,11 +6,13 @@ import { bundleWorkflowCode, DefaultLogger } from '@temporalio/worker';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 
-const workflowsPath = fileURLToPath(import.meta.resolve('@perennial/definitions/workflows'));
-const interceptorsPath = fileURLToPath(import.meta.resolve('@perennial/definitions/telemetry/interceptors'));
-
-const bundle = (): Promise<{ code: string }> =>
-  bundleWorkflowCode({
+const bundle = (): Promise<{ code: string }> => {
+  // Resolved here, because the installed package loads this module and does not have these sources.
+  const workflowsPath = fileURLToPath(import.meta.resolve('@perennial/definitions/workflows'));
+  const interceptorsPath = fileURLToPath(
+    import.meta.resolve('@perennial/definitions/telemetry/interceptors'),
+  );
+  return bundleWorkflowCode({
     failureConverterPath,
     workflowsPath,
     workflowInterceptorModules: [interceptorsPath],
@@ -20,6 +22,7 @@ const bundle = (): Promise<{ code: string }> =>
     // Stack traces need the map, and file and line of it; the sources themselves lie on the disk of whoever reads one.
     webpackConfigHook: (config) => ({ ...config, devtool: 'inline-nosources-cheap-module-source-map' }),
   });
+};
 
 /** Where the installed package keeps the prebuilt bundle. */
 export const prebuiltBundle = 'workflows/worker/workflow-bundle.js';
