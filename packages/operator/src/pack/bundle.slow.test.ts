@@ -12,8 +12,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
+import { services } from '@perennial/devstack/services';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Bundled, bundle, copyAssets } from './bundle.ts';
 
@@ -110,4 +111,17 @@ test('the package depends on what the bundle imports, in the versions that the w
     expect([...new Set(workspaces.flatMap((one) => one.dependencies?.[name] ?? []))], name).toEqual([
       version,
     ]);
+});
+
+test('the services load with only the declared dependencies, and get as far as reading their settings', () => {
+  for (const name of Object.keys(dependencies)) {
+    mkdirSync(dirname(join(dist, 'node_modules', name)), { recursive: true });
+    symlinkSync(join(root, 'node_modules', name), join(dist, 'node_modules', name));
+  }
+  // The console needs no settings, and would start.
+  for (const { main } of services.filter(({ name }) => name !== 'console')) {
+    const program = join(dist, main.replace(/ts$/, 'js'));
+    const { stderr } = spawnSync(process.execPath, [program], { env: {}, encoding: 'utf8' });
+    expect(stderr, main).toContain('MONGODB_URI');
+  }
 });
