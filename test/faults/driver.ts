@@ -28,6 +28,20 @@ export const steps = (): [command: string, body: object][] => [
   ['accept', {}],
 ];
 
+/** The events that a ticket has exactly once after `steps`. */
+export const eventsOnce = [
+  'opened',
+  'acknowledged',
+  'triaged',
+  'responded',
+  'started',
+  'update-posted',
+  'fix-proposed',
+  'resolved',
+  'accepted',
+  'closed',
+];
+
 /** Repeats one request with one key until it is answered; only an outage is worth repeating. */
 export const insist = async (url: string, key: string, body: object): Promise<Answer> => {
   const idempotencyKey = randomUUID();

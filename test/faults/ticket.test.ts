@@ -5,7 +5,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type Aside, openAside } from '@perennial/testkit/stack/aside';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { type Answer, liveTicket, openTicket, steps } from './driver.ts';
+import { type Answer, eventsOnce, liveTicket, openTicket, steps } from './driver.ts';
 import { readFaults } from './env.ts';
 import { pick, seeded } from './random.ts';
 import { type Receiver, startReceiver } from './receiver.ts';
@@ -77,19 +77,6 @@ const kindsOf = async (no: string): Promise<string[]> => {
   return items.map((e) => e.kind);
 };
 
-const once = [
-  'opened',
-  'acknowledged',
-  'triaged',
-  'responded',
-  'started',
-  'update-posted',
-  'fix-proposed',
-  'resolved',
-  'accepted',
-  'closed',
-];
-
 test(`${faults} kills (seed ${seed}): nothing is lost, nothing happens twice`, {
   timeout: (faults + 1) * recoveryMs,
 }, async () => {
@@ -116,7 +103,7 @@ test(`${faults} kills (seed ${seed}): nothing is lost, nothing happens twice`, {
   for (const { no, state } of answers) {
     expect(state).toBe('closed');
     const kinds = await kindsOf(no);
-    for (const kind of once)
+    for (const kind of eventsOnce)
       expect(
         kinds.filter((k) => k === kind),
         `${kind} of ${no} after killing ${killed}`,

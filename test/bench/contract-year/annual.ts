@@ -1,6 +1,6 @@
 /** The annual report and a what-if over one contract's tickets, which the real reducer has played. */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { casesOf, writeCase } from '@perennial/devstack/demo/history/seed';
 import { demoRegisters } from '@perennial/devstack/demo/registers';
@@ -15,6 +15,7 @@ import { contextOf, withClient } from '@perennial/store/core/bulk-client';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack } from '@perennial/testkit/stack/start';
 import type { Part } from '../part.ts';
+import { peakMb } from '../usage.ts';
 
 const [firstNumber, played] = [100_000, 125];
 
@@ -71,8 +72,7 @@ export const annualReport: Part<{ tickets: number }> = async ({ tickets }, reps,
     const headers = { 'authorization': `Bearer ${keys?.lead}`, 'content-type': 'application/json' };
     const measure = async (id: string, service: 'intake' | 'reporting', url: string, body?: string) => {
       const proc = `/proc/${stack.pids()[service]}`;
-      const megabytes = (): number =>
-        Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`${proc}/status`, 'utf8'))?.[1]) / 1_024;
+      const megabytes = (): number => peakMb(stack.pids()[service]);
       // Resets Linux's peak resident size.
       writeFileSync(`${proc}/clear_refs`, '5');
       const [before, times]: [number, number[]] = [megabytes(), []];

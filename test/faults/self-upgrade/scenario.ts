@@ -17,7 +17,7 @@ import { everyItem } from '@perennial/store/every-item';
 import { openStore } from '@perennial/store/open';
 import { expect, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { insist, liveTicket, openTicket, steps } from '../driver.ts';
+import { eventsOnce, insist, liveTicket, openTicket, steps } from '../driver.ts';
 import { compareWithIdeal } from '../migration/measure.ts';
 import { type Front, openFront } from './front.ts';
 
@@ -33,18 +33,6 @@ type Scenario = {
 const say = (line: string): void => void process.stdout.write(`${new Date().toISOString()} ${line}\n`);
 const legacy = { rows: 6_000, seed: 7, flavour: 'postgres', faults: 'none' } as const;
 const scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'self-upgrade' };
-const eventsOnce = [
-  'opened',
-  'acknowledged',
-  'triaged',
-  'responded',
-  'started',
-  'update-posted',
-  'fix-proposed',
-  'resolved',
-  'accepted',
-  'closed',
-];
 
 const checkTickets = async (uri: string, numbers: string[]): Promise<void> => {
   const store = openStore({ uri });
