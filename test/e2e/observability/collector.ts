@@ -36,7 +36,7 @@ const spansOf = (request: Buffer): Span[] =>
       };
     });
 
-/** Also stands in for the monitor of the dead-man's switch, at `/ping`. */
+/** Also acts as the monitor of the dead-man's switch, at `/ping`. */
 export const startCollector = async () => {
   const [bodies, spans, pings]: [Buffer[], Span[], number[]] = [[], [], []];
   const server = createServer(async (request, response) => {

@@ -1,6 +1,6 @@
-/** The checker. It compares what clients were told with what is stored, and uses none of Perennial's code. */
+/** The checker. It compares the clients' responses with the stored data, and uses none of Perennial's code. */
 
-/** A write that a client was told had succeeded, and the event that it must have caused. */
+/** An acknowledged write, and the event that it must have caused. */
 export type Ack = { no: string; kind: string; sentAt: number; ackedAt: number };
 
 export type Refusal = { path: string; status: number; retryAfter: string | null; body: string };

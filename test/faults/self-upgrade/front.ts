@@ -1,4 +1,4 @@
-/** Stands in for a load balancer and for clients that retry, by wrapping `fetch` for requests to intake. */
+/** Simulates a load balancer and clients that retry, by wrapping `fetch` for requests to intake. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { onTestFinished, vi } from 'vitest';
 

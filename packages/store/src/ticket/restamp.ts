@@ -13,7 +13,7 @@ export const restamp = async ({ rows, now }: StoreContext, written: TicketRow[])
   try {
     await keepAhead(Math.min(...written.map((row) => row.position)), now, stamp);
   } catch (e) {
-    // They are stored: a caller who is told of an outage would write them again. Boards read anew each minute.
+    // The tickets are stored, so an error would only cause a needless retry. Boards refetch every minute.
     if (!isOutage(e)) throw e;
   }
 };
