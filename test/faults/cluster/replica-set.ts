@@ -21,6 +21,12 @@ export type ReplicaSet = {
 
 export const memberNames = ['mongod-1', 'mongod-2', 'mongod-3'] as const;
 
+const parameters = [
+  'diagnosticDataCollectionEnabled=false',
+  // By default a secondary tries a frozen primary for another 7 s, during which the new one has no majority for its writes.
+  'oplogFetcherSteadyStateMaxFetcherRestarts=0',
+];
+
 /** `start` runs a member and resolves when it listens. */
 export const startReplicaSet = async (
   place: Place,
@@ -72,7 +78,7 @@ export const startReplicaSet = async (
             '--oplogSize',
             '512',
           ],
-          ...['--setParameter', 'diagnosticDataCollectionEnabled=false'],
+          ...parameters.flatMap((parameter) => ['--setParameter', parameter]),
         ],
         env: place.env,
         cwd: place.dir,
