@@ -1,4 +1,4 @@
-/** Three MongoDB members with default election settings, and an account that may only read and write. */
+/** Three MongoDB members with the default election timeout, and an account that may only read and write. */
 import { randomBytes } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -26,6 +26,9 @@ const parameters = [
   // By default a secondary tries a frozen primary for another 7 s, during which the new one has no majority for its writes.
   'oplogFetcherSteadyStateMaxFetcherRestarts=0',
 ];
+
+/** A secondary reports to a frozen primary for 30 s. Until then the new one commits only once per heartbeat, by default 2 s. */
+const settings = { heartbeatIntervalMillis: 500 };
 
 /** `start` runs a member and resolves when it listens. */
 export const startReplicaSet = async (
@@ -95,7 +98,7 @@ export const startReplicaSet = async (
   );
   const [first] = memberNames;
   await send('', first, {
-    replSetInitiate: { _id: 'cluster', members: hosts.map((host, _id) => ({ _id, host })) },
+    replSetInitiate: { _id: 'cluster', members: hosts.map((host, _id) => ({ _id, host })), settings },
   });
   isInitiated = true;
   const leader = await until('a first primary', async () => {
