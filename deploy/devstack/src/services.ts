@@ -80,6 +80,14 @@ export const consoleProxyEnv = (
   REPORTING_INTERNAL_URL: env.REPORTING_INTERNAL_URL || local.reporting,
 });
 
+/** Defaults for every Node process of a stack. `root` is where its programs are kept. */
+export const nodeEnv = (root: string): Record<string, string> => ({
+  // glibc would keep freed memory in a separate arena for each thread.
+  MALLOC_ARENA_MAX: '2',
+  // Saves time at each start, and the memory of the type stripper.
+  NODE_COMPILE_CACHE: join(root, '.devstack', 'compiled'),
+});
+
 export const serviceSpec = (
   process_: NodeProcess,
   place: Place,
@@ -91,10 +99,7 @@ export const serviceSpec = (
   args: [...(process_.nodeArgs ?? []), entryPoint(process_.main)],
   env: {
     LOG_LEVEL: 'info',
-    // glibc would keep freed memory in a separate arena for each thread.
-    MALLOC_ARENA_MAX: '2',
-    // What was compiled once is not compiled at each start.
-    NODE_COMPILE_CACHE: join(place.root, '.devstack', 'compiled'),
+    ...nodeEnv(place.root),
     ...place.env,
     ...env,
     PORT: `${ports[process_.name]}`,

@@ -4,7 +4,6 @@ import { openStore } from '@perennial/store/open';
 import { ensureSearchAttributes } from '@perennial/temporal/search-attributes';
 import { Connection, type ConnectionOptions, isGrpcServiceError } from '@temporalio/client';
 import { msToTs } from '@temporalio/common';
-import { pingTemporal } from './daemons/temporal.ts';
 import type { RemoteTemporal } from './env.ts';
 import { StartFailure } from './process/await-ready.ts';
 
@@ -26,6 +25,22 @@ const status = { notFound: 5, alreadyExists: 6 } as const;
 const hasStatus = (error: unknown, code: number): boolean => isGrpcServiceError(error) && error.code === code;
 
 const retentionDays = 30;
+
+/** Throws when the server or the namespace does not answer in time. */
+export const pingTemporal = async (
+  options: ConnectionOptions,
+  namespace: string,
+  timeoutMs: number,
+): Promise<void> => {
+  const connection = await Connection.connect({ ...options, connectTimeout: timeoutMs });
+  try {
+    await connection.withDeadline(Date.now() + timeoutMs, () =>
+      connection.workflowService.describeNamespace({ namespace }),
+    );
+  } finally {
+    await connection.close();
+  }
+};
 
 /** Throws when the server does not respond. A missing namespace is accepted: `setUpTemporal` creates it. */
 export const reachTemporal = ({ connection, namespace }: RemoteTemporal): Promise<void> =>

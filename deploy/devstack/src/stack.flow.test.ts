@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { accepts, answersReady } from './daemons/probe.ts';
-import { pingTemporal } from './daemons/temporal.ts';
 import { randomBase } from './ports.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { claim, release } from './process/claim.ts';
 import { type Identity, identify, isRunning } from './process/identity.ts';
 import { readRegistry } from './process/registry.ts';
 import { type Ready, readReady, readyFile } from './ready.ts';
+import { pingTemporal } from './setup-remote.ts';
 import { AlreadyRunning, runStack } from './stack.ts';
 import { stackOptions } from './testing/stack-options.ts';
 

@@ -8,6 +8,7 @@ import { join, resolve } from 'node:path';
 import { anchorsFolder } from './anchors.ts';
 import { authSecret } from './auth-secret.ts';
 import { mailSpec } from './daemons/mail.ts';
+import type { MongodOptions } from './daemons/mongod.ts';
 import { prepareStore, storeFolders } from './daemons/store.ts';
 import { temporalSpec } from './daemons/temporal.ts';
 import { temporalUiSpec } from './daemons/temporal-ui.ts';
@@ -28,7 +29,15 @@ import { ensureProgram } from './programs.ts';
 import { type Addresses, addressesOf, type Demo, type Ready, readyFile, writeReady } from './ready.ts';
 import { redact } from './redact.ts';
 import { consoleProxyEnv, type NodeProcess, serviceEnv, serviceSpec } from './services.ts';
-import { reachTemporal } from './setup-remote.ts';
+
+export type StackHooks = Pick<MongodOptions, 'becomePrimary'> & {
+  /** Throws when a remote store does not answer. */
+  pingStore?: (uri: string) => Promise<void>;
+  /** Creates search attributes and indexes, before the services start. */
+  prepare?: (addresses: Addresses, temporal: RemoteTemporal) => Promise<void>;
+  /** Runs once the services are ready. */
+  seed?: (addresses: Addresses) => Promise<Demo | undefined>;
+};
 
 export type StackOptions = {
   place: Place;
@@ -51,14 +60,7 @@ export type StackOptions = {
   detached: boolean;
   log: (line: string) => void;
   signal: AbortSignal;
-  hooks?: {
-    /** Throws when a remote store does not answer. */
-    pingStore?: (uri: string) => Promise<void>;
-    /** Search attributes, indexes: before services start. */
-    prepare?: (addresses: Addresses, temporal: RemoteTemporal) => Promise<void>;
-    /** After services serve. */
-    seed?: (addresses: Addresses) => Promise<Demo | undefined>;
-  };
+  hooks?: StackHooks;
 };
 
 export type Stack = {
@@ -151,7 +153,10 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
   };
   try {
     const { temporal, store } = remote;
-    if (temporal) await reachable('TEMPORAL_ADDRESS', temporal.address, () => reachTemporal(temporal));
+    if (temporal) {
+      const { reachTemporal } = await import('./setup-remote.ts');
+      await reachable('TEMPORAL_ADDRESS', temporal.address, () => reachTemporal(temporal));
+    }
     if (store) await reachable('MONGODB_URI', redact(store), async () => hooks.pingStore?.(store));
     if (options.fresh) wipe(place.dir);
     mkdirSync(join(place.dir, 'mail'), { recursive: true });
@@ -169,7 +174,12 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     if (!temporal) await ensureProgram('temporal', place.root);
     const localStore = store
       ? undefined
-      : await prepareStore({ ...options, port: ports.store, parameters: options.storeParameters ?? [] });
+      : await prepareStore({
+          ...options,
+          ...hooks,
+          port: ports.store,
+          parameters: options.storeParameters ?? [],
+        });
     const started = [
       ...(temporal ? [] : [family.add(temporalSpec(place, ports, options.disposable, intakeUrl))]),
       ...(localStore ? [family.add(localStore)] : []),

@@ -4,22 +4,18 @@ import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { demoErp, stopDemoErp } from './demo/erp.ts';
-import { seedMailGateway } from './demo/mail.ts';
-import { seedDemo } from './demo/seed.ts';
-import { whyNoDemo } from './demo/wanted.ts';
-import { connectDemoErp } from './demo/year/dashboards.ts';
-import { type Environment, inherited, remoteStore, remoteTemporal } from './env.ts';
+import { setFlagsFromString } from 'node:v8';
+import { stopDemoErp } from './demo/erp.ts';
+import { type Environment, inherited, remoteTemporal } from './env.ts';
 import { givenIn } from './given.ts';
 import { entryPoint, toolsRoot } from './here.ts';
-import { masterKeyOf } from './master-key.ts';
 import { argumentsOf, OptionError, type StartOptions } from './options.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { holder } from './process/claim.ts';
 import { logTail } from './process/supervised.ts';
 import { readReady } from './ready.ts';
-import { services } from './services.ts';
-import { pingStore, setUpStore, setUpTemporal } from './setup-remote.ts';
+import { nodeEnv, services } from './services.ts';
+import { openSetUp } from './set-up-hooks.ts';
 import { AlreadyRunning, runStack } from './stack.ts';
 import { failWith, say, summary } from './talk.ts';
 
@@ -39,19 +35,9 @@ const showRunning = async (dir: string, pid: number, signal: AbortSignal): Promi
   );
 };
 
-/** The start does not wait for a slow download of PostgreSQL, and does not fail with it. */
-const connectErp = async (mongodb: string, master: Uint8Array): Promise<void> => {
-  const connected = connectDemoErp(mongodb, master).catch((error: unknown) =>
-    say(
-      `Acme's dashboards have no data, because the demo ERP failed to start: ${error instanceof Error ? error.message : error}`,
-    ),
-  );
-  const isLate = await Promise.race([connected.then(() => false), sleep(5_000, true, { ref: false })]);
-  if (isLate) say("The demo ERP is still starting. Acme's dashboards show data as soon as it runs.");
-};
-
 const runInForeground = async (options: UpOptions, env: Environment, signal: AbortSignal): Promise<void> => {
-  const { dir, stories } = options;
+  const { dir } = options;
+  const { hooks, close } = openSetUp(options, env);
   const stack = await runStack({
     place: { root: toolsRoot(env), dir, env: inherited(env, remoteTemporal(env) === undefined) },
     env,
@@ -63,29 +49,8 @@ const runInForeground = async (options: UpOptions, env: Environment, signal: Abo
     detached: true,
     log: say,
     signal,
-    hooks: {
-      pingStore,
-      prepare: async (addresses, temporal) => {
-        await Promise.all([setUpTemporal(temporal), setUpStore(addresses.mongodb)]);
-      },
-      seed: async (addresses) => {
-        if (options.demo === false) return undefined;
-        const why = options.demo
-          ? undefined
-          : await whyNoDemo(addresses.mongodb, dir, remoteStore(env) !== undefined);
-        if (why === undefined) {
-          if (stories) void demoErp();
-          const demo = await seedDemo({ ...addresses, dir, stories, history: stories });
-          const master = Buffer.from(env.PERENNIAL_MASTER_KEY || masterKeyOf(dir), 'base64');
-          await seedMailGateway(addresses.mongodb, dir, master);
-          if (stories) await connectErp(addresses.mongodb, master);
-          return demo;
-        }
-        say(`No demo data is added because ${why}. Use --demo to add it anyway.`);
-        return undefined;
-      },
-    },
-  });
+    hooks,
+  }).finally(close);
   say(`\n${summary(stack.ready, dir)}\nPerennial is up`);
   // The timer keeps the process alive even while no child happens to run.
   while (!signal.aborted) await sleep(1 << 30, undefined, { signal }).catch(() => undefined);
@@ -104,7 +69,11 @@ const runInBackground = async (options: UpOptions, env: Environment, signal: Abo
   const file = join(dir, 'supervisor.log');
   const log = openSync(file, 'w', 0o600);
   const args = [entryPoint('deploy/devstack/src/start.ts'), ...argumentsOf(options)];
-  const child = spawn(process.execPath, args, { env, detached: true, stdio: ['ignore', log, log] });
+  const child = spawn(process.execPath, args, {
+    env: { ...nodeEnv(toolsRoot(env)), ...env },
+    detached: true,
+    stdio: ['ignore', log, log],
+  });
   closeSync(log);
   signal.addEventListener('abort', () => child.kill('SIGTERM'));
   say(`starting in the background; output goes to ${file}`);
@@ -130,6 +99,8 @@ export const reportFailure = (error: unknown): void => {
 
 /** Resolves when the stack has stopped, or with `detach` when it is up. A failure is printed and sets the exit code. */
 export const up = async (options: UpOptions, env: Environment): Promise<void> => {
+  // Polling the children during the start would grow the young generation to 100 MB.
+  setFlagsFromString('--semi-space-growth-factor=1');
   const abort = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(name, () => abort.abort(new Interrupted(name)));

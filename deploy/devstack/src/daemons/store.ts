@@ -4,9 +4,9 @@ import type { Place } from '../place.ts';
 import type { ChildSpec } from '../process/supervised.ts';
 import { withChildren } from '../process/with-children.ts';
 import { localStoreUri } from '../ready.ts';
-import { mongodSpec } from './mongod.ts';
+import { type MongodOptions, mongodSpec } from './mongod.ts';
 
-export type LocalStoreOptions = {
+export type LocalStoreOptions = Pick<MongodOptions, 'becomePrimary'> & {
   place: Place;
   port: number;
   /** Server parameters of MongoDB, as `name=value`. */
@@ -20,9 +20,8 @@ export const storeFolders: readonly string[] = [storeFolder, ...carryOverFolders
 
 /** Installs MongoDB and carries data of format 1 over where needed; returns how to run the server. */
 export const prepareStore = async (options: LocalStoreOptions): Promise<ChildSpec> => {
-  const { place, port, parameters = [] } = options;
   await carryOver(options);
-  return mongodSpec({ place, folder: storeFolder, port, parameters });
+  return mongodSpec({ parameters: [], ...options, folder: storeFolder });
 };
 
 /** Runs the store alone for the duration of `work`. The caller must have claimed the data folder. */

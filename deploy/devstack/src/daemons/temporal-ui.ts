@@ -3,6 +3,7 @@ import { entryPoint } from '../here.ts';
 import type { Place } from '../place.ts';
 import type { Ports } from '../ports.ts';
 import type { ChildSpec } from '../process/supervised.ts';
+import { nodeEnv } from '../services.ts';
 
 export const temporalUiSpec = (place: Place, ports: Ports, intakeUrl: string): ChildSpec => ({
   name: 'temporalUi',
@@ -13,7 +14,7 @@ export const temporalUiSpec = (place: Place, ports: Ports, intakeUrl: string): C
     ...['--http', `${ports.temporalUi}`, '--behind', `${ports.temporalUiBehind}`],
     ...['--sign-in', `${intakeUrl}/sign-in`],
   ],
-  env: place.env,
+  env: { ...nodeEnv(place.root), ...place.env },
   cwd: place.dir,
   log: join(place.dir, 'log', 'temporal-ui.log'),
   graceMs: 3_000,

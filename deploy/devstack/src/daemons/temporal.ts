@@ -1,25 +1,8 @@
 import { join } from 'node:path';
-import { Connection, type ConnectionOptions } from '@temporalio/client';
 import type { Place } from '../place.ts';
 import type { Ports } from '../ports.ts';
 import type { ChildSpec } from '../process/supervised.ts';
 import { daemonBinary } from '../setup/daemons.mjs';
-
-/** Throws when the server or the namespace does not answer in time. */
-export const pingTemporal = async (
-  options: ConnectionOptions,
-  namespace: string,
-  timeoutMs: number,
-): Promise<void> => {
-  const connection = await Connection.connect({ ...options, connectTimeout: timeoutMs });
-  try {
-    await connection.withDeadline(Date.now() + timeoutMs, () =>
-      connection.workflowService.describeNamespace({ namespace }),
-    );
-  } finally {
-    await connection.close();
-  }
-};
 
 /** Time skipping is for tests, fairness for tenants; both are off in a server by default. */
 const dynamicConfig = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
@@ -57,7 +40,7 @@ export const temporalSpec = (
   graceMs: 8_000,
   readyWithinMs: 60_000,
   ready: async () => {
-    await pingTemporal({ address: `127.0.0.1:${ports.temporal}` }, 'default', 2_000);
-    return true;
+    const url = `http://127.0.0.1:${ports.temporalHttp}/api/v1/namespaces/default`;
+    return (await fetch(url, { signal: AbortSignal.timeout(2_000) })).ok;
   },
 });

@@ -41,8 +41,6 @@ export const demoErp = (): Promise<DemoErp> | undefined => {
   return running.ready;
 };
 
-export const isDemoErpStarted = (): boolean => running !== undefined;
-
 export const stopDemoErp = async (): Promise<void> => {
   const { child } = running ?? {};
   running = undefined;

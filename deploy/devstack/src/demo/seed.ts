@@ -11,6 +11,7 @@ import { readJson, writeJson } from '../process/files.ts';
 import type { Addresses, Demo, DemoPeople } from '../ready.ts';
 import { postArticles } from './articles.ts';
 import { demoCalendar, demoDrafts } from './contracts.ts';
+import type { DemoErp } from './erp.ts';
 import { seedFieldSupport } from './field-support.ts';
 import { seedHistory } from './history/seed.ts';
 import { postImprovements } from './improvements.ts';
@@ -21,6 +22,7 @@ import { postTo } from './post.ts';
 import { demoRegisters } from './registers.ts';
 import { demoStories, playStories } from './tickets.ts';
 import { demoFreezes, demoVersionPlans } from './versions.ts';
+import { seedDashboardsFrom } from './year/dashboards.ts';
 import { firstYearOf, markAsDemo } from './year/mark.ts';
 import { demoTenant, withPast } from './year/past.ts';
 import { yearSeeds } from './year/seeds.ts';
@@ -32,6 +34,8 @@ export type DemoTarget = Addresses & {
   stories?: boolean;
   /** Two quarters of tickets that are over. Default false: tests count what they have opened. */
   history?: boolean;
+  /** The stack's demo ERP, for the history's dashboards. */
+  erp?: () => Promise<DemoErp | undefined>;
 };
 
 export { demoTenant };
@@ -131,7 +135,8 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
       if (target.history)
         await withPast({ uri: target.mongodb, contract: 'acme-service', until: now }, async (past) => {
           await markAsDemo(past);
-          for (const [name, seed] of Object.entries(yearSeeds)) {
+          const seeds = { ...yearSeeds, ...(target.erp && { dashboards: seedDashboardsFrom(target.erp) }) };
+          for (const [name, seed] of Object.entries(seeds)) {
             if (begun.seeded?.includes(name)) continue;
             await seed(past);
             remember({ seeded: [...(begun.seeded ?? []), name] });

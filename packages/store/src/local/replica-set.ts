@@ -2,15 +2,13 @@ import mongoose from 'mongoose';
 
 const { MongoClient, MongoServerError } = mongoose.mongo;
 
-export const replicaSetName = 'perennial';
-
 const notYetInitialized = 94;
 
 /**
  * Makes the local mongod on `port` a replica set of one member; returns true once it accepts writes. Call it until
  * then. A member is known by its port, so a data folder that moved to another port is reconfigured.
  */
-export const becomePrimary = async (port: number): Promise<boolean> => {
+export const becomePrimary = async (port: number, replicaSet: string): Promise<boolean> => {
   const host = `127.0.0.1:${port}`;
   const client = new MongoClient(`mongodb://${host}`, {
     directConnection: true,
@@ -25,7 +23,7 @@ export const becomePrimary = async (port: number): Promise<boolean> => {
       await admin.command({ replSetReconfig: { ...config, members }, force: true });
   } catch (error) {
     if (!(error instanceof MongoServerError && error.code === notYetInitialized)) throw error;
-    await admin.command({ replSetInitiate: { _id: replicaSetName, members } });
+    await admin.command({ replSetInitiate: { _id: replicaSet, members } });
   } finally {
     await client.close();
   }

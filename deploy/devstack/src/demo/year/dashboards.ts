@@ -12,8 +12,8 @@ import { queryMetrics } from '@perennial/use-cases/bi/query';
 import { saveMapping } from '@perennial/use-cases/bi/save-mapping';
 import { parse } from 'yaml';
 import { rootOf } from '../../here.ts';
-import { type DemoErp, demoErp, erpSites, isDemoErpStarted, stopDemoErp } from '../erp.ts';
-import { type Past, withPast } from './past.ts';
+import { type DemoErp, demoErp, erpSites, stopDemoErp } from '../erp.ts';
+import { type Past, withPast, type YearSeed } from './past.ts';
 
 const reason = 'the demo of dashboards';
 const secretOf = (site: string): string => `${site.toUpperCase().replaceAll('-', '_')}_ERP`;
@@ -73,26 +73,27 @@ const seed = async (past: Past, { runQueries }: DemoErp): Promise<void> => {
 /** The longest that a start waits for PostgreSQL's download. */
 const patienceMs = 15_000;
 
-/**
- * In `npm start`, which has started the demo ERP, this does nothing if that is late or fails: `connectDemoErp` then
- * catches up, or reports why it cannot. Any other caller gets a demo ERP for the time of the seed.
- */
-export const seedDashboards = async (past: Past): Promise<void> => {
-  const isShared = isDemoErpStarted();
+/** Does nothing if the stack's demo ERP is late or fails: `connectDemoErp` then catches up, or reports why it cannot. */
+export const seedDashboardsFrom =
+  (starting: () => Promise<DemoErp | undefined>): YearSeed =>
+  async (past) => {
+    const late = wait(patienceMs, undefined, { ref: false });
+    const erp = await Promise.race([starting().catch(() => undefined), late]);
+    if (erp) await seed(past, erp);
+  };
+
+/** Runs a demo ERP of its own for the time of the seed. */
+export const seedDashboards: YearSeed = async (past) => {
   try {
-    const erp = await (isShared
-      ? Promise.race([demoErp()?.catch(() => undefined), wait(patienceMs, undefined, { ref: false })])
-      : demoErp());
+    const erp = await demoErp();
     if (erp) await seed(past, erp);
   } finally {
-    if (!isShared) await stopDemoErp();
+    await stopDemoErp();
   }
 };
 
 /** Gives the worker the databases' addresses, which change at each start. */
-export const connectDemoErp = async (uri: string, masterKey: Uint8Array): Promise<void> => {
-  const erp = await demoErp();
-  if (!erp) return;
+export const connectDemoErp = async (uri: string, masterKey: Uint8Array, erp: DemoErp): Promise<void> => {
   const store = openStore({ uri, masterKey });
   try {
     await withPast({ uri, contract: 'acme-service', until: Date.now() }, async (past) => {
