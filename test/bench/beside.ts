@@ -1,8 +1,7 @@
 /** A process of a bench's own beside the stack, ended by closing its input. */
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { rootOf } from '@perennial/devstack/here';
 
 export type Beside = {
@@ -40,10 +39,4 @@ export const startBeside = async (
       await exit;
     },
   };
-};
-
-/** Resident memory, MB. */
-export const memoryOf = async ({ pid }: Pick<Beside, 'pid'>): Promise<number> => {
-  const { stdout } = await promisify(execFile)('ps', ['-o', 'rss=', '-p', `${pid}`]);
-  return Number(stdout.trim()) / 1_024;
 };

@@ -19,7 +19,7 @@ import { registers } from './registers/subject.ts';
 import { asJson, asTable, machineNow } from './report.ts';
 import { search } from './search/subject.ts';
 import { ticket, ticketCases } from './ticket/subject.ts';
-import { upgrade } from './upgrade/subject.ts';
+import { upgrade, upgradeCases } from './upgrade/subject.ts';
 
 const subjects: Record<
   string,
@@ -59,7 +59,7 @@ const say: Say = (line) => process.stderr.write(`${line}\n`);
 const usage = `usage: npm run bench -- SUBJECT [--json] [--reps N]
 subjects: ${Object.keys(subjects).join(', ')}
   --reps N          repetitions; default 5
-  --case NAME       cluster, migrate, ticket: only these parts; repeatable
+  --case NAME       cluster, migrate, ticket, upgrade: only these parts; repeatable
   --tickets N       clocks (default 10000), contract-year (25000), backup, cluster, console, search (100000)
   --outage SECONDS  clocks; default 120
   --rows N          migrate; default 2000000
@@ -111,7 +111,8 @@ const reps = wholeNumber('reps', 1);
 const otherTickets = subject === 'contract-year' ? 25_000 : 10_000;
 const usualTickets = ['console', 'search', 'backup', 'cluster'].includes(subject) ? 100_000 : otherTickets;
 const knownCases = Object.keys(
-  { cluster: clusterCases, migrate: migrateCases, ticket: ticketCases }[subject] ?? {},
+  { cluster: clusterCases, migrate: migrateCases, ticket: ticketCases, upgrade: upgradeCases(0) }[subject] ??
+    {},
 );
 const sizes = {
   tickets: values.tickets === undefined ? usualTickets : wholeNumber('tickets', 20),

@@ -78,10 +78,13 @@ const currentHash = (): Promise<string> => hashOfSources(join(workspace, '../..'
 
 /** Builds the pages if their sources have changed. The installed package, which is JavaScript, ships them built. */
 export const ensureBuilt = async (): Promise<void> => {
-  if (installed || (await builtFrom()) === (await currentHash())) return;
+  if (installed) return;
+  const hash = await currentHash();
+  if ((await builtFrom()) === hash) return;
   // In another process, because Vite's memory is never given back.
-  const { stderr } = await promisify(execFile)(process.execPath, [import.meta.filename]);
+  const { stderr } = await promisify(execFile)(process.execPath, [import.meta.filename, hash]);
   process.stderr.write(stderr);
 };
 
-if (process.argv[1] === import.meta.filename && !installed) await build(await currentHash());
+if (process.argv[1] === import.meta.filename && !installed)
+  await build(process.argv[2] ?? (await currentHash()));

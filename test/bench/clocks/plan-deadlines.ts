@@ -4,6 +4,8 @@ import { type Deadline, openTicket, type Planned } from './tickets.ts';
 import type { Desk } from './world.ts';
 
 const lanes = 16;
+/** Enough to fill the store's batches. */
+const quietLanes = 64;
 /** What the last to be opened has left until the first deadline, at least. */
 const spareMs = 5_000;
 
@@ -42,7 +44,7 @@ export const openQuiet = async (
 ): Promise<{ numbers: string[]; perTicketMs: number }> => {
   const numbers: string[] = [];
   const began = Date.now();
-  await timed(count, lanes, async () => {
+  await timed(count, quietLanes, async () => {
     numbers.push(await openTicket(world));
     if (numbers.length % 1_000 === 0)
       say(`clocks: ${numbers.length} of ${count} open after ${((Date.now() - began) / 1_000).toFixed(0)} s`);

@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
+import { until } from '@perennial/test-faults/cluster/until';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import { planDeadlines } from './plan-deadlines.ts';
@@ -8,10 +9,10 @@ import type { World } from './world.ts';
 const count = 100;
 const patienceMs = 120_000;
 
-/** Kills the worker, and whatever is started in its place, until `until`: nothing of it lives long enough to work. */
-const keepDead = async ({ pids }: World, until: number): Promise<number> => {
+/** Kills the worker, and whatever is started in its place, until `end`: nothing of it lives long enough to work. */
+const keepDead = async ({ pids }: World, end: number): Promise<number> => {
   const killed = new Set<number>();
-  while (Date.now() < until) {
+  while (Date.now() < end) {
     const { worker } = pids();
     if (worker !== undefined && !killed.has(worker)) {
       killed.add(worker);
@@ -22,15 +23,6 @@ const keepDead = async ({ pids }: World, until: number): Promise<number> => {
   return killed.size;
 };
 
-const backAgain = async ({ workerIsReady }: World): Promise<number> => {
-  const until = Date.now() + patienceMs;
-  while (!(await workerIsReady())) {
-    if (Date.now() > until) throw new Error(`the worker is not back after ${patienceMs} ms`);
-    await wait(50);
-  }
-  return Date.now();
-};
-
 /** Deadlines pass while every worker is dead; once one is back, each is told once and with its own instant. */
 export const recovery: Part<World> = async (world, _reps, say): Promise<Result[]> => {
   const outageMs = world.outageS * 1_000;
@@ -39,7 +31,8 @@ export const recovery: Part<World> = async (world, _reps, say): Promise<Result[]
   await wait(Math.max(0, first - everyMs - Date.now()));
   const ended = last + everyMs / 2;
   const kills = await keepDead(world, ended);
-  const back = await backAgain(world);
+  await until('the worker', world.workerIsReady, 50);
+  const back = Date.now();
   say(
     `clocks: killed ${kills} times in ${world.outageS} s, back ${((back - ended) / 1_000).toFixed(1)} s later`,
   );

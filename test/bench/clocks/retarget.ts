@@ -1,14 +1,14 @@
 import { demoTenant } from '@perennial/devstack/demo/seed';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { until } from '@perennial/test-faults/cluster/until';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import { timed } from '../ticket/load.ts';
-import { ask, until } from './http.ts';
+import { ask } from './http.ts';
 import type { World } from './world.ts';
 
 const count = 500;
 const lanes = 16;
-const patienceMs = 300_000;
 const scope: Scope = { tenant: demoTenant, actor: systemActor, requestId: 'bench' };
 
 type Run = { id: string; state: string; total: number; done: number; failed: number };
@@ -44,14 +44,9 @@ const amend = async (world: World, hours: number): Promise<{ run: Run; tookS: nu
   const id = applied.run?.id;
   if (id === undefined) throw new Error('the amendment started no run');
   const look = () => ask<Run>(world, 'GET', `/v1/runs/${id}?limit=1`);
-  await until(
-    'tickets under new terms',
-    patienceMs,
-    look,
-    (r) => r.total > 0 && r.done + r.failed >= r.total,
-  );
+  await until('the new terms', () => look().then((r) => r.total > 0 && r.done + r.failed >= r.total));
   const tookS = (performance.now() - began) / 1_000;
-  return { run: await until('end of the run', patienceMs, look, (r) => r.state === 'done'), tookS };
+  return { run: await until('the end of the run', () => look().then((r) => r.state === 'done' && r)), tookS };
 };
 
 const openOne = async (world: World, i: number): Promise<string> =>
@@ -79,8 +74,7 @@ export const retarget: Part<World> = async (world, _reps, say): Promise<Result[]
   await ask(world, 'POST', '/v1/contracts?reason=benchmark', contractWith(24));
   const numbers: string[] = [];
   const opening = await timed(count, lanes, async (i) => numbers.push(await openOne(world, i)));
-  const age = () => world.store.starts.oldestAgeMs(Date.now());
-  await until('all workflows started', patienceMs, age, (ms) => ms === 0);
+  await until('all workflows to start', async () => (await world.store.starts.oldestAgeMs(Date.now())) === 0);
   say(`retarget: ${count} tickets opened in ${opening.toFixed(0)} s`);
   const { run, tookS } = await amend(world, 30);
   const moves: number[] = [];

@@ -7,8 +7,8 @@ import { seedDemo } from '@perennial/devstack/demo/seed';
 import { rootOf } from '@perennial/devstack/here';
 import { percentile, percentileOf, type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
-import { memoryOf } from '../beside.ts';
 import type { Measured, Say } from '../part.ts';
+import { residentMb } from '../usage.ts';
 import { passages, queriesOf, ticketsBetween, writeTickets } from './corpus.ts';
 
 type Found = { items: { no: string; title: string }[]; indexing?: true };
@@ -44,12 +44,9 @@ const importTickets = async (stack: TestStack, tickets: Iterable<object>) => {
   const exited = once(cli, 'exit');
   const peaks = { cli: 0, intake: 0 };
   while (cli.exitCode === null && cli.signalCode === null) {
-    // `ps` fails if the command has just ended.
-    const [own, intake] = await Promise.allSettled(
-      [cli.pid, stack.pids().intake].map((pid = 0) => memoryOf({ pid })),
-    );
-    if (own?.status === 'fulfilled') peaks.cli = Math.max(peaks.cli, own.value);
-    if (intake?.status === 'fulfilled') peaks.intake = Math.max(peaks.intake, intake.value);
+    // A process that has just ended has no figures.
+    peaks.cli = Math.max(peaks.cli, residentMb(cli.pid) || 0);
+    peaks.intake = Math.max(peaks.intake, residentMb(stack.pids().intake));
     await Promise.race([wait(250), exited]);
   }
   if (cli.exitCode !== 0) throw new Error(`the import exited with ${cli.exitCode}`);

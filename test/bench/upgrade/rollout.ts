@@ -1,8 +1,8 @@
 /** Whole fleets against bare child workflows that do as many activities in the same waves. */
 import { percentileOf, type Result, resultOf } from '@perennial/testkit/bench/statistics';
-import { memoryOf } from '../beside.ts';
 import type { Part } from '../part.ts';
 import { inTurns } from '../ticket/load.ts';
+import { residentMb } from '../usage.ts';
 import { longestHistory, type Site, siteOf } from './histories.ts';
 import { type Upgraded, upgradeFleet } from './ours.ts';
 import type { World } from './world.ts';
@@ -19,22 +19,24 @@ const sample = (client: World['client'], { tenant, no, sites }: Upgraded): Promi
       .map((site) => siteOf(client, `site-upgrade/${tenant}/${no}/${site}`, (type) => steps.has(type))),
   );
 
-/** In four waves, and beside it a fleet as large as one of them. */
+/** In four waves, and beside it a small fleet of one wave. */
 export const rollout =
   (many: number): Part<World> =>
   async (world, reps, say): Promise<Result[]> => {
-    const few = Math.ceil(many / 4);
+    const wave = Math.ceil(many / 4);
+    const few = Math.min(wave, 50);
     const { client, bareClient, store, bareQueue, hire } = world;
     const queue = 'fleet';
     const worker = await hire(queue);
-    const ours = (sites: number) => upgradeFleet({ client, store, queue }, { count: sites, wave: few });
+    const ours = (sites: number) =>
+      upgradeFleet({ client, store, queue }, { count: sites, wave: Math.min(sites, wave) });
     const memory: number[] = [];
     const held: number[] = [];
     let upgraded = 0;
     /** After each fleet: what the worker takes, and what of it is no garbage. */
     const weigh = async ({ sites }: Upgraded): Promise<void> => {
       upgraded += sites.length;
-      memory.push(await memoryOf(worker));
+      memory.push(residentMb(worker.pid));
       held.push(Number(await worker.ask('memory')));
       say(`rollout: after ${upgraded} sites ${memory.at(-1)?.toFixed(0)} MB, ${held.at(-1)} MB of them held`);
     };
@@ -48,7 +50,7 @@ export const rollout =
     say(`rollout: ${activities} activities a site, ${local} of them local, ${own} of the upgrade itself`);
     const bare = async (sites: number, name: string): Promise<{ seconds: number; id: string }> => {
       const id = `bare-fleet-${name}`;
-      const waves = Array.from({ length: sites / few }, () => few);
+      const waves = sites === few ? [few] : Array.from({ length: 4 }, () => wave);
       const began = performance.now();
       await bareClient.workflow.execute('bareFleet', {
         ...{ taskQueue: bareQueue, workflowId: id, workflowExecutionTimeout: '2h' },
@@ -85,7 +87,7 @@ export const rollout =
       percentileOf('step_overhead_median_ms', pauses, 50, 'ms'),
       percentileOf('step_overhead_p99_ms', pauses, 99, 'ms'),
       percentileOf('bare_activity_overhead_median_ms', barePauses, 50, 'ms'),
-      resultOf('time_a_site_all_against_a_quarter', growth, 'x'),
+      resultOf('time_per_site_against_small_fleet', growth, 'x'),
       resultOf('events_longest_run', events, 'events', { op: '<', target: 1_000 }),
       resultOf('worker_memory', memory, 'MB'),
       resultOf('worker_memory_held', held, 'MB'),
