@@ -2,7 +2,7 @@
 import { lookup } from 'node:dns';
 import { destinationOf } from '@perennial/domain/net/destination';
 import { guardedLookup, type Resolve } from '@perennial/domain/net/guarded-lookup';
-import { Agent, fetch as send } from 'undici';
+import type { Agent } from 'undici';
 
 export type GuardedFetchOptions = {
   /** As of webhooks: `host:port` (then also without TLS), or a network. Default none. */
@@ -40,23 +40,24 @@ export const guardedFetch = ({
   timeoutMs = 5_000,
   mostBytes = 262_144,
 }: GuardedFetchOptions = {}): GuardedFetch => {
-  const limits = { headersTimeout: timeoutMs, bodyTimeout: timeoutMs };
-  const agent = (open: boolean): Agent =>
-    new Agent({
-      ...limits,
-      connect: { lookup: guardedLookup({ open, allow }, resolve), timeout: timeoutMs },
-    });
-  const closed = agent(false);
-  const open = agent(true);
+  const optionsOf = (open: boolean): Agent.Options => ({
+    headersTimeout: timeoutMs,
+    bodyTimeout: timeoutMs,
+    connect: { lookup: guardedLookup({ open, allow }, resolve), timeout: timeoutMs },
+  });
+  const agents = new Map<boolean, Agent>();
   return async (url, { method = 'GET', headers = {}, body } = {}) => {
     const found = destinationOf(url, allow, 'PERENNIAL_WEBHOOK_ALLOW');
     if ('fault' in found) throw new Error(`${url}: ${found.fault.message}`);
-    const answer = await send(url, {
+    const undici = await import('undici');
+    const dispatcher = agents.get(found.open) ?? new undici.Agent(optionsOf(found.open));
+    agents.set(found.open, dispatcher);
+    const answer = await undici.fetch(url, {
       method,
       headers,
       redirect: 'manual',
       signal: AbortSignal.timeout(timeoutMs),
-      dispatcher: found.open ? open : closed,
+      dispatcher,
       ...(body === undefined ? {} : { body: body.toString() }),
     });
     const bytes = await bodyOf(answer.body, mostBytes);

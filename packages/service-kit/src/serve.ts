@@ -1,5 +1,6 @@
 import { serve as listen } from '@hono/node-server';
 import { type ProxyTrust, withClientAddress } from './client-address.ts';
+import { releaseStartUpMemory } from './collect-garbage.ts';
 import type { Logger } from './logger.ts';
 import { stopTracing } from './tracing.ts';
 
@@ -37,6 +38,7 @@ export const serve = ({
     logger.fatal({ err }, `failed to listen on ${host}:${port}`);
     process.exit(1);
   });
+  releaseStartUpMemory();
   let stopping = false;
   const stop = (): void => {
     if (stopping) return;

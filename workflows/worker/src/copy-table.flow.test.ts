@@ -17,7 +17,7 @@ import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/st
 import { DefaultLogger, NativeConnection, Runtime, Worker } from '@temporalio/worker';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { bundleWorkflows } from './bundle.ts';
-import { createCopyWorker } from './run.ts';
+import { createCopyWorker } from './copy-worker.ts';
 import { waitFor } from './testing/wait-for.ts';
 
 vi.setConfig({ testTimeout: 170_000 });

@@ -1,6 +1,6 @@
 /** What every process with workers is made of: store, Temporal, keys of payloads, health, and an end without haste. */
 
-import { runMonitoring } from '@perennial/activities/monitor/scheduler';
+import type { runMonitoring } from '@perennial/activities/monitor/scheduler';
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
@@ -17,8 +17,8 @@ import { openAnchors } from '@perennial/use-cases/audit/open-anchors';
 import { runSealer } from '@perennial/use-cases/audit/sealer';
 import { DefaultLogger, NativeConnection, type Worker } from '@temporalio/worker';
 import { readSettings, sealerAnchors, secretsFrom } from './env.ts';
+import type { WorkerDeps } from './options.ts';
 import { loadKeys, patientRing } from './patient-keys.ts';
-import type { WorkerDeps } from './run.ts';
 import { markActive } from './telemetry/mark-active.ts';
 import { installRuntime } from './telemetry/sdk-metrics.ts';
 
@@ -26,6 +26,7 @@ import { installRuntime } from './telemetry/sdk-metrics.ts';
 export const runProcess = async (
   name: 'worker' | 'copy-worker',
   create: (deps: WorkerDeps & { logger: Logger }) => Promise<Worker[]>,
+  monitor?: typeof runMonitoring,
 ): Promise<void> => {
   const env = readSettings();
   const logger = createLogger(name, env.LOG_LEVEL);
@@ -92,15 +93,12 @@ export const runProcess = async (
     connectors,
     activityInterceptors: name === 'worker' ? [markActive(store.health, logger)] : [],
   });
-  const monitoring =
-    name === 'worker'
-      ? runMonitoring({
-          ...{ store, connectors, logger, now: Date.now },
-          command: (workflowId, envelope) => commandTicket(client, workflowId, envelope),
-          // The relay runs in intake and finds new starts at its next poll.
-          wake: () => {},
-        })
-      : undefined;
+  const monitoring = monitor?.({
+    ...{ store, connectors, logger, now: Date.now },
+    command: (workflowId, envelope) => commandTicket(client, workflowId, envelope),
+    // The relay runs in intake and finds new starts at its next poll.
+    wake: () => {},
+  });
   const running = Promise.all(workers.map((worker) => worker.run()));
   running.catch((err: unknown) => {
     logger.fatal({ err }, 'the worker failed and is stopping');

@@ -1,13 +1,12 @@
-/** The workers: flows with their read model, what takes long, and bulk copies with few slots, which get a process of their own. */
+/** The workers of the `worker` process: one for workflows and their short activities, and one for slow activities. */
 
 import { approvalActivities } from '@perennial/activities/approval/create';
-import { backgroundActivities, type PagingOptions } from '@perennial/activities/background/create';
+import { backgroundActivities } from '@perennial/activities/background/create';
 import { biActivities, queryRunner } from '@perennial/activities/bi/create';
 import { queryActivities } from '@perennial/activities/bi/queries';
 import { yearActivities } from '@perennial/activities/contract-year/create';
 import { preventiveActivities } from '@perennial/activities/health-check/create';
-import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
-import type { StepDeps } from '@perennial/activities/migration/deps';
+import { migrationSteps } from '@perennial/activities/migration/create';
 import { recordActivities } from '@perennial/activities/migration/record';
 import { sealReport } from '@perennial/activities/migration/seal-report';
 import { answerMigrationJob } from '@perennial/activities/migration-job/answer';
@@ -23,33 +22,11 @@ import { siteRecords } from '@perennial/activities/site-upgrade/record';
 import { ticketActivities } from '@perennial/activities/ticket/create';
 import { upgradeSteps } from '@perennial/activities/upgrade/create';
 import { upgradeRecords } from '@perennial/activities/upgrade/record';
-import type { ConnectorHost } from '@perennial/connectors/ports';
 import type { CheckRequest } from '@perennial/domain/probe/rules';
 import type { Logger } from '@perennial/service-kit/logger';
-import type { Store } from '@perennial/store/ports';
-import { versionedAs } from '@perennial/temporal/deployment';
-import type { DataConverter } from '@temporalio/common';
-import {
-  type ActivityInterceptorsFactory,
-  type NativeConnection,
-  Worker,
-  type WorkflowBundleOption,
-} from '@temporalio/worker';
-import { openPlaces } from './places.ts';
-import { traceActivities, traceSinks } from './telemetry/spans.ts';
-
-export type WorkerDeps = {
-  connection: NativeConnection;
-  namespace: string;
-  /** Turns on worker versioning. */
-  buildId?: string | undefined;
-  /** How payloads are encrypted; only recorded histories go without. */
-  dataConverter?: DataConverter;
-  store: Store;
-  connectors: ConnectorHost;
-  paging?: PagingOptions;
-  activityInterceptors?: ActivityInterceptorsFactory[];
-};
+import { Worker, type WorkflowBundleOption } from '@temporalio/worker';
+import { baseOf, stepDepsOf, type WorkerDeps } from './options.ts';
+import { traceSinks } from './telemetry/spans.ts';
 
 export type FlowDeps = WorkerDeps & {
   logger: Logger;
@@ -58,30 +35,6 @@ export type FlowDeps = WorkerDeps & {
   /** Runs kept in memory; one that is not has to be replayed before it goes on. Default 2000. */
   maxCachedWorkflows?: number;
 };
-
-const baseOf = ({
-  connection,
-  namespace,
-  buildId,
-  dataConverter,
-  activityInterceptors = [],
-}: WorkerDeps) => ({
-  connection,
-  namespace,
-  ...versionedAs(buildId),
-  interceptors: { activity: [traceActivities, ...activityInterceptors] },
-  ...(dataConverter ? { dataConverter } : {}),
-  shutdownGraceTime: '5s' as const,
-  // With a heartbeat's answer comes word that nobody wants the work any more: an abort waits for no more than this.
-  maxHeartbeatThrottleInterval: '2s' as const,
-});
-
-/** What the steps of a migration need. */
-const stepDepsOf = ({ store, connectors }: WorkerDeps): StepDeps => ({
-  planOf: async (tenant, hash) => (await store.migrations.plan(tenant, hash))?.plan,
-  resolveSecret: connectors.resolveSecret,
-  reports: store.migrationReports,
-});
 
 /** One thread runs them in order of arrival. A backlog must stay on the server, which serves the vendors in turns. */
 export const workflowTasksAtOnce = 10;
@@ -159,24 +112,4 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       maxConcurrentActivityTaskExecutions: 200,
     }),
   ]);
-};
-
-/** Each copy holds connections of two databases, and two cores carry no more lanes. */
-const copiesAtOnce = 4;
-
-export const createCopyWorker = (deps: WorkerDeps, taskQueue: string): Promise<Worker> => {
-  const { supplier, aside } = openPlaces(copiesAtOnce);
-  const steps = { ...stepDepsOf(deps), aside };
-  const none = { type: 'fixed-size', numSlots: 1 } as const;
-  return Worker.create({
-    ...baseOf(deps),
-    taskQueue,
-    activities: unlessHeld(deps.store, 'migration', { ...copyActivities(steps), ...migrationSteps(steps) }),
-    tuner: {
-      activityTaskSlotSupplier: supplier,
-      workflowTaskSlotSupplier: none,
-      localActivityTaskSlotSupplier: none,
-      nexusTaskSlotSupplier: none,
-    },
-  });
 };

@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net';
-import mysql from 'mysql2/promise';
 import { addressOf } from '../database/mysql/address.ts';
 import type { Reader } from './reader.ts';
 
@@ -21,6 +20,7 @@ const rowsOf = (result: unknown): (string | null)[][] =>
 export const mysqlReader = async (url: string, socket: Socket, timeoutMs: number): Promise<Reader> => {
   const { socketPath, ...address } = addressOf(url);
   if (socketPath !== undefined) throw new Error('A database is named by host and port');
+  const { default: mysql } = await import('mysql2/promise');
   const client = await mysql.createConnection({
     ...address,
     stream: () => socket.connect(address.port ?? 3306, address.host ?? ''),

@@ -1,5 +1,4 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
+import { collectGarbage } from '@perennial/service-kit/collect-garbage';
 
 const everyBytes = 4 << 20;
 
@@ -8,13 +7,11 @@ const everyBytes = 4 << 20;
  * Call the result with the size of each buffer: it collects the young generation early, which takes a millisecond.
  */
 export const bufferCollector = (): ((bytes: number) => void) => {
-  setFlagsFromString('--expose-gc');
-  const collect: (options: { type: 'minor' }) => void = runInNewContext('gc');
   let pending = 0;
   return (bytes) => {
     pending += bytes;
     if (pending < everyBytes) return;
     pending = 0;
-    collect({ type: 'minor' });
+    collectGarbage({ type: 'minor' });
   };
 };

@@ -6,20 +6,27 @@ import { join } from 'node:path';
 import { messages } from './browser/messages.ts';
 import { messages as widgetMessages } from './browser/widget-messages.ts';
 
-export type Asset = { name: string; type: string; text: string };
+export type Asset = { name: string; type: string; text: () => string };
 
 const folder = join(import.meta.dirname, 'browser');
 
 const catalogues: Record<string, object> = { 'messages.ts': messages, 'widget-messages.ts': widgetMessages };
 
+const sourceOf = (name: string): string =>
+  name in catalogues
+    ? `export const messages = ${JSON.stringify(catalogues[name])};`
+    : readFileSync(join(folder, name), 'utf8');
+
 export const assetOf = (name: string): Asset => {
-  const source =
-    name in catalogues
-      ? `export const messages = ${JSON.stringify(catalogues[name])};`
-      : readFileSync(join(folder, name), 'utf8');
-  return name.endsWith('.css')
-    ? { name, type: 'text/css; charset=utf-8', text: source }
-    : { name, type: 'text/javascript; charset=utf-8', text: stripTypeScriptTypes(source) };
+  const source = sourceOf(name);
+  if (name.endsWith('.css')) return { name, type: 'text/css; charset=utf-8', text: () => source };
+  let script: string | undefined;
+  // On demand, because the type stripper takes 25 MB.
+  const text = (): string => {
+    script ??= stripTypeScriptTypes(source);
+    return script;
+  };
+  return { name, type: 'text/javascript; charset=utf-8', text };
 };
 
 export const readAssets = (): Asset[] =>

@@ -55,7 +55,7 @@ test('what is asked for never stands in the page', async () => {
 });
 
 test('every module is served as a script that a browser takes, and imports only what is served', async () => {
-  const assets = readAssets();
+  const assets = readAssets().map((asset) => ({ ...asset, text: asset.text() }));
   expect(assets.map(({ name }) => name)).toEqual(
     readdirSync(join(import.meta.dirname, 'browser'))
       .filter((name) => name !== 'tsconfig.json')

@@ -29,6 +29,6 @@ export const pageRoutes: AuthRoutes = (app, { identity }) => {
   for (const { name, type, text } of readAssets()) {
     const path = `/assets/${name}`;
     declareRoute(app, 'get', path, { public: 'the same files for everybody' });
-    app.get(path, (c) => c.body(text, 200, { 'Content-Type': type }));
+    app.get(path, (c) => c.body(text(), 200, { 'Content-Type': type }));
   }
 };

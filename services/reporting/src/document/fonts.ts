@@ -1,7 +1,6 @@
 /** The glyphs a document uses, and no others, of a font that knows Chinese as well as Latin (SIL Open Font License). */
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import subsetFont from 'subset-font';
 
 const family = '@expo-google-fonts/noto-sans-sc';
 const weights = [
@@ -14,6 +13,7 @@ const always = '0123456789 /.-';
 
 /** TrueType, as a PDF takes it in by its name; packed fonts would take a hundred times as long to make. */
 export const fontFaces = async (text: string): Promise<string> => {
+  const { default: subsetFont } = await import('subset-font');
   const used = [...new Set(text + always)].join('');
   const faces = await Promise.all(
     weights.map(async ({ weight, file }) => {

@@ -1,6 +1,5 @@
 /** Pages on paper, by the browser that people read them with. */
-import chromium from '@sparticuz/chromium';
-import { type Browser, chromium as browsers } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 
 export type Printer = {
   print: (page: string) => Promise<Uint8Array<ArrayBuffer>>;
@@ -22,6 +21,9 @@ export const openPrinter = (executable?: string): Printer => {
   let printing = 0;
   let idle: NodeJS.Timeout | undefined;
   const launch = async (): Promise<Browser> => {
+    // Loaded on demand, because they take 30 MB.
+    const { default: chromium } = await import('@sparticuz/chromium');
+    const { chromium: browsers } = await import('playwright-core');
     const browser = await browsers.launch({
       executablePath: executable ?? (await chromium.executablePath()),
       args: chromium.args.filter((arg) => !lax.test(arg)),

@@ -12,8 +12,9 @@ import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/st
 import type { Client } from '@temporalio/client';
 import { NativeConnection } from '@temporalio/worker';
 import { bundleWorkflows } from '../bundle.ts';
+import { createCopyWorker } from '../copy-worker.ts';
 import { patientRing } from '../patient-keys.ts';
-import { createCopyWorker, createWorkers } from '../run.ts';
+import { createWorkers } from '../run.ts';
 
 export type FlowWorld = {
   temporal: Temporal;

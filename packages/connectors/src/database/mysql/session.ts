@@ -1,8 +1,8 @@
-import mysql from 'mysql2';
+import type { Connection } from 'mysql2';
 import { sourceError } from '../source-error.ts';
 import { type Address, addressOf } from './address.ts';
 
-export type MysqlSession = mysql.Connection;
+export type MysqlSession = Connection;
 
 /**
  * Text columns come in the bytes they are stored in (character_set_results); instants are UTC; an empty sql_mode lets
@@ -55,6 +55,7 @@ export const openSession = async (
   connectTimeoutMs = 10_000,
 ): Promise<{ client: MysqlSession; address: Address }> => {
   const address = addressOf(connectionString);
+  const { default: mysql } = await import('mysql2');
   const client = mysql.createConnection({
     ...address,
     charset: 'utf8mb4_general_ci',

@@ -1,6 +1,6 @@
 import type { SshLogin } from '@perennial/domain/upgrade/target/rules';
 import { english } from '@perennial/messages/message';
-import ssh2, { type Client, type ClientChannel, type ServerHostKeyAlgorithm } from 'ssh2';
+import type { Client, ClientChannel, ServerHostKeyAlgorithm } from 'ssh2';
 import { GuardedSocket } from '../../sql/guarded-socket.ts';
 import { SiteUnavailable } from '../errors.ts';
 import type { Waiting } from '../ports.ts';
@@ -23,8 +23,9 @@ const algorithms = new Map<string, ServerHostKeyAlgorithm[]>([
   ['ssh-rsa', ['rsa-sha2-512', 'rsa-sha2-256']],
 ]);
 
-const connect = ({ host, port = 22, user, key, hostKey, allow }: SshOptions): Promise<Client> =>
-  new Promise((resolve, reject) => {
+const connect = async ({ host, port = 22, user, key, hostKey, allow }: SshOptions): Promise<Client> => {
+  const { default: ssh2 } = await import('ssh2');
+  return new Promise((resolve, reject) => {
     const [kind = '', pinned] = hostKey.split(' ');
     const client = new ssh2.Client();
     let fault: string | undefined;
@@ -55,6 +56,7 @@ const connect = ({ host, port = 22, user, key, hostKey, allow }: SshOptions): Pr
       fail(error instanceof Error ? error : new Error(String(error)));
     }
   });
+};
 
 const channelOf = (client: Client): Promise<ClientChannel> =>
   new Promise((resolve, reject) => {

@@ -67,7 +67,10 @@ export const widgetRoutes: Routes = (app, deps) => {
   const admit = sessionGate(deps);
   const loader = assetOf('widget-loader.ts');
   add('get', 'widget.js', (c) =>
-    c.body(loader.text, 200, { 'Content-Type': loader.type, 'Cross-Origin-Resource-Policy': 'cross-origin' }),
+    c.body(loader.text(), 200, {
+      'Content-Type': loader.type,
+      'Cross-Origin-Resource-Policy': 'cross-origin',
+    }),
   );
   add('get', 'frame', async (c, { settings }) => {
     const origins = settings.origins.map((one) => new URL(one).origin);

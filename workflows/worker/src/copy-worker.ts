@@ -1,0 +1,26 @@
+/** The worker for bulk copies. It has a process of its own, which loads none of the other activities. */
+import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
+import { unlessHeld } from '@perennial/activities/recovery/restore-hold';
+import { Worker } from '@temporalio/worker';
+import { baseOf, stepDepsOf, type WorkerDeps } from './options.ts';
+import { openPlaces } from './places.ts';
+
+/** Each copy holds connections of two databases, and two cores carry no more lanes. */
+const copiesAtOnce = 4;
+
+export const createCopyWorker = (deps: WorkerDeps, taskQueue: string): Promise<Worker> => {
+  const { supplier, aside } = openPlaces(copiesAtOnce);
+  const steps = { ...stepDepsOf(deps), aside };
+  const none = { type: 'fixed-size', numSlots: 1 } as const;
+  return Worker.create({
+    ...baseOf(deps),
+    taskQueue,
+    activities: unlessHeld(deps.store, 'migration', { ...copyActivities(steps), ...migrationSteps(steps) }),
+    tuner: {
+      activityTaskSlotSupplier: supplier,
+      workflowTaskSlotSupplier: none,
+      localActivityTaskSlotSupplier: none,
+      nexusTaskSlotSupplier: none,
+    },
+  });
+};

@@ -1,0 +1,46 @@
+/** What all workers share. */
+import type { PagingOptions } from '@perennial/activities/background/create';
+import type { StepDeps } from '@perennial/activities/migration/deps';
+import type { ConnectorHost } from '@perennial/connectors/ports';
+import type { Store } from '@perennial/store/ports';
+import { versionedAs } from '@perennial/temporal/deployment';
+import type { DataConverter } from '@temporalio/common';
+import type { ActivityInterceptorsFactory, NativeConnection } from '@temporalio/worker';
+import { traceActivities } from './telemetry/spans.ts';
+
+export type WorkerDeps = {
+  connection: NativeConnection;
+  namespace: string;
+  /** Turns on worker versioning. */
+  buildId?: string | undefined;
+  /** How payloads are encrypted; only recorded histories go without. */
+  dataConverter?: DataConverter;
+  store: Store;
+  connectors: ConnectorHost;
+  paging?: PagingOptions;
+  activityInterceptors?: ActivityInterceptorsFactory[];
+};
+
+export const baseOf = ({
+  connection,
+  namespace,
+  buildId,
+  dataConverter,
+  activityInterceptors = [],
+}: WorkerDeps) => ({
+  connection,
+  namespace,
+  ...versionedAs(buildId),
+  interceptors: { activity: [traceActivities, ...activityInterceptors] },
+  ...(dataConverter ? { dataConverter } : {}),
+  shutdownGraceTime: '5s' as const,
+  // An activity learns of its cancellation from a heartbeat's response, so this bounds the delay of an abort.
+  maxHeartbeatThrottleInterval: '2s' as const,
+});
+
+/** What the steps of a migration need. */
+export const stepDepsOf = ({ store, connectors }: WorkerDeps): StepDeps => ({
+  planOf: async (tenant, hash) => (await store.migrations.plan(tenant, hash))?.plan,
+  resolveSecret: connectors.resolveSecret,
+  reports: store.migrationReports,
+});
