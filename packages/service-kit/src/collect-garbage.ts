@@ -4,7 +4,7 @@ import { runInNewContext } from 'node:vm';
 let gc: NodeJS.GCFunction | undefined;
 
 /** V8's `gc()`, whether or not the process was started with `--expose-gc`. */
-export const collectGarbage = (options: NodeJS.MinorGCOptions | NodeJS.MajorGCOptions): void => {
+export const collectGarbage = (options: NodeJS.GCOptions): void => {
   if (!gc) setFlagsFromString('--expose-gc');
   gc ??= runInNewContext('gc');
   gc?.(options);

@@ -1,7 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { stepMs, totpCode } from '@perennial/devstack/demo/login';
 import { percentile, percentileOf, type Result } from '@perennial/testkit/bench/statistics';
-import { ask, until } from '../clocks/http.ts';
+import { until } from '@perennial/test-faults/cluster/until';
+import { ask } from '../clocks/http.ts';
 import type { Part } from '../part.ts';
 import type { Signer, SigningWorld } from './signing-world.ts';
 
@@ -26,20 +27,16 @@ const request = async ({ intake, author }: SigningWorld): Promise<string> => {
 
 /** Until its workflow has written for the first time nobody is asked to sign. */
 const begun = (world: SigningWorld, signer: Signer, no: string): Promise<unknown> =>
-  until(
-    `${no} begins`,
-    30_000,
-    () =>
-      ask<Challenge>(
-        { intake: world.intake, key: signer.key },
-        'POST',
-        `/v1/approvals/${no}/challenge`,
-        {},
-      ).then(
-        () => true,
-        () => false,
-      ),
-    Boolean,
+  until(`${no} begins`, () =>
+    ask<Challenge>(
+      { intake: world.intake, key: signer.key },
+      'POST',
+      `/v1/approvals/${no}/challenge`,
+      {},
+    ).then(
+      () => true,
+      () => false,
+    ),
   );
 
 /** Ms from asking what is to be signed until the approval stands as decided. */
