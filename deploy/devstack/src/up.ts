@@ -4,7 +4,6 @@ import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
 import { stopDemoErp } from './demo/erp.ts';
 import { type Environment, inherited, remoteTemporal } from './env.ts';
 import { givenIn } from './given.ts';
@@ -68,7 +67,7 @@ const runInBackground = async (options: UpOptions, env: Environment, signal: Abo
   // Not in log/, which --fresh deletes.
   const file = join(dir, 'supervisor.log');
   const log = openSync(file, 'w', 0o600);
-  const args = [entryPoint('deploy/devstack/src/start.ts'), ...argumentsOf(options)];
+  const args = ['--optimize-for-size', entryPoint('deploy/devstack/src/start.ts'), ...argumentsOf(options)];
   const child = spawn(process.execPath, args, {
     env: { ...nodeEnv(toolsRoot(env)), ...env },
     detached: true,
@@ -99,8 +98,6 @@ export const reportFailure = (error: unknown): void => {
 
 /** Resolves when the stack has stopped, or with `detach` when it is up. A failure is printed and sets the exit code. */
 export const up = async (options: UpOptions, env: Environment): Promise<void> => {
-  // Polling the children during the start would grow the young generation to 100 MB.
-  setFlagsFromString('--semi-space-growth-factor=1');
   const abort = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.on(name, () => abort.abort(new Interrupted(name)));

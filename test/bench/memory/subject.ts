@@ -1,10 +1,12 @@
 /** The memory of `perennial up` at rest, summed over all its processes. */
+
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { environment } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
 import { readReady } from '@perennial/devstack/ready';
@@ -15,12 +17,17 @@ import { familyOf, proportionalMb } from '../usage.ts';
 const settleMs = 60_000;
 const sampleEveryMs = 5_000;
 
+const node = (args: string[], env = environment) => promisify(execFile)(process.execPath, args, { env });
+
 const measure =
-  (name: string, flag: string): Part<undefined> =>
+  (name: string, flag: string, program = 'packages/cli/bin/perennial.mjs'): Part<undefined> =>
   async (_, reps, say) => {
     const dir = await mkdtemp(join(tmpdir(), 'perennial-memory-'));
-    const bin = join(rootOf(), 'packages/cli/bin/perennial.mjs');
-    const cli = (...args: string[]) => promisify(execFile)(process.execPath, [bin, ...args, '--data', dir]);
+    // The package then finds the checkout's MongoDB and Temporal, and downloads nothing.
+    await mkdir(join(dir, 'perennial'));
+    await symlink(join(rootOf(), '.devstack'), join(dir, 'perennial/.devstack'));
+    const env = { ...environment, XDG_CACHE_HOME: dir };
+    const cli = (...args: string[]) => node([join(rootOf(), program), ...args, '--data', dir], env);
     try {
       await cli('up', flag, '--detach', '--port-base', `${await randomBase()}`);
       const pids = readReady(dir)?.pids;
@@ -42,9 +49,14 @@ const measure =
     }
   };
 
+const packaged: Part<undefined> = async (...args) => {
+  await node([join(rootOf(), 'packages/operator/src/pack/main.ts')]);
+  return measure('idle_package', '--no-demo', 'dist/packages/cli/src/main.js')(...args);
+};
+
 export const memory = (reps: number, say: Say): Promise<Measured> =>
   runParts(
-    { demo: measure('idle_with_demo', '--demo'), empty: measure('idle', '--no-demo') },
+    { demo: measure('idle_with_demo', '--demo'), empty: measure('idle', '--no-demo'), packaged },
     undefined,
     reps,
     say,
