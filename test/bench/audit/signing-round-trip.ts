@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { stepMs, totpCode } from '@perennial/devstack/demo/login';
-import { percentile, percentileOf, type Result } from '@perennial/testkit/bench/statistics';
 import { until } from '@perennial/test-faults/cluster/until';
+import { percentile, percentileOf, type Result } from '@perennial/testkit/bench/statistics';
 import { ask } from '../clocks/http.ts';
 import type { Part } from '../part.ts';
 import type { Signer, SigningWorld } from './signing-world.ts';
