@@ -54,16 +54,17 @@ export const ticketJourneys = (its: Its): void => {
   });
 
   test('a new P1 breaches its target on the live board', async () => {
-    const { desk, visits, ticket, attributes } = its();
-    const { page } = desk;
+    const { visits, ticket, attributes } = its();
     await shortenResponseTarget(its, 8_000);
     await visits.become('agent');
-    await visits.open('/');
-    const no = await openP1(its, 'Bohai Tianjin plant');
-    expect(await page.locator('h1').locator('b, img').count()).toBe(0);
-    await press(page, page.getByRole('link', { name: 'Service board' }));
-    const card = page.getByRole('article', { name: `${no} ${title}` });
-    await card.getByText(/ left$/).waitFor();
+    // The board is open before the clock starts, so that no navigation has to outrun the target.
+    const page = await visits.open('/');
+    await page.getByText('Live', { exact: true }).waitFor();
+    const card = page.getByRole('article', { name: title });
+    const [no] = await Promise.all([
+      createTicket(its(), { ...p1, title, site: 'bohai-tianjin' }),
+      card.getByText(/ left$/).waitFor(),
+    ]);
     await card.getByText(/ overdue$/).waitFor();
     const response = (await ticket(no))?.clocks.find(({ name }) => name === 'response');
     expect(response).toMatchObject({ state: 'breached', breachedAt: response?.dueAt });
@@ -78,6 +79,7 @@ export const ticketJourneys = (its: Its): void => {
     await visits.become('agent');
     await visits.open('/');
     const no = await openP1(its, 'Acme 上海工厂');
+    expect(await page.locator('h1').locator('b, img').count()).toBe(0);
     await press(page, page.getByRole('button', { name: 'Acknowledge' }));
     await page.getByText('acknowledged the ticket').waitFor();
     const respond = { name: 'Respond with a plan' };
