@@ -1,4 +1,4 @@
-/** `npm run test:cluster -- [--kills N] [--seed N] [--only TEXT]`. Exits with 1 if anything is violated. */
+/** `npm run test:cluster -- [--kills N] [--seed N] [--only TEXT] [--rounds N]`. Exits with 1 if anything is violated. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { StartFailure } from '@perennial/devstack/process/await-ready';
@@ -23,11 +23,12 @@ const { values } = parseArgs({
     kills: { type: 'string', default: '20' },
     seed: { type: 'string', default: '1' },
     only: { type: 'string', default: '' },
+    rounds: { type: 'string', default: '1' },
   },
 });
-const [kills, seed] = [Number(values.kills), Number(values.seed)];
-if (![kills, seed].every((n) => Number.isInteger(n) && n >= 0 && n <= 1_000)) {
-  say('--kills and --seed must be whole numbers from 0 to 1000');
+const [kills, seed, rounds] = [Number(values.kills), Number(values.seed), Number(values.rounds)];
+if (![kills, seed, rounds].every((n) => Number.isInteger(n) && n >= 0 && n <= 1_000)) {
+  say('--kills, --seed and --rounds must be whole numbers from 0 to 1000');
   process.exit(2);
 }
 
@@ -90,7 +91,8 @@ const run = async (): Promise<string[]> => {
     const load = startLoad(addresses, keys.agent, seeded(seed));
     const scene = { cluster, load };
     await wait(10_000);
-    const missed = await runScenarios(scene);
+    const missed: string[] = [];
+    for (let round = 0; round < rounds; round += 1) missed.push(...(await runScenarios(scene)));
     if (kills > 0) await runKills(scene);
     await load.stop();
     const evidence = await collectEvidence(

@@ -27,8 +27,12 @@ const parameters = [
   'oplogFetcherSteadyStateMaxFetcherRestarts=0',
 ];
 
-/** A secondary reports to a frozen primary for 30 s. Until then the new one commits only once per heartbeat, by default 2 s. */
-const settings = { heartbeatIntervalMillis: 500 };
+const settings = {
+  // A secondary reports to a frozen primary for 30 s. Until then the new one commits only once per heartbeat, by default 2 s.
+  heartbeatIntervalMillis: 500,
+  // Before it accepts writes, a new primary waits up to 10 s for the frozen one to answer a heartbeat.
+  catchUpTimeoutMillis: 1_000,
+};
 
 /** `start` runs a member and resolves when it listens. */
 export const startReplicaSet = async (
