@@ -2,20 +2,21 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { taskQueues } from '@perennial/temporal/task-queues';
 import { percentile, percentileOf, type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part, Say } from '../part.ts';
-import { openQuiet, planDeadlines } from './plan-deadlines.ts';
+import { planDeadlines } from './plan-deadlines.ts';
 import { tally } from './tally.ts';
+import { openQuiet } from './tickets.ts';
 import type { Desk } from './world.ts';
 
-const everyMs = 100;
-/** A hundred seconds of deadlines at ten a second, or all tickets where there are fewer. */
-const most = 1_000;
+/** Deadlines per second. 100,000 tickets with a warning and a breach each within a day make about two. */
+const rates = [2, 10];
+const mostDeadlines = 300;
 /** How many of the tickets without a deadline are checked for events that they should not have. */
-const mostQuietRead = 10_000;
+const mostQuietRead = 2_000;
 const patienceMs = 120_000;
 
 /** As the server's enum counts them: workflow tasks, activity tasks. */
 const kindsOfTask = [1, 2] as const;
-/** A ticket writes its search attributes after five quiet seconds; that too is over after so many looks. */
+/** The server's count of waiting tasks is approximate, so it must stay at zero for this many seconds. */
 const quietLooks = 10;
 
 const tasksWaiting = async ({ client }: Desk): Promise<number> => {
@@ -45,34 +46,36 @@ export const untilWorkedOff = async (world: Desk, say: Say): Promise<void> => {
   say(`clocks: ${most} tasks were waiting, worked off ${((Date.now() - began) / 1_000).toFixed(0)} s later`);
 };
 
-/**
- * Ten deadlines a second among many open tickets, each with three clocks: how late warnings and breaches are told, and
- * whether each is told once. Once, whatever the repetitions: opening the tickets takes minutes.
- */
-export const eventLateness: Part<Desk & { tickets: number }> = async (
-  world,
-  _reps,
-  say,
-): Promise<Result[]> => {
-  const count = Math.min(most, Math.floor(world.tickets / 2));
-  const { numbers, perTicketMs } = await openQuiet(world, world.tickets - count, say);
+const latenessAt = async (world: Desk, perSecond: number, quiet: string[], say: Say): Promise<Result[]> => {
   await untilWorkedOff(world, say);
-  const { planned, last } = await planDeadlines(world, { count, everyMs, perTicketMs }, say);
+  const plan = { count: Math.min(mostDeadlines, quiet.length), everyMs: 1_000 / perSecond };
+  const { planned, last } = await planDeadlines(world, plan, say);
   await wait(Math.max(0, last + 2_000 - Date.now()));
-  const { lost, doubled, misstamped, lateMs } = await tally(
+  const { lateMs, lost, doubled, misstamped } = await tally(
     world,
     planned,
-    numbers.slice(0, mostQuietRead),
+    quiet.slice(0, mostQuietRead),
     patienceMs,
   );
+  const rate = `at_${perSecond}_per_s`;
   say(
-    `clocks: ${count} deadlines told, p50 ${percentile(lateMs, 50)} ms, max ${Math.max(...lateMs)} ms late`,
+    `clocks: ${perSecond} per second, p50 ${percentile(lateMs, 50)} ms, max ${Math.max(...lateMs)} ms late`,
   );
   return [
-    percentileOf('event_lateness_p99_ms', [lateMs], 99, 'ms', { op: '<=', target: 1_000 }),
-    resultOf('lost', [lost], 'events', { op: '<=', target: 0 }),
-    resultOf('doubled', [doubled], 'events', { op: '<=', target: 0 }),
-    resultOf('misstamped', [misstamped], 'events', { op: '<=', target: 0 }),
-    resultOf('open_tickets', [numbers.length + planned.length], 'tickets'),
+    percentileOf(`lateness_p99_${rate}`, [lateMs], 99, 'ms', { op: '<=', target: 1_000 }),
+    ...Object.entries({ lost, doubled, misstamped }).map(([name, count]) =>
+      resultOf(`${name}_${rate}`, [count], 'events', { op: '<=', target: 0 }),
+    ),
   ];
 };
+
+/** How late warnings and breaches come among the `quiet` tickets, and whether each comes once. */
+export const latenessAmong = async (world: Desk, quiet: string[], say: Say): Promise<Result[]> => {
+  const results = [resultOf('open_tickets', [quiet.length], 'tickets')];
+  for (const perSecond of rates) results.push(...(await latenessAt(world, perSecond, quiet, say)));
+  return results;
+};
+
+/** Runs once, whatever the repetitions, because opening the tickets takes minutes. */
+export const eventLateness: Part<Desk & { tickets: number }> = async (world, _reps, say) =>
+  latenessAmong(world, await openQuiet(world, world.tickets, say), say);

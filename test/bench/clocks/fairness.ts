@@ -12,14 +12,13 @@ import { tenant } from './tickets.ts';
 import type { Desk } from './world.ts';
 
 export type World = Desk & {
-  mongodb: string;
   /** The address of an intake replica; they take turns. */
   intakeFor: (turn: number) => string;
   /** An agent's key of the demo vendor. */
   key: string;
 };
 
-const plan = { count: 40, everyMs: 500, perTicketMs: 50 };
+const plan = { count: 40, everyMs: 500 };
 const burst = { tickets: 400, clients: 32 };
 
 /** The time from each due instant until its event is stored. `meanwhile` starts at the first. */

@@ -4,8 +4,7 @@ import { type Deadline, openTicket, type Planned } from './tickets.ts';
 import type { Desk } from './world.ts';
 
 const lanes = 16;
-/** Enough to fill the store's batches. */
-const quietLanes = 64;
+const trial = 32;
 /** What the last to be opened has left until the first deadline, at least. */
 const spareMs = 5_000;
 
@@ -17,13 +16,14 @@ const deadlineAt = (first: number, everyMs: number, i: number): Deadline => ({
 
 /**
  * Opens `count` tickets whose deadlines come one every `everyMs`, all open before the first one comes.
- * @throws when opening took longer than `perTicketMs` made expect.
+ * @throws if opening takes three times as long as a trial with a few other tickets suggests.
  */
 export const planDeadlines = async (
   world: Desk,
-  { count, everyMs, perTicketMs }: { count: number; everyMs: number; perTicketMs: number },
+  { count, everyMs }: { count: number; everyMs: number },
   say: Say,
 ): Promise<{ planned: Planned[]; first: number; last: number }> => {
+  const perTicketMs = ((await timed(trial, lanes, () => openTicket(world))) * 1_000) / trial;
   const first = Date.now() + spareMs + Math.round(perTicketMs * count * 3);
   const planned: Planned[] = [];
   const took = await timed(count, lanes, async (i) => {
@@ -34,20 +34,4 @@ export const planDeadlines = async (
     throw new Error(`opening ${count} tickets took ${took.toFixed(0)} s, longer than expected: run it again`);
   say(`clocks: ${count} tickets with a deadline ahead opened in ${took.toFixed(0)} s`);
   return { planned, first, last: first + (count - 1) * everyMs };
-};
-
-/** Opens tickets that have nothing to say; answers their numbers and the ms each took. */
-export const openQuiet = async (
-  world: Desk,
-  count: number,
-  say: Say,
-): Promise<{ numbers: string[]; perTicketMs: number }> => {
-  const numbers: string[] = [];
-  const began = Date.now();
-  await timed(count, quietLanes, async () => {
-    numbers.push(await openTicket(world));
-    if (numbers.length % 1_000 === 0)
-      say(`clocks: ${numbers.length} of ${count} open after ${((Date.now() - began) / 1_000).toFixed(0)} s`);
-  });
-  return { numbers, perTicketMs: (Date.now() - began) / count };
 };

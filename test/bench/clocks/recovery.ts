@@ -27,7 +27,7 @@ const keepDead = async ({ pids }: World, end: number): Promise<number> => {
 export const recovery: Part<World> = async (world, _reps, say): Promise<Result[]> => {
   const outageMs = world.outageS * 1_000;
   const everyMs = outageMs / (count + 1);
-  const { planned, first, last } = await planDeadlines(world, { count, everyMs, perTicketMs: 100 }, say);
+  const { planned, first, last } = await planDeadlines(world, { count, everyMs }, say);
   await wait(Math.max(0, first - everyMs - Date.now()));
   const ended = last + everyMs / 2;
   const kills = await keepDead(world, ended);

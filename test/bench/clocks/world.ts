@@ -18,6 +18,7 @@ export type Sizes = {
 export type World = Sizes & {
   client: Client;
   store: Store;
+  mongodb: string;
   /** Base address of intake. */
   intake: string;
   /** API key of a lead of the demo's vendor. */
@@ -30,7 +31,7 @@ export type World = Sizes & {
 };
 
 /** What it takes to open tickets and read their events, on any stack. */
-export type Desk = Pick<World, 'client' | 'store'>;
+export type Desk = Pick<World, 'client' | 'store' | 'mongodb'>;
 
 const readyAt = async (worker: string): Promise<boolean> => {
   const response = await fetch(`${worker}/readyz`, { signal: AbortSignal.timeout(1_000) }).catch(
@@ -63,7 +64,8 @@ export const startWorld = async (sizes: Sizes): Promise<World> => {
     closers.push(close);
     const { client } = temporal;
     const workerIsReady = () => readyAt(ready.worker.replace('localhost', '127.0.0.1'));
-    return { ...sizes, client, store, intake: ready.intake, key: ready.keys.lead, pids, workerIsReady, stop };
+    const { mongodb, intake } = ready;
+    return { ...sizes, client, store, mongodb, intake, key: ready.keys.lead, pids, workerIsReady, stop };
   } catch (e) {
     await stop();
     throw e;

@@ -28,7 +28,7 @@ export const firstCommandAfter = async ({ acks }: Load, instant: number): Promis
     )
   ).ackedAt;
 
-const signal = ({ processes }: Cluster, name: string, which: NodeJS.Signals): void => {
+export const signal = ({ processes }: Cluster, name: string, which: NodeJS.Signals): void => {
   const pid = processes.get(name)?.identity()?.pid;
   if (pid === undefined) throw new Error(`${name} has no process id`);
   process.kill(pid, which);
