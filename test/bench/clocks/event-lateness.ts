@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { taskQueues } from '@perennial/temporal/task-queues';
 import { percentile, percentileOf, type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part, Say } from '../part.ts';
+import { untilWorkedOff } from './backlog.ts';
 import { planDeadlines } from './plan-deadlines.ts';
 import { tally } from './tally.ts';
 import { openQuiet } from './tickets.ts';
@@ -13,38 +13,6 @@ const mostDeadlines = 300;
 /** How many of the tickets without a deadline are checked for events that they should not have. */
 const mostQuietRead = 2_000;
 const patienceMs = 120_000;
-
-/** As the server's enum counts them: workflow tasks, activity tasks. */
-const kindsOfTask = [1, 2] as const;
-/** The server's count of waiting tasks is approximate, so it must stay at zero for this many seconds. */
-const quietLooks = 10;
-
-const tasksWaiting = async ({ client }: Desk): Promise<number> => {
-  const counts = await Promise.all(
-    kindsOfTask.map(async (taskQueueType) => {
-      const { stats } = await client.workflowService.describeTaskQueue({
-        namespace: client.options.namespace,
-        taskQueue: { name: taskQueues.flow },
-        taskQueueType,
-        reportStats: true,
-      });
-      return Number(stats?.approximateBacklogCount ?? 0);
-    }),
-  );
-  return counts.reduce((sum, n) => sum + n, 0);
-};
-
-/** Tickets are taken faster than their first tasks are done: what is measured is clocks, not a backlog of openings. */
-export const untilWorkedOff = async (world: Desk, say: Say): Promise<void> => {
-  const began = Date.now();
-  let most = 0;
-  for (let quiet = 0; quiet < quietLooks; await wait(1_000)) {
-    const waiting = await tasksWaiting(world);
-    most = Math.max(most, waiting);
-    quiet = waiting === 0 ? quiet + 1 : 0;
-  }
-  say(`clocks: ${most} tasks were waiting, worked off ${((Date.now() - began) / 1_000).toFixed(0)} s later`);
-};
 
 const latenessAt = async (world: Desk, perSecond: number, quiet: string[], say: Say): Promise<Result[]> => {
   await untilWorkedOff(world, say);

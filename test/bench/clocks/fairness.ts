@@ -6,7 +6,7 @@ import { openTicket } from '@perennial/test-faults/driver';
 import { percentile, type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part, Say } from '../part.ts';
 import { timed } from '../ticket/load.ts';
-import { untilWorkedOff } from './event-lateness.ts';
+import { untilWorkedOff } from './backlog.ts';
 import { planDeadlines } from './plan-deadlines.ts';
 import { tenant } from './tickets.ts';
 import type { Desk } from './world.ts';

@@ -7,9 +7,11 @@ import { rowOf } from '@perennial/store/ticket/row';
 import { eventRowOf } from '@perennial/store/ticket/write-events';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
+import { until } from '@perennial/test-faults/cluster/until';
 import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
 import type { Say } from '../part.ts';
 import { timed } from '../ticket/load.ts';
+import { tasksWaiting } from './backlog.ts';
 import type { Desk } from './world.ts';
 
 const day = 86_400_000;
@@ -68,8 +70,8 @@ const chunkSize = 1_000;
  * Opens tickets without a near deadline, and returns their numbers. Each has its row, its event and a running workflow.
  * The notification, search entry and audit event of the opening are left out, because they would take hours.
  */
-export const openQuiet = ({ client, mongodb }: Desk, count: number, say: Say): Promise<string[]> =>
-  withClient(mongodb, async (connection) => {
+export const openQuiet = (world: Desk, count: number, say: Say): Promise<string[]> =>
+  withClient(world.mongodb, async (connection) => {
     const { rows } = contextOf(connection);
     const [numbers, began]: [string[], number] = [[], Date.now()];
     while (numbers.length < count) {
@@ -78,10 +80,11 @@ export const openQuiet = ({ client, mongodb }: Desk, count: number, say: Say): P
       await rows.events.insertMany(
         chunk.map(({ record, event, start }) => eventRowOf(record, event, start.workflowId)),
       );
-      await timed(chunk.length, 32, async (i) => {
+      await timed(chunk.length, 4, async (i) => {
         const ticket = chunk[i];
-        if (ticket) await startTicket(client, { ...ticket.start, ...ticket.record });
+        if (ticket) await startTicket(world.client, { ...ticket.start, ...ticket.record });
       });
+      await until('the workers', async () => (await tasksWaiting(world)) < 50);
       numbers.push(...chunk.map(({ record }) => record.no));
       say(`clocks: ${numbers.length} of ${count} open after ${((Date.now() - began) / 1_000).toFixed(0)} s`);
     }
