@@ -9,7 +9,7 @@ const trial = 32;
 const spareMs = 5_000;
 
 /** Every other one a warning, the rest breaches. */
-const deadlineAt = (first: number, everyMs: number, i: number): Deadline => ({
+export const deadlineAt = (first: number, everyMs: number, i: number): Deadline => ({
   kind: i % 2 === 0 ? 'clock-warning' : 'clock-breached',
   at: Math.round(first + i * everyMs),
 });
