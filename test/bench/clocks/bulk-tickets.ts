@@ -45,7 +45,7 @@ export const openRunning = async (world: Desk, deadlines: (Deadline | undefined)
 };
 
 /**
- * The workflows are started with a delay of 20 days, which takes a third of the time. Like an idle ticket's, each is an
+ * The workflows are started with a delay of 20 days, which is several times quicker. Like an idle ticket's, each is an
  * open execution with one distant timer on the server, and nothing in a worker.
  */
 export const openDormant = (world: Desk, count: number): Promise<string[]> =>
