@@ -54,13 +54,10 @@ export const latenessOf = async (world: Desk, opened: Opened, say: Say): Promise
   // Reading the results any earlier would slow the last deadlines down.
   await wait(Math.max(...all.map(({ at }) => at)) + restMs - Date.now());
   const results = [resultOf('open_tickets', [dormant + quiet.length + all.length], 'tickets')];
+  const { doubled: unplanned } = await tally(world, [], quiet, patienceMs);
+  results.push(resultOf('events_of_quiet_tickets', [unplanned], 'events', { op: '<=', target: 0 }));
   for (const { perSecond, planned } of series) {
-    const { lateMs, lost, doubled, misstamped } = await tally(
-      world,
-      planned,
-      quiet.slice(0, 1_000),
-      patienceMs,
-    );
+    const { lateMs, lost, doubled, misstamped } = await tally(world, planned, [], patienceMs);
     const rate = `at_${perSecond}_per_s`;
     say(
       `clocks: ${perSecond} per second, p50 ${percentile(lateMs, 50)} ms, max ${Math.max(...lateMs)} ms late`,

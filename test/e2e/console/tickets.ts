@@ -65,6 +65,7 @@ export const ticketJourneys = (its: Its): void => {
       createTicket(its(), { ...p1, title, site: 'bohai-tianjin' }),
       card.getByText(/ left$/).waitFor(),
     ]);
+    expect(await card.getAttribute('aria-label')).toBe(`${no} ${title}`);
     await card.getByText(/ overdue$/).waitFor();
     const response = (await ticket(no))?.clocks.find(({ name }) => name === 'response');
     expect(response).toMatchObject({ state: 'breached', breachedAt: response?.dueAt });
