@@ -2,8 +2,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { masterKeyOf } from '@perennial/devstack/master-key';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
-import type { LogFinding, Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
+import type { LogFinding } from '@perennial/store/ports';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { readFaults } from './env.ts';

@@ -1,7 +1,7 @@
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import type { Receiver } from './receiver.ts';
 
 export const scope: Scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'faults' };

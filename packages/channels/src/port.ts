@@ -1,5 +1,5 @@
+import type { Invitation } from '@perennial/domain/calendar/icalendar';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
-import type { Invitation } from '@perennial/domain/training/invitation';
 
 /** Interface of outbound notification channels. */
 export type Message = {

@@ -1,8 +1,8 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { widthOf } from '@perennial/cli-kit/output/fit';
 import { help } from '@perennial/messages/en/cli/help/index';
 import { expect, test } from 'vitest';
 import { describe } from './help.ts';
-import { widthOf } from './output/fit.ts';
 import { createProgram } from './program.ts';
 import { serviceCommands } from './service-commands.ts';
 import { terminal } from './testing/terminal.ts';

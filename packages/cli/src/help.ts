@@ -7,13 +7,13 @@ import {
   type HelpConfiguration,
   type Option,
 } from '@commander-js/extra-typings';
+import { usage } from '@perennial/cli-kit/failure';
+import { locale, t } from '@perennial/cli-kit/language';
+import { widthOf, wrap } from '@perennial/cli-kit/output/fit';
+import { joined, labelled } from '@perennial/cli-kit/output/format';
 import { help as en } from '@perennial/messages/en/cli/help/index';
 import type { Catalogue } from '@perennial/messages/translate';
 import { help as zhCN } from '@perennial/messages/zh-CN/cli/help/index';
-import { usage } from './failure.ts';
-import { locale, t } from './language.ts';
-import { widthOf, wrap } from './output/fit.ts';
-import { joined, labelled } from './output/format.ts';
 
 /** `['ticket', 'show']` */
 const pathOf = (command: CommandUnknownOpts): string[] =>

@@ -1,7 +1,7 @@
+import { settings } from '@perennial/cli-kit/env';
+import { secretsFrom } from '@perennial/cli-kit/secrets';
 import { openBrowser } from './browser.ts';
-import { settings } from './env.ts';
 import { run } from './run.ts';
-import { secretsFrom } from './secrets.ts';
 
 const stop = new AbortController();
 process.once('SIGINT', () => stop.abort());

@@ -1,7 +1,11 @@
 import { parseArgs } from 'node:util';
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { type AddCommands, type Cli, cliOf } from '@perennial/cli-kit/cli';
+import type { Terminal } from '@perennial/cli-kit/io';
+import { t } from '@perennial/cli-kit/language';
+import { choice, parsed } from '@perennial/cli-kit/options/common';
+import { inertIo } from '@perennial/cli-kit/output/inert';
 import { locales } from '@perennial/messages/translate';
-import { type AddCommands, type Cli, cliOf } from './cli.ts';
 import { addApprovals } from './commands/approval/index.ts';
 import { addAttach } from './commands/attachment/index.ts';
 import { addAudit } from './commands/audit/index.ts';
@@ -34,10 +38,6 @@ import { addTicketImport } from './commands/ticket-import/index.ts';
 import { addUpgrades } from './commands/upgrade/index.ts';
 import { addWebhooks } from './commands/webhook/index.ts';
 import { describe, helpConfiguration, LocalizedCommand } from './help.ts';
-import type { Terminal } from './io.ts';
-import { t } from './language.ts';
-import { choice, parsed } from './options/common.ts';
-import { inertIo } from './output/inert.ts';
 
 /** In the order of `--help`. */
 const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
 import { CommanderError } from '@commander-js/extra-typings';
+import { CliFailure, type ExitCode, exitCode } from '@perennial/cli-kit/failure';
+import type { Terminal } from '@perennial/cli-kit/io';
+import { withReader } from '@perennial/cli-kit/language';
 import { locales } from '@perennial/messages/translate';
-import { CliFailure, type ExitCode, exitCode } from './failure.ts';
-import type { Terminal } from './io.ts';
-import { withReader } from './language.ts';
 import { programFor } from './program.ts';
 
 const isAbort = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError';

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
+import { secretsFrom } from '@perennial/cli-kit/secrets';
 import { expect, test } from 'vitest';
-import { secretsFrom } from './secrets.ts';
 
 test('lines that are piped in answer one question each, and nothing is asked aloud', async () => {
   const said: string[] = [];

@@ -1,6 +1,6 @@
 /** Namespace and search attributes on Temporal, and indexes in the store. Repeating it changes nothing. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { ensureSearchAttributes } from '@perennial/temporal/search-attributes';
 import { Connection, type ConnectionOptions, isGrpcServiceError } from '@temporalio/client';
 import { msToTs } from '@temporalio/common';

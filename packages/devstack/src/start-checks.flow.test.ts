@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { promisify } from 'node:util';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { bareDatabase, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { beforeAll, expect, test } from 'vitest';
 import { environment } from './env.ts';

@@ -3,6 +3,7 @@
  * Workflows import only the types of this file; the class is thrown outside the sandbox.
  */
 import { type Message, messageOf, msg } from '@perennial/messages/message';
+import { errorStatuses } from './generated/features.ts';
 
 export const httpStatus = {
   'request.invalid': 422,
@@ -47,8 +48,6 @@ export const httpStatus = {
   'revision.illegalStep': 409,
   'revision.ownWork': 409,
   'revision.conflict': 409,
-  'survey.answered': 409,
-  'survey.closed': 409,
   'article.personalDetails': 409,
   /** Of a period that has not ended. */
   'report.early': 409,
@@ -66,6 +65,7 @@ export const httpStatus = {
   'flow.unavailable': 503,
   'flow.notStarted': 503,
   'internal': 500,
+  ...errorStatuses,
 } as const;
 
 export type ErrorCode = keyof typeof httpStatus;

@@ -6,3 +6,8 @@ import { training as zhCN } from './zh-CN/report/training.ts';
 export type Translate = TranslateOf<typeof en>;
 
 export const trainingMessages = translator(en, zhCN);
+
+export const both = (textOf: (t: Translate) => string): { zh: string; en: string } => ({
+  zh: textOf(trainingMessages('zh-CN')),
+  en: textOf(trainingMessages('en')),
+});

@@ -4,7 +4,6 @@ import { channel } from 'node:diagnostics_channel';
 import { agentRepository } from './agent/repository.ts';
 import { agentTaskRepository } from './agent/tasks.ts';
 import { alertRepository } from './alert/repository.ts';
-import { annualReports } from './annual-review/repository.ts';
 import { approvalRepository } from './approval/repository.ts';
 import { articleRepository } from './article/repository.ts';
 import { searchMissRepository } from './article/search-misses.ts';
@@ -22,7 +21,6 @@ import { chatRepository } from './chat/repository.ts';
 import { checkSetRepository } from './check-set/repository.ts';
 import { concessionRepository } from './concession/repository.ts';
 import { contractRepository } from './contract/repository.ts';
-import { yearReads } from './contract-year/reads.ts';
 import { abandonedTransactions } from './core/abandoned.ts';
 import { openClient } from './core/client.ts';
 import { collectionsOf } from './core/collections.ts';
@@ -36,6 +34,7 @@ import { sendSlotRepository } from './delivery/send-slots.ts';
 import { diagnosisRepository } from './diagnosis/repository.ts';
 import { digestRepository } from './digest/repository.ts';
 import { driftRepository } from './drift/repository.ts';
+import type { Meter } from './entitlement/meter.ts';
 import { drawsOf, meterOf } from './entitlement/meter.ts';
 import { entitlementRepository } from './entitlement/repository.ts';
 import { erasureRepository } from './erasure/repository.ts';
@@ -50,23 +49,18 @@ import { migrationRepository } from './migration/repository.ts';
 import { migrationIssueRepository } from './migration-issue/repository.ts';
 import { migrationJobRepository } from './migration-job/repository.ts';
 import { migrationReportRepository } from './migration-report/repository.ts';
-import { monitorRepository } from './monitor/repository.ts';
-import { outageRepository } from './monitor/reviews.ts';
 import { noticeRepository } from './notice/repository.ts';
 import { numberGuard } from './number/guard.ts';
 import { oversightRepository } from './oversight/repository.ts';
 import { pagingRepository } from './paging/repository.ts';
 import { periodicRepository } from './periodic/repository.ts';
-import type { Store, StoreOptions } from './ports.ts';
-import { problemReads } from './problem/reads.ts';
-import { protectionRepository } from './protection/repository.ts';
-import { preventionFigures } from './quarterly-report/prevention.ts';
+import type { PlatformStore, StoreOptions } from './ports.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
 import { recalculationRepository } from './recalculation/repository.ts';
 import { recordJobs } from './record/jobs.ts';
+import type { AnyRecordTypes, RepositoriesOf } from './record/repository.ts';
 import { recordRepositories } from './record/repository.ts';
 import { registerRepository } from './register/repository.ts';
-import { drawForRegulation } from './regulation/draw.ts';
 import { artefactRepository } from './release/artefacts.ts';
 import { releaseRepository } from './release/repository.ts';
 import { reportRepository } from './report/repository.ts';
@@ -83,7 +77,6 @@ import { signatureRepository } from './signature/repository.ts';
 import { siteUpgradeRepository } from './site-upgrade/repository.ts';
 import { sourceUploadRepository } from './source-upload/repository.ts';
 import { startOutbox } from './start/repository.ts';
-import { accounts } from './statement/read.ts';
 import { knownContracts } from './ticket/known-contracts.ts';
 import { ticketRepository } from './ticket/repository.ts';
 import { ticketImportRepository } from './ticket-import/repository.ts';
@@ -107,8 +100,25 @@ const withinMs = async (work: Promise<unknown>, ms: number): Promise<void> => {
 /** Gets every client before it connects: for who wants to watch what is sent. Nobody does in production. */
 const clients = channel('perennial:store.client');
 
-/** Connects at the first call; an address that cannot be parsed throws at once. */
-export const openStore = (options: StoreOptions): Store => {
+/** What the modules add to the platform's repositories. */
+type Modules<Types> = {
+  recordTypes: Types;
+  prevention: Parameters<typeof quarterlyReportRepository>[1]['prevention'];
+};
+
+type OpenedStore<Types> = {
+  platform: PlatformStore;
+  records: RepositoriesOf<Types>;
+  /** The rest is for the modules' own queries. */
+  context: StoreContext;
+  meter: Meter;
+  contractOf: ReturnType<typeof knownContracts>;
+};
+
+export const openPlatformStore = <Types extends AnyRecordTypes>(
+  options: StoreOptions,
+  { recordTypes, prevention }: Modules<Types>,
+): OpenedStore<Types> => {
   const { uri, serverSelectionTimeoutMs = 3_000, now = Date.now, masterKey } = options;
   const client = openClient(uri, { serverSelectionTimeoutMs, maxPoolSize: 40 });
   clients.publish(client);
@@ -134,10 +144,10 @@ export const openStore = (options: StoreOptions): Store => {
   const approvals = approvalRepository(context);
   const signatures = signatureRepository(context);
   const audit = auditRepository(context);
-  const records = recordRepositories(context, client);
+  const records = recordRepositories(context, client, recordTypes);
   const oversight = oversightRepository(context);
   const registers = registerRepository(context, wrapping);
-  const store: Store = guarded<Store>({
+  const platform = guarded<PlatformStore>({
     tickets: guarded(tickets),
     ticketImports: guarded(ticketImportRepository(context)),
     search: guarded(searchRepository(context)),
@@ -149,10 +159,6 @@ export const openStore = (options: StoreOptions): Store => {
     digests: guarded(digestRepository(context)),
     registers: guarded(registers),
     contracts: guarded(contracts),
-    yearReads: guarded(yearReads(context)),
-    accounts: guarded(accounts(() => store, now)),
-    annualReports: guarded(annualReports(context, () => store)),
-    problemReads: guarded(problemReads(context)),
     calendars: guarded(calendars),
     holidays: guarded(holidayRepository(context)),
     runs: guarded(runRepository(context)),
@@ -179,7 +185,7 @@ export const openStore = (options: StoreOptions): Store => {
         registers,
         improvements: records.improvements,
         oversight,
-        prevention: (...of) => preventionFigures(store, ...of),
+        prevention,
       }),
     ),
     signatures: guarded(signatures),
@@ -198,11 +204,9 @@ export const openStore = (options: StoreOptions): Store => {
     kfChats: guarded(kfChatRepository(context)),
     wecomCallbacks: guarded(wecomCallbackRepository(context)),
     drifts: guarded(driftRepository(context)),
-    ...records,
     recordJobs: guarded(recordJobs(context)),
     draws: drawsOf(meter),
     oversight: guarded(oversight),
-    drawForRegulation: drawForRegulation(context, meter),
     agents: guarded(agentRepository(context, wrapping)),
     agentTasks: guarded(agentTaskRepository(context)),
     auditGrants: guarded(auditGrantRepository(context)),
@@ -212,10 +216,7 @@ export const openStore = (options: StoreOptions): Store => {
     dataKeys: { ...ring, rotate: guarded(ring).rotate },
     decodes: guarded(decodeLog(context)),
     identity: identityStore(context),
-    erasures: guarded(erasureRepository(context)),
-    monitors: guarded(monitorRepository(context, contractOf)),
-    outages: guarded(outageRepository(context)),
-    protection: guarded(protectionRepository(context, records, meter)),
+    erasures: guarded(erasureRepository(context, recordTypes)),
     checkSets: guarded(checkSetRepository(context)),
     calls: guarded(callRepository(context)),
     channels: guarded(channelRepository(context, wrapping)),
@@ -242,5 +243,5 @@ export const openStore = (options: StoreOptions): Store => {
     },
     close: () => client.close(),
   });
-  return store;
+  return { platform, records, context, meter, contractOf };
 };

@@ -7,7 +7,6 @@ import type { AuditEvent, PersonalValue, ReadEvent } from '@perennial/domain/aud
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { AgentRepository, AgentTaskRepository } from './agent/port.ts';
 import type { AlertRepository } from './alert/port.ts';
-import type { AnnualReports } from './annual-review/port.ts';
 import type { ApprovalRepository } from './approval/port.ts';
 import type { ArticleRepository } from './article/repository.ts';
 import type { SearchMissRepository } from './article/search-misses.ts';
@@ -23,7 +22,6 @@ import type { ChatRepository } from './chat/repository.ts';
 import type { CheckSetRepository } from './check-set/repository.ts';
 import type { ConcessionRepository } from './concession/port.ts';
 import type { ContractRepository } from './contract/port.ts';
-import type { YearReads } from './contract-year/reads.ts';
 import type { Page } from './core/page.ts';
 import type { CreditRepository } from './credit/port.ts';
 import type { DeliveryRepository } from './delivery/port.ts';
@@ -45,21 +43,15 @@ import type { MigrationRepository } from './migration/port.ts';
 import type { MigrationIssueRepository } from './migration-issue/port.ts';
 import type { MigrationJobRepository } from './migration-job/port.ts';
 import type { MigrationReportRepository } from './migration-report/port.ts';
-import type { MonitorRepository } from './monitor/repository.ts';
-import type { OutageRepository } from './monitor/reviews.ts';
 import type { NoticeRepository } from './notice/port.ts';
 import type { NumberGuardOptions } from './number/guard.ts';
 import type { OversightRepository } from './oversight/port.ts';
 import type { PagingRepository } from './paging/repository.ts';
 import type { PeriodicRepository } from './periodic/repository.ts';
-import type { ProblemReads } from './problem/reads.ts';
-import type { ProtectionRepository } from './protection/port.ts';
 import type { QuarterlyReportRepository } from './quarterly-report/port.ts';
 import type { RecalculationRepository } from './recalculation/port.ts';
 import type { RecordJobs } from './record/jobs.ts';
-import type { RecordRepositories } from './record/repository.ts';
 import type { RegisterRepository } from './register/port.ts';
-import type { DrawForRegulation } from './regulation/port.ts';
 import type { ArtefactRepository, ReleaseRepository } from './release/port.ts';
 import type { ReportRepository } from './report/port.ts';
 import type { RunRepository } from './run/port.ts';
@@ -70,7 +62,6 @@ import type { SignatureRepository } from './signature/port.ts';
 import type { SiteUpgradeRepository } from './site-upgrade/port.ts';
 import type { SourceUploadRepository } from './source-upload/port.ts';
 import type { StartOutbox } from './start/port.ts';
-import type { Accounts } from './statement/port.ts';
 import type { TicketRepository } from './ticket/port.ts';
 import type { TicketImportRepository } from './ticket-import/port.ts';
 import type { UpgradeRepository } from './upgrade/port.ts';
@@ -164,7 +155,7 @@ export interface AuditRepository {
   verify(tenant: string, stream: string): Promise<{ events: number; brokenAt?: number; why?: string }>;
 }
 
-export interface Store extends RecordRepositories {
+export interface PlatformStore {
   tickets: TicketRepository;
   ticketImports: TicketImportRepository;
   search: SearchRepository;
@@ -176,10 +167,6 @@ export interface Store extends RecordRepositories {
   digests: DigestRepository;
   registers: RegisterRepository;
   contracts: ContractRepository;
-  yearReads: YearReads;
-  accounts: Accounts;
-  annualReports: AnnualReports;
-  problemReads: ProblemReads;
   calendars: CalendarRepository;
   holidays: HolidayRepository;
   runs: RunRepository;
@@ -210,7 +197,6 @@ export interface Store extends RecordRepositories {
   wecomCallbacks: WecomCallbackRepository;
   drifts: DriftRepository;
   alerts: AlertRepository;
-  drawForRegulation: DrawForRegulation;
   oversight: OversightRepository;
   agents: AgentRepository;
   agentTasks: AgentTaskRepository;
@@ -223,12 +209,9 @@ export interface Store extends RecordRepositories {
   identity: IdentityStore;
   erasures: ErasureRepository;
   secrets: SecretRepository;
-  protection: ProtectionRepository;
   recordJobs: RecordJobs;
   draws: Draws;
   checkSets: CheckSetRepository;
-  monitors: MonitorRepository;
-  outages: OutageRepository;
   calls: CallRepository;
   channels: ChannelRepository;
   inbound: InboundRepository;

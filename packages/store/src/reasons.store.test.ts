@@ -4,10 +4,10 @@ import { calendarFile } from '@perennial/domain/calendar/schema';
 import { contractRow } from '@perennial/domain/contract/schema';
 import { customerRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openStore } from './open.ts';
-import type { Store } from './ports.ts';
 
 let store: Store;
 beforeAll(async () => {

@@ -2,7 +2,7 @@ import { displayOfStaff } from '@perennial/domain/flow/display/of-vendor';
 import type { Display } from '@perennial/domain/flow/display/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from './every-item.ts';
-import type { Store } from './ports.ts';
+import type { PlatformStore } from './ports.ts';
 
 export type DisplayOf = (tenant: string) => Promise<Display>;
 
@@ -11,7 +11,10 @@ const cacheMs = 2_000;
 const maxPeople = 2_000;
 
 /** Returns a vendor's language and time zone for Temporal UI. Cached briefly: a burst of tickets reads the register once. */
-export const vendorDisplays = ({ registers }: Pick<Store, 'registers'>, now = Date.now): DisplayOf => {
+export const vendorDisplays = (
+  { registers }: Pick<PlatformStore, 'registers'>,
+  now = Date.now,
+): DisplayOf => {
   const cache = new Map<string, { display: Promise<Display>; expiresAt: number }>();
   const read = async (tenant: string): Promise<Display> => {
     const scope = { tenant, actor: systemActor, requestId: 'vendor-display' };

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { QueryBatch } from '@perennial/domain/bi/batch';
 import { DomainError } from '@perennial/domain/errors';
+import type { QueryBatch } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { msg } from '@perennial/messages/message';
 import { type Client, WorkflowFailedError } from '@temporalio/client';

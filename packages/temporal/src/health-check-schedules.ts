@@ -1,5 +1,4 @@
 /** One Schedule for each contract that has a health-check plan. */
-import type { HealthCheckPlan } from '@perennial/domain/health-check/rules';
 import {
   Client,
   type ClientOptions,
@@ -8,9 +7,19 @@ import {
   type ScheduleSpec,
 } from '@temporalio/client';
 
+/** `id` is the contract's. */
+type Timetable = {
+  tenant: string;
+  id: string;
+  every: 'week' | 'month' | 'quarter';
+  day: number;
+  hour: number;
+  timeZone: string;
+};
+
 const prefix = 'health-check/';
 
-const specOf = ({ every, day, hour, timeZone }: HealthCheckPlan): ScheduleSpec => {
+const specOf = ({ every, day, hour, timeZone }: Timetable): ScheduleSpec => {
   const days = { week: `* * ${day % 7}`, month: `${day} * *`, quarter: `${day} 1,4,7,10 *` };
   return { cronExpressions: [`0 ${hour} ${days[every]}`], timezone: timeZone };
 };
@@ -18,7 +27,7 @@ const specOf = ({ every, day, hour, timeZone }: HealthCheckPlan): ScheduleSpec =
 /** Makes the Schedules match the enabled plans of all tenants. One that an operator has paused stays paused. */
 export const syncHealthCheckSchedules = async (
   { connection, namespace }: Required<Pick<ClientOptions, 'connection' | 'namespace'>>,
-  plans: readonly HealthCheckPlan[],
+  plans: readonly Timetable[],
   taskQueue: string,
 ): Promise<void> => {
   // Unencrypted, like the other Schedules: it holds only ids.

@@ -2,12 +2,12 @@
 import { randomBytes } from 'node:crypto';
 import { type Action, type Asker, may } from '@perennial/domain/access/policy';
 import { isCustomerRole, type Role, roles, systemActor } from '@perennial/domain/scope/rules';
+import { sealOnce } from '@perennial/features/audit/actions/sealer';
+import { type Acme, seedAcme } from '@perennial/features/testing/acme';
+import { auditGrant, morning, openWorld, type World } from '@perennial/features/testing/world';
 import { createLogger } from '@perennial/service-kit/logger';
 import { type Declared, declaredIn } from '@perennial/service-kit/may-declare';
-import { sealOnce } from '@perennial/use-cases/audit/sealer';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Acme, seedAcme } from './testing/acme.ts';
-import { auditGrant, morning, openWorld, type World } from './testing/world.ts';
 
 /** Everything the paths name belongs to Acme, or to its vendor. */
 const sides = ['own', 'other customer', 'other vendor'] as const;

@@ -1,3 +1,16 @@
+import { agentMessageRoute } from '@perennial/features/agent/api/messages';
+import { alertPath } from '@perennial/features/alert/api';
+import type { IntakeDeps, Routes } from '@perennial/features/api-deps';
+import { attachmentBytes } from '@perennial/features/attachment/api';
+import { addSealMetrics } from '@perennial/features/audit/api/seal-metrics';
+import { fromTemporalUi, temporalUiOrigins } from '@perennial/features/codec/api/cors';
+import { inboundEmailPath } from '@perennial/features/email/api';
+import { signInRoutes } from '@perennial/features/identity/api';
+import type { AuthRoutes } from '@perennial/features/identity/api/routes/auth-routes';
+import { noticingBadKeys } from '@perennial/features/key/api/refused-key';
+import { accountRoutes } from '@perennial/features/people/api';
+import { routes as featureRoutes } from '@perennial/features/registry/api';
+import { wecomSignInRoutes } from '@perennial/features/wecom/api/sign-in';
 import { type App, type Check, createApp } from '@perennial/service-kit/app';
 import { authenticate } from '@perennial/service-kit/auth';
 import { translateFindings } from '@perennial/service-kit/language';
@@ -6,174 +19,13 @@ import { requireDeclared } from '@perennial/service-kit/may-declare';
 import { guard } from '@perennial/service-kit/may-guard';
 import { limitAddresses, limitCallers, limitRefused } from '@perennial/service-kit/rate-limit';
 import { refusalNotes } from '@perennial/service-kit/refusals';
-import type { IntakeDeps, Routes } from './deps.ts';
-import { agentMessageRoute } from './features/agent/messages.ts';
-import { agentRoutes } from './features/agent/routes.ts';
-import { alertmanagerRoute, alertPath } from './features/alert/alertmanager.ts';
-import { annualReviewRoutes } from './features/annual-review/routes.ts';
-import { approvalRoutes } from './features/approval/routes.ts';
-import { articleRoutes } from './features/article/routes.ts';
-import { assessmentRoutes } from './features/assessment/routes.ts';
-import { attachmentBytes, attachmentRoutes } from './features/attachment/routes.ts';
-import { auditEventsRoute } from './features/audit/events.ts';
-import { auditExportRoute } from './features/audit/export.ts';
-import { auditRestoredRoute } from './features/audit/restored.ts';
-import { auditRoutes } from './features/audit/routes.ts';
-import { addSealMetrics } from './features/audit/seal-metrics.ts';
-import { yearExportRoute } from './features/audit/year/route.ts';
-import { auditGrantRoutes } from './features/audit-grant/routes.ts';
-import { biRoutes } from './features/bi/index.ts';
-import { calendarRoutes } from './features/calendar/routes.ts';
-import { callRoutes } from './features/call/routes.ts';
-import { callWebhook } from './features/call/webhook.ts';
-import { capacityRoutes } from './features/capacity/routes.ts';
-import { changeRoutes } from './features/change/routes.ts';
-import { changeNoticeRoutes } from './features/change-notice/routes.ts';
-import { channelRoutes } from './features/channel/routes.ts';
-import { chatRoutes } from './features/chat/routes.ts';
-import { widgetRoutes } from './features/chat/widget.ts';
-import { checkSetRoutes } from './features/check-set/routes.ts';
-import { fromTemporalUi, temporalUiOrigins } from './features/codec/cors.ts';
-import { codecRoutes } from './features/codec/routes.ts';
-import { contractRoutes } from './features/contract/routes.ts';
-import { contractYearRoutes } from './features/contract-year/routes.ts';
-import { creditRoutes } from './features/credit/routes.ts';
-import { customizationRoutes } from './features/customization/routes.ts';
-import { diagnosisRoutes } from './features/diagnosis/routes.ts';
-import { docsRoutes } from './features/docs/routes.ts';
-import { documentRoutes } from './features/document/routes.ts';
-import { inboundEmailPath, inboundEmailRoute } from './features/email/routes.ts';
-import { recalculationRoutes } from './features/entitlement/recalculations.ts';
-import { entitlementRoutes } from './features/entitlement/routes.ts';
-import { fieldWorkRoutes } from './features/field-work/routes.ts';
-import { fleetRoutes } from './features/fleet/routes.ts';
-import { siteWindowsRoute } from './features/fleet/site-windows.ts';
-import { healthCheckRoutes } from './features/health-check/routes.ts';
-import type { AuthRoutes } from './features/identity/routes/auth-routes.ts';
-import { identityRoutes, signInRoutes } from './features/identity/routes.ts';
-import { outageLinkRoutes } from './features/inbound/outage-link.ts';
-import { inboundRoutes } from './features/inbound/routes.ts';
-import { customerAccessRoutes } from './features/key/customer-access.ts';
-import { noticingBadKeys } from './features/key/refused-key.ts';
-import { keyRoutes } from './features/key/routes.ts';
-import { migrationRoutes } from './features/migration/routes.ts';
-import { monitoringRoutes } from './features/monitor/index.ts';
-import { oversightRoutes } from './features/oversight/routes.ts';
-import { pagingRoutes } from './features/paging/routes.ts';
-import { accountRoutes, personRoutes } from './features/people/routes.ts';
-import { problemRoutes } from './features/problem/routes.ts';
-import { productRoutes } from './features/product/routes.ts';
-import { protectionRoutes } from './features/protection/routes.ts';
-import { recordRoutes } from './features/record/routes.ts';
-import { registerRoutes } from './features/register/routes.ts';
-import { regulationRoutes } from './features/regulation/routes.ts';
-import { releaseRoutes } from './features/release/routes.ts';
-import { correctionRoutes } from './features/report/corrections.ts';
-import { reportRoutes } from './features/report/routes.ts';
-import { rotaFeedRoutes } from './features/rota/feed.ts';
-import { rotaRoutes } from './features/rota/routes.ts';
-import { runRoutes } from './features/run/routes.ts';
-import { searchRoutes } from './features/search/routes.ts';
-import { dataKeyRoutes } from './features/secret/data-keys.ts';
-import { secretRoutes } from './features/secret/routes.ts';
-import { securityEventRoutes } from './features/security-event/routes.ts';
-import { siteTestRoute } from './features/site-test/route.ts';
-import { paymentRoutes } from './features/statement/payments.ts';
-import { statementRoutes } from './features/statement/routes.ts';
-import { surveyRoutes } from './features/survey/routes.ts';
-import { systemRoute } from './features/system/routes.ts';
-import { ticketRoutes } from './features/ticket/routes.ts';
-import { ticketImportRoutes } from './features/ticket-import/routes.ts';
-import { trainingRoutes } from './features/training/routes.ts';
-import { upgradeRoutes } from './features/upgrade/routes.ts';
-import { webhookSecretRoutes } from './features/webhook/routes.ts';
-import { wecomCallbackRoutes } from './features/wecom/callback.ts';
-import { wecomDomainFileRoute } from './features/wecom/domain-file.ts';
-import { wecomSignInRoutes } from './features/wecom/sign-in.ts';
 import { pageRoutes } from './pages/routes.ts';
+import { widgetRoutes } from './pages/widget.ts';
 import { addOutboxMetrics } from './relay/metrics.ts';
 
 const authRoutes: AuthRoutes[] = [...signInRoutes, ...accountRoutes, wecomSignInRoutes, pageRoutes];
 
-const routes: Routes[] = [
-  ...ticketRoutes,
-  ...fieldWorkRoutes,
-  chatRoutes,
-  widgetRoutes,
-  diagnosisRoutes,
-  pagingRoutes,
-  wecomCallbackRoutes,
-  wecomDomainFileRoute,
-  searchRoutes,
-  inboundRoutes,
-  outageLinkRoutes,
-  channelRoutes,
-  callRoutes,
-  checkSetRoutes,
-  protectionRoutes,
-  ...monitoringRoutes,
-  callWebhook,
-  healthCheckRoutes,
-  ...biRoutes,
-  productRoutes,
-  siteTestRoute,
-  assessmentRoutes,
-  capacityRoutes,
-  customizationRoutes,
-  ticketImportRoutes,
-  attachmentRoutes,
-  ...articleRoutes,
-  ...documentRoutes,
-  ...trainingRoutes,
-  ...surveyRoutes,
-  registerRoutes,
-  webhookSecretRoutes,
-  contractRoutes,
-  contractYearRoutes,
-  annualReviewRoutes,
-  problemRoutes,
-  calendarRoutes,
-  runRoutes,
-  entitlementRoutes,
-  recalculationRoutes,
-  correctionRoutes,
-  statementRoutes,
-  paymentRoutes,
-  yearExportRoute,
-  creditRoutes,
-  approvalRoutes,
-  migrationRoutes,
-  upgradeRoutes,
-  releaseRoutes,
-  reportRoutes,
-  recordRoutes,
-  oversightRoutes,
-  changeRoutes,
-  changeNoticeRoutes,
-  siteWindowsRoute,
-  fleetRoutes,
-  regulationRoutes,
-  agentRoutes,
-  keyRoutes,
-  customerAccessRoutes,
-  securityEventRoutes,
-  auditRoutes,
-  secretRoutes,
-  dataKeyRoutes,
-  codecRoutes,
-  ...identityRoutes,
-  auditEventsRoute,
-  auditExportRoute,
-  auditRestoredRoute,
-  ...personRoutes,
-  systemRoute,
-  auditGrantRoutes,
-  alertmanagerRoute,
-  inboundEmailRoute,
-  rotaRoutes,
-  rotaFeedRoutes,
-  docsRoutes,
-];
+const routes: Routes[] = [widgetRoutes, ...featureRoutes];
 
 export type IntakeOptions = IntakeDeps & {
   /** Dependencies that `/readyz` reports, but that are not needed to open tickets. */

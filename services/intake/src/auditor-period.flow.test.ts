@@ -1,11 +1,11 @@
 /** What an auditor reads of everything that has a time: with a period around it all of it, with another one nothing. */
 import { randomBytes } from 'node:crypto';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { sealOnce } from '@perennial/features/audit/actions/sealer';
+import { type Acme, seedAcme } from '@perennial/features/testing/acme';
+import { morning, openWorld, type World } from '@perennial/features/testing/world';
 import { createLogger } from '@perennial/service-kit/logger';
-import { sealOnce } from '@perennial/use-cases/audit/sealer';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Acme, seedAcme } from './testing/acme.ts';
-import { morning, openWorld, type World } from './testing/world.ts';
 
 const master = randomBytes(32);
 const day = 86_400_000;

@@ -1,7 +1,8 @@
 /** What must never be stored: each row is refused with the status and the field named, and nothing changes. */
+
+import { aBody } from '@perennial/features/testing/tenant';
+import { type Call, openWorld, type World } from '@perennial/features/testing/world';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { aBody } from './testing/tenant.ts';
-import { type Call, openWorld, type World } from './testing/world.ts';
 
 let world: World;
 let no: string;

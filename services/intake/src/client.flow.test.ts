@@ -1,7 +1,7 @@
 import { ApiError, createClient } from '@perennial/client/client';
+import { aBody } from '@perennial/features/testing/tenant';
+import { openWorld, type World } from '@perennial/features/testing/world';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { aBody } from './testing/tenant.ts';
-import { openWorld, type World } from './testing/world.ts';
 
 let world: World;
 beforeAll(async () => {

@@ -1,14 +1,14 @@
 /** What those who watch the service are told: readiness with its parts, and how the promised starts stand. */
 
+import { openStore } from '@perennial/features/open-store';
+import { aBody } from '@perennial/features/testing/tenant';
+import { morning, openWorld, type World } from '@perennial/features/testing/world';
 import { createLogger } from '@perennial/service-kit/logger';
-import { openStore } from '@perennial/store/open';
 import { connectTemporal, type Temporal } from '@perennial/temporal/connect';
 import { temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { createIntake } from './app.ts';
-import { temporalCheck } from './flows/temporal-check.ts';
-import { aBody } from './testing/tenant.ts';
-import { morning, openWorld, type World } from './testing/world.ts';
+import { temporalCheck } from './temporal-check.ts';
 
 let world: World;
 let temporal: Temporal;

@@ -1,10 +1,10 @@
 /** Whatever changes or deletes something is told why, and the trail keeps it. */
 import type { ReadEvent } from '@perennial/domain/audit/rules';
+import type { Change, Row } from '@perennial/features/testing/reasons/row';
+import { reasonTable } from '@perennial/features/testing/reasons/table';
+import { openReasons, type ReasonsWorld } from '@perennial/features/testing/reasons/world';
 import { declaredIn } from '@perennial/service-kit/may-declare';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Change, Row } from './testing/reasons/row.ts';
-import { reasonTable } from './testing/reasons/table.ts';
-import { openReasons, type ReasonsWorld } from './testing/reasons/world.ts';
 
 let reasons: ReasonsWorld;
 beforeAll(async () => {

@@ -1,9 +1,9 @@
 /** Procedure x role x tenant of this service, generated from its routes. */
 import { type Action, type Asker, may } from '@perennial/domain/access/policy';
 import { isCustomerRole, type Role, roles, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';
 import { type Declared, declaredIn } from '@perennial/service-kit/may-declare';
-import { openStore } from '@perennial/store/open';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createNotification } from './app.ts';

@@ -1,3 +1,4 @@
+import type { Store } from '@perennial/features/store';
 import { type App, createApp } from '@perennial/service-kit/app';
 import { authenticate } from '@perennial/service-kit/auth';
 import type { Logger } from '@perennial/service-kit/logger';
@@ -8,7 +9,6 @@ import type { Metrics } from '@perennial/service-kit/metrics';
 import { serveOpenApi } from '@perennial/service-kit/openapi';
 import { limitCallers } from '@perennial/service-kit/rate-limit';
 import { refusalNotes } from '@perennial/service-kit/refusals';
-import type { Store } from '@perennial/store/ports';
 import { deliveryRoutes } from './routes/deliveries.ts';
 
 export type NotificationDeps = {

@@ -1,5 +1,5 @@
 import type { WebhookOptions } from '@perennial/channels/webhook';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 
 /** Looks a webhook up when it is sent: one that was switched off meanwhile gets nothing more. */
 export const webhookTarget =

@@ -1,5 +1,6 @@
 /** Composition root of reporting: reads projections, writes nothing but what an auditor reads and what leaves as a file. */
 
+import { openStore } from '@perennial/features/open-store';
 import { createApp } from '@perennial/service-kit/app';
 import { authenticate } from '@perennial/service-kit/auth';
 import { createLogger } from '@perennial/service-kit/logger';
@@ -10,7 +11,6 @@ import { refusalNotes } from '@perennial/service-kit/refusals';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
-import { openStore } from '@perennial/store/open';
 import { createReporting } from './app.ts';
 import { openPrinter } from './document/pdf.ts';
 import { readSettings } from './env.ts';

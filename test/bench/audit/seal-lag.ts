@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { percentile, percentileOf, type Result } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import type { World } from './world.ts';

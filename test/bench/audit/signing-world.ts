@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { askOf, enrol } from '@perennial/devstack/demo/login';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { startStack } from '@perennial/testkit/stack/start';
 
 export type Signer = { key: string; password: string; totpSecret: string };

@@ -1,5 +1,5 @@
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { startStack } from '@perennial/testkit/stack/start';
 
 /** An intake that seals, and the store it works on. */

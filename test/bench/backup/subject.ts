@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { environment } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
 import { ensureProgram } from '@perennial/devstack/programs';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 import { seedTickets } from '../console/seed.ts';

@@ -2,8 +2,8 @@
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { demoTenant, seedRegisters } from '@perennial/devstack/demo/seed';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
 
 export type World = {

@@ -1,8 +1,8 @@
 /** A private stack with intake and worker, on which tickets of one vendor are opened by the thousand. */
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { openAside } from '@perennial/testkit/stack/aside';
 import { startStack } from '@perennial/testkit/stack/start';
 import type { Client } from '@temporalio/client';

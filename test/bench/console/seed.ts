@@ -2,7 +2,7 @@
 
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { levels } from '@perennial/domain/ticket/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { seedDemo } from '@perennial/devstack/demo/seed';
 import { rootOf } from '@perennial/devstack/here';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { type Desk, openDesk } from '@perennial/test-e2e/browser/open';
 import { type Visits, visitsTo } from '@perennial/test-e2e/browser/visits';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';

@@ -5,11 +5,11 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { demoTenant, seedRegisters } from '@perennial/devstack/demo/seed';
-import { monitorBody, withDefaults } from '@perennial/domain/monitor/schema';
 import { siteRow } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { startStack } from '@perennial/testkit/stack/start';
 
 export const scope = { tenant: demoTenant, actor: systemActor, requestId: 'bench' };

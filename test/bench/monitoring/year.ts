@@ -1,5 +1,5 @@
 /** A year's availability of all sites, over HTTP. */
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import { addSite, monitorsPerSite, openFleet, scope } from './fleet.ts';

@@ -2,7 +2,7 @@
 
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { resultOf } from '@perennial/testkit/bench/statistics';
 import { startStack } from '@perennial/testkit/stack/start';
 import { z } from 'zod';

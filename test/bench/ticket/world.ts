@@ -1,8 +1,8 @@
 /** The stack under test and, beside it on the same server, the bare worker in a process of its own. */
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { openAside } from '@perennial/testkit/stack/aside';
 import { startStack } from '@perennial/testkit/stack/start';

@@ -5,7 +5,7 @@ import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rul
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { seedFleet } from '@perennial/testkit/flow/fleet';

@@ -8,7 +8,7 @@ import { siteRecords } from '@perennial/activities/site-upgrade/record';
 import { upgradeSteps } from '@perennial/activities/upgrade/create';
 import { upgradeRecords } from '@perennial/activities/upgrade/record';
 import type { UpgradeActivities } from '@perennial/definitions/upgrade/activities';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { anApproval, aPolicy } from '@perennial/testkit/flow/an-approval';
 import { bundleWorkflows } from '@perennial/worker/bundle';
 import { workflowTasksAtOnce } from '@perennial/worker/run';

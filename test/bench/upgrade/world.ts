@@ -1,6 +1,6 @@
 /** Temporal and a store; ours and the baseline each with a worker in a process of its own. */
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { startStack } from '@perennial/testkit/stack/start';
 import type { Client } from '@temporalio/client';

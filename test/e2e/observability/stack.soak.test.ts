@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createDemoKeys } from '@perennial/devstack/demo/keys';
 import { seedRegisters } from '@perennial/devstack/demo/seed';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { readInput } from '@perennial/temporal/history';
 import { skippingClient } from '@perennial/temporal/skipping-client';
 import { taskQueues } from '@perennial/temporal/task-queues';

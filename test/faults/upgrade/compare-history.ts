@@ -2,8 +2,8 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { onceOf, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { Store } from '@perennial/features/store';
 import { everyItem } from '@perennial/store/every-item';
-import type { Store } from '@perennial/store/ports';
 import { siteUpgradeWorkflowId, upgradeWorkflowId } from '@perennial/temporal/ids';
 import { openAside } from '@perennial/testkit/stack/aside';
 import type { TestStack } from '@perennial/testkit/stack/start';

@@ -1,7 +1,7 @@
-import { addDays, dateAt } from '@perennial/domain/contract-year/years';
 import { customerRow, personRow } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { aContract } from '@perennial/intake/testing/tenant';
+import { addDays, dateAt } from '@perennial/domain/time/dates';
+import { aContract } from '@perennial/features/testing/tenant';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { searchAttributes } from '@perennial/temporal/search-attributes';
 import { startJob } from '@perennial/temporal/start-job';

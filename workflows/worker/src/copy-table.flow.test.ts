@@ -8,7 +8,7 @@ import { type CopyTableInput, copyTableWorkflow } from '@perennial/definitions/c
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { TableRun } from '@perennial/domain/migration/run/rules';
 import { aBarePlan } from '@perennial/domain/migration/testing/a-bare-plan';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { watchHoldUps } from '@perennial/temporal/hold-ups';

@@ -1,7 +1,8 @@
 /** Breaches of real workflows, whose time the server skips, show up as service credits with their evidence. */
 import { aContract } from '@perennial/domain/contract/testing/files';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { CreditRecord, Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
+import type { CreditRecord } from '@perennial/store/ports';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';

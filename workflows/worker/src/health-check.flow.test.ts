@@ -1,8 +1,8 @@
-import { defaultPlan } from '@perennial/domain/health-check/checklist';
-import { nextDue } from '@perennial/domain/health-check/due';
 import { customerRow, siteRow } from '@perennial/domain/register/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { aContract } from '@perennial/intake/testing/tenant';
+import { defaultPlan } from '@perennial/features/health-check/rules/checklist';
+import { nextDue } from '@perennial/features/health-check/rules/due';
+import { aContract } from '@perennial/features/testing/tenant';
 import { syncHealthCheckSchedules } from '@perennial/temporal/health-check-schedules';
 import { startJob } from '@perennial/temporal/start-job';
 import { freshName } from '@perennial/testkit/stack/fresh';

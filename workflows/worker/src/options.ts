@@ -2,7 +2,7 @@
 import type { PagingOptions } from '@perennial/activities/background/create';
 import type { StepDeps } from '@perennial/activities/migration/deps';
 import { type ConnectorHost, isSecretName } from '@perennial/connectors/ports';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { versionedAs } from '@perennial/temporal/deployment';
 import type { DataConverter } from '@temporalio/common';
 import type { ActivityInterceptorsFactory, NativeConnection } from '@temporalio/worker';

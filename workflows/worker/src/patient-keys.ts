@@ -4,9 +4,9 @@
  */
 import { setTimeout as wait } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
+import type { Store } from '@perennial/features/store';
 import type { Logger } from '@perennial/service-kit/logger';
 import { isOutage } from '@perennial/store/core/outage';
-import type { Store } from '@perennial/store/ports';
 import type { KeyRing } from '@perennial/temporal/codec/keys';
 
 const isAway = (e: unknown): boolean =>

@@ -5,8 +5,8 @@ import { type PeriodicHandlers, periodicActivities } from '@perennial/activities
 import { periodicGroups, periodicTasks, periodicWorkflow } from '@perennial/domain/periodic/rules';
 import { personRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';
-import { openStore } from '@perennial/store/open';
 import { leaseMs } from '@perennial/store/periodic/repository';
 import { describeSchedule, ensureSchedules, schedules } from '@perennial/temporal/schedules';
 import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';

@@ -22,8 +22,8 @@ import { type Actor, type Scope, systemActor } from '@perennial/domain/scope/rul
 import { planClock } from '@perennial/domain/sla/plan';
 import { calendars, cnOffice, office } from '@perennial/domain/sla/testing/clocks';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { commandMigration } from '@perennial/temporal/command-migration';
 import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade';
 import { siteUpgradeWorkflowId } from '@perennial/temporal/ids';

@@ -5,16 +5,16 @@ import { pinCalendars } from '@perennial/domain/contract/pin';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { termsFor } from '@perennial/domain/contract/terms';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { amendCalendar } from '@perennial/features/calendar/actions/amend-calendar';
+import type { Store } from '@perennial/features/store';
 import { type JobRelayDeps, runJobRelay } from '@perennial/intake/relay/jobs';
 import { createLogger } from '@perennial/service-kit/logger';
-import type { Store } from '@perennial/store/ports';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startJob } from '@perennial/temporal/start-job';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { amendCalendar } from '@perennial/use-cases/calendar/amend-calendar';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type FlowWorld, startFlowWorld } from './testing/flow-world.ts';
 

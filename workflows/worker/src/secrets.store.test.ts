@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { secretsFrom } from './env.ts';

@@ -4,7 +4,7 @@ import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { commandTicket, reflushTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';

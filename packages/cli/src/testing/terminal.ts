@@ -1,6 +1,6 @@
+import type { Terminal } from '@perennial/cli-kit/io';
+import { withReader } from '@perennial/cli-kit/language';
 import type { Locale } from '@perennial/messages/translate';
-import type { Terminal } from '../io.ts';
-import { withReader } from '../language.ts';
 import { run } from '../run.ts';
 
 export const now = Date.parse('2026-01-05T09:00:00+08:00');

@@ -1,12 +1,12 @@
 /** The scripts of drills that restore a dump, against real servers. */
 
 import { readdirSync } from 'node:fs';
-import { drillSettings } from '@perennial/domain/backup-policy/schema';
-import { checkOf, readStep, stepsOf } from '@perennial/domain/drill/checks';
-import { planOf } from '@perennial/domain/drill/plan';
-import { type DrillStep, resultOf } from '@perennial/domain/drill/rules';
 import { databaseEngines } from '@perennial/domain/site-data/rules';
 import { builtInSteps } from '@perennial/domain/site-data/steps';
+import { drillSettings } from '@perennial/features/backup-policy/model';
+import { type DrillStep, resultOf } from '@perennial/features/drill/rules';
+import { checkOf, readStep, stepsOf } from '@perennial/features/drill/rules/checks';
+import { planOf } from '@perennial/features/drill/rules/plan';
 import { scratchProcesses } from '@perennial/testkit/scratch-processes';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runProbe } from '../probe/run.ts';

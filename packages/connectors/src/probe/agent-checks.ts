@@ -3,7 +3,7 @@
 import { setMaxListeners } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { textHash } from '@perennial/domain/migration/report/hash';
+import { textHash } from '@perennial/domain/hash/text';
 import { contentOf } from '@perennial/domain/probe/check-set';
 import {
   type CheckSetContent,

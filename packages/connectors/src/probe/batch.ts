@@ -1,5 +1,5 @@
 /** Runs a dashboard's queries at one site. */
-import type { QueryBatch } from '@perennial/domain/bi/batch';
+import type { QueryBatch } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import type { ConnectorHost } from '../ports.ts';
 import { type CheckedSite, runSiteCheck } from './at-site.ts';

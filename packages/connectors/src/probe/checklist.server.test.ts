@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { defaultChecklist } from '@perennial/domain/health-check/checklist';
-import { judgeProbe, judgeTableGrowth } from '@perennial/domain/health-check/judge';
-import { databaseSize, inDialect } from '@perennial/domain/health-check/queries';
-import { judgeSlowQueries } from '@perennial/domain/health-check/slow-queries';
+import { defaultChecklist } from '@perennial/features/health-check/rules/checklist';
+import { judgeProbe, judgeTableGrowth } from '@perennial/features/health-check/rules/judge';
+import { databaseSize, inDialect } from '@perennial/features/health-check/rules/queries';
+import { judgeSlowQueries } from '@perennial/features/health-check/rules/slow-queries';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';

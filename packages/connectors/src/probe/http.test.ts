@@ -1,10 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: probes name their secrets this way
 import { text } from 'node:stream/consumers';
 import { brotliCompressSync, deflateRawSync, deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
-import { monitorBody } from '@perennial/domain/monitor/schema';
 import { sourceOf } from '@perennial/domain/probe/rules';
 import { probeSchema } from '@perennial/domain/probe/schema';
 import { siteRow } from '@perennial/domain/register/site';
+import { monitorBody } from '@perennial/features/monitor/model';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { httpSite } from '../testing/http-site.ts';
 import { runProbe } from './run.ts';

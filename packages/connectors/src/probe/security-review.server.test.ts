@@ -1,5 +1,5 @@
-import { securityWith } from '@perennial/domain/product/defaults';
-import { findingsCheck, queriesOf, readFindings } from '@perennial/domain/security-review/checks';
+import { securityWith } from '@perennial/features/product/rules/defaults';
+import { findingsCheck, queriesOf, readFindings } from '@perennial/features/security-review/rules/checks';
 import mysql from 'mysql2/promise';
 import { expect, onTestFinished, test } from 'vitest';
 import { mariadbMissing, startMariadb } from '../testing/mariadb.ts';

@@ -4,9 +4,9 @@
  */
 import { runProbe } from '@perennial/connectors/probe/run';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
-import type { QueryBatch } from '@perennial/domain/bi/batch';
 import { dayOf } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
+import type { QueryBatch } from '@perennial/domain/probe/batch';
 import { fillOperations } from './fill.ts';
 import { operationsOf } from './operations.ts';
 

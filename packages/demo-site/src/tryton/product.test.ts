@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { readProduct } from '@perennial/domain/product/read';
-import { resolvingReader } from '@perennial/domain/product/resolve-plan';
-import { scriptsIn } from '@perennial/domain/product/scripts';
 import { siteRow } from '@perennial/domain/register/site';
+import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
+import { readProduct } from '@perennial/features/product/rules/read';
+import { resolvingReader } from '@perennial/features/product/rules/resolve-plan';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { exampleFile } from './run.ts';

@@ -6,12 +6,12 @@ import { firstYearOf, markAsDemo } from '@perennial/devstack/demo/year/mark';
 import type { Past } from '@perennial/devstack/demo/year/past';
 import type { Ready } from '@perennial/devstack/ready';
 import { dayMs } from '@perennial/domain/calendar/dates';
-import type { Obligation } from '@perennial/domain/contract-year/rules';
-import { dateAt } from '@perennial/domain/contract-year/years';
+import { dateAt } from '@perennial/domain/time/dates';
+import { type YearDelivery, yearDelivery } from '@perennial/features/contract-year/queries/delivered';
+import type { Obligation } from '@perennial/features/contract-year/rules';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
 import { label } from '@perennial/messages/labels';
 import { startOf } from '@perennial/store/contract/effective';
-import { type YearDelivery, yearDelivery } from '@perennial/store/contract-year/delivered';
 import { playYears } from '@perennial/worker/play-year';
 
 const t = yearMessages('en');

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { say } from '@perennial/demo-erp/demo/program';
 import { rootOf } from '@perennial/devstack/here';
 import type { Ready } from '@perennial/devstack/ready';
-import type { AnnualReview } from '@perennial/domain/annual-review/rules';
+import type { AnnualReview } from '@perennial/features/annual-review/rules';
 
 export const showReview = async (
   { intake, reporting, keys }: Ready,

@@ -8,9 +8,9 @@ import { checkContract } from '@perennial/domain/contract/check';
 import { pinCalendars } from '@perennial/domain/contract/pin';
 import type { ContractDraft, ContractOf } from '@perennial/domain/contract/rules';
 import { contractRow } from '@perennial/domain/contract/schema';
-import { addDays, addMonths, dateAt } from '@perennial/domain/contract-year/years';
 import type { FieldFault } from '@perennial/domain/errors';
 import type { Hours } from '@perennial/domain/sla/policy/rules';
+import { addDays, addMonths, dateAt } from '@perennial/domain/time/dates';
 import { parse } from 'yaml';
 import { rootOf } from '../here.ts';
 

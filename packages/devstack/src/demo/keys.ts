@@ -1,7 +1,7 @@
 /** The demo's API keys. Secrets are stored hashed, so they are kept beside the demo's data for the next start. */
 import type { Role } from '@perennial/domain/scope/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import type { DemoKeyName } from '../ready.ts';
 
 type KeySpec = { tenant: string; role: Role; customer?: string; person?: string };

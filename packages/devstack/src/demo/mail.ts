@@ -1,7 +1,7 @@
 /** Makes the local mail viewer the demo vendor's mail gateway. */
 import { emailGatewayKind } from '@perennial/domain/channel/kinds/email';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { type Gateway, gatewayFile, readGateway, viewerServer } from '../mail/gateway.ts';
 import { writeJson } from '../process/files.ts';
 import { demoTenant } from './seed.ts';

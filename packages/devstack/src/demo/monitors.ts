@@ -1,8 +1,9 @@
 /** A few monitors of the demo's sites. None of them opens a ticket. */
-import { monitorBody, withDefaults } from '@perennial/domain/monitor/schema';
+
 import type { Scope } from '@perennial/domain/scope/rules';
-import { sitesOf } from '@perennial/store/monitor/availability';
-import type { Store } from '@perennial/store/ports';
+import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
+import { sitesOf } from '@perennial/features/monitor/queries/availability';
+import type { Store } from '@perennial/features/store';
 
 const monitor = (id: string, written: object) => ({
   id,

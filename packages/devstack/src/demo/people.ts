@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { requiredCourse } from '@perennial/domain/access/training';
 import { isCustomerRole, type Role, roles, type Scope } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import type { DemoPeople, DemoPerson } from '../ready.ts';
 import { askOf, enrol } from './login.ts';
 

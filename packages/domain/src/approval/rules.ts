@@ -2,6 +2,7 @@
 
 import { msg } from '@perennial/messages/plain';
 import type { JsonValue } from '../audit/rules.ts';
+import type { subjectLinks } from '../generated/features.ts';
 import type { Actor, Role } from '../scope/rules.ts';
 import type {
   Authentication,
@@ -98,23 +99,16 @@ export type BreakGlass = Retrospective & { signature: string; by: Person; reason
  * Every kind of record that can be approved. `review` is a security review, `revision` belongs to a controlled
  * document, and `document` is any document that an API caller names.
  */
-export type ApprovalSubject =
-  | 'annualreview'
-  | 'assessment'
+export type PlatformSubject =
   | 'change'
   | 'checkset'
   | 'concession'
   | 'contract'
-  | 'customization'
   | 'document'
-  | 'drill'
-  | 'healthcheck'
   | 'migration'
-  | 'review'
-  | 'revision'
-  | 'statement'
   | 'ticket'
   | 'upgrade';
+export type ApprovalSubject = PlatformSubject | keyof typeof subjectLinks;
 
 export type ApprovalRecord = {
   tenant: string;

@@ -1,8 +1,8 @@
 /** The names of periods: `2026`, `2026-Q1`, `2026-03`, or a contract's own such as `2026-02-15..2026-05-14`. */
 import { dayOf } from '../calendar/dates.ts';
 import { localAt } from '../calendar/zone.ts';
-import type { DateRange } from '../contract-year/rules.ts';
-import { addDays, addMonths, daysIn, spanOf } from '../contract-year/years.ts';
+import { addDays, addMonths, daysIn, spanOf } from '../time/dates.ts';
+import type { DateRange } from '../time/rules.ts';
 
 const pattern = /^(20\d{2})(?:-(?:Q([1-4])|(0[1-9]|1[0-2])))?$/;
 

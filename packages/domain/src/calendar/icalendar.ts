@@ -100,3 +100,5 @@ export const icalendarOf = (calendar: Calendar, options: IcalendarOptions): stri
   ];
   return `${lines.map(fold).join('\r\n')}\r\n`;
 };
+
+export type Invitation = { method: 'REQUEST' | 'CANCEL'; content: string };

@@ -2,12 +2,12 @@
 
 import { msOf } from '../contract/duration/parse.ts';
 import type { ClockPolicyOf, ContractDraft, HoursRef, LevelTermsOf } from '../contract/rules.ts';
-import { addDays } from '../contract-year/years.ts';
 import type { CreditAmount, CreditClause } from '../credit/rules.ts';
 import { type ServiceClause, serviceKeys } from '../entitlement/rules.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
 import type { Target } from '../sla/policy/rules.ts';
 import { impacts, levels, urgencies } from '../ticket/rules.ts';
+import { addDays } from '../time/dates.ts';
 
 /** Whether `next` gives the customer at least what `old` did. */
 type Keeps<T> = (old: T, next: T) => boolean;

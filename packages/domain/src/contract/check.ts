@@ -1,10 +1,10 @@
 import { msg } from '@perennial/messages/message';
-import { obligationFaults } from '../contract-year/clause.ts';
+import { availabilityClock } from '../availability/rules.ts';
 import type { FieldFault } from '../errors.ts';
 import { faultsOf } from '../input/faults.ts';
 import { pairFaults } from '../input/pairs.ts';
 import { itemsOf, memberOf, salvage } from '../input/salvage.ts';
-import { availabilityClock } from '../monitor/rules.ts';
+import { obligationFaults } from '../obligation/clause.ts';
 import { counterpartFaults } from './counterpart/check.ts';
 import { creditFaults } from './credit/check.ts';
 import { feeAdjustmentFaults } from './fee-adjustment/check.ts';

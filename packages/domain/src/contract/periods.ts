@@ -1,7 +1,8 @@
 /** The months, quarters and years of a contract. Allowances, caps, obligations, fees and reports all count by them. */
-import type { DateRange } from '../contract-year/rules.ts';
-import { addDays, addMonths, dateAt, daysIn, earlier, later, spanOf } from '../contract-year/years.ts';
+
 import type { Per } from '../entitlement/rules.ts';
+import { addDays, addMonths, dateAt, daysIn, earlier, later, spanOf } from '../time/dates.ts';
+import type { DateRange } from '../time/rules.ts';
 import type { Contract } from './rules.ts';
 
 export type PeriodTerms = Pick<Contract, 'from' | 'to' | 'timeZone' | 'periods'>;

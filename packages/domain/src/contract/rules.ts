@@ -4,14 +4,14 @@
  */
 
 import type { PolicyId } from '../approval/rules.ts';
+import type { AvailabilityTerms } from '../availability/rules.ts';
 import type { NoticePromiseOf } from '../change-notice/rules.ts';
-import type { ObligationsClause } from '../contract-year/rules.ts';
 import type { CreditTerms } from '../credit/rules.ts';
 import type { Per, ServiceClause, ServiceKey } from '../entitlement/rules.ts';
 import type { FeeFormula } from '../fee/rules.ts';
 import type { Money } from '../money/rules.ts';
-import type { AvailabilityTerms } from '../monitor/rules.ts';
 import type { Audience, NoticeChannel, NoticeTable } from '../notice/rules.ts';
+import type { ObligationsClause } from '../obligation/rules.ts';
 import type { ClockPolicy, Hours } from '../sla/policy/rules.ts';
 import type { FaultClass, Impact, Level, TicketType, Urgency } from '../ticket/rules.ts';
 

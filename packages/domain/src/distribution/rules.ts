@@ -55,3 +55,23 @@ export const periodAt = ({ periods }: Assignment, at: number): Assignment['perio
 
 /** The documents and courses that a release or a regulation change affects. */
 export type Affects = { documents: string[]; courses: string[] };
+
+/** A controlled document or course that the change affects, and everybody who must read or take it again. */
+export type AffectedItem = {
+  kind: 'document' | 'course';
+  id: string;
+  title: string;
+  owner: string;
+  state: (typeof affectedStates)[number];
+  /** The revision or version that answers the change. */
+  revision?: number | undefined;
+  people: {
+    person: string;
+    name: string;
+    customer?: string | undefined;
+    doneAt?: number | undefined;
+    dueOn?: string | undefined;
+  }[];
+};
+
+export const affectedStates = ['open', 'updated', 'unchanged', 'withdrawn'] as const;

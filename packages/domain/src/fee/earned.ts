@@ -1,7 +1,7 @@
 /** The part of the annual fee that falls on a range of days. */
 import { monthsPer, type PeriodTerms, periodsIn, prorate } from '../contract/periods.ts';
-import type { DateRange } from '../contract-year/rules.ts';
-import { addDays, earlier, later } from '../contract-year/years.ts';
+import { addDays, earlier, later } from '../time/dates.ts';
+import type { DateRange } from '../time/rules.ts';
 
 /** An annual fee in minor units, and the first day on which it applies. */
 export type FeeStep = { from: string; annual: number };

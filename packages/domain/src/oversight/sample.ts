@@ -2,7 +2,7 @@
  * Which tickets are looked at. Anybody can draw them again from the events: the first of each kind in a period, and of the
  * others those whose hash says so. It covers the instant of the event to the millisecond, so nobody can choose to be left out.
  */
-import { textHash } from '../migration/report/hash.ts';
+import { textHash } from '../hash/text.ts';
 import { isTold } from '../quarterly-report/is-told.ts';
 import { type Drawn, type Mark, markKinds, type Oversight, type Review } from './rules.ts';
 

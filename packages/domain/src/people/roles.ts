@@ -2,7 +2,7 @@
 
 import { requiredCourse } from '../access/training.ts';
 import { type Role, roles } from '../scope/rules.ts';
-import type { TrainingDetails } from '../training/rules.ts';
+import type { TrainingDetails } from './training/rules.ts';
 
 /** Instants are epoch ms; in force within [from, expiresAt). */
 export type RoleGrant = {

@@ -1,5 +1,5 @@
 import type { Site } from '../register/schema.ts';
-import { canonicalize } from '../signature/canonicalize.ts';
+import { canonicalText } from '../signature/canonicalize.ts';
 import type { CheckSet, CheckSetContent, SiteCheck } from './rules.ts';
 import { checkSetContent } from './schema.ts';
 
@@ -11,9 +11,6 @@ export const needsSignature = (
 
 export const contentOf = ({ text }: Pick<CheckSet, 'text'>): CheckSetContent =>
   checkSetContent.parse(JSON.parse(text));
-
-/** JSON first, which drops the undefined members. */
-export const canonicalText = (value: unknown): string => canonicalize(JSON.parse(JSON.stringify(value)));
 
 /** Whether the set has this check with exactly this probe. */
 export const isInSet = (

@@ -55,6 +55,17 @@ export type RecordType<R extends StoredRecord = StoredRecord> = {
   spanOf?(record: R): { from: number; to: number };
   /** Puts its open records on a leaver's handover list. */
   ownership?: Ownership<R>;
+  /** By default, an erasure replaces the person's details in every text of the record. */
+  erasure?: Erasure<R>;
+};
+
+export type Erasure<R> = {
+  /** Why the records hold nothing to erase. */
+  none?: string;
+  /** A signed record must keep its hash. In these states it is left alone, and counted as retained. */
+  signedIn?: readonly string[];
+  /** Removes what the person wrote, before the texts are searched. Returns the same record if there is nothing. */
+  without?(record: R, person: string): R;
 };
 
 export type Ownership<R> = {

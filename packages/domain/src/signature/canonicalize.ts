@@ -16,3 +16,6 @@ export const canonicalize = (value: unknown): string => {
   }
   throw new TypeError(`a ${typeof value} has no JSON form`);
 };
+
+/** JSON first, which drops the undefined members. */
+export const canonicalText = (value: unknown): string => canonicalize(JSON.parse(JSON.stringify(value)));

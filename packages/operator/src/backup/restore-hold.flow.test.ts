@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { MigrationCommand } from '@perennial/domain/migration/run/commands/rules';
 import type { Actor } from '@perennial/domain/scope/rules';
-import { sendUnlessHeld } from '@perennial/intake/flows/restore-hold';
+import { sendUnlessHeld } from '@perennial/feature-kit/http/restore-hold';
 import { startRow } from '@perennial/intake/relay/start-row';
 import { contextOf, withClient } from '@perennial/store/core/bulk-client';
 import { holdRun } from '@perennial/store/flow/restore-hold';

@@ -1,7 +1,8 @@
 /** The checks that need the store. */
+
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { holidayDataEnds } from '@perennial/store/holiday/data-end';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
 import { StoreNotUsable } from '@perennial/store/set-up/not-usable';
 import { type Finding, failed, failedWith, ok } from './finding.ts';
 

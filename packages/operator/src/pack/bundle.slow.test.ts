@@ -96,7 +96,7 @@ test('every file beside the shipped sources that is not code is in the package',
   }).filter(
     (path) => !/\.(m?ts|tsx|mjs)$|tsconfig|\/(testing|testkit|demo-\w+|web|histories|__\w+__)\//.test(path),
   );
-  expect(files).toContain('services/intake/src/features/audit/bundle/verify.py');
+  expect(files).toContain('packages/features/src/audit/bundle/verify.py');
   expect(files.filter((path) => !existsSync(join(dist, path)))).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 import { environment } from '@perennial/devstack/env';
+import { openStore } from '@perennial/features/open-store';
 import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
-import { openStore } from '@perennial/store/open';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { Client, Connection } from '@temporalio/client';
 import { failedAs } from '../backup/installation.ts';

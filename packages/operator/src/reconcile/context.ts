@@ -1,5 +1,5 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import type { Client } from '@temporalio/client';
 
 export type Reconciling = {

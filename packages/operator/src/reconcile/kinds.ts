@@ -13,7 +13,7 @@ import { type HeldRun, heldMessage } from '@perennial/domain/flow/restore-hold/r
 import { isOver } from '@perennial/domain/migration/run/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import type { History } from '@perennial/temporal/history';
 import { type Reconciling, scopeOf } from './context.ts';
 import { renumberTicket } from './renumber.ts';

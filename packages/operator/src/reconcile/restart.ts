@@ -8,6 +8,8 @@ import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import { termsOf } from '@perennial/features/sla/actions/targets';
+import { withoutSlaClocks } from '@perennial/features/ticket/actions/open-ticket';
 import { everyItem } from '@perennial/store/every-item';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
@@ -15,8 +17,6 @@ import { startApproval } from '@perennial/temporal/start-approval';
 import { startMigration } from '@perennial/temporal/start-migration';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { startUpgrade } from '@perennial/temporal/start-upgrade';
-import { termsOf } from '@perennial/use-cases/sla/targets';
-import { withoutSlaClocks } from '@perennial/use-cases/ticket/open-ticket';
 import { type Reconciling, scopeOf } from './context.ts';
 
 export type Restart<R> = (context: Reconciling, record: R) => Promise<string | undefined>;

@@ -41,7 +41,7 @@ test('a setting without a description is refused', () => {
 });
 
 test('every variable of Perennial that the CLI reads is listed', () => {
-  const used = new Set(read('packages/cli/src/env.ts').match(/\b(PERENNIAL|XDG)_[A-Z_]+/g));
+  const used = new Set(read('packages/cli-kit/src/env.ts').match(/\b(PERENNIAL|XDG)_[A-Z_]+/g));
   expect(Object.keys(cliSettings)).toEqual(expect.arrayContaining([...used]));
 });
 

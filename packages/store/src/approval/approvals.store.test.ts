@@ -1,10 +1,10 @@
 import type { ApprovalEvent, ApprovalRecord } from '@perennial/domain/approval/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 let store: Store;
 beforeAll(async () => {

@@ -5,13 +5,14 @@ import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { clockStates } from '@perennial/domain/sla/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import fc from 'fast-check';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store, TicketFilter } from '../ports.ts';
+import type { TicketFilter } from '../ports.ts';
 
 const uri = freshDatabase();
 let store: Store;

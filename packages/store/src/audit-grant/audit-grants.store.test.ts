@@ -1,9 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const now = Date.parse('2026-01-05T01:00:00Z');
 let store: Store;

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import { openStore } from '@perennial/features/open-store';
 import { bareDatabase, freshDatabase } from '@perennial/testkit/stack/fresh';
 import { expect, onTestFinished, test } from 'vitest';
 import { numberGuard } from '../number/guard.ts';
-import { openStore } from '../open.ts';
 import { type Anchors, memoryAnchors } from './anchors.ts';
 import { sharedAnchors } from './shared-anchors.ts';
 

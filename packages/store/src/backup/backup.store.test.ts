@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { openStore } from '@perennial/features/open-store';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { bareDatabase } from '@perennial/testkit/stack/fresh';
@@ -7,7 +8,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import type { ErasureJob } from '../erasure/port.ts';
 import { foundIn, now, person, scopeOf, seedPerson, tenant } from '../erasure/testing/person.ts';
-import { openStore } from '../open.ts';
 import { storeFormat } from '../set-up/format.ts';
 import { dumpStore, type StoreManifest } from './dump.ts';
 import { type RestoreOptions, restoreStore } from './restore.ts';

@@ -1,9 +1,9 @@
 import type { CalendarSpec } from '@perennial/domain/calendar/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const scope: Scope = {
   tenant: 'north',

@@ -1,10 +1,10 @@
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import type { PhaseClock } from '@perennial/domain/flow/rules';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
 /** The calendars by which the phases of a run count. */
 export const phaseCalendars = (
-  { calendars }: Pick<Store, 'calendars'>,
+  { calendars }: Pick<PlatformStore, 'calendars'>,
   { tenant, phases }: { tenant: string; phases: readonly PhaseClock[] },
 ): Promise<CalendarLookup> =>
   calendars.lookup(

@@ -1,10 +1,10 @@
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { aContract } from '@perennial/domain/contract/testing/files';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { giveNotice } from './give.ts';
 
 const staff: Scope = { tenant: 'north', actor: systemActor, requestId: 'test' };

@@ -8,9 +8,9 @@ import type {
   NoticeTerms,
 } from '@perennial/domain/change-notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
-type Contracts = Pick<Store, 'contracts' | 'calendars'>;
+type Contracts = Pick<PlatformStore, 'contracts' | 'calendars'>;
 
 /** The terms in force for a customer, and the calendar by which periods are reckoned. */
 export const noticeTermsFor = async (
@@ -50,7 +50,7 @@ const says = (
  * plan is new. `until`: nothing may begin before, epoch ms. The `change-notice` workflow sends it.
  */
 export const giveNotice = async (
-  store: Contracts & Pick<Store, 'changeNotices'>,
+  store: Contracts & Pick<PlatformStore, 'changeNotices'>,
   scope: Scope,
   announcement: Announcement,
 ): Promise<{ until: number; notices: ChangeNotice[] }> => {

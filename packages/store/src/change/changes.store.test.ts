@@ -3,11 +3,11 @@ import type { ChangeContent } from '@perennial/domain/change/rules';
 import { registers } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const tenant = freshName('tenant');
 const staff: Scope = { tenant, actor: systemActor, requestId: 'test' };

@@ -1,10 +1,14 @@
 import { termsOf } from '@perennial/domain/erasure/terms';
+import { recordTypes } from '@perennial/features/record-types';
 import { expect, test } from 'vitest';
-import { treatments } from '../erasure/treatments.ts';
+import { treatmentsOf } from '../erasure/treatments.ts';
 
 const terms = termsOf({ names: ['王芳'], emails: ['wang@acme.example'], phones: [], handles: ['wm123'] });
 const swept = (user: object, said = 'Hello') =>
-  treatments.chatTurns.sweep({ turn: { user, said } }, { person: 'wang-fang', terms, pseudonym: 'Erased 1' });
+  treatmentsOf(recordTypes).chatTurns.sweep(
+    { turn: { user, said } },
+    { person: 'wang-fang', terms, pseudonym: 'Erased 1' },
+  );
 
 test('erasure deletes the person’s turns on every surface, and takes the name out of other people’s', () => {
   for (const user of [

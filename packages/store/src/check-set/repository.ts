@@ -1,5 +1,5 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import { textHash } from '@perennial/domain/migration/report/hash';
+import { textHash } from '@perennial/domain/hash/text';
 import { contentOf } from '@perennial/domain/probe/check-set';
 import type { CheckSet, CheckSetContent } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';

@@ -1,8 +1,8 @@
 /** Reads a contract as it was over time. */
 import type { Contract } from '@perennial/domain/contract/rules';
-import { dateAt } from '@perennial/domain/contract-year/years';
 import type { FeeStep } from '@perennial/domain/fee/earned';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
 import { effectiveAt } from './effective.ts';
 import type { ContractRepository } from './port.ts';
 

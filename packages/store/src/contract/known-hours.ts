@@ -2,9 +2,9 @@
 import { peopleHours } from '@perennial/domain/contract/people-hours';
 import type { KnownHours } from '@perennial/domain/flow/phase-plan/of-plan';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
-type Sources = Pick<Store, 'contracts' | 'calendars'>;
+type Sources = Pick<PlatformStore, 'contracts' | 'calendars'>;
 
 /**
  * Those of the contract in force. Where none says anything, or several customers are concerned, the vendor's calendar holds if

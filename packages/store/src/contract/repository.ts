@@ -1,8 +1,8 @@
 import { overlapsPeriod } from '@perennial/domain/access/period';
 import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
-import { includes } from '@perennial/domain/contract-year/years';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { includes } from '@perennial/domain/time/dates';
 import { sharedRead } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';

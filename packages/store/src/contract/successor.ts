@@ -1,5 +1,5 @@
 import type { Contract } from '@perennial/domain/contract/rules';
-import { addDays } from '@perennial/domain/contract-year/years';
+import { addDays } from '@perennial/domain/time/dates';
 
 /** The customer's contract that starts on the day after this one ends: the one that a renewal names, else the first by id. */
 export const successorOf = (

@@ -2,9 +2,9 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { connect, createServer, Socket } from 'node:net';
 import { DomainError } from '@perennial/domain/errors';
+import { openStore } from '@perennial/features/open-store';
 import { bareDatabase } from '@perennial/testkit/stack/fresh';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openStore } from '../open.ts';
 
 /** Its port is reached only once the gate is open. */
 const gateTo = async (uri: string) => {

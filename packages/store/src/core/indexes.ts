@@ -1,5 +1,5 @@
 /** The indexes of each collection. */
-import { perRecordType } from '@perennial/domain/record/types';
+import { perRecordType } from '@perennial/domain/record/layout';
 import type { mongo } from 'mongoose';
 import { indexesOf } from '../record/row.ts';
 import type { Rows } from './collections.ts';

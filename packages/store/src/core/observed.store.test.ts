@@ -1,12 +1,12 @@
 /** The watch over the store's clients, on the real driver: it goes red where it must. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { openStore } from '@perennial/features/open-store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { createMonitor } from '@perennial/testkit/stack/monitor';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
-import { openStore } from '../open.ts';
 import { collectionsOf } from './collections.ts';
 import { ensureCollections } from './indexes.ts';
 import { transactor } from './transaction.ts';

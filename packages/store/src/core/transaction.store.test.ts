@@ -1,8 +1,9 @@
 /** Lost connections, injected with MongoDB's `failCommand` and limited to this file's client by its application name. */
+
+import { openStore } from '@perennial/features/open-store';
 import { bareDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { openStore } from '../open.ts';
 import { openClient } from './client.ts';
 import { guarded } from './outage.ts';
 import { transactor } from './transaction.ts';

@@ -1,9 +1,10 @@
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aVendor, shanghai, type Ticket, type Vendor } from '../entitlement/testing/tickets.ts';
-import { openStore } from '../open.ts';
-import type { CreditRecord, Store } from '../ports.ts';
+import type { CreditRecord } from '../ports.ts';
 
 const uri = freshDatabase();
 let store: Store;

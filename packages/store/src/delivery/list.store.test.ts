@@ -1,9 +1,9 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import type { Delivery, DeliveryFilter } from './port.ts';
 
 const now = Date.parse('2026-06-01T00:00:00Z');

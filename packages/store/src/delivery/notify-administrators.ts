@@ -1,9 +1,9 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Delivery, Store } from '../ports.ts';
+import type { Delivery, PlatformStore } from '../ports.ts';
 import { notify } from './notify.ts';
 import { administrators } from './recipients.ts';
 
-export type AdministratorStore = Pick<Store, 'deliveries' | 'identity' | 'registers'>;
+export type AdministratorStore = Pick<PlatformStore, 'deliveries' | 'identity' | 'registers'>;
 
 type Notification = {
   /** A notification with the same id is queued only once for each recipient. */

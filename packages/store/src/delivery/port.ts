@@ -1,9 +1,9 @@
+import type { Invitation } from '@perennial/domain/calendar/icalendar';
 import type { Route } from '@perennial/domain/notice/channel';
 import type { Audience, EventKind, NoticeChannel } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
 import type { Traced } from '@perennial/domain/trace/context';
-import type { Invitation } from '@perennial/domain/training/invitation';
 import type { Page } from '../core/page.ts';
 
 /** A one-time link to a person. */

@@ -4,9 +4,9 @@ import { rolesAt } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
-type Registers = Pick<Store, 'registers'>;
+type Registers = Pick<PlatformStore, 'registers'>;
 
 const reachable = (person: Person): boolean => person.customer === undefined && isReachable(person);
 
@@ -32,7 +32,7 @@ export const accountManagers = async (
 
 /** The administrators who can be reached; the leads if there is none. */
 export const administrators = async (
-  store: Pick<Store, 'registers' | 'identity'>,
+  store: Pick<PlatformStore, 'registers' | 'identity'>,
   scope: Scope,
   now: number,
 ): Promise<Person[]> => {

@@ -2,11 +2,11 @@ import { policies } from '@perennial/domain/approval/policies';
 import { allServices } from '@perennial/domain/contract/testing/files';
 import { overdrawPolicy, overdrawRecord } from '@perennial/domain/entitlement/overdraw';
 import type { ServiceKey } from '@perennial/domain/entitlement/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { aVendor, openedAt, type Ticket, type Vendor } from './testing/tickets.ts';
 
 const uri = freshDatabase();

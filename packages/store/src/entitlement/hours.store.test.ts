@@ -1,10 +1,10 @@
 /** Hours of work over the Spring Festival of 2026: evening, weekend and holiday weigh more, a make-up Saturday does not. */
 import type { CalendarSpec } from '@perennial/domain/calendar/rules';
 import { allServices } from '@perennial/domain/contract/testing/files';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { aVendor, openedAt, shanghai, type Vendor } from './testing/tickets.ts';
 
 const hour = 3_600_000;

@@ -4,12 +4,12 @@ import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { customerRow, siteRow } from '@perennial/domain/register/schema';
 import type { ReleaseKind } from '@perennial/domain/release/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { EntitlementsRefused } from './refused.ts';
 import { aVendor, openedAt } from './testing/tickets.ts';
 

@@ -12,7 +12,7 @@ import { appendAudit } from '../audit/append.ts';
 import type { HoldingRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { asFarAs } from './as-far-as.ts';
 import { type Cause, counterId, holderOf, holdingId, isCounted, openBook, type Ticket } from './book.ts';
@@ -35,7 +35,7 @@ export type Meter = {
   ): Promise<void>;
 };
 
-type Deps = { contracts: Pick<Store['contracts'], 'allInForce'>; contractOf: KnownContracts };
+type Deps = { contracts: Pick<PlatformStore['contracts'], 'allInForce'>; contractOf: KnownContracts };
 
 type Share = {
   subject: Ticket;

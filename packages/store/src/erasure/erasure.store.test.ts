@@ -1,10 +1,11 @@
+import { openStore } from '@perennial/features/open-store';
+import { recordTypes } from '@perennial/features/record-types';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase, releaseDatabases } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import { transactor } from '../core/transaction.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { takePage } from './page.ts';
 import type { ErasureJob } from './port.ts';
 import { mortal } from './testing/mortal.ts';
@@ -19,7 +20,7 @@ import {
   tenant,
   traces,
 } from './testing/person.ts';
-import { treatments } from './treatments.ts';
+import { treatmentsOf } from './treatments.ts';
 
 let store: Store;
 let client: mongoose.mongo.MongoClient;
@@ -85,7 +86,9 @@ const verified = async () => {
 
 test('nothing tells who it was in any collection but what stays by law, and every chain verifies', async () => {
   const before = await foundIn(client.db());
-  const swept = Object.entries(treatments).flatMap(([name, how]) => ('none' in how ? [] : [name]));
+  const swept = Object.entries(treatmentsOf(recordTypes)).flatMap(([name, how]) =>
+    'none' in how ? [] : [name],
+  );
   for (const name of ['audit', 'logins', 'links', ...swept])
     expect.soft(before, name).toContainEqual(expect.stringContaining(`${name}/`));
   await confirmed();

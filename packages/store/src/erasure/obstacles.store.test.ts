@@ -1,11 +1,11 @@
 import { contractRow } from '@perennial/domain/contract/schema';
 import { registers } from '@perennial/domain/register/schema';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { now, scopeOf } from './testing/person.ts';
 
 let store: Store;

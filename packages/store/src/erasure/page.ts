@@ -8,15 +8,18 @@ import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
 import type { ErasureRepository, Place } from './port.ts';
 import { type ErasureRow, erasureKey, jobOf, placeOf } from './row.ts';
-import { steps } from './steps.ts';
-import type { Done } from './work.ts';
+import type { Done, Step } from './work.ts';
 
 const isAt = (row: ErasureRow, place: Place): boolean => {
   const here = placeOf(row);
   return here.round === place.round && here.step === place.step && here.after === place.after;
 };
 
-const nextOf = (row: ErasureRow, { after, set = {} }: Done): Pick<ErasureRow, 'step' | 'after'> => {
+const nextOf = (
+  steps: Step[],
+  row: ErasureRow,
+  { after, set = {} }: Done,
+): Pick<ErasureRow, 'step' | 'after'> => {
   if (after !== undefined) return { step: row.step, after };
   const i = steps.findIndex(({ name }) => name === row.step);
   return { step: set.step ?? steps[i + 1]?.name ?? row.step, after: '' };
@@ -42,7 +45,7 @@ const noteOf = (row: ErasureRow, next: ErasureRow, taken: NonNullable<Done['coun
   };
 };
 
-export const takePage = (store: StoreContext): ErasureRepository['page'] => {
+export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository['page'] => {
   const { rows, transact, now } = store;
   const values = personalValues(store);
   const ids = keptIds();
@@ -60,7 +63,7 @@ export const takePage = (store: StoreContext): ErasureRepository['page'] => {
       const terms = termsOf(row.identifiers, [pseudonym, person]);
       const done = await step.page({ rows, session, values, ids, row, terms, pseudonym, now: at });
       const { counts: taken = {}, entries = [], set = {} } = done;
-      const moved = { attempts: 0, error: '', dueAt: at + leaseMs, ...set, ...nextOf(row, done) };
+      const moved = { attempts: 0, error: '', dueAt: at + leaseMs, ...set, ...nextOf(steps, row, done) };
       const counted = Object.values(taken).some((count) => count > 0);
       const change = counted ? { ...moved, counts: sum(row.counts, taken) } : moved;
       const next: ErasureRow = { ...row, ...change };

@@ -1,11 +1,14 @@
 import type { StoreContext } from '../core/context.ts';
 import { leaseRows } from '../core/queue.ts';
+import type { AnyRecordTypes } from '../record/repository.ts';
 import { erasureCommands } from './ask.ts';
 import { takePage } from './page.ts';
 import type { ErasureRepository } from './port.ts';
 import { erasureKey, jobOf, viewOf } from './row.ts';
+import { stepsOf } from './steps.ts';
+import { treatmentsOf } from './treatments.ts';
 
-export const erasureRepository = (store: StoreContext): ErasureRepository => {
+export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTypes): ErasureRepository => {
   const { rows, transact } = store;
   return {
     ...erasureCommands(store),
@@ -21,7 +24,7 @@ export const erasureRepository = (store: StoreContext): ErasureRepository => {
       const row = await rows.erasures.findOne({ _id: erasureKey(tenant, person), state: 'queued' });
       return row ? { ...jobOf(row), dueAt: row.dueAt } : undefined;
     },
-    page: takePage(store),
+    page: takePage(store, stepsOf(treatmentsOf(recordTypes))),
     async failed({ tenant, person, attempts }, error, retryAt) {
       const set = { error: error.slice(0, 500), attempts: attempts + 1, dueAt: retryAt };
       await rows.erasures.updateOne({ _id: erasureKey(tenant, person) }, { $set: set });

@@ -3,7 +3,7 @@ import { holds } from '@perennial/domain/erasure/scrub';
 import type { mongo } from 'mongoose';
 import type { Rows } from '../core/collections.ts';
 import { queueErased } from '../search/queue.ts';
-import { type Treatment, treatments } from './treatments.ts';
+import type { Treatment, Treatments } from './treatments.ts';
 import type { Done, Step, Work } from './work.ts';
 
 export const pageSize = 200;
@@ -86,7 +86,7 @@ const sweepPage = async <Row extends Swept>(
 /** The ones without a tenant of their own in the row are of no person either: see their treatments. */
 type SweptName = { [N in keyof Rows]: Rows[N] extends Swept ? N : never }[keyof Rows];
 
-const stepOf = <N extends SweptName>(name: N): Step => ({
+const stepOf = <N extends SweptName>(treatments: Treatments, name: N): Step => ({
   name,
   page: (work) =>
     sweepPage(
@@ -97,7 +97,7 @@ const stepOf = <N extends SweptName>(name: N): Step => ({
     ),
 });
 
-const isSwept = (name: string): name is SweptName =>
-  Object.hasOwn(treatments, name) && !('none' in treatments[name as keyof Rows]);
-
-export const sweepSteps: readonly Step[] = Object.keys(treatments).filter(isSwept).map(stepOf);
+export const sweepSteps = (treatments: Treatments): Step[] =>
+  Object.keys(treatments)
+    .filter((name): name is SweptName => !('none' in treatments[name as keyof Rows]))
+    .map((name) => stepOf(treatments, name));

@@ -1,13 +1,14 @@
 /** What an erasure does to each collection: a new one does not compile before somebody has said what holds there. */
 
-import { reviewStates } from '@perennial/domain/annual-review/rules';
 import { erasedText, type RetainedKind } from '@perennial/domain/erasure/rules';
 import { holds, scrub } from '@perennial/domain/erasure/scrub';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
-import { perRecordType } from '@perennial/domain/record/types';
+import { fieldValue, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
+import type { RecordCollection } from '@perennial/domain/record/layout';
+import { perRecordType } from '@perennial/domain/record/layout';
 import { registers } from '@perennial/domain/register/schema';
-import type { Survey } from '@perennial/domain/survey/rules';
 import type { Rows } from '../core/collections.ts';
+import type { RecordRow } from '../record/row.ts';
 import type { Work } from './work.ts';
 
 type Mine = Pick<Work, 'terms' | 'pseudonym'> & { person: string };
@@ -133,21 +134,22 @@ const ofPlan = {
   },
 };
 
-/** The person's comment and links go. Their scores stay, because signed reports have counted them. */
-const ofSurvey = {
-  sweep: (row: Rows['surveys'], { terms, pseudonym, person }: Mine) => {
-    const survey = row.survey as Survey | undefined;
-    const own = survey?.invitations.find((one) => one.person === person);
-    if (!survey || !own || (own.links.length === 0 && own.answer?.comment === undefined))
-      return scrub(row, terms, pseudonym);
-    const { comment: _, ...answer } = own.answer ?? {};
-    const emptied = { ...own, links: [], ...(own.answer && { answer }) };
-    const invitations = survey.invitations.map((one) => (one === own ? emptied : one));
-    return scrub({ ...row, survey: { ...survey, invitations } }, terms, pseudonym);
-  },
+const ofRecord = ({ name, erasure = {} }: RecordType): Treatment<RecordRow> => {
+  const { none, signedIn, without } = erasure;
+  if (none) return { none };
+  const sweep = (row: RecordRow, mine: Mine): unknown => {
+    const record = row[name] as StoredRecord | undefined;
+    const rest = record && without ? without(record, mine.person) : record;
+    return texts.sweep(rest === record ? row : { ...row, [name]: rest }, mine);
+  };
+  const isSigned = (row: RecordRow): boolean =>
+    signedIn?.some((state) => state === fieldValue(Object(row[name]), 'state')) ?? false;
+  return signedIn ? { sweep, retain: 'signatures', only: isSigned } : { sweep };
 };
 
-export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
+export type Treatments = { readonly [N in keyof Rows]: Treatment<Rows[N]> };
+
+export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>): Treatments => ({
   storeInfo: ids,
   counters: ids,
   tickets: { none: 'open work: its workflow writes it again; swept in the archive, listed until then' },
@@ -209,20 +211,7 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   kfChats: { none: 'hashes and ids, gone within five days' },
   kfSyncs: ids,
   alerts: ids,
-  ...perRecordType(() => texts),
-  // A signed report must keep its hash.
-  visits: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
-  drills: { none: 'ids, scripts and measurements, which must keep their signed hash' },
-  securityReviews: { ...texts, retain: 'signatures', only: ({ state }) => state === 'signed' },
-  statements: { none: 'amounts, record numbers and payment references, which must keep their signed hash' },
-  annualReviews: {
-    ...texts,
-    retain: 'signatures',
-    only: ({ state }) => reviewStates.some((one) => one === state && one !== 'returned'),
-  },
-  assessments: { ...texts, retain: 'signatures', only: ({ state }) => state === 'delivered' },
-  healthChecks: { ...texts, retain: 'signatures', only: ({ state }) => state === 'sent' },
-  surveys: ofSurvey,
+  ...perRecordType((_, collection) => ofRecord(recordTypes[collection])),
   oversightReviews: texts,
   agents: ids,
   agentTasks: { none: 'scripts of a plan and what they printed, gone within a day' },
@@ -273,4 +262,4 @@ export const treatments: { readonly [N in keyof Rows]: Treatment<Rows[N]> } = {
   logs: ids,
   tiles: ids,
   sealKeys: { none: 'keys, wrapped' },
-};
+});

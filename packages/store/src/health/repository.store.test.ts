@@ -1,7 +1,7 @@
+import { openStore } from '@perennial/features/open-store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, expect, test } from 'vitest';
 import { notify } from '../delivery/notify.ts';
-import { openStore } from '../open.ts';
 
 let now = 1_000_000;
 const store = openStore({ uri: freshDatabase(), now: () => now });

@@ -1,6 +1,6 @@
 import { type HolidayCoverage, holidayCoverage } from '@perennial/domain/calendar/coverage';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
 export type HolidayDataEnd = HolidayCoverage & { calendar: string };
 
@@ -9,7 +9,7 @@ export type HolidayDataEnd = HolidayCoverage & { calendar: string };
  * out. `store.calendars.tenants()` lists the vendors.
  */
 export const holidayDataEnds = async (
-  { calendars }: Pick<Store, 'calendars'>,
+  { calendars }: Pick<PlatformStore, 'calendars'>,
   tenant: string,
   now: number,
 ): Promise<HolidayDataEnd[]> =>

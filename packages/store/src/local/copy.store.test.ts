@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import { openStore } from '@perennial/features/open-store';
 import { bareDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { openStore } from '../open.ts';
 import { copyStore, verifyCopy } from './copy.ts';
 
 const { MongoClient, Double, Long, Binary } = mongoose.mongo;

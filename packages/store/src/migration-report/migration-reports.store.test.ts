@@ -1,11 +1,11 @@
 import { aReport, signedLoad, someMeasured } from '@perennial/domain/migration/report/testing/a-run';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const uri = freshDatabase();
 let store: Store;

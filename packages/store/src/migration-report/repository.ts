@@ -1,5 +1,6 @@
+import { textHash } from '@perennial/domain/hash/text';
 import { composeReport } from '@perennial/domain/migration/report/compose';
-import { reportText, textHash } from '@perennial/domain/migration/report/hash';
+import { reportText } from '@perennial/domain/migration/report/hash';
 import type { StoreContext } from '../core/context.ts';
 import type { AuditRepository } from '../ports.ts';
 import { recordMeasured } from './note.ts';

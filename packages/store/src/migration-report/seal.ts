@@ -1,4 +1,5 @@
-import { reportText, textHash } from '@perennial/domain/migration/report/hash';
+import { textHash } from '@perennial/domain/hash/text';
+import { reportText } from '@perennial/domain/migration/report/hash';
 import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { MigrationReportRepository, StoredReport } from './port.ts';

@@ -1,10 +1,10 @@
 import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 let store: Store;
 beforeAll(async () => {

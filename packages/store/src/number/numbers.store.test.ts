@@ -4,6 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
@@ -12,8 +14,6 @@ import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { snapshot } from '../audit/testing/snapshot.ts';
 import { ForeignRecord, MissingEvents } from '../flow/conflicts.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import type { NumberGuardOptions } from './guard.ts';
 
 const uri = freshDatabase();

@@ -1,9 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aVendor, shanghai } from '../entitlement/testing/tickets.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { oversightQueue } from './queue.ts';
 
 const end = shanghai('2026-04-01T00:00:00');

@@ -48,7 +48,7 @@ import type {
   RegisterRepository,
   TicketStory,
 } from '../ports.ts';
-import type { RecordRepositories } from '../record/repository.ts';
+import type { AnyRecordTypes, RepositoriesOf } from '../record/repository.ts';
 import { storyBatches } from '../report/stories.ts';
 import { namesOf } from './names.ts';
 
@@ -59,7 +59,7 @@ export type FactDeps = {
   entitlements: Pick<EntitlementRepository, 'use' | 'charges'>;
   contracts: Pick<ContractRepository, 'get' | 'versions'>;
   registers: Pick<RegisterRepository, 'list'>;
-  improvements: Pick<RecordRepositories['improvements'], 'list'>;
+  improvements: Pick<RepositoriesOf<AnyRecordTypes>['improvements'], 'list'>;
   oversight: Pick<OversightRepository, 'reviews'>;
   prevention: (
     scope: Scope,

@@ -1,12 +1,12 @@
 import type { ChangeContent, ChangeStep } from '@perennial/domain/change/rules';
 import { groupRow, personRow } from '@perennial/domain/register/schema';
 import { checkKinds } from '@perennial/domain/ticket/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { aVendor, shanghai } from '../entitlement/testing/tickets.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const uri = freshDatabase();
 const quarterEnd = shanghai('2026-04-01T00:00:00');

@@ -1,7 +1,7 @@
 import { isCorrection, originalPeriod, periodRange } from '@perennial/domain/attainment/period';
 import type { Corrects } from '@perennial/domain/correction/rules';
 import { DomainError } from '@perennial/domain/errors';
-import { textHash } from '@perennial/domain/migration/report/hash';
+import { textHash } from '@perennial/domain/hash/text';
 import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
 import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';

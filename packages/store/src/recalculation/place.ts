@@ -1,6 +1,6 @@
 import { contractForService } from '@perennial/domain/contract/for-service';
 import type { Contract } from '@perennial/domain/contract/rules';
-import { dateAt, includes } from '@perennial/domain/contract-year/years';
+import { dateAt, includes } from '@perennial/domain/time/dates';
 import { inForceAt, type VersionInForce } from '../contract/history.ts';
 import type { HoldingRow } from '../core/collections.ts';
 import { isCounted } from '../entitlement/book.ts';

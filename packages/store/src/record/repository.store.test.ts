@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openClient } from '../core/client.ts';
-import { openStore } from '../open.ts';
 
 const uri = freshDatabase();
 const store = openStore({ uri });

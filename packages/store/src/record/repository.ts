@@ -1,16 +1,17 @@
 /** The repository of a record type: tenant and customer scope, revisions, audit and paging. */
 import { overlapsPeriod } from '@perennial/domain/access/period';
+import type { improvement } from '@perennial/domain/improvement/record';
 import {
   fieldValue,
   idOf,
   type RecordOf,
   type RecordType,
-  type StandardRecord,
   type StoredRecord,
 } from '@perennial/domain/record/define';
+import type { RecordCollection } from '@perennial/domain/record/layout';
+import { perRecordType } from '@perennial/domain/record/layout';
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import type { RecordQuery } from '@perennial/domain/record/schema';
-import { perRecordType, type RecordTypes } from '@perennial/domain/record/types';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Model, mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
@@ -50,10 +51,6 @@ export interface RecordRepository<R> {
   /** The open records of every tenant, for background jobs. */
   allOpen(): Promise<R[]>;
 }
-
-export type RecordRepositories = {
-  [Name in keyof RecordTypes]: RecordRepository<RecordOf<RecordTypes[Name]>>;
-};
 
 const recordRepository = <R extends StoredRecord>(
   context: StoreContext,
@@ -177,15 +174,19 @@ const recordRepository = <R extends StoredRecord>(
   };
 };
 
-export const recordRepositories = (context: StoreContext, client: mongo.MongoClient): RecordRepositories => {
-  const modelOf = modelsOn(client);
-  return perRecordType((type, collection) =>
-    guarded(recordRepository(context, type, () => modelOf(type, collection))),
-  ) as RecordRepositories;
-};
+/** Every record type, by collection. The store itself reads only improvements. */
+export type AnyRecordTypes = Record<RecordCollection, RecordType> & { improvements: typeof improvement };
 
-/** The repository of one of `standardTypes`, for code that serves them all. */
-export const standardRepository = (
-  store: RecordRepositories,
-  collection: keyof RecordTypes,
-): RecordRepository<StandardRecord> => store[collection] as unknown as RecordRepository<StandardRecord>;
+export type RepositoriesOf<Types> = { [Name in keyof Types]: RecordRepository<RecordOf<Types[Name]>> };
+
+export const recordRepositories = <Types extends AnyRecordTypes>(
+  context: StoreContext,
+  client: mongo.MongoClient,
+  types: Types,
+): RepositoriesOf<Types> => {
+  const modelOf = modelsOn(client);
+  return perRecordType((_, collection) => {
+    const type: RecordType = types[collection];
+    return guarded(recordRepository(context, type, () => modelOf(type, collection)));
+  }) as RepositoriesOf<Types>;
+};

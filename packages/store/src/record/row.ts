@@ -1,5 +1,4 @@
-/** How the records of the record kit are stored. */
-import type { RecordType } from '@perennial/domain/record/define';
+import type { RecordLayout } from '@perennial/domain/record/layout';
 
 /** The record is in the field that has its type's name. Its indexed fields are repeated beside it. */
 export type RecordRow = {
@@ -11,9 +10,9 @@ export type RecordRow = {
   [field: string]: unknown;
 };
 
-export const sortPathOf = ({ name, sortBy = 'openedAt' }: RecordType): string => `${name}.${sortBy}`;
+export const sortPathOf = ({ name, sortBy = 'openedAt' }: RecordLayout): string => `${name}.${sortBy}`;
 
-export const indexesOf = (type: RecordType): [Record<string, 1>][] => [
+export const indexesOf = (type: RecordLayout): [Record<string, 1>][] => [
   [{ tenant: 1, [sortPathOf(type)]: 1, _id: 1 }],
   ...(type.indexes ?? []).map((field): [Record<string, 1>] => [{ tenant: 1, [field]: 1 }]),
   [{ tenant: 1, [`${type.name}.${type.customerPath ?? 'customer'}`]: 1 }],

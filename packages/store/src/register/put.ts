@@ -5,13 +5,13 @@ import { type RegisterName, type RegisterRow, registers, rotaRow } from '@perenn
 import { editedRota, type ShiftChange, shiftChanges } from '@perennial/domain/rota/edit';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { noteSiteChanges } from '../availability/site-history.ts';
 import { canonicalize } from '../core/canonicalize.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { refuseErased } from '../erasure/refuse-erased.ts';
 import { noteAddressChanges } from '../identity/account-changes.ts';
-import { noteSiteChanges } from '../monitor/site-history.ts';
 import type { Wrapper } from '../secret/wrap.ts';
 import { placeSecret } from '../webhook/place.ts';
 import { secretSealer, withoutSecret } from '../webhook/sealed.ts';

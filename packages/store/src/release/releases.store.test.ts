@@ -1,9 +1,9 @@
 import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const tenant = freshName('tenant');
 const staff: Scope = { tenant, actor: systemActor, requestId: 'test' };

@@ -1,10 +1,10 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { ClockKind } from '@perennial/domain/sla/policy/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 let store: Store;
 const tenant = freshName('tenant');

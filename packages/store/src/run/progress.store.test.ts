@@ -1,10 +1,10 @@
 /** Leases of runs and their items: who takes what, when it is given again, and what is put off or given up. */
 
 import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase, releaseDatabases } from '@perennial/testkit/stack/fresh';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import type { RunTarget } from './port.ts';
 
 const start = Date.parse('2026-03-02T10:00:00+08:00');

@@ -2,11 +2,11 @@ import type { Calendar } from '@perennial/domain/calendar/rules';
 import { calendarFile } from '@perennial/domain/calendar/schema';
 import { contractRow } from '@perennial/domain/contract/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import type { Amendment, RunTarget } from './port.ts';
 
 const clock = { now: Date.parse('2026-03-02T10:00:00+08:00') };

@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { expect, onTestFinished, test } from 'vitest';
-import { openStore } from '../open.ts';
 
 const masterKey = randomBytes(32);
 const scope: Scope = { tenant: 'kept', actor: { ...systemActor, kind: 'person' }, requestId: 'r-1' };

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const masterKey = randomBytes(32);
 const uri = freshDatabase();

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const uri = freshDatabase();
 const masterKey = randomBytes(32);

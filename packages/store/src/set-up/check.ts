@@ -1,5 +1,4 @@
-/** What every process checks before it works with a store. */
-import { recordTypes } from '@perennial/domain/record/types';
+import { recordLayouts } from '@perennial/domain/generated/features';
 import type { mongo } from 'mongoose';
 import { sealKeyBinding } from '../audit/seal-key.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -72,6 +71,6 @@ export const checkSetUp = async (
       'run `perennial setup`, or correct the database name in MONGODB_URI',
     );
   // A new record type needs no new format: older builds ignore its collection.
-  if (format < storeFormat || (await missingIndexes(db, recordTypes)).length > 0) await setUp(uri, context);
+  if (format < storeFormat || (await missingIndexes(db, recordLayouts)).length > 0) await setUp(uri, context);
   if (wrapper) await checkMasterKey(context, wrapper);
 };

@@ -4,6 +4,7 @@ import { archiveIndexMark, ensureArchiveIndex } from '../archive-index/rewrite.t
 import { withClient } from '../core/bulk-client.ts';
 import type { StoreContext } from '../core/context.ts';
 import { ensureCollections } from '../core/indexes.ts';
+import { restartSweeps } from '../erasure/restart-sweeps.ts';
 import { recountAll } from '../recalculation/recount.ts';
 import { StoreNotUsable } from './not-usable.ts';
 
@@ -42,7 +43,10 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
   if (format > storeFormat) return;
   await withClient(uri, (client) => ensureCollections(client.db()));
   await ensureArchiveIndex(context);
-  if (format < 7) await recountAll(context);
+  if (format < 7) {
+    await recountAll(context);
+    await restartSweeps(context);
+  }
   await context.rows.storeInfo.updateOne(
     { _id: 'store' },
     { $max: { format: storeFormat, oldestCompatible: oldestCompatibleFormat } },

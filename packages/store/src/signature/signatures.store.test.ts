@@ -1,9 +1,9 @@
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { aManifest, aSignatureOf, makeSignature, type Signing, scopeOf } from '@perennial/testkit/flow/sign';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 let store: Store;
 beforeAll(async () => {

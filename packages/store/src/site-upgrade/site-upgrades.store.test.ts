@@ -2,11 +2,11 @@ import { customerRow, siteRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { noSites } from '@perennial/domain/upgrade/run/rules';
 import type { SiteEvent, SiteEvidence, SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import type { SitePlan } from './port.ts';
 
 let store: Store;

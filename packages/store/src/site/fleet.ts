@@ -5,13 +5,13 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Page } from '../core/page.ts';
 import { everyItem } from '../every-item.ts';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
 export type FleetSite = { site: Site; versions: SiteVersion[] };
 
 /** One page of sites, by their ids. `now`: epoch ms. */
 export const fleetPage = async (
-  { registers }: Pick<Store, 'registers'>,
+  { registers }: Pick<PlatformStore, 'registers'>,
   scope: Scope,
   page: { limit: number; cursor?: string; customer?: string },
   now: number,

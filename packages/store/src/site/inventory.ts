@@ -3,9 +3,9 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { SiteInventory } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
-type Sources = Pick<Store, 'registers' | 'identity'>;
+type Sources = Pick<PlatformStore, 'registers' | 'identity'>;
 
 /** By customer, courses of which somebody has a record that is valid at `now`. */
 const coursesBy = async (

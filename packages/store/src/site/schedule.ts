@@ -3,9 +3,9 @@ import type { Freeze, MaintenanceWindows, SiteSchedule } from '@perennial/domain
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from '../every-item.ts';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 
-type Sources = Pick<Store, 'registers' | 'calendars'>;
+type Sources = Pick<PlatformStore, 'registers' | 'calendars'>;
 
 const windowsOf = ({ timeZone, maintenance }: Site): MaintenanceWindows => ({
   timeZone,

@@ -1,10 +1,10 @@
 import { openWindows } from '@perennial/domain/freeze/windows';
 import { type RegisterName, registers } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { siteInventories } from './inventory.ts';
 import { siteSchedule } from './schedule.ts';
 

@@ -4,10 +4,10 @@ import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rule
 import { checkUpgrade } from '@perennial/domain/upgrade/check/check';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { upgradeFacts } from './upgrade-facts.ts';
 
 const tenant = freshName('tenant');

@@ -13,12 +13,12 @@ import { releaseOf } from '@perennial/domain/upgrade/check/release';
 import type { ValidPlanFields } from '@perennial/domain/upgrade/plan/valid-fields';
 import { noticeTermsFor } from '../change-notice/give.ts';
 import { everyItem } from '../every-item.ts';
-import type { Store } from '../ports.ts';
+import type { PlatformStore } from '../ports.ts';
 import { siteInventories } from './inventory.ts';
 import { siteSchedules } from './schedule.ts';
 
 type Sources = Pick<
-  Store,
+  PlatformStore,
   'registers' | 'calendars' | 'identity' | 'releases' | 'changes' | 'contracts' | 'agents'
 >;
 

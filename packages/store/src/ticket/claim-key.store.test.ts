@@ -1,11 +1,11 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { requestKeyDays } from '../core/expiry.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const uri = freshDatabase();
 const claimedAt = Date.parse('2026-01-05T09:00:00+08:00');

@@ -1,12 +1,13 @@
 /** Two processes alternately write one ticket. The first one's stale cache must do no harm. */
 
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, releaseDatabases } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store, TicketFlush } from '../ports.ts';
+import type { TicketFlush } from '../ports.ts';
 
 let one: Store;
 let other: Store;

@@ -1,10 +1,10 @@
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import { aVendor } from '../entitlement/testing/tickets.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { knownContracts } from './known-contracts.ts';
 
 const uri = freshDatabase();

@@ -1,5 +1,4 @@
-/** Allocates the numbers of tickets and other records. Concurrent callers share one update of the counter. */
-import { allRecordTypes } from '@perennial/domain/record/types';
+import { allRecordLayouts } from '@perennial/domain/record/layout';
 import { batched } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
@@ -9,7 +8,7 @@ import { type Guarded, numberGuard } from '../number/guard.ts';
 export const firstNumber = 1_000;
 
 const stems: Record<NumberKind, string> = {
-  ...Object.fromEntries(allRecordTypes.flatMap(([, { name, prefix }]) => (prefix ? [[name, prefix]] : []))),
+  ...Object.fromEntries(allRecordLayouts.flatMap(([, { name, prefix }]) => (prefix ? [[name, prefix]] : []))),
   ticket: 'T-',
   migration: 'M-',
   upgrade: 'U-',

@@ -1,13 +1,13 @@
 /** The newest open tickets of a site, found without sorting the whole site. */
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketStateName } from '@perennial/domain/ticket/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 import { rowOf } from './row.ts';
 
 const tenant = 'north';

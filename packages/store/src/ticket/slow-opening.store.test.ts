@@ -1,5 +1,6 @@
 /** An opening whose commit takes so long that live boards have read past its position. */
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { openStore } from '@perennial/features/open-store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
@@ -7,7 +8,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { transactor } from '../core/transaction.ts';
-import { openStore } from '../open.ts';
 import { knownContracts } from './known-contracts.ts';
 import { openTicket } from './open.ts';
 import { settled } from './position.ts';

@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 const uri = freshDatabase();
 let store: Store;

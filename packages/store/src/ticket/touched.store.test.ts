@@ -1,11 +1,11 @@
 /** Store accesses of openings and flushes. Contract data is accessed only when needed. */
 import { allServices } from '@perennial/domain/contract/testing/files';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { aVendor, type Ticket, type Vendor } from '../entitlement/testing/tickets.ts';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 let store: Store;
 let touched: string[] = [];

@@ -2,11 +2,11 @@ import { customerRow, siteRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { noSites, type UpgradeEvent, type UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { anUpgrade } from '@perennial/testkit/flow/an-upgrade';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openStore } from '../open.ts';
-import type { Store } from '../ports.ts';
 
 let store: Store;
 beforeAll(async () => {

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { InboundChannel } from '@perennial/domain/inbound/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { describe, expect, test } from 'vitest';
 
 export type InboundAdapter = {

@@ -8,7 +8,7 @@ import { refusalOfSignature } from '@perennial/domain/approval/quorum/rules';
 import { type Refusal, refusals } from '@perennial/domain/approval/rules';
 import { refusedBy } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { parseWorkflowId } from '@perennial/temporal/ids';
 
 type Update = { workflowId: string; name: string; id: string; argument: unknown };

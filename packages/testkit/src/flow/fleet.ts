@@ -4,7 +4,7 @@ import { aRelease } from '@perennial/domain/release/testing/a-release';
 import type { Role, Scope } from '@perennial/domain/scope/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { aPlan } from '@perennial/domain/upgrade/testing/a-plan';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 
 const day = 86_400_000;
 const site = {

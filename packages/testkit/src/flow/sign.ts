@@ -4,7 +4,7 @@ import type { ApprovalRecord, Refusal } from '@perennial/domain/approval/rules';
 import { isCustomerRole, type Role, type Scope } from '@perennial/domain/scope/rules';
 import { manifestHash } from '@perennial/domain/signature/hash';
 import { challengeTtlMs, type Manifest, type Signature } from '@perennial/domain/signature/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 
 export type Signing = {
   by: string;

@@ -1,6 +1,7 @@
 /** The import rules over the whole checkout; part of `npm run check`. */
 import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { modulesOf } from './features.ts';
 import { checkFile, checkManifest, type Violation, type Workspace } from './imports.ts';
 
 type Manifest = {
@@ -35,11 +36,15 @@ const sourcesOf = (root: string, ws: Workspace): string[] =>
     exclude: (path) => /(^|\/)(node_modules|dist|coverage)$|\.d\.[mc]?ts$/.test(path),
   });
 
-export const checkHouse = (root: string): Violation[] =>
-  workspacesOf(root).flatMap((ws) => [
+export const checkHouse = (root: string): Violation[] => {
+  const modules = modulesOf(root);
+  return workspacesOf(root).flatMap((ws) => [
     ...checkManifest(ws),
-    ...sourcesOf(root, ws).flatMap((path) => checkFile(ws, path, readFileSync(join(root, path), 'utf8'))),
+    ...sourcesOf(root, ws).flatMap((path) =>
+      checkFile(ws, path, readFileSync(join(root, path), 'utf8'), modules),
+    ),
   ]);
+};
 
 if (process.argv[1] === import.meta.filename) {
   const found = checkHouse(resolve(import.meta.dirname, '../../../..'));

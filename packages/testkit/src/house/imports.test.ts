@@ -51,12 +51,7 @@ describe('a violating file is red', () => {
     ['intake', 'src/x.ts', `import { a } from '@perennial/connectors/registry';`, /intake may import/],
     ['intake', 'src/x.ts', `import mongoose from 'mongoose';`, /only store may/],
     ['intake', 'src/x.ts', `import { z } from 'zod';`, /name it in services\/intake\/package.json/],
-    [
-      'console',
-      'src/x.ts',
-      `import { router } from '@perennial/reporting/router';`,
-      /types of intake, reporting/,
-    ],
+    ['console', 'src/x.ts', `import { router } from '@perennial/reporting/router';`, /types of reporting/],
     ['cli', 'src/x.ts', `import { open } from '@perennial/store/open';`, /cli may import domain/],
     [
       'definitions',
@@ -134,8 +129,10 @@ describe('package.json', () => {
   });
 
   test('types may be named for development only', () => {
-    expect(checkManifest(aWorkspace('cli', [], ['@perennial/reporting', '@perennial/testkit']))).toEqual([]);
-    expect(checkManifest(aWorkspace('cli', ['@perennial/reporting']))).toHaveLength(1);
+    expect(checkManifest(aWorkspace('cli-kit', [], ['@perennial/reporting', '@perennial/testkit']))).toEqual(
+      [],
+    );
+    expect(checkManifest(aWorkspace('cli-kit', ['@perennial/reporting']))).toHaveLength(1);
     expect(checkManifest(aWorkspace('cli', [], ['@perennial/store']))).toHaveLength(1);
   });
 

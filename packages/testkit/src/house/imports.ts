@@ -1,5 +1,6 @@
 /** The import rules of the house, applied to one file or one package.json. Pure: the caller reads the disk. */
 import { posix } from 'node:path';
+import { featureRule, type Modules } from './features.ts';
 import { contractOnly, type Layer, layers, reserved } from './layers.ts';
 import { type Import, type Module, readModule } from './module.ts';
 
@@ -18,6 +19,9 @@ export type Violation = { where: string; what: string; rule: string };
 const scope = '@perennial/';
 /** Builds messages without the ICU formatter, which must stay out of the workflow sandbox. */
 const plainMessages = '@perennial/messages/plain';
+
+/** Plain data that imports nothing. */
+const generatedTables = /\/generated\/features(\.ts)?$/;
 
 /** Tests build their own world; what runs in production may not lean on it. */
 export const isTest = (path: string): boolean =>
@@ -56,8 +60,13 @@ const ownRule = (ws: Workspace, one: Import): string | undefined => {
     /^(message|localize)$/.test(module)
   )
     return `workflow code builds messages with ${plainMessages}`;
-  if (ws.name === 'definitions' && target === 'domain' && !one.typeOnly && !/(^|\/)rules$/.test(module))
-    return 'workflow code takes rules modules of domain only; types may come from any';
+  if (
+    ws.name === 'definitions' &&
+    ['domain', 'features'].includes(target) &&
+    !one.typeOnly &&
+    !/(^|\/)rules$/.test(module)
+  )
+    return 'workflow code takes rules modules only; types may come from any';
   return undefined;
 };
 
@@ -94,7 +103,11 @@ const checkRelative = (ws: Workspace, path: string, one: Import, complain: Compl
 const checkRules = (path: string, module: Module, complain: Complain): void => {
   if (!path.endsWith('/rules.ts')) return;
   for (const one of module.imports)
-    if (one.from !== plainMessages && (!one.typeOnly || !/(^|\/)rules(\.ts)?$/.test(one.from)))
+    if (
+      one.from !== plainMessages &&
+      !generatedTables.test(one.from) &&
+      (!one.typeOnly || !/(^|\/)rules(\.ts)?$/.test(one.from))
+    )
       complain(
         `imports ${one.from}`,
         `rules.ts imports nothing but types of other rules.ts, and ${plainMessages}`,
@@ -114,7 +127,12 @@ const checkBaseline = (path: string, module: Module, complain: Complain): void =
     if (isOwn(one.from)) complain(`imports ${one.from}`, 'a baseline imports nothing of ours');
 };
 
-export const checkFile = (ws: Workspace, path: string, source: string): Violation[] => {
+export const checkFile = (
+  ws: Workspace,
+  path: string,
+  source: string,
+  modules: Modules = new Map(),
+): Violation[] => {
   const found: Violation[] = [];
   const complain: Complain = (what, rule) => void found.push({ where: path, what, rule });
   const module = readModule(source, path.endsWith('x') ? 'tsx' : 'ts');
@@ -125,6 +143,8 @@ export const checkFile = (ws: Workspace, path: string, source: string): Violatio
   checkRules(path, module, complain);
   checkReducer(ws, path, module, complain);
   for (const one of module.imports) {
+    const rule = isTest(path) ? undefined : featureRule(path, one.from, modules);
+    if (rule) complain(`imports ${one.from}`, rule);
     if (isRelative(one.from)) checkRelative(ws, path, one, complain);
     else if (isTest(path)) continue;
     else if (isOwn(one.from)) checkOwn(ws, one, complain);

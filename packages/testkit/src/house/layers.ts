@@ -17,40 +17,51 @@ const above: Record<string, Layer> = {
   'documents': { packages: ['domain', 'i18n'] },
   'tabular': { packages: ['domain'] },
   'connectors': { packages: ['domain', 'tabular'] },
-  // What both a route and the worker do.
-  'use-cases': { packages: ['domain', ...shared], types: ['definitions'] },
-  'activities': { packages: ['domain', ...shared, 'use-cases'], types: ['definitions'] },
+  'cli-kit': { packages: ['domain', 'client'], types: ['reporting'] },
+  'feature-kit': { packages: ['domain', ...shared, 'documents', 'tabular'] },
+  'features': {
+    packages: [
+      'domain',
+      ...shared,
+      'documents',
+      'tabular',
+      'client',
+      'cli-kit',
+      'feature-kit',
+      'definitions',
+    ],
+  },
+  'activities': { packages: ['domain', ...shared, 'features'], types: ['definitions'] },
   // Workflows describe themselves in Temporal UI in the vendor's language.
-  'definitions': { packages: ['domain', 'i18n'], types: ['activities'] },
-  'worker': { packages: ['domain', ...shared, 'use-cases', 'activities', 'definitions', 'tabular'] },
+  'definitions': { packages: ['domain', 'i18n', 'features'], types: ['activities'] },
+  'worker': { packages: ['domain', ...shared, 'features', 'activities', 'definitions', 'tabular'] },
   'intake': {
+    packages: ['domain', 'store', 'temporal', 'channels', 'service-kit', 'features', 'definitions'],
+  },
+  'notification': {
+    packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'channels', 'i18n', 'features'],
+  },
+  'reporting': {
     packages: [
       'domain',
       'store',
       'temporal',
-      'channels',
       'service-kit',
-      'use-cases',
       'definitions',
-      'tabular',
-      'documents',
       'i18n',
+      'documents',
+      'feature-kit',
+      'features',
     ],
   },
-  'notification': {
-    packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'channels', 'i18n', 'use-cases'],
-  },
-  'reporting': {
-    packages: ['domain', 'store', 'temporal', 'service-kit', 'definitions', 'i18n', 'documents'],
-  },
-  'console': { packages: ['domain', 'client', 'i18n', 'service-kit'], types: ['intake', 'reporting'] },
-  'cli': { packages: ['domain', 'client', 'i18n', 'operator', 'tabular'], types: ['intake', 'reporting'] },
+  'console': { packages: ['domain', 'client', 'i18n', 'service-kit', 'features'], types: ['reporting'] },
+  'cli': { packages: ['domain', 'client', 'i18n', 'operator', 'tabular', 'cli-kit', 'features'] },
   // Commands that need the store or local processes, not the HTTP API.
   'operator': {
     packages: [
       'domain',
       ...shared,
-      'use-cases',
+      'features',
       'activities',
       'definitions',
       'devstack',
@@ -61,14 +72,14 @@ const above: Record<string, Layer> = {
       'worker',
     ],
   },
-  'demo-erp': { packages: ['domain', 'connectors', 'devstack'] },
-  'demo-site': { packages: ['domain', 'connectors', 'devstack', 'demo-erp', 'store', 'worker'] },
+  'demo-erp': { packages: ['domain', 'connectors', 'devstack', 'features'] },
+  'demo-site': { packages: ['domain', 'connectors', 'devstack', 'demo-erp', 'store', 'features', 'worker'] },
   'site-agent': { packages: ['domain', 'connectors'] },
   // The demo's past is played by the flows' own reducers.
-  'devstack': { packages: ['domain', 'store', 'temporal', 'definitions', 'use-cases'] },
+  'devstack': { packages: ['domain', 'store', 'temporal', 'definitions', 'features'] },
   'testkit': {
-    packages: ['domain', ...shared, 'activities', 'definitions', 'devstack'],
-    types: ['worker', 'intake', 'notification', 'reporting'],
+    packages: ['domain', ...shared, 'activities', 'definitions', 'devstack', 'features'],
+    types: ['feature-kit', 'worker', 'intake', 'notification', 'reporting'],
   },
 };
 
@@ -85,7 +96,7 @@ export const layers: Record<string, Layer> = {
 };
 
 /** Services see a flow through its contract only. */
-export const contractOnly = ['intake', 'notification', 'reporting'];
+export const contractOnly = ['features', 'intake', 'notification', 'reporting'];
 
 /** Packages that stand for a decision: no other workspace may take them, whatever its package.json says. */
 export const reserved: Record<string, string[]> = {

@@ -1,7 +1,7 @@
 /** A place beside the services of a stack: the same store and the same Temporal, with the keys to read and write as they do. */
 import { environment } from '@perennial/devstack/env';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { connectTemporal, type Temporal } from '@perennial/temporal/connect';
 import type { TestStack } from './start.ts';

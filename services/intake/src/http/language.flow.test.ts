@@ -1,6 +1,6 @@
+import { aBody } from '@perennial/features/testing/tenant';
+import { openWorld, type World } from '@perennial/features/testing/world';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { aBody } from '../testing/tenant.ts';
-import { openWorld, type World } from '../testing/world.ts';
 
 let world: World;
 beforeAll(async () => {

@@ -1,9 +1,9 @@
 /** The pages as a browser gets them: in its language, without a script in them, and everything they load is there. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { openPeople, type PeopleWorld } from '@perennial/features/testing/people';
 import { permissionOf } from '@perennial/service-kit/may-declare';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openPeople, type PeopleWorld } from '../testing/people.ts';
 import { readAssets } from './assets.ts';
 
 let world: PeopleWorld;

@@ -1,10 +1,10 @@
 /** Pages that need no console: signing in, what a mailed link leads to, and signing an approval. */
 
+import type { AuthRoutes } from '@perennial/features/identity/api/routes/auth-routes';
 import { locales } from '@perennial/messages/translate';
 import { localeOf } from '@perennial/service-kit/language';
 import { declareRoute } from '@perennial/service-kit/may-declare';
 import { getCookie } from 'hono/cookie';
-import type { AuthRoutes } from '../features/identity/routes/auth-routes.ts';
 import { readAssets } from './assets.ts';
 import { shell } from './shell.ts';
 

@@ -1,8 +1,8 @@
 /** The part of the relay that starts the workflows of background jobs. The worker does their work. */
 import { type Job, type JobKind, jobKinds } from '@perennial/domain/background/rules';
+import type { UseCaseDeps } from '@perennial/features/deps';
+import { leaseJobs } from '@perennial/features/lease-jobs';
 import { type Poller, poll } from '@perennial/service-kit/poll';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
-import { leaseJobs } from '@perennial/use-cases/lease-jobs';
 
 export type JobRelayDeps = Pick<UseCaseDeps, 'store' | 'now' | 'logger'> & {
   start: (kind: JobKind, job: Job) => Promise<void>;

@@ -1,13 +1,13 @@
 /** Ticket to running workflow, on the real store and the real server; nobody works on the queue. */
 import { createServer } from 'node:net';
+import { aBody } from '@perennial/features/testing/tenant';
+import { openWorld, type World } from '@perennial/features/testing/world';
 import { createLogger } from '@perennial/service-kit/logger';
 import { connectTemporal, type Temporal } from '@perennial/temporal/connect';
 import { isTransient } from '@perennial/temporal/failures';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { aBody } from '../testing/tenant.ts';
-import { openWorld, type World } from '../testing/world.ts';
 import { relayOnce } from './relay.ts';
 import { startRow } from './start-row.ts';
 

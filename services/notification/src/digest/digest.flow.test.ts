@@ -4,13 +4,13 @@ import type { Message } from '@perennial/channels/port';
 import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
 import { personRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { queueDigests } from '@perennial/features/digest/actions/queue-digests';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { createLogger } from '@perennial/service-kit/logger';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
-import { queueDigests } from '@perennial/use-cases/digest/queue-digests';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sendOnce } from '../dispatch/dispatch.ts';
 

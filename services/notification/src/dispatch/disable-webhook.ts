@@ -1,10 +1,11 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import type { Store } from '@perennial/features/store';
 import { webhookDisabledText } from '@perennial/i18n/webhook-disabled';
 import {
   type AdministratorStore,
   notifyAdministrators,
 } from '@perennial/store/delivery/notify-administrators';
-import type { Delivery, Store } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/ports';
 
 export type DisableStore = AdministratorStore & Pick<Store, 'webhooks'>;
 

@@ -3,6 +3,7 @@
 import { DeliveryFailed } from '@perennial/channels/port';
 import type { Channels } from '@perennial/channels/registry';
 import { isPersonalChannel } from '@perennial/domain/notice/channel';
+import type { Store } from '@perennial/features/store';
 import { letterText } from '@perennial/i18n/letter';
 import { english } from '@perennial/messages/message';
 import type { Logger } from '@perennial/service-kit/logger';
@@ -11,7 +12,7 @@ import { inSpan, type Span, workflowIdAttribute } from '@perennial/service-kit/t
 import type { DeliveryFailure } from '@perennial/store/delivery/port';
 import type { NotificationQueue } from '@perennial/store/health/repository';
 import type { NoticeRow } from '@perennial/store/notice/port';
-import type { Delivery, Store } from '@perennial/store/ports';
+import type { Delivery } from '@perennial/store/ports';
 import { type ExpandDeps, expandNotice } from '../expand/expand.ts';
 import { backOffMs, fallBackAfterMs, maxBackOffMs, retryPeriodMs } from './back-off.ts';
 import { type DisableStore, disableWebhook } from './disable-webhook.ts';

@@ -4,10 +4,10 @@ import { replyToken } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
 import { emailGatewayKind } from '@perennial/domain/channel/kinds/email';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
+import { storeFile } from '@perennial/features/inbound/actions/store-file';
+import { openStore } from '@perennial/features/open-store';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
-import { storeFile } from '@perennial/use-cases/inbound/store-file';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { composeMail, maxFileBytes } from './compose.ts';
 

@@ -4,9 +4,9 @@ import { htmlPart } from '@perennial/channels/email/html-part';
 import { replyToken } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { type MailChannel, mailChannels } from '@perennial/features/email/actions/mailboxes';
+import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
-import type { Store } from '@perennial/store/ports';
-import { type MailChannel, mailChannels } from '@perennial/use-cases/email/mailboxes';
 import { customerThreadOf, staffGrantOf } from './conversation.ts';
 
 export type ComposeDeps = {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { emailChannel } from '@perennial/channels/email';
 import { outageToken, replyToken } from '@perennial/channels/email/trace';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { noticeRowOf } from '@perennial/store/ticket/write-events';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';

@@ -4,7 +4,7 @@ import type { StaffGrant } from '@perennial/channels/email/trace';
 import type { Message } from '@perennial/channels/port';
 import { customerAudiences } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 
 /** Only an answer to the customer's own words goes to the customer. */
 export const staffGrantOf = ({ notice, to }: Message): StaffGrant | undefined => {

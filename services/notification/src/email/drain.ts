@@ -6,9 +6,9 @@ import { maxMailBytes } from '@perennial/domain/channel/kinds/email';
 import type { ChannelConfig } from '@perennial/domain/channel/schema';
 import { DomainError } from '@perennial/domain/errors';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
-import type { Store } from '@perennial/store/ports';
-import { type Arrival, draftOfMail, type MailDeps } from '@perennial/use-cases/email/draft';
-import { mailChannels } from '@perennial/use-cases/email/mailboxes';
+import { type Arrival, draftOfMail, type MailDeps } from '@perennial/features/email/actions/draft';
+import { mailChannels } from '@perennial/features/email/actions/mailboxes';
+import type { Store } from '@perennial/features/store';
 import { advance, type Cursor, isWanted } from './cursor.ts';
 
 export type DrainDeps = MailDeps & { store: Pick<Store, 'channels' | 'inbound'>; now: () => number };

@@ -11,14 +11,14 @@ import { demoTenant, seedRegisters } from '@perennial/devstack/demo/seed';
 import { imapKind, maxMailBytes } from '@perennial/domain/channel/kinds/email';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { drainInbound } from '@perennial/features/inbound/actions/drain';
+import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';
 import { unavailable } from '@perennial/store/core/outage';
-import { openStore } from '@perennial/store/open';
 import { type Dovecot, dovecotPassword, hasDovecot, startDovecot } from '@perennial/testkit/channels/dovecot';
 import { inboundContract } from '@perennial/testkit/channels/inbound-contract';
 import { rawMail } from '@perennial/testkit/channels/raw-mail';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
-import { drainInbound } from '@perennial/use-cases/inbound/drain';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { type ListenDeps, type Pace, runMailboxes } from './listen.ts';
 

@@ -2,7 +2,8 @@
 import { outageToken } from '@perennial/channels/email/trace';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
-import type { NoticeRow, Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
+import type { NoticeRow } from '@perennial/store/ports';
 
 /** A program's mail is not acknowledged, because the program might answer that. */
 export const isUnanswered = async (

@@ -2,8 +2,9 @@
 import type { EventKind } from '@perennial/domain/notice/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { levels } from '@perennial/domain/ticket/rules';
+import type { Store } from '@perennial/features/store';
 import type { Recipient } from '@perennial/store/delivery/notify';
-import type { Delivery, NoticeRow, Store } from '@perennial/store/ports';
+import type { Delivery, NoticeRow } from '@perennial/store/ports';
 
 /** No conversation: a group may have members who have no account. */
 const robotEvents = new Set<EventKind>([

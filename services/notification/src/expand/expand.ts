@@ -9,9 +9,10 @@ import {
 } from '@perennial/domain/notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
+import type { Store } from '@perennial/features/store';
 import { noticeText } from '@perennial/i18n/notice';
 import { notify } from '@perennial/store/delivery/notify';
-import type { Delivery, NoticeRow, Store } from '@perennial/store/ports';
+import type { Delivery, NoticeRow } from '@perennial/store/ports';
 import { isUnanswered, outageLinkOf } from './acknowledgement.ts';
 import { cardOf, emailWhilePaged, robotsOf } from './chat.ts';
 import { namesOf } from './names-of.ts';

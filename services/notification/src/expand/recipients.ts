@@ -6,8 +6,8 @@ import { type Audience, chatWorthy } from '@perennial/domain/notice/rules';
 import type { RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Store } from '@perennial/features/store';
 import type { Recipient } from '@perennial/store/delivery/notify';
-import type { Store } from '@perennial/store/ports';
 
 export type Registers = Pick<Store, 'registers' | 'inbound'>;
 

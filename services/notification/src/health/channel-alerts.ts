@@ -1,5 +1,6 @@
 /** Notifies the administrators of channels whose failure would otherwise go unnoticed. */
 import type { ChannelConfig, ChannelKind } from '@perennial/domain/channel/schema';
+import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
 import { storedIn } from '@perennial/messages/stored/read';
 import type { Logger } from '@perennial/service-kit/logger';
@@ -8,7 +9,6 @@ import {
   type AdministratorStore,
   notifyAdministrators,
 } from '@perennial/store/delivery/notify-administrators';
-import type { Store } from '@perennial/store/ports';
 
 type AlertDeps = { store: AdministratorStore & Pick<Store, 'channels'>; logger: Logger; now: () => number };
 

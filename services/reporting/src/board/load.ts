@@ -1,8 +1,8 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
+import type { Store } from '@perennial/features/store';
 import type { TicketFilter } from '@perennial/store/ports';
-import type { ReportingStore } from '../ports.ts';
 
 /** Open tickets a board looks at; beyond it the board says that it is not complete. */
 export const boardLimit = 5_000;
@@ -11,7 +11,7 @@ const pageSize = 1_000;
 
 /** All open tickets within the scope and filter, page by page, up to `most`. */
 export const loadOpen = async (
-  tickets: ReportingStore['tickets'],
+  tickets: Store['tickets'],
   scope: Scope,
   filter: Omit<TicketFilter, 'limit' | 'cursor' | 'state'>,
   most = boardLimit,

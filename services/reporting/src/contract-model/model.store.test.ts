@@ -1,7 +1,7 @@
 /** Every report of generated contracts, against an independent model. */
 import { systemActor } from '@perennial/domain/scope/rules';
-import { yearDelivery } from '@perennial/store/contract-year/delivered';
-import { openStore } from '@perennial/store/open';
+import { yearDelivery } from '@perennial/features/contract-year/queries/delivered';
+import { openStore } from '@perennial/features/open-store';
 import { sized } from '@perennial/testkit/env';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -2,16 +2,16 @@ import { fieldMappingSheets, type TextSheet } from '@perennial/documents/migrati
 import { formatter } from '@perennial/documents/migration-report/format';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { heading } from '@perennial/feature-kit/report/cells';
+import { sendBytes } from '@perennial/feature-kit/report/report-file';
+import { xlsxOf } from '@perennial/feature-kit/report/tables';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
-import type { ReportingStore } from '../ports.ts';
-import { heading } from './cells.ts';
 import { migrationQuery } from './migration-report.ts';
-import { sendBytes } from './report-file.ts';
 import type { SheetOf } from './sla-sheets.ts';
 import { xlsxType } from './sla-xlsx.ts';
-import { xlsxOf } from './tables.ts';
 
 const maxCellLength = 32_767;
 const maxWidth = 70;
@@ -37,7 +37,7 @@ const sheetOf = ({ name, headings, rows }: TextSheet): SheetOf => ({
 /** GET /exports/migration.xlsx?run=M-1001[&lang=en]: the field mapping of the run's current plan. */
 export const migrationMapping =
   (
-    store: Pick<ReportingStore, 'migrationReports' | 'migrations' | 'exports'>,
+    store: Pick<Store, 'migrationReports' | 'migrations' | 'exports'>,
   ): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
     const { scope } = c.var;

@@ -2,20 +2,20 @@ import { migrationDocument } from '@perennial/documents/migration-report/documen
 import { notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 import { locales } from '@perennial/messages/translate';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';
-import type { ReportingStore } from '../ports.ts';
-import { type FileDeps, type ReportFormat, sendReport } from './report-file.ts';
 
 export const migrationQuery = z.strictObject({
   run: z.string().regex(/^M-\d{1,12}$/, rule('migration.numberFormat')),
   lang: z.enum(locales).default('zh-CN'),
 });
 
-type Deps = FileDeps & { store: Pick<ReportingStore, 'migrationReports'> };
+type Deps = FileDeps & { store: Pick<Store, 'migrationReports'> };
 
 /** GET /exports/migration.pdf?run=M-1001[&lang=en], `.html` and `.json` likewise: the report of a run as a file. */
 export const migrationReport =

@@ -2,18 +2,18 @@ import { type Formatter, formatter } from '@perennial/documents/quarterly-report
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { metricIds } from '@perennial/domain/metrics/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { sendBytes } from '@perennial/feature-kit/report/report-file';
+import { csvOf, xlsxOf } from '@perennial/feature-kit/report/tables';
+import type { Store } from '@perennial/features/store';
 import { locales } from '@perennial/messages/translate';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
 import type { Handler } from 'hono';
 import { z } from 'zod';
-import type { ReportingStore } from '../ports.ts';
 import { loadQuarterly } from '../quarterly-report/load.ts';
 import { quarterlySheets } from '../quarterly-report/sheets.ts';
 import { evidenceTable } from '../quarterly-report/table.ts';
-import { sendBytes } from './report-file.ts';
 import { xlsxType } from './sla-xlsx.ts';
-import { csvOf, xlsxOf } from './tables.ts';
 
 export const dataFormats = ['xlsx', 'csv'] as const;
 type DataFormat = (typeof dataFormats)[number];
@@ -49,7 +49,7 @@ const make: Record<DataFormat, (of: StoredQuarterlyReport, asked: Asked, fmt: Fo
 export const quarterlyData =
   (
     format: DataFormat,
-    { store }: { store: Pick<ReportingStore, 'quarterlyReports' | 'exports'> },
+    { store }: { store: Pick<Store, 'quarterlyReports' | 'exports'> },
   ): Handler<{ Variables: { scope: Scope } }> =>
   async (c) => {
     const asked = query.safeParse(c.req.query());

@@ -1,18 +1,18 @@
 import { quarterlyDocument } from '@perennial/documents/quarterly-report/document';
 import { reportInput } from '@perennial/domain/attainment/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { type FileDeps, type ReportFormat, sendReport } from '@perennial/feature-kit/report/report-file';
+import type { Store } from '@perennial/features/store';
 import { locales } from '@perennial/messages/translate';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';
-import type { ReportingStore } from '../ports.ts';
 import { loadEarlier } from '../quarterly-report/earlier.ts';
 import { loadQuarterly } from '../quarterly-report/load.ts';
-import { type FileDeps, type ReportFormat, sendReport } from './report-file.ts';
 
 const query = reportInput.extend({ lang: z.enum(locales).default('zh-CN') });
 
-type Deps = FileDeps & { store: Pick<ReportingStore, 'contracts' | 'quarterlyReports'> };
+type Deps = FileDeps & { store: Pick<Store, 'contracts' | 'quarterlyReports'> };
 
 /**
  * GET /exports/quarterly.pdf?contract=acme-2026&period=2026-Q3[&lang=en], `.html` and `.json` likewise: the sealed report of a

@@ -1,17 +1,17 @@
 import { reportInput } from '@perennial/domain/attainment/schema';
 import { printCheckpoint } from '@perennial/domain/audit/printed-checkpoint';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { xlsxOf } from '@perennial/feature-kit/report/tables';
+import type { Store } from '@perennial/features/store';
 import { locales } from '@perennial/messages/translate';
 import { faultsOf, invalid } from '@perennial/service-kit/problem';
 import type { Handler } from 'hono';
 import { z } from 'zod';
-import type { ReportingStore } from '../ports.ts';
 import { loadSlaReport } from '../sla/load-report.ts';
 import { slaSheets } from './sla-sheets.ts';
-import { xlsxOf } from './tables.ts';
 
 export type ExportDeps = {
-  store: ReportingStore;
+  store: Store;
   now: () => number;
 };
 

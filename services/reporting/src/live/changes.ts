@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { ReportingStore } from '../ports.ts';
+import type { Store } from '@perennial/features/store';
 import { cardsOf } from '../views/cards.ts';
 import type { TicketCard } from '../views/ticket-card.ts';
 
 export type ChangeSource = {
-  store: Pick<ReportingStore, 'tickets' | 'calendars'>;
+  store: Pick<Store, 'tickets' | 'calendars'>;
   scope: Scope;
   /** Position of the last event the listener has; 0 begins with every ticket the read model still holds. */
   since: number;

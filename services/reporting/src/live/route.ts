@@ -1,13 +1,13 @@
 import type { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Store } from '@perennial/features/store';
 import type { Handler } from 'hono';
 import { streamSSE } from 'hono/streaming';
-import type { ReportingStore } from '../ports.ts';
 import { ticketChanges } from './changes.ts';
 import { positionOf } from './position.ts';
 
 export type LiveDeps = {
-  store: Pick<ReportingStore, 'tickets' | 'calendars'>;
+  store: Pick<Store, 'tickets' | 'calendars'>;
   now: () => number;
   stopping: AbortSignal;
   onOutage: (error: DomainError) => void;

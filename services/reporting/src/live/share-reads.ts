@@ -1,8 +1,8 @@
 /** Everybody who looks at one board asks the same thing five times a second: one answer does for all who ask within a moment. */
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { ReportingStore } from '../ports.ts';
+import type { Store } from '@perennial/features/store';
 
-type Read = ReportingStore['tickets']['changedSince'];
+type Read = Store['tickets']['changedSince'];
 
 const keptMs = 100;
 

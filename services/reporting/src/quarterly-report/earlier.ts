@@ -7,8 +7,8 @@ import { localDate } from '@perennial/domain/contract/local-date';
 import type { Contract } from '@perennial/domain/contract/schema';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
-import type { ReportingStore } from '../ports.ts';
 
 const covers = ({ from, to, timeZone }: Contract, period: string): boolean => {
   const range = periodRange(period, timeZone);
@@ -20,7 +20,7 @@ const covers = ({ from, to, timeZone }: Contract, period: string): boolean => {
  * @throws DomainError `notFound`
  */
 export const loadEarlier = async (
-  { contracts, quarterlyReports }: Pick<ReportingStore, 'contracts' | 'quarterlyReports'>,
+  { contracts, quarterlyReports }: Pick<Store, 'contracts' | 'quarterlyReports'>,
   scope: Scope,
   key: ReportInput,
   count: number,

@@ -5,9 +5,9 @@ import { currencyOf } from '@perennial/domain/contract/currency';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { EvidenceRow, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { count, hours, money, text, wallTime } from '@perennial/feature-kit/report/cells';
 import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
 import type { Cell } from 'write-excel-file/node';
-import { count, hours, money, text, wallTime } from '../exports/cells.ts';
 
 export type EvidenceColumn = {
   code: QuarterlyCode;

@@ -1,13 +1,13 @@
 import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 import type { StoredQuarterlyReport } from '@perennial/store/ports';
-import type { ReportingStore } from '../ports.ts';
 
 /** @throws DomainError `notFound` for a contract that is not there, or not this reader's. */
 export const loadQuarterly = async (
-  { quarterlyReports }: Pick<ReportingStore, 'quarterlyReports'>,
+  { quarterlyReports }: Pick<Store, 'quarterlyReports'>,
   scope: Scope,
   key: ReportInput,
 ): Promise<StoredQuarterlyReport> => {

@@ -6,9 +6,9 @@ import { metrics } from '@perennial/domain/metrics/dictionary';
 import { type MetricId, metricIds } from '@perennial/domain/metrics/rules';
 import { evidenceOf } from '@perennial/domain/quarterly-report/evidence';
 import type { Figure, QuarterFacts, QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import { count, heading, hours, money, text } from '@perennial/feature-kit/report/cells';
 import type { QuarterlyCode } from '@perennial/messages/quarterly-report';
 import type { Cell } from 'write-excel-file/node';
-import { count, heading, hours, money, text } from '../exports/cells.ts';
 import type { SheetOf } from '../exports/sla-sheets.ts';
 import { evidenceColumns } from './evidence-cells.ts';
 

@@ -2,18 +2,18 @@ import { may, refusalOf } from '@perennial/domain/access/policy';
 import type { Procedure } from '@perennial/domain/access/rules';
 import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
 import type { Admission } from '@perennial/service-kit/may-guard';
 import { toProblem } from '@perennial/service-kit/problem';
 import { initTRPC, TRPCError } from '@trpc/server';
-import type { ReportingStore } from '../ports.ts';
 import { toTrpcError } from './errors.ts';
 
 export type ReportingContext = {
   scope: Scope;
   locale: Locale;
-  store: ReportingStore;
+  store: Store;
   now: () => number;
   /** Fires when the process is about to stop: open subscriptions end. */
   stopping: AbortSignal;

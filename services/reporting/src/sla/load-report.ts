@@ -3,12 +3,12 @@ import type { ReportInput } from '@perennial/domain/attainment/schema';
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { allRounds } from '@perennial/domain/sla/rounds';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
 import { creditsIn } from '@perennial/store/credit/in-period';
-import type { ReportingStore } from '../ports.ts';
 import { type SlaReport, slaReport } from './report.ts';
 
-type ReportStore = Pick<ReportingStore, 'calendars' | 'contracts' | 'reports' | 'credits' | 'entitlements'>;
+type ReportStore = Pick<Store, 'calendars' | 'contracts' | 'reports' | 'credits' | 'entitlements'>;
 
 /** @throws DomainError `notFound` for a contract that is not there, or not this reader's. */
 export const loadSlaReport = async (

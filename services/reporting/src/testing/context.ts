@@ -1,10 +1,10 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { ReportingStore } from '../ports.ts';
+import type { Store } from '@perennial/features/store';
 import type { ReportingContext } from '../router/trpc.ts';
 import { noon } from './tickets.ts';
 
 /** What a procedure is called with, half an hour after noon. */
-export const contextOf = (scope: Scope, store: ReportingStore): ReportingContext => ({
+export const contextOf = (scope: Scope, store: Store): ReportingContext => ({
   locale: 'en',
   scope,
   store,

@@ -1,4 +1,4 @@
-import { textHash } from '@perennial/domain/migration/report/hash';
+import { textHash } from '@perennial/domain/hash/text';
 import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
 import type { QuarterFacts } from '@perennial/domain/quarterly-report/rules';
 import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';

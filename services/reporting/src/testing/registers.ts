@@ -1,6 +1,6 @@
 import { type RegisterName, type RegisterRow, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { ReportingStore } from '../ports.ts';
+import type { Store } from '@perennial/features/store';
 
 type Rows = { [N in RegisterName]?: RegisterRow<N>[] };
 
@@ -19,7 +19,7 @@ const rowsFor = ({ tenant, customer }: Scope): Rows => {
 };
 
 /** `ask` hears of every read before it is answered. */
-export const registersOf = (ask: (scope: Scope) => unknown): ReportingStore['registers'] => ({
+export const registersOf = (ask: (scope: Scope) => unknown): Store['registers'] => ({
   list: async (scope, name) => {
     ask(scope);
     return { items: rowsFor(scope)[name] ?? [] };

@@ -1,4 +1,4 @@
-import { balancesOf, paymentLines } from '@perennial/domain/statement/ledger';
+import { balancesOf, paymentLines } from '@perennial/features/statement/rules/ledger';
 
 const period = { name: '2026', from: '2026-01-01', to: '2026-12-31' };
 const ledger = paymentLines({

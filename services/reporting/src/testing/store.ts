@@ -1,10 +1,12 @@
 import type { ClockFigure } from '@perennial/domain/attainment/rules';
 import type { Contract } from '@perennial/domain/contract/rules';
-import { reportText, textHash } from '@perennial/domain/migration/report/hash';
+import { textHash } from '@perennial/domain/hash/text';
+import { reportText } from '@perennial/domain/migration/report/hash';
 import type { MigrationReport } from '@perennial/domain/migration/report/rules';
 import { requiringPlan } from '@perennial/domain/migration/report/testing/a-run';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Store } from '@perennial/features/store';
 import type {
   CreditRecord,
   EntitlementUse,
@@ -12,7 +14,6 @@ import type {
   StoredQuarterlyReport,
   StoredReport,
 } from '@perennial/store/ports';
-import type { ReportingStore } from '../ports.ts';
 import { aHealthCheck } from './a-health-check.ts';
 import { anAnnualReport } from './annual-review.ts';
 import { biRecords } from './bi.ts';
@@ -55,7 +56,7 @@ export const memoryStore = () => {
   const reports: { tenant: string; stored: StoredReport }[] = [];
   const quarters: StoredQuarterlyReport[] = [];
   const notes = new Map<string, string>();
-  const store: ReportingStore = {
+  const store: Store = {
     tickets: {
       get: async (scope, no) => {
         const row = within(scope).find(({ record }) => record.no === no);

@@ -1,6 +1,6 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { ReportingStore } from '../ports.ts';
+import type { Store } from '@perennial/features/store';
 import { type TicketCard, ticketCard } from './ticket-card.ts';
 
 const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): TicketRecord => ({
@@ -10,7 +10,7 @@ const forCustomer = ({ tags: _, majorIncident: __, ...record }: TicketRecord): T
 
 /** Tickets as this reader may see them now: a customer sees what it was promised, not what the vendor agreed inside. */
 export const cardsOf = async (
-  { calendars }: Pick<ReportingStore, 'calendars'>,
+  { calendars }: Pick<Store, 'calendars'>,
   { tenant, customer }: Scope,
   records: TicketRecord[],
   now: number,

@@ -1,8 +1,9 @@
 /** A record whose workflow was stopped from outside still looks open, but its deadlines no longer fire. */
+
+import type { UseCaseDeps } from '@perennial/features/deps';
 import { mailMessages } from '@perennial/messages/mail';
 import { notifyAdministrators } from '@perennial/store/delivery/notify-administrators';
 import { stoppedRuns } from '@perennial/temporal/stopped-runs';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
 import type { Context } from '@temporalio/activity';
 
 /** Covers a long outage of the worker. Each run is reported once, because its id is in the notification's. */

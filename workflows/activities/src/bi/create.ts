@@ -2,11 +2,11 @@ import type { ConnectorHost } from '@perennial/connectors/ports';
 import { runBatch } from '@perennial/connectors/probe/batch';
 import { refusal } from '@perennial/connectors/probe/run';
 import type { ReportJobActivities } from '@perennial/definitions/background/contract';
-import type { RunQueries } from '@perennial/domain/bi/batch';
+import type { RunQueries } from '@perennial/domain/probe/batch';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { followAnnualReview } from '@perennial/use-cases/annual-review/follow';
-import { followAssessment } from '@perennial/use-cases/assessment/follow';
-import { type DeliveryDeps, deliverIfDue } from '@perennial/use-cases/bi/deliver';
+import { followAnnualReview } from '@perennial/features/annual-review/actions/follow';
+import { followAssessment } from '@perennial/features/assessment/actions/follow';
+import { type DeliveryDeps, deliverIfDue } from '@perennial/features/bi/actions/deliver';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 
 type Given = Omit<DeliveryDeps, 'runQueries'> & { connectors: ConnectorHost };

@@ -1,5 +1,5 @@
 import type { QueryActivities } from '@perennial/definitions/bi/contract';
-import type { RunQueries } from '@perennial/domain/bi/batch';
+import type { RunQueries } from '@perennial/domain/probe/batch';
 import { Context } from '@temporalio/activity';
 
 /** Another worker may get the activity, and never collect them. */

@@ -1,12 +1,12 @@
 import type { YearActivities } from '@perennial/definitions/contract-year/contract';
 import type { Job } from '@perennial/domain/background/rules';
+import { progressOfYear } from '@perennial/features/contract-year/actions/progress';
+import type { YearDeps } from '@perennial/features/contract-year/actions/step';
+import { sweepYears } from '@perennial/features/contract-year/actions/sweep';
+import type { UseCaseDeps } from '@perennial/features/deps';
+import { sweepProblems } from '@perennial/features/problem/actions/sweep';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { jobWorkflowId } from '@perennial/temporal/ids';
-import { progressOfYear } from '@perennial/use-cases/contract-year/progress';
-import type { YearDeps } from '@perennial/use-cases/contract-year/step';
-import { sweepYears } from '@perennial/use-cases/contract-year/sweep';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
-import { sweepProblems } from '@perennial/use-cases/problem/sweep';
 import { Context } from '@temporalio/activity';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 

@@ -1,12 +1,12 @@
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import type { RecordJobActivities } from '@perennial/definitions/background/contract';
 import type { PreventiveActivities } from '@perennial/definitions/health-check/contract';
+import { collectCapacity } from '@perennial/features/capacity/actions/collect';
+import { followCustomization } from '@perennial/features/customization/actions/follow';
+import { escalateMissedChecks, openDueHealthCheck } from '@perennial/features/health-check/actions/due';
+import { type HealthCheckDeps, stepHealthCheck } from '@perennial/features/health-check/actions/step';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { syncHealthCheckSchedules } from '@perennial/temporal/health-check-schedules';
-import { collectCapacity } from '@perennial/use-cases/capacity/collect';
-import { followCustomization } from '@perennial/use-cases/customization/follow';
-import { escalateMissedChecks, openDueHealthCheck } from '@perennial/use-cases/health-check/due';
-import { type HealthCheckDeps, stepHealthCheck } from '@perennial/use-cases/health-check/step';
 import { Context } from '@temporalio/activity';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import { runCheckAt } from '../probe/run-check.ts';

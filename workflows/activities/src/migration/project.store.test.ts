@@ -3,7 +3,7 @@ import { projecting } from '@perennial/definitions/migration/project';
 import type { Part } from '@perennial/domain/flow/parts/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { freshDatabase, freshName } from '@perennial/testkit/stack/fresh';
 import { expect, test } from 'vitest';

@@ -1,6 +1,7 @@
 /** Tells failures of the worker itself from failures of a site. */
-import type { Found } from '@perennial/domain/monitor/judge';
+
 import type { Probe } from '@perennial/domain/probe/rules';
+import type { Found } from '@perennial/features/monitor/rules/judge';
 
 /** The worker's network counts as down once this many customers are unreachable and none has answered for this long. */
 const cutOff = { customers: 5, ms: 5_000 };

@@ -2,16 +2,16 @@
 
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import { runSiteCheck } from '@perennial/connectors/probe/at-site';
-import { ancestorsOf } from '@perennial/domain/monitor/dependencies';
-import { checkHeartbeat, type Found, judge } from '@perennial/domain/monitor/judge';
-import type { Monitor, MonitorResult } from '@perennial/domain/monitor/rules';
-import { monitorKey, nextRun } from '@perennial/domain/monitor/schedule';
+import type { Monitor, MonitorResult } from '@perennial/domain/availability/rules';
 import type { Site } from '@perennial/domain/register/schema';
-import type { Recording } from '@perennial/store/monitor/record';
-import type { Claimed } from '@perennial/store/monitor/runs';
-import { siteForScripts } from '@perennial/store/product/of-site';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
-import { checkIdOf, hoursOf, monitorScope } from '@perennial/use-cases/monitor/results';
+import type { UseCaseDeps } from '@perennial/features/deps';
+import { checkIdOf, hoursOf, monitorScope } from '@perennial/features/monitor/actions/results';
+import type { Recording } from '@perennial/features/monitor/queries/record';
+import type { Claimed } from '@perennial/features/monitor/queries/runs';
+import { ancestorsOf } from '@perennial/features/monitor/rules/dependencies';
+import { checkHeartbeat, type Found, judge } from '@perennial/features/monitor/rules/judge';
+import { monitorKey, nextRun } from '@perennial/features/monitor/rules/schedule';
+import { siteForScripts } from '@perennial/features/product/queries/of-site';
 import { ownFaultFilter } from './own-fault.ts';
 
 export type RunnerDeps = Pick<UseCaseDeps, 'store' | 'now' | 'logger'> & { connectors: ConnectorHost };

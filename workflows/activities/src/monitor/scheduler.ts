@@ -1,11 +1,11 @@
 /** The worker's monitoring loops. They coordinate through leases in the store, so any number of workers may run them. */
 import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
+import type { UseCaseDeps } from '@perennial/features/deps';
+import { reviewSite } from '@perennial/features/monitor/actions/review';
+import { settleAvailability } from '@perennial/features/monitor/actions/settle';
+import type { Review } from '@perennial/features/monitor/queries/reviews';
 import { poll } from '@perennial/service-kit/poll';
-import type { Review } from '@perennial/store/monitor/reviews';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
-import { reviewSite } from '@perennial/use-cases/monitor/review';
-import { settleAvailability } from '@perennial/use-cases/monitor/settle';
 import { monitorRunner, type RunnerDeps } from './runner.ts';
 
 const reviewsAtOnce = 20;

@@ -7,9 +7,9 @@ import {
   type PeriodicTaskName,
   periodicTasks,
 } from '@perennial/domain/periodic/rules';
+import type { UseCaseDeps } from '@perennial/features/deps';
 import { leaseMs } from '@perennial/store/periodic/repository';
 import { describeSchedule } from '@perennial/temporal/schedules';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
 import { Context } from '@temporalio/activity';
 
 /** Each runs inside an activity, and must heartbeat. */

@@ -3,8 +3,8 @@ import { runSiteCheck } from '@perennial/connectors/probe/at-site';
 import { type ProbeOptions, refusal } from '@perennial/connectors/probe/run';
 import type { CheckRequest, ProbeResult } from '@perennial/domain/probe/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/store/ports';
-import { siteForScripts } from '@perennial/store/product/of-site';
+import { siteForScripts } from '@perennial/features/product/queries/of-site';
+import type { Store } from '@perennial/features/store';
 
 export type CheckDeps = {
   store: Pick<Store, 'registers' | 'checkSets' | 'products'>;

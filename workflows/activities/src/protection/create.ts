@@ -2,12 +2,12 @@
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import type { JobStep } from '@perennial/definitions/background/contract';
 import type { DrillActivities } from '@perennial/definitions/drill/contract';
+import type { UseCaseDeps } from '@perennial/features/deps';
+import { endDrill } from '@perennial/features/drill/actions/end';
+import { loadDrill, type RunCheck, runDrillStep } from '@perennial/features/drill/actions/run';
+import { sweepProtection } from '@perennial/features/protection/actions/sweep';
+import { runReview } from '@perennial/features/security-review/actions/run';
 import { commandTicket } from '@perennial/temporal/command-ticket';
-import type { UseCaseDeps } from '@perennial/use-cases/deps';
-import { endDrill } from '@perennial/use-cases/drill/end';
-import { loadDrill, type RunCheck, runDrillStep } from '@perennial/use-cases/drill/run';
-import { sweepProtection } from '@perennial/use-cases/protection/sweep';
-import { runReview } from '@perennial/use-cases/security-review/run';
 import { Context } from '@temporalio/activity';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import { runCheckAt } from '../probe/run-check.ts';

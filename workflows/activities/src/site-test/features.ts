@@ -1,17 +1,17 @@
 /** Tries the probes and queries of a site's monitors, health checks, security reviews and dashboards. */
 import { notSigned } from '@perennial/connectors/probe/at-site';
-import { boundMetrics, mappingAt } from '@perennial/domain/bi/mapping';
-import { defaultChecklist, probeOf } from '@perennial/domain/health-check/checklist';
-import { judge } from '@perennial/domain/monitor/judge';
-import { canonicalText } from '@perennial/domain/probe/check-set';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { TestResult } from '@perennial/domain/site-test/rules';
+import { mappingsOf } from '@perennial/features/bi/actions/query';
+import { tryMapping } from '@perennial/features/bi/actions/try-mapping';
+import { boundMetrics, mappingAt } from '@perennial/features/bi/rules/mapping';
+import { checksAt as healthChecksOf } from '@perennial/features/health-check/checks';
+import { defaultChecklist, probeOf } from '@perennial/features/health-check/rules/checklist';
+import { checkIdOf, hoursOf } from '@perennial/features/monitor/actions/results';
+import { judge } from '@perennial/features/monitor/rules/judge';
+import { checksAt as securityChecks } from '@perennial/features/security-review/checks';
 import { english } from '@perennial/messages/message';
-import { mappingsOf } from '@perennial/use-cases/bi/query';
-import { tryMapping } from '@perennial/use-cases/bi/try-mapping';
-import { healthChecksOf } from '@perennial/use-cases/health-check/check-source';
-import { checkIdOf, hoursOf } from '@perennial/use-cases/monitor/results';
-import { protectionChecks } from '@perennial/use-cases/protection/check-sources';
 import { queryRunner } from '../bi/create.ts';
 import { failed, passed, type Tested, type Trial, tryCheck, unsigned, warned } from './trial.ts';
 
@@ -53,11 +53,11 @@ const healthTrials = async (tested: Tested): Promise<Trial[]> => {
 const judged = (result: ProbeResult): TestResult =>
   result.rows?.some(([subject]) => subject === null) ? warned(english('siteTest.inconclusive')) : ran(result);
 
-/** A drill's scripts restore a backup, so they are not among these. */
 const securityTrials = async (tested: Tested): Promise<Trial[]> =>
-  (await protectionChecks(tested.store, tested.scope, tested.site))
-    .filter(({ id }) => id.startsWith('security/'))
-    .map((check) => ({ id: check.id, run: () => tryCheck(tested, check, judged) }));
+  (await securityChecks(tested.store, tested.scope, tested.site)).map((check) => ({
+    id: check.id,
+    run: () => tryCheck(tested, check, judged),
+  }));
 
 const metricTrials = async (tested: Tested): Promise<Trial[]> => {
   const { store, scope, site } = tested;

@@ -1,7 +1,7 @@
-import type { Script } from '@perennial/domain/product/scripts';
 import type { TestResult } from '@perennial/domain/site-test/rules';
+import type { Script } from '@perennial/domain/upgrade/plan/scripts';
+import { checkSyntax } from '@perennial/features/product/actions/syntax';
 import { english } from '@perennial/messages/message';
-import { checkSyntax } from '@perennial/use-cases/product/syntax';
 import { failed, notTried, passed } from './trial.ts';
 
 /** Reports the first script that bash cannot parse. */

@@ -1,12 +1,12 @@
-import { scriptsIn } from '@perennial/domain/product/scripts';
-import { withDatabaseUrl } from '@perennial/domain/product/site';
-import { upgradePartsOf } from '@perennial/domain/product/upgrade';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { type SiteTestRequest, siteTestMs, type TestItem } from '@perennial/domain/site-test/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
+import { wantedChecks } from '@perennial/features/check-set/actions/propose';
+import { productOfSite } from '@perennial/features/product/queries/of-site';
+import { withDatabaseUrl } from '@perennial/features/product/rules/site';
+import { upgradePartsOf } from '@perennial/features/product/rules/upgrade';
 import { english } from '@perennial/messages/message';
-import { productOfSite } from '@perennial/store/product/of-site';
-import { wantedChecks } from '@perennial/use-cases/check-set/propose';
 import { addressTrials, databaseTrials, targetTrials } from './connections.ts';
 import { featureTrials } from './features.ts';
 import { trySyntax } from './syntax.ts';

@@ -6,8 +6,8 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TestItem, TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
+import type { Store } from '@perennial/features/store';
 import { english } from '@perennial/messages/message';
-import type { Store } from '@perennial/store/ports';
 
 export type TestDeps = { store: Store; connectors: ConnectorHost; now: () => number };
 

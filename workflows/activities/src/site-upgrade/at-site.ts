@@ -5,11 +5,11 @@ import { openTarget, type TargetHost, targetHostOf } from '@perennial/connectors
 import type { UpgradeTarget } from '@perennial/connectors/upgrade/ports';
 import { withShellOf } from '@perennial/connectors/upgrade/strict';
 import type { Bounded } from '@perennial/definitions/site-upgrade/activities';
-import { withDatabaseUrl } from '@perennial/domain/product/site';
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import { copiedSite } from '@perennial/domain/upgrade/rehearsal/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { withDatabaseUrl } from '@perennial/features/product/rules/site';
 import { english } from '@perennial/messages/message';
 import type { InvariantRows } from '@perennial/store/site-upgrade/port';
 import { ApplicationFailure } from '@temporalio/activity';

@@ -1,5 +1,5 @@
 import type { ConnectorHost } from '@perennial/connectors/ports';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 
 export type SiteDeps = {
   store: Pick<

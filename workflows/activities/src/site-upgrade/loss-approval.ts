@@ -1,9 +1,9 @@
 import type { SiteRecordActivities } from '@perennial/definitions/site-upgrade/activities';
 import { pendingApproval } from '@perennial/domain/approval/pending';
 import { lossPolicy } from '@perennial/domain/approval/policies';
-import { textHash } from '@perennial/domain/migration/report/hash';
-import { canonicalText } from '@perennial/domain/probe/check-set';
+import { textHash } from '@perennial/domain/hash/text';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { oneLine } from '@perennial/domain/text/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
 import { lossLines } from '@perennial/domain/upgrade/loss/text';

@@ -1,10 +1,10 @@
 /** The part of the site test that the pre-flight adds to its own checks. The plan is signed now, so its commands may run. */
 
 import { measure } from '@perennial/connectors/upgrade/health/measure';
-import { scriptsIn } from '@perennial/domain/product/scripts';
 import { type ReadingCheck, readingChecks } from '@perennial/domain/site-test/checks';
 import type { TestItem } from '@perennial/domain/site-test/rules';
 import { needsCurrentAgent } from '@perennial/domain/upgrade/agent/compatibility';
+import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
 import { english } from '@perennial/messages/message';
 import { trySyntax } from '../site-test/syntax.ts';
 import { tryTables } from '../site-test/tables.ts';

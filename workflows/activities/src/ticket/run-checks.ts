@@ -7,7 +7,8 @@ import { addressesOf } from '@perennial/connectors/probe/site';
 import { runCheck } from '@perennial/connectors/registry';
 import type { TicketActivities } from '@perennial/definitions/ticket/activities';
 import { ticketCheck } from '@perennial/domain/probe/ticket-check';
-import type { RegisterRepository, Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
+import type { RegisterRepository } from '@perennial/store/ports';
 import { siteOf } from './site-of.ts';
 
 export type CheckDeps = {

@@ -1,4 +1,4 @@
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import type { TestForPlan } from '../site-test/test-site.ts';
 
 export type UpgradeDeps = {

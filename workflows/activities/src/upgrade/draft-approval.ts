@@ -1,5 +1,5 @@
 import type { UpgradeRecordActivities } from '@perennial/definitions/upgrade/activities';
-import { textHash } from '@perennial/domain/migration/report/hash';
+import { textHash } from '@perennial/domain/hash/text';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { allNames } from '@perennial/domain/upgrade/data/names';
 import { statementOf } from '@perennial/messages/statement';

@@ -4,8 +4,8 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { chosenSites } from '@perennial/domain/upgrade/check/check';
 import { upgradeGates } from '@perennial/domain/upgrade/run/phases/rules';
 import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { Store } from '@perennial/features/store';
 import { everyItem } from '@perennial/store/every-item';
-import type { Store } from '@perennial/store/ports';
 import { upgradeFacts } from '@perennial/store/site/upgrade-facts';
 import type { UpgradeDeps } from './deps.ts';
 

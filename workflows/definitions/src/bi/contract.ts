@@ -1,4 +1,4 @@
-import type { QueryBatch, RunQueries } from '@perennial/domain/bi/batch';
+import type { QueryBatch, RunQueries } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 
 export type QueryActivities = {

@@ -1,4 +1,4 @@
-import type { QueryBatch } from '@perennial/domain/bi/batch';
+import type { QueryBatch } from '@perennial/domain/probe/batch';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import { proxyActivities, proxyLocalActivities, workflowInfo } from '@temporalio/workflow';
 import type { QueryActivities } from './contract.ts';

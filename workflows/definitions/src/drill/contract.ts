@@ -1,7 +1,7 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Job } from '@perennial/domain/background/rules';
-import type { DrillState, Outcome, PlannedStep, Targets } from '@perennial/domain/drill/rules';
 import type { Display } from '@perennial/domain/flow/display/rules';
+import type { DrillState, Outcome, PlannedStep, Targets } from '@perennial/features/drill/rules';
 
 export type DrillProgress = {
   site: string;

@@ -1,6 +1,6 @@
 /** A disaster-recovery drill: approval, restore, checks, clean-up and report. A new run continues where a lost one ended. */
 import { type Job, wakeSignal } from '@perennial/domain/background/rules';
-import { cleanUp, type DrillPhase, type Outcome, type PlannedStep } from '@perennial/domain/drill/rules';
+import { cleanUp, type DrillPhase, type Outcome, type PlannedStep } from '@perennial/features/drill/rules';
 import {
   ActivityFailure,
   CancellationScope,

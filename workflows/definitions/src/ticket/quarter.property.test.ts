@@ -1,6 +1,5 @@
 /** Checks the quarterly report against an independent reading of events produced by the real reducer. */
 
-import { replayTicket } from '@perennial/domain/annual-review/replay';
 import { promiseFacts } from '@perennial/domain/quarterly-report/promise-facts';
 import { quarterlyReport } from '@perennial/domain/quarterly-report/report';
 import { someFacts } from '@perennial/domain/quarterly-report/testing/facts';
@@ -8,6 +7,7 @@ import { plainly } from '@perennial/domain/quarterly-report/testing/plainly';
 import { ticketFact } from '@perennial/domain/quarterly-report/ticket-fact';
 import { pausesInTimeline } from '@perennial/domain/sla/course/rules';
 import { type Level, levels } from '@perennial/domain/ticket/rules';
+import { replayTicket } from '@perennial/features/annual-review/rules/replay';
 import { sized } from '@perennial/testkit/env';
 import { aPolicy } from '@perennial/testkit/flow/a-ticket';
 import { aPlan, aRecord, customer } from '@perennial/testkit/flow/command';

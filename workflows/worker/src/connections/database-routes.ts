@@ -16,8 +16,8 @@ import type { ConnectorHost } from '@perennial/connectors/ports';
 import type { AgentBox } from '@perennial/connectors/upgrade/agent/port';
 import { allowedAt, targetFault } from '@perennial/domain/net/allow';
 import { systemActor } from '@perennial/domain/scope/rules';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
-import type { Store } from '@perennial/store/ports';
 import { parseVendorList, type VendorEntry } from './vendor-list.ts';
 
 /** `public, db.example:5432, acme-vendor=10.20.0.0/16`. @throws Error naming the entry that cannot be read. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { sendInParts, uploadLimits } from '@perennial/domain/migration/upload/parts';
 import { partQuery } from '@perennial/domain/migration/upload/schema';
 import { systemActor } from '@perennial/domain/scope/rules';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import { afterAll, expect, test } from 'vitest';
 import { uploadCache } from './uploads.ts';

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { setupFault } from '@perennial/connectors/database/source-error';
 import type { UploadedFile } from '@perennial/domain/migration/upload/parts';
+import type { Store } from '@perennial/features/store';
 import { msg } from '@perennial/messages/message';
-import type { Store } from '@perennial/store/ports';
 
 export type UploadCache = {
   folderOf: (tenant: string, upload: string) => Promise<string>;

@@ -1,5 +1,5 @@
+import type { Store } from '@perennial/features/store';
 import type { Logger } from '@perennial/service-kit/logger';
-import type { Store } from '@perennial/store/ports';
 import type { ActivityInterceptorsFactory } from '@temporalio/worker';
 
 const everyMs = 10_000;

@@ -1,9 +1,9 @@
 /** Our workers on queues of their own, between the shared Temporal server and an empty store. */
 
 import { randomBytes } from 'node:crypto';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { createLogger } from '@perennial/service-kit/logger';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import type { KeyRing } from '@perennial/temporal/codec/keys';
 import { connectTemporal, type Temporal } from '@perennial/temporal/connect';

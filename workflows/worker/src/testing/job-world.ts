@@ -1,7 +1,7 @@
 /** A worker that answers questions about migrations by script, between the shared Temporal server and an empty store. */
 import { randomBytes } from 'node:crypto';
 import { answerMigrationJob, type JobHandlers } from '@perennial/activities/migration-job/answer';
-import { openStore } from '@perennial/store/open';
+import { openStore } from '@perennial/features/open-store';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { freshDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
 import { NativeConnection, Worker } from '@temporalio/worker';

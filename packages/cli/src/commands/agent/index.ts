@@ -1,7 +1,7 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { formatTime } from '@perennial/cli-kit/output/format';
+import { table } from '@perennial/cli-kit/output/table';
 import type { Agent } from '@perennial/client/client';
-import type { AddCommands } from '../../cli.ts';
-import { formatTime } from '../../output/format.ts';
-import { table } from '../../output/table.ts';
 
 const agentsTable = (agents: Agent[]): string =>
   table(

@@ -1,12 +1,12 @@
 import type { Command } from '@commander-js/extra-typings';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { addressOf } from '@perennial/cli-kit/connection/resolve';
+import { failure, usage } from '@perennial/cli-kit/failure';
+import type { BodyOf } from '@perennial/cli-kit/http/api';
+import { t } from '@perennial/cli-kit/language';
+import { parsed } from '@perennial/cli-kit/options/common';
+import { unchecked } from '@perennial/cli-kit/options/parse';
 import type { Role } from '@perennial/domain/scope/rules';
-import type { Cli } from '../../cli.ts';
-import { addressOf } from '../../connection/resolve.ts';
-import { failure, usage } from '../../failure.ts';
-import type { BodyOf } from '../../http/api.ts';
-import { t } from '../../language.ts';
-import { parsed } from '../../options/common.ts';
-import { unchecked } from '../../options/parse.ts';
 import { approvalSheet, statementText } from './render.ts';
 
 type Choices = BodyOf<'/v1/approvals/{no}/challenge'>;

@@ -1,11 +1,11 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { usage } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
+import { choice, integer, pagedCommand, parsed, time } from '@perennial/cli-kit/options/common';
+import { unchecked } from '@perennial/cli-kit/options/parse';
+import { requireReason, withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { Role } from '@perennial/domain/scope/rules';
-import type { AddCommands } from '../../cli.ts';
-import { usage } from '../../failure.ts';
-import { t } from '../../language.ts';
-import { choice, integer, pagedCommand, parsed, time } from '../../options/common.ts';
-import { unchecked } from '../../options/parse.ts';
-import { requireReason, withRequiredReason } from '../../options/reason.ts';
 import { addApprove } from './approve.ts';
 import { approvalSheet, approvalsTable } from './render.ts';
 

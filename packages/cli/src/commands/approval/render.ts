@@ -1,11 +1,11 @@
+import { locale, named, t } from '@perennial/cli-kit/language';
+import { pageColumns, wrap } from '@perennial/cli-kit/output/fit';
+import { formatTime, paragraphs, shortHash, versioned } from '@perennial/cli-kit/output/format';
+import { dueText } from '@perennial/cli-kit/output/live';
+import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Approval, ApprovalDetail, SignatureManifest } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
 import { accountChangeMessages } from '@perennial/messages/account-change';
-import { locale, named, t } from '../../language.ts';
-import { pageColumns, wrap } from '../../output/fit.ts';
-import { formatTime, paragraphs, shortHash, versioned } from '../../output/format.ts';
-import { dueText } from '../../output/live.ts';
-import { facts, table } from '../../output/table.ts';
 
 const missingText = ({ missing }: Approval): string =>
   missing.map(({ count, role }) => `${count} ${named('role', role)}`).join(', ');

@@ -1,13 +1,5 @@
-import { basename } from 'node:path';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { readBytes } from '../../files/read.ts';
-
-/** The API detects the file's type from its content. */
-export const attach = async (cli: Cli, name: string) =>
-  cli.intake.post('/v1/attachments', {
-    query: { name: basename(name) },
-    file: { name, bytes: await readBytes(cli, name), type: 'application/octet-stream' },
-  });
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { attach } from '@perennial/cli-kit/files/attach';
 
 export const addAttach: AddCommands = (program, cli) => {
   program

@@ -1,11 +1,11 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import type { Cli } from '../../cli.ts';
-import { causeOf, failure, usage } from '../../failure.ts';
-import { cannotWrite } from '../../files/write.ts';
-import { targetOf } from '../../http/api.ts';
-import { open } from '../../http/send.ts';
-import { t } from '../../language.ts';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { causeOf, failure, usage } from '@perennial/cli-kit/failure';
+import { cannotWrite } from '@perennial/cli-kit/files/write';
+import { targetOf } from '@perennial/cli-kit/http/api';
+import { open } from '@perennial/cli-kit/http/send';
+import { t } from '@perennial/cli-kit/language';
 import { untar } from './untar.ts';
 
 /** Unpacks an evidence bundle into a new or empty folder. Writes nothing unless the whole archive arrived. */

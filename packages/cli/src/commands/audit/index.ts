@@ -1,9 +1,9 @@
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { CliFailure, exitCode, usage } from '@perennial/cli-kit/failure';
+import { decode, readBytes } from '@perennial/cli-kit/files/read';
+import { t } from '@perennial/cli-kit/language';
+import { labelled, lines } from '@perennial/cli-kit/output/format';
 import type { AuditVerification } from '@perennial/client/client';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { CliFailure, exitCode, usage } from '../../failure.ts';
-import { decode, readBytes } from '../../files/read.ts';
-import { t } from '../../language.ts';
-import { labelled, lines } from '../../output/format.ts';
 
 const readCheckpoint = async (cli: Cli, file: string | undefined): Promise<string | undefined> =>
   file === undefined ? undefined : decode(await readBytes(cli, file));

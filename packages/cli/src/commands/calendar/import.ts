@@ -1,13 +1,20 @@
 import { Option } from '@commander-js/extra-typings';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { usage } from '../../failure.ts';
-import { asUtf8, decode, documentTypes, importCommand, readUpload, tableTypes } from '../../files/read.ts';
-import type { NamedFile, Reply } from '../../http/send.ts';
-import { parseJson } from '../../json.ts';
-import { t } from '../../language.ts';
-import { integer } from '../../options/common.ts';
-import { withReason } from '../../options/reason.ts';
-import { paragraphs } from '../../output/format.ts';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { usage } from '@perennial/cli-kit/failure';
+import {
+  asUtf8,
+  decode,
+  documentTypes,
+  importCommand,
+  readUpload,
+  tableTypes,
+} from '@perennial/cli-kit/files/read';
+import type { NamedFile, Reply } from '@perennial/cli-kit/http/send';
+import { parseJson } from '@perennial/cli-kit/json';
+import { t } from '@perennial/cli-kit/language';
+import { integer } from '@perennial/cli-kit/options/common';
+import { withReason } from '@perennial/cli-kit/options/reason';
+import { paragraphs } from '@perennial/cli-kit/output/format';
 import { impactText } from '../run/render.ts';
 import { awaitRun } from '../run/wait.ts';
 import { type ImportResult, importedSheet } from './render.ts';

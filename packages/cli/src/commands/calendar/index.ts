@@ -1,8 +1,8 @@
-import type { AddCommands } from '../../cli.ts';
-import { printExample } from '../../files/example.ts';
-import { writeOut } from '../../files/write.ts';
-import { locale, t } from '../../language.ts';
-import { integer } from '../../options/common.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { printExample } from '@perennial/cli-kit/files/example';
+import { writeOut } from '@perennial/cli-kit/files/write';
+import { locale, t } from '@perennial/cli-kit/language';
+import { integer } from '@perennial/cli-kit/options/common';
 import { impactSheet } from '../run/render.ts';
 import { addCalendarImport, onlyCalendar } from './import.ts';
 import { calendarSheet, calendarsTable } from './render.ts';

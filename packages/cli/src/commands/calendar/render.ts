@@ -1,8 +1,8 @@
+import { inLanguage, locale, t } from '@perennial/cli-kit/language';
+import { joined, paragraphs, section, versioned } from '@perennial/cli-kit/output/format';
+import { facts, type Heading, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type { Calendar, CalendarDetail, CalendarResult, HolidayResult } from '@perennial/client/client';
 import { weekdays } from '@perennial/domain/calendar/rules';
-import { inLanguage, locale, t } from '../../language.ts';
-import { joined, paragraphs, section, versioned } from '../../output/format.ts';
-import { facts, type Heading, heading, type Row, table } from '../../output/table.ts';
 import { startedRunText } from '../run/render.ts';
 
 export type ImportResult = CalendarResult & Partial<HolidayResult>;

@@ -1,9 +1,9 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { bilingual } from '@perennial/cli-kit/language';
+import { formatTime, joined, paragraphs } from '@perennial/cli-kit/output/format';
+import { facts, heading, table } from '@perennial/cli-kit/output/table';
 import type { ChangeNotice } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import type { AddCommands } from '../../cli.ts';
-import { bilingual } from '../../language.ts';
-import { formatTime, joined, paragraphs } from '../../output/format.ts';
-import { facts, heading, table } from '../../output/table.ts';
 
 export const noticesTable = (notices: ChangeNotice[]): string =>
   table(

@@ -1,13 +1,13 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import type { BodyOf } from '@perennial/cli-kit/http/api';
+import { t } from '@perennial/cli-kit/language';
+import { type BodyOptions, bodyOptions, keysOf, required } from '@perennial/cli-kit/options/body';
+import { pagedCommand, parsed } from '@perennial/cli-kit/options/common';
+import { barSeparated, checkResult, unchecked } from '@perennial/cli-kit/options/parse';
 import type { Change } from '@perennial/client/client';
 import { changeKinds, riskClasses, rollbackResults } from '@perennial/domain/change/rules';
 import type { PostedChangeStep } from '@perennial/domain/change/schema';
-import type { AddCommands } from '../../cli.ts';
-import type { BodyOf } from '../../http/api.ts';
-import { t } from '../../language.ts';
-import { type BodyOptions, bodyOptions, keysOf, required } from '../../options/body.ts';
-import { pagedCommand, parsed } from '../../options/common.ts';
-import { barSeparated, checkResult, unchecked } from '../../options/parse.ts';
 import { noticesTable } from '../change-notice/index.ts';
 import { changeSheet, changesTable } from './render.ts';
 

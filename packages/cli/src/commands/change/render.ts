@@ -1,8 +1,8 @@
+import { named } from '@perennial/cli-kit/language';
+import { formatTime, joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
+import { facts, type Row, table } from '@perennial/cli-kit/output/table';
 import type { Change } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import { named } from '../../language.ts';
-import { formatTime, joined, labelled, paragraphs } from '../../output/format.ts';
-import { facts, type Row, table } from '../../output/table.ts';
 
 const classOf = ({ state, kind, risk }: Change): Row => ({
   kind: named('changeKind', kind),

@@ -1,13 +1,13 @@
+import { usage } from '@perennial/cli-kit/failure';
+import type { NamedFile } from '@perennial/cli-kit/http/send';
+import { locale } from '@perennial/cli-kit/language';
+import { labelled } from '@perennial/cli-kit/output/format';
 import { checkContract, contractFaults } from '@perennial/domain/contract/check';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
 import { localize } from '@perennial/messages/localize';
 import { decodeText } from '@perennial/tabular/decode';
 import { parseDocument } from '@perennial/tabular/document';
 import { TableError } from '@perennial/tabular/error';
-import { usage } from '../../failure.ts';
-import type { NamedFile } from '../../http/send.ts';
-import { locale } from '../../language.ts';
-import { labelled } from '../../output/format.ts';
 
 export type FileOptions = { encoding?: string; dateOrder?: 'dmy' | 'mdy' };
 

@@ -1,11 +1,11 @@
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { unlessNotFound, usage } from '@perennial/cli-kit/failure';
+import { documentTypes, importCommand, readUpload, typeOf } from '@perennial/cli-kit/files/read';
+import { t } from '@perennial/cli-kit/language';
+import { integer } from '@perennial/cli-kit/options/common';
+import { formatValue } from '@perennial/cli-kit/output/format';
+import { type Row, table } from '@perennial/cli-kit/output/table';
 import type { FieldChange } from '@perennial/client/client';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { unlessNotFound, usage } from '../../failure.ts';
-import { documentTypes, importCommand, readUpload, typeOf } from '../../files/read.ts';
-import { t } from '../../language.ts';
-import { integer } from '../../options/common.ts';
-import { formatValue } from '../../output/format.ts';
-import { type Row, table } from '../../output/table.ts';
 
 /** The fields of an object. A missing value has none; any other value returns undefined. */
 const fieldsOf = (value: unknown): Map<string, unknown> | undefined =>

@@ -3,11 +3,11 @@
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { pageColumns, widthOf } from '@perennial/cli-kit/output/fit';
 import { registers } from '@perennial/domain/register/schema';
-import { aBody } from '@perennial/intake/testing/tenant';
-import { openWorld, type World } from '@perennial/intake/testing/world';
+import { aBody } from '@perennial/features/testing/tenant';
+import { openWorld, type World } from '@perennial/features/testing/world';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pageColumns, widthOf } from '../../output/fit.ts';
 import { folderWith } from '../../testing/files.ts';
 import { type Served, serve } from '../../testing/serve.ts';
 import { terminal } from '../../testing/terminal.ts';

@@ -1,3 +1,7 @@
+import { inLanguage, locale, t } from '@perennial/cli-kit/language';
+import { pageColumns, wrap } from '@perennial/cli-kit/output/fit';
+import { formatMoney, formatTime, lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type {
   Concession,
   Contract,
@@ -7,10 +11,6 @@ import type {
 } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
 import { concessionMessages } from '@perennial/messages/concession';
-import { inLanguage, locale, t } from '../../language.ts';
-import { pageColumns, wrap } from '../../output/fit.ts';
-import { formatMoney, formatTime, lines, paragraphs } from '../../output/format.ts';
-import { facts, heading, type Row, table } from '../../output/table.ts';
 import { impactText, startedRunText } from '../run/render.ts';
 import { diffTable } from './diff.ts';
 

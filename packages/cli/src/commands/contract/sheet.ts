@@ -1,14 +1,14 @@
 /** The terms of a contract: SLA targets, phases, entitlements, credits, fee adjustment and contacts. */
 
+import { locale, named, t } from '@perennial/cli-kit/language';
+import { formatMoney, joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
+import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type { CreditClause, ServiceHours, SlaTarget } from '@perennial/client/client';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
 import { levels } from '@perennial/domain/ticket/rules';
 import { label } from '@perennial/messages/labels';
-import { locale, named, t } from '../../language.ts';
-import { formatMoney, joined, labelled, paragraphs } from '../../output/format.ts';
-import { facts, heading, type Row, table } from '../../output/table.ts';
 import { feeBasis, feeShare } from '../report/metrics.ts';
 import { feeOf, identityOf, type Terms } from './render.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { pageColumns, widthOf } from '@perennial/cli-kit/output/fit';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pageColumns, widthOf } from '../../output/fit.ts';
 import { folderWith } from '../../testing/files.ts';
 import { terminal } from '../../testing/terminal.ts';
 

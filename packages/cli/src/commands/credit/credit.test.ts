@@ -1,5 +1,5 @@
+import { pageColumns, widthOf } from '@perennial/cli-kit/output/fit';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pageColumns, widthOf } from '../../output/fit.ts';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { aCredit, creditEvidence } from '../../testing/contracts.ts';
 import { terminal } from '../../testing/terminal.ts';

@@ -1,10 +1,10 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { usage } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
+import { pagedCommand, parsed } from '@perennial/cli-kit/options/common';
+import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import { creditCommands, creditStates } from '@perennial/domain/credit/rules';
-import type { AddCommands } from '../../cli.ts';
-import { usage } from '../../failure.ts';
-import { t } from '../../language.ts';
-import { pagedCommand, parsed } from '../../options/common.ts';
-import { withRequiredReason } from '../../options/reason.ts';
 import { creditSheet, creditsTable } from './render.ts';
 
 const states = (text: string): string => {

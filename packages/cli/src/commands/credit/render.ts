@@ -1,6 +1,4 @@
-import type { Credit, CreditDetail } from '@perennial/client/client';
-import { concessionMessages } from '@perennial/messages/concession';
-import { locale, named, t } from '../../language.ts';
+import { locale, named, t } from '@perennial/cli-kit/language';
 import {
   formatDuration,
   formatMoney,
@@ -10,9 +8,11 @@ import {
   labelled,
   paragraphs,
   versioned,
-} from '../../output/format.ts';
-import { dueText } from '../../output/live.ts';
-import { facts, heading, table } from '../../output/table.ts';
+} from '@perennial/cli-kit/output/format';
+import { dueText } from '@perennial/cli-kit/output/live';
+import { facts, heading, table } from '@perennial/cli-kit/output/table';
+import type { Credit, CreditDetail } from '@perennial/client/client';
+import { concessionMessages } from '@perennial/messages/concession';
 import { creditAmountText, overrunText } from '../contract/sheet.ts';
 
 export const creditsTable = (credits: Credit[]): string =>

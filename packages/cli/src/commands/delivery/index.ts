@@ -1,12 +1,12 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { usage } from '@perennial/cli-kit/failure';
+import { named, t } from '@perennial/cli-kit/language';
+import { choice, pagedCommand, time } from '@perennial/cli-kit/options/common';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { labelled } from '@perennial/cli-kit/output/format';
+import { wideTable } from '@perennial/cli-kit/output/table';
 import type { Delivery } from '@perennial/client/client';
 import { noticeChannels } from '@perennial/domain/notice/rules';
-import type { AddCommands } from '../../cli.ts';
-import { usage } from '../../failure.ts';
-import { named, t } from '../../language.ts';
-import { choice, pagedCommand, time } from '../../options/common.ts';
-import { requireReason } from '../../options/reason.ts';
-import { labelled } from '../../output/format.ts';
-import { wideTable } from '../../output/table.ts';
 
 const deliveriesTable = (deliveries: Delivery[]): string =>
   wideTable(

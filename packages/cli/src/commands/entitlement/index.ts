@@ -1,12 +1,12 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { locale, named, t } from '@perennial/cli-kit/language';
+import { time } from '@perennial/cli-kit/options/common';
+import { table } from '@perennial/cli-kit/output/table';
 import type { EntitlementUse } from '@perennial/client/client';
 import { formatDuration as formatTerm } from '@perennial/domain/contract/duration/format';
 import { recalculationLines } from '@perennial/i18n/recalculation';
 import { label } from '@perennial/messages/labels';
 import { recalculationMessages } from '@perennial/messages/recalculation';
-import type { AddCommands } from '../../cli.ts';
-import { locale, named, t } from '../../language.ts';
-import { time } from '../../options/common.ts';
-import { table } from '../../output/table.ts';
 
 type Use = Pick<
   EntitlementUse,

@@ -1,13 +1,13 @@
 /** Change freezes. They are rows of the `freezes` register. */
 
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { usage } from '@perennial/cli-kit/failure';
+import { bilingual, named, t } from '@perennial/cli-kit/language';
+import { integer } from '@perennial/cli-kit/options/common';
+import { requireReason, withReason } from '@perennial/cli-kit/options/reason';
+import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/format';
+import { heading, table, wideTable } from '@perennial/cli-kit/output/table';
 import type { SiteWindows } from '@perennial/client/client';
-import type { AddCommands } from '../../cli.ts';
-import { usage } from '../../failure.ts';
-import { bilingual, named, t } from '../../language.ts';
-import { integer } from '../../options/common.ts';
-import { requireReason, withReason } from '../../options/reason.ts';
-import { formatTime, joined, labelled, lines } from '../../output/format.ts';
-import { heading, table, wideTable } from '../../output/table.ts';
 import { type RegisterInput, registerOf } from '../register/rows.ts';
 
 type Freeze = RegisterInput<'freezes'>;

@@ -1,7 +1,7 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { bilingual, named } from '@perennial/cli-kit/language';
+import { table } from '@perennial/cli-kit/output/table';
 import type { FleetPlanEntry, FleetSite } from '@perennial/client/client';
-import type { AddCommands } from '../../cli.ts';
-import { bilingual, named } from '../../language.ts';
-import { table } from '../../output/table.ts';
 
 const fleetTable = (sites: FleetSite[]): string =>
   table(

@@ -1,10 +1,10 @@
 import { createHash, randomBytes } from 'node:crypto';
-import type { Cli } from '../../cli.ts';
-import { CliFailure, exitCode } from '../../failure.ts';
-import { listenOnLoopback } from '../../http/loopback.ts';
-import { type Reply, send } from '../../http/send.ts';
-import { t } from '../../language.ts';
-import { labelled } from '../../output/format.ts';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { CliFailure, exitCode } from '@perennial/cli-kit/failure';
+import { listenOnLoopback } from '@perennial/cli-kit/http/loopback';
+import { type Reply, send } from '@perennial/cli-kit/http/send';
+import { t } from '@perennial/cli-kit/language';
+import { labelled } from '@perennial/cli-kit/output/format';
 
 /** As long as the server keeps a pending sign-in. */
 const timeoutMs = 10 * 60_000;

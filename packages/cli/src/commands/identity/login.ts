@@ -1,9 +1,9 @@
-import type { AddCommands, Cli } from '../../cli.ts';
-import { addressOf } from '../../connection/resolve.ts';
-import { forgetSession, savedSession, saveSession } from '../../connection/session-file.ts';
-import { CliFailure, exitCode, usage } from '../../failure.ts';
-import { type Reply, send } from '../../http/send.ts';
-import { t } from '../../language.ts';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { addressOf } from '@perennial/cli-kit/connection/resolve';
+import { forgetSession, savedSession, saveSession } from '@perennial/cli-kit/connection/session-file';
+import { CliFailure, exitCode, usage } from '@perennial/cli-kit/failure';
+import { type Reply, send } from '@perennial/cli-kit/http/send';
+import { t } from '@perennial/cli-kit/language';
 import { withBrowser } from './login-oidc.ts';
 
 type SignIn = Reply<{ token?: string; twoFactorRedirect?: boolean }>;

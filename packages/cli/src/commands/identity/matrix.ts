@@ -1,9 +1,9 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { named, t } from '@perennial/cli-kit/language';
+import { joined, lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { grid, heading } from '@perennial/cli-kit/output/table';
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import { isCustomerRole, type Role, roles } from '@perennial/domain/scope/rules';
-import type { AddCommands } from '../../cli.ts';
-import { named, t } from '../../language.ts';
-import { joined, lines, paragraphs } from '../../output/format.ts';
-import { grid, heading } from '../../output/table.ts';
 
 /** Ten roles side by side leave two characters for each. */
 const short: Record<Role, string> = {

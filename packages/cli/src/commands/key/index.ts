@@ -1,11 +1,11 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { named, t } from '@perennial/cli-kit/language';
+import { choice, time } from '@perennial/cli-kit/options/common';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { formatTime } from '@perennial/cli-kit/output/format';
+import { wideTable } from '@perennial/cli-kit/output/table';
 import type { ApiKey } from '@perennial/client/client';
 import { roles } from '@perennial/domain/scope/rules';
-import type { AddCommands } from '../../cli.ts';
-import { named, t } from '../../language.ts';
-import { choice, time } from '../../options/common.ts';
-import { requireReason } from '../../options/reason.ts';
-import { formatTime } from '../../output/format.ts';
-import { wideTable } from '../../output/table.ts';
 
 const keysTable = (keys: ApiKey[]): string =>
   wideTable(

@@ -1,9 +1,10 @@
 /** What blocks a migration, with the commands that resolve it. */
+
+import { locale, named, t } from '@perennial/cli-kit/language';
+import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
+import { heading } from '@perennial/cli-kit/output/table';
 import type { Migration, MigrationBlocker } from '@perennial/client/client';
 import { labelOrId } from '@perennial/messages/labels';
-import { locale, named, t } from '../../language.ts';
-import { joined, labelled, lines } from '../../output/format.ts';
-import { heading } from '../../output/table.ts';
 
 export const blockerText = ({ step, table, reason }: MigrationBlocker): string => {
   const name = labelOrId(locale(), 'migrationStep', step);

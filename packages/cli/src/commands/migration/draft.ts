@@ -3,6 +3,11 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { type CliFailure, usage } from '@perennial/cli-kit/failure';
+import { decode, invalidFile, localFaults, readDocument } from '@perennial/cli-kit/files/read';
+import { writeOut } from '@perennial/cli-kit/files/write';
+import { t } from '@perennial/cli-kit/language';
 import { nearest } from '@perennial/domain/input/nearest';
 import { draftPlan } from '@perennial/domain/migration/draft/draft';
 import { draftFromMapping, type MappingFile } from '@perennial/domain/migration/draft/from-mapping';
@@ -12,11 +17,6 @@ import type { ConnectionName, Encoding, Source } from '@perennial/domain/migrati
 import { isFileKind } from '@perennial/domain/migration/plan/source-kind';
 import type { SchemaInfo } from '@perennial/domain/migration/schema-info/rules';
 import { selectionOf } from '@perennial/domain/migration/target/selection';
-import type { Cli } from '../../cli.ts';
-import { type CliFailure, usage } from '../../failure.ts';
-import { decode, invalidFile, localFaults, readDocument } from '../../files/read.ts';
-import { writeOut } from '../../files/write.ts';
-import { t } from '../../language.ts';
 
 type Options = Record<Side, string> &
   Partial<

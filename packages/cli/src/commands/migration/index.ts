@@ -1,11 +1,11 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { planFiles } from '@perennial/cli-kit/files/plan';
+import { t } from '@perennial/cli-kit/language';
+import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { labelled, lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { addWatch } from '@perennial/cli-kit/output/live';
+import { heading } from '@perennial/cli-kit/output/table';
 import { runStates } from '@perennial/domain/migration/run/rules';
-import type { AddCommands } from '../../cli.ts';
-import { planFiles } from '../../files/plan.ts';
-import { t } from '../../language.ts';
-import { choice, pagedCommand } from '../../options/common.ts';
-import { labelled, lines, paragraphs } from '../../output/format.ts';
-import { addWatch } from '../../output/live.ts';
-import { heading } from '../../output/table.ts';
 import { addApprove, nextApproval } from '../approval/approve.ts';
 import { addMigrateInit } from './init.ts';
 import { addLaterWrites } from './later-writes.ts';

@@ -1,7 +1,7 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { choice } from '@perennial/cli-kit/options/common';
 import { encodings } from '@perennial/domain/migration/plan/rules';
 import { sourceKinds } from '@perennial/domain/migration/plan/source-kind';
-import type { AddCommands } from '../../cli.ts';
-import { choice } from '../../options/common.ts';
 
 export const addMigrateInit: AddCommands = (migrate, cli) => {
   migrate

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HeldRow } from '@perennial/domain/migration/job/rules';
 import { aPlan } from '@perennial/domain/migration/testing/a-migration';
-import { type MigrationWorld, openMigrationWorld } from '@perennial/intake/testing/migration-world';
+import { type MigrationWorld, openMigrationWorld } from '@perennial/features/testing/migration-world';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type Served, serve } from '../../testing/serve.ts';

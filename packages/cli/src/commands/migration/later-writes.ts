@@ -1,14 +1,14 @@
 /** Post-cutover writes: rows that users wrote in the new system and that the old one lacks. */
 
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { writeOut } from '@perennial/cli-kit/files/write';
+import { allPages } from '@perennial/cli-kit/http/api';
+import { named, t } from '@perennial/cli-kit/language';
+import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { formatTime } from '@perennial/cli-kit/output/format';
+import { heading, table } from '@perennial/cli-kit/output/table';
 import type { LaterWrite } from '@perennial/client/client';
 import { laterWriteStates } from '@perennial/domain/migration/back/rules';
-import type { AddCommands } from '../../cli.ts';
-import { writeOut } from '../../files/write.ts';
-import { allPages } from '../../http/api.ts';
-import { named, t } from '../../language.ts';
-import { choice, pagedCommand } from '../../options/common.ts';
-import { formatTime } from '../../output/format.ts';
-import { heading, table } from '../../output/table.ts';
 import { rejectionText } from './quarantine.ts';
 
 const changeText = ({ row, key }: LaterWrite): string => {

@@ -1,9 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { textHash } from '@perennial/domain/hash/text';
 import { planHash } from '@perennial/domain/migration/plan/hash';
 import { parsePlan } from '@perennial/domain/migration/plan/read';
-import { reportText, textHash } from '@perennial/domain/migration/report/hash';
+import { reportText } from '@perennial/domain/migration/report/hash';
 import { aReport } from '@perennial/domain/migration/report/testing/a-run';
 import { aPlan, fresh, legacy } from '@perennial/domain/migration/testing/a-migration';
 import { afterAll, beforeAll, expect, test } from 'vitest';

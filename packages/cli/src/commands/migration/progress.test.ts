@@ -1,6 +1,6 @@
+import { widthOf } from '@perennial/cli-kit/output/fit';
+import { bar } from '@perennial/cli-kit/output/live';
 import { expect, test } from 'vitest';
-import { widthOf } from '../../output/fit.ts';
-import { bar } from '../../output/live.ts';
 import { rendered } from '../../testing/terminal.ts';
 import { renderMigration, renderMigrationLine } from './progress.ts';
 

@@ -1,10 +1,15 @@
 /** A migration's progress: bars for a terminal, one line for a log. */
 
-import type { CopyProgress, MigrationProgress } from '@perennial/client/client';
-import { oneLine } from '@perennial/domain/text/rules';
-import { named, t } from '../../language.ts';
-import { widthOf } from '../../output/fit.ts';
-import { formatCount, formatDuration, formatTime, joined, labelled, lines } from '../../output/format.ts';
+import { named, t } from '@perennial/cli-kit/language';
+import { widthOf } from '@perennial/cli-kit/output/fit';
+import {
+  formatCount,
+  formatDuration,
+  formatTime,
+  joined,
+  labelled,
+  lines,
+} from '@perennial/cli-kit/output/format';
 import {
   awaitingApproval,
   barLine,
@@ -13,8 +18,10 @@ import {
   type LiveView,
   percent,
   runHeader,
-} from '../../output/live.ts';
-import { type Heading, heading } from '../../output/table.ts';
+} from '@perennial/cli-kit/output/live';
+import { type Heading, heading } from '@perennial/cli-kit/output/table';
+import type { CopyProgress, MigrationProgress } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
 import { blockerText } from './blockers.ts';
 import { pendingCutover, rateText, stalledLines, throttleText } from './render.ts';
 

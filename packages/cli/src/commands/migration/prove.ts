@@ -1,13 +1,20 @@
 /** `migrate prove`: recomputes what the report claims instead of trusting it. */
 import { createHash } from 'node:crypto';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { failure } from '@perennial/cli-kit/failure';
+import { type MessageCode, named, t } from '@perennial/cli-kit/language';
+import {
+  formatCount,
+  joined,
+  labelled,
+  lines,
+  paragraphs,
+  shortHash,
+} from '@perennial/cli-kit/output/format';
+import { heading, table } from '@perennial/cli-kit/output/table';
 import type { MigrationReport, Proof, ProofCoverage } from '@perennial/client/client';
 import { accountsOf } from '@perennial/domain/migration/accounts/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { failure } from '../../failure.ts';
-import { type MessageCode, named, t } from '../../language.ts';
-import { formatCount, joined, labelled, lines, paragraphs, shortHash } from '../../output/format.ts';
-import { heading, table } from '../../output/table.ts';
 
 type NameOf<Code> = Code extends `migration.claim.${infer Name}` ? Name : never;
 

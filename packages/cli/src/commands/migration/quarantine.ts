@@ -1,14 +1,14 @@
 import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { CliFailure, exitCode, failure, usage } from '@perennial/cli-kit/failure';
+import { allPages } from '@perennial/cli-kit/http/api';
+import { named, t } from '@perennial/cli-kit/language';
+import { choice, integer, pagedCommand } from '@perennial/cli-kit/options/common';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { labelled, lines } from '@perennial/cli-kit/output/format';
+import { table } from '@perennial/cli-kit/output/table';
 import type { QuarantinedRow, Rejection } from '@perennial/client/client';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
-import type { AddCommands } from '../../cli.ts';
-import { CliFailure, exitCode, failure, usage } from '../../failure.ts';
-import { allPages } from '../../http/api.ts';
-import { named, t } from '../../language.ts';
-import { choice, integer, pagedCommand } from '../../options/common.ts';
-import { requireReason } from '../../options/reason.ts';
-import { labelled, lines } from '../../output/format.ts';
-import { table } from '../../output/table.ts';
 import { retryHint } from './blockers.ts';
 import { rehearsalOf } from './render.ts';
 

@@ -1,6 +1,4 @@
-import type { Cutover, Migration, MigrationCheck, MigrationDetail, Throttle } from '@perennial/client/client';
-import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
-import { named, t } from '../../language.ts';
+import { named, t } from '@perennial/cli-kit/language';
 import {
   formatCount,
   formatDuration,
@@ -10,8 +8,10 @@ import {
   lines,
   paragraphs,
   shortHash,
-} from '../../output/format.ts';
-import { facts, table } from '../../output/table.ts';
+} from '@perennial/cli-kit/output/format';
+import { facts, table } from '@perennial/cli-kit/output/table';
+import type { Cutover, Migration, MigrationCheck, MigrationDetail, Throttle } from '@perennial/client/client';
+import { maxListedTables, notableFirst } from '@perennial/domain/migration/progress/notable';
 import { blockersSheet, blockerText } from './blockers.ts';
 
 /** Only GET returns the additional fields. */

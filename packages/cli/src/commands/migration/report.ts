@@ -1,15 +1,15 @@
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { failure, usage } from '@perennial/cli-kit/failure';
+import { decode, readBytes } from '@perennial/cli-kit/files/read';
+import { formatOf, reportFormats, reportSaved } from '@perennial/cli-kit/files/write';
+import { download } from '@perennial/cli-kit/http/reporting';
+import { parseJson } from '@perennial/cli-kit/json';
+import { locale, t } from '@perennial/cli-kit/language';
+import { choice } from '@perennial/cli-kit/options/common';
+import { labelled, lines } from '@perennial/cli-kit/output/format';
 import type { MigrationReport } from '@perennial/client/client';
 import { differencesOf } from '@perennial/domain/migration/report/differences';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { failure, usage } from '../../failure.ts';
-import { decode, readBytes } from '../../files/read.ts';
-import { formatOf, reportFormats, reportSaved } from '../../files/write.ts';
-import { download } from '../../http/reporting.ts';
-import { parseJson } from '../../json.ts';
-import { locale, t } from '../../language.ts';
-import { choice } from '../../options/common.ts';
-import { labelled, lines } from '../../output/format.ts';
 import { type ClaimName, sha256, storedReport } from './prove.ts';
 
 type Verdict = { genuine: boolean; judged: ClaimName; detail: string };

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { type BodyOf, request } from '@perennial/cli-kit/http/api';
+import type { Reply } from '@perennial/cli-kit/http/send';
+import { causedBy, integer } from '@perennial/cli-kit/options/common';
+import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { Migration } from '@perennial/client/client';
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { type BodyOf, request } from '../../http/api.ts';
-import type { Reply } from '../../http/send.ts';
-import { causedBy, integer } from '../../options/common.ts';
-import { withRequiredReason } from '../../options/reason.ts';
 import { migrationSheet } from './render.ts';
 
 /** Sends one retry for each blocked table. */

@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { openAsBlob } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { causeOf, usage } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
+import { lines } from '@perennial/cli-kit/output/format';
+import { table } from '@perennial/cli-kit/output/table';
 import type { MigrationUpload } from '@perennial/client/client';
 import { sendInParts } from '@perennial/domain/migration/upload/parts';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { causeOf, usage } from '../../failure.ts';
-import { t } from '../../language.ts';
-import { lines } from '../../output/format.ts';
-import { table } from '../../output/table.ts';
 
 const filesTable = (files: MigrationUpload[]): string =>
   table(

@@ -1,6 +1,6 @@
-import type { AddCommands } from '../../cli.ts';
-import { failure } from '../../failure.ts';
-import { t } from '../../language.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { failure } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
 import { dataCommand } from './stack.ts';
 
 /** Backup, restore and reconcile. Each loads its implementation only when it runs. */

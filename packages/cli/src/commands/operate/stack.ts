@@ -1,10 +1,10 @@
 /** Commands that start, stop and check Perennial. Each loads its implementation only when it runs. */
 
 import { Argument, type Command, Option } from '@commander-js/extra-typings';
-import type { AddCommands } from '../../cli.ts';
-import { CliFailure, exitCode, failure } from '../../failure.ts';
-import { t } from '../../language.ts';
-import { joined } from '../../output/format.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { CliFailure, exitCode, failure } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
+import { joined } from '@perennial/cli-kit/output/format';
 
 const processes = ['intake', 'notification', 'reporting', 'console', 'worker', 'copy-worker', 'all'] as const;
 

@@ -1,6 +1,6 @@
 /** A new vendor from `init` to its first ticket and colleague, and the recovery of its administrator. */
 import { randomBytes } from 'node:crypto';
-import { openPeople, type PeopleWorld, password, self } from '@perennial/intake/testing/people';
+import { openPeople, type PeopleWorld, password, self } from '@perennial/features/testing/people';
 import { initVendor } from '@perennial/operator/vendor/init';
 import { recoverAdmin } from '@perennial/operator/vendor/recover-admin';
 import { afterAll, beforeAll, expect, test } from 'vitest';

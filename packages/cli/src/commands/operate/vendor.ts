@@ -1,10 +1,10 @@
 /** Commands that give a vendor its administrator. They need the store and the master key, not a login. */
 
-import type { AddCommands } from '../../cli.ts';
-import { t } from '../../language.ts';
-import { withRequiredReason } from '../../options/reason.ts';
-import { formatTime, labelled, lines, paragraphs } from '../../output/format.ts';
-import { heading } from '../../output/table.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { t } from '@perennial/cli-kit/language';
+import { withRequiredReason } from '@perennial/cli-kit/options/reason';
+import { formatTime, labelled, lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { heading } from '@perennial/cli-kit/output/table';
 import { dataCommand } from './stack.ts';
 
 // The labels `invitation` and `key` are the same in every language, so that scripts can find them.
@@ -36,7 +36,7 @@ export const addVendor: AddCommands = (program, cli) => {
   command('init')
     .option('--name <name>')
     .action(async (options) => {
-      const { checkOptions } = await import('../../options/check.ts');
+      const { checkOptions } = await import('@perennial/cli-kit/options/check');
       const given = checkOptions((await import('@perennial/domain/vendor/schema')).newVendor, options);
       const { initVendor } = await import('@perennial/operator/vendor/init');
       cli.printResult(await initVendor(await target(), given), (result) => {
@@ -53,7 +53,7 @@ export const addVendor: AddCommands = (program, cli) => {
   command('recover-admin')
     .option('--reason <text>')
     .action(async (options) => {
-      const { checkOptions } = await import('../../options/check.ts');
+      const { checkOptions } = await import('@perennial/cli-kit/options/check');
       const given = checkOptions(
         (await import('@perennial/domain/vendor/schema')).adminRecovery,
         await withRequiredReason(cli, options),

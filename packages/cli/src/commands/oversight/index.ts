@@ -1,12 +1,13 @@
 /** QA review of sampled tickets. */
+
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { type Queried, query } from '@perennial/cli-kit/http/reporting';
+import { locale, t } from '@perennial/cli-kit/language';
+import { choice, periodCommand } from '@perennial/cli-kit/options/common';
+import { joined } from '@perennial/cli-kit/output/format';
+import { table } from '@perennial/cli-kit/output/table';
 import { markKinds, verdicts } from '@perennial/domain/oversight/rules';
 import { label } from '@perennial/messages/labels';
-import type { AddCommands } from '../../cli.ts';
-import { type Queried, query } from '../../http/reporting.ts';
-import { locale, t } from '../../language.ts';
-import { choice, periodCommand } from '../../options/common.ts';
-import { joined } from '../../output/format.ts';
-import { table } from '../../output/table.ts';
 
 const sampleTable = ({ tickets }: Queried<'reports.oversight'>): string =>
   table(

@@ -1,10 +1,10 @@
 import { Option } from '@commander-js/extra-typings';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { locale, t } from '@perennial/cli-kit/language';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { formatTime, joined, labelled } from '@perennial/cli-kit/output/format';
+import { grid, type Heading, heading } from '@perennial/cli-kit/output/table';
 import type { ErasurePreview } from '@perennial/client/client';
-import type { AddCommands } from '../../cli.ts';
-import { locale, t } from '../../language.ts';
-import { requireReason } from '../../options/reason.ts';
-import { formatTime, joined, labelled } from '../../output/format.ts';
-import { grid, type Heading, heading } from '../../output/table.ts';
 
 const erasureSheet = (erasure: ErasurePreview): string => {
   const { counts = {}, obstacles = [], remaining = [], retained = [] } = erasure;

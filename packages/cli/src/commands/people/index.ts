@@ -1,13 +1,13 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { CliFailure, exitCode } from '@perennial/cli-kit/failure';
+import { named, t } from '@perennial/cli-kit/language';
+import { choice, time } from '@perennial/cli-kit/options/common';
+import { needsReason, withRequiredReason } from '@perennial/cli-kit/options/reason';
+import { formatTime, labelled } from '@perennial/cli-kit/output/format';
+import { wideTable } from '@perennial/cli-kit/output/table';
 import type { Account } from '@perennial/client/client';
 import { roles } from '@perennial/domain/scope/rules';
 import { locales } from '@perennial/messages/translate';
-import type { AddCommands } from '../../cli.ts';
-import { CliFailure, exitCode } from '../../failure.ts';
-import { named, t } from '../../language.ts';
-import { choice, time } from '../../options/common.ts';
-import { needsReason, withRequiredReason } from '../../options/reason.ts';
-import { formatTime, labelled } from '../../output/format.ts';
-import { wideTable } from '../../output/table.ts';
 import { createdText, registerOf } from '../register/rows.ts';
 import { addErase } from './erase.ts';
 

@@ -1,15 +1,15 @@
 /** `add`, `list`, `show` and `update` for every standard record type. */
 import { type Command, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { type Page, request } from '@perennial/cli-kit/http/api';
+import { locale, t } from '@perennial/cli-kit/language';
+import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { fit } from '@perennial/cli-kit/output/fit';
+import { formatTime } from '@perennial/cli-kit/output/format';
+import { grid, heading } from '@perennial/cli-kit/output/table';
 import { labelOf, type StandardType, statesOf, textOf } from '@perennial/domain/record/define';
-import { standardTypes } from '@perennial/domain/record/types';
 import { oneLine } from '@perennial/domain/text/rules';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { type Page, request } from '../../http/api.ts';
-import { locale, t } from '../../language.ts';
-import { choice, pagedCommand } from '../../options/common.ts';
-import { fit } from '../../output/fit.ts';
-import { formatTime } from '../../output/format.ts';
-import { grid, heading } from '../../output/table.ts';
+import { standardTypes } from '@perennial/features/record-types';
 
 type Shown = { no: string; state: string; overdue?: boolean; openedAt: string; outcome?: string };
 

@@ -1,11 +1,11 @@
+import type { Cli } from '@perennial/cli-kit/cli';
+import { CliFailure, exitCode, unlessNotFound } from '@perennial/cli-kit/failure';
+import { request } from '@perennial/cli-kit/http/api';
+import { t } from '@perennial/cli-kit/language';
+import { checkOptions } from '@perennial/cli-kit/options/check';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { standardContract } from '@perennial/domain/contract/standard';
 import { newCustomer } from '@perennial/domain/register/new-customer';
-import type { Cli } from '../../cli.ts';
-import { CliFailure, exitCode, unlessNotFound } from '../../failure.ts';
-import { request } from '../../http/api.ts';
-import { t } from '../../language.ts';
-import { checkOptions } from '../../options/check.ts';
 import { registerOf } from './rows.ts';
 
 const conflict = (message: string): CliFailure =>

@@ -1,6 +1,6 @@
 import { Option } from '@commander-js/extra-typings';
-import type { AddCommands } from '../../cli.ts';
-import { grid, heading } from '../../output/table.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { grid, heading } from '@perennial/cli-kit/output/table';
 import { createdText } from './rows.ts';
 
 export const addCustomers: AddCommands = (program, cli) => {

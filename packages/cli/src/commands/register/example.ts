@@ -1,6 +1,6 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { printExample } from '@perennial/cli-kit/files/example';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import type { AddCommands } from '../../cli.ts';
-import { printExample } from '../../files/example.ts';
 import { registerArgument } from './names.ts';
 
 type Template = Record<string, string | number | boolean | string[]>;

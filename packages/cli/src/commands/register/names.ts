@@ -1,8 +1,8 @@
 /** The names of the registers. Only their type is imported, because the domain's module would load its validators. */
 
 import { Argument } from '@commander-js/extra-typings';
+import { keysOf } from '@perennial/cli-kit/options/body';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import { keysOf } from '../../options/body.ts';
 
 const names = {
   customers: true,

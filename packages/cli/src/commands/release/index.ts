@@ -1,12 +1,12 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { attach } from '@perennial/cli-kit/files/attach';
+import { printExample } from '@perennial/cli-kit/files/example';
+import { readDocument } from '@perennial/cli-kit/files/read';
+import { parsed } from '@perennial/cli-kit/options/common';
+import { unchecked } from '@perennial/cli-kit/options/parse';
+import { requireReason, withReason } from '@perennial/cli-kit/options/reason';
+import { lines } from '@perennial/cli-kit/output/format';
 import type { ArtefactUpload, Release } from '@perennial/client/client';
-import type { AddCommands } from '../../cli.ts';
-import { printExample } from '../../files/example.ts';
-import { readDocument } from '../../files/read.ts';
-import { parsed } from '../../options/common.ts';
-import { unchecked } from '../../options/parse.ts';
-import { requireReason, withReason } from '../../options/reason.ts';
-import { lines } from '../../output/format.ts';
-import { attach } from '../attachment/index.ts';
 import { compatibilityTable, releaseSheet, releasesTable } from './render.ts';
 import { uploadArtefact } from './upload.ts';
 

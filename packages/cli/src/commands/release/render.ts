@@ -1,9 +1,9 @@
+import { bilingual, named, t } from '@perennial/cli-kit/language';
+import { joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
+import { hiddenRows } from '@perennial/cli-kit/output/live';
+import { facts, type Row, table } from '@perennial/cli-kit/output/table';
 import type { Compatibility, ReleaseDetail } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import { bilingual, named, t } from '../../language.ts';
-import { joined, labelled, paragraphs } from '../../output/format.ts';
-import { hiddenRows } from '../../output/live.ts';
-import { facts, type Row, table } from '../../output/table.ts';
 
 const summaryOf = ({ kind, state, from }: ReleaseDetail): Row => ({
   kind: named('releaseKind', kind),

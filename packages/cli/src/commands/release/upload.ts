@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, openAsBlob } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { causeOf, usage } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
 import type { ArtefactUpload } from '@perennial/client/client';
 import { artefactLimits } from '@perennial/domain/release/rules';
-import type { Cli } from '../../cli.ts';
-import { causeOf, usage } from '../../failure.ts';
-import { t } from '../../language.ts';
 
 const hashOf = async (path: string): Promise<string> => {
   const hash = createHash('sha256');

@@ -1,10 +1,10 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { locale, t } from '@perennial/cli-kit/language';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { lines } from '@perennial/cli-kit/output/format';
 import type { SignedReport } from '@perennial/client/client';
 import { differenceLines } from '@perennial/i18n/correction';
 import { correctionMessages } from '@perennial/messages/correction';
-import type { AddCommands } from '../../cli.ts';
-import { locale, t } from '../../language.ts';
-import { requireReason } from '../../options/reason.ts';
-import { lines } from '../../output/format.ts';
 
 const verdictOf = ({ report, differences, correction }: SignedReport, currency: string): string => {
   const c = correctionMessages(locale());

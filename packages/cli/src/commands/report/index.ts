@@ -1,10 +1,10 @@
 import { Argument } from '@commander-js/extra-typings';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { formatOf, reportFormats, reportSaved } from '@perennial/cli-kit/files/write';
+import { download, query } from '@perennial/cli-kit/http/reporting';
+import { locale } from '@perennial/cli-kit/language';
+import { choice, periodCommand } from '@perennial/cli-kit/options/common';
 import { metricIds } from '@perennial/domain/metrics/rules';
-import type { AddCommands } from '../../cli.ts';
-import { formatOf, reportFormats, reportSaved } from '../../files/write.ts';
-import { download, query } from '../../http/reporting.ts';
-import { locale } from '../../language.ts';
-import { choice, periodCommand } from '../../options/common.ts';
 import { addOversight } from '../oversight/index.ts';
 import { addCorrections } from './corrections.ts';
 import { evidenceSheet, metricsSheet } from './metrics.ts';

@@ -1,11 +1,11 @@
+import type { Queried } from '@perennial/cli-kit/http/reporting';
+import { bilingual, named, t } from '@perennial/cli-kit/language';
+import { formatDuration, formatMoney, formatTime, lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { type Heading, type Row, table } from '@perennial/cli-kit/output/table';
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { percentText } from '@perennial/domain/metrics/percent';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import { arrows, type Measured, trendOf } from '@perennial/domain/metrics/trend';
-import type { Queried } from '../../http/reporting.ts';
-import { bilingual, named, t } from '../../language.ts';
-import { formatDuration, formatMoney, formatTime, lines, paragraphs } from '../../output/format.ts';
-import { type Heading, type Row, table } from '../../output/table.ts';
 
 const metricValue = (metric: MetricId, value: number, currency?: string): string => {
   const { unit } = metrics[metric];

@@ -1,13 +1,19 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { reportSaved } from '@perennial/cli-kit/files/write';
+import { download, type Queried, query } from '@perennial/cli-kit/http/reporting';
+import { named, t } from '@perennial/cli-kit/language';
+import { choice, periodCommand } from '@perennial/cli-kit/options/common';
+import {
+  formatDuration,
+  formatMoney,
+  formatTime,
+  joined,
+  paragraphs,
+} from '@perennial/cli-kit/output/format';
+import { heading, type Row, wideTable } from '@perennial/cli-kit/output/table';
 import { levelsWithNothingDue } from '@perennial/domain/attainment/idle-levels';
 import { cuts } from '@perennial/domain/attainment/rules';
 import { percentText } from '@perennial/domain/metrics/percent';
-import type { AddCommands } from '../../cli.ts';
-import { reportSaved } from '../../files/write.ts';
-import { download, type Queried, query } from '../../http/reporting.ts';
-import { named, t } from '../../language.ts';
-import { choice, periodCommand } from '../../options/common.ts';
-import { formatDuration, formatMoney, formatTime, joined, paragraphs } from '../../output/format.ts';
-import { heading, type Row, wideTable } from '../../output/table.ts';
 import { entitlementsTable } from '../entitlement/index.ts';
 
 const attainmentOf = (pct: number | null): string => (pct === null ? '-' : percentText(pct));

@@ -1,5 +1,5 @@
-import type { AddCommands } from '../../cli.ts';
-import { pagedCommand } from '../../options/common.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { pagedCommand } from '@perennial/cli-kit/options/common';
 import { dueChangesTable, recalculationSheet } from './render.ts';
 import { awaitRun } from './wait.ts';
 

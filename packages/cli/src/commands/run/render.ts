@@ -1,9 +1,9 @@
 /** SLA recalculations, which apply a changed contract or calendar to open tickets. */
 
+import { named, t } from '@perennial/cli-kit/language';
+import { formatDuration, formatTime, labelled, paragraphs } from '@perennial/cli-kit/output/format';
+import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Impact, ImpactRun } from '@perennial/client/client';
-import { named, t } from '../../language.ts';
-import { formatDuration, formatTime, labelled, paragraphs } from '../../output/format.ts';
-import { facts, table } from '../../output/table.ts';
 
 export const progressText = ({ done, total, failed }: ImpactRun): string =>
   t('contract.runProgress', { done, total, failed });

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { type CliFailure, failure } from '@perennial/cli-kit/failure';
+import { allPages } from '@perennial/cli-kit/http/api';
+import { named, t } from '@perennial/cli-kit/language';
+import { formatTime, labelled } from '@perennial/cli-kit/output/format';
+import { heading } from '@perennial/cli-kit/output/table';
 import type { Recalculation } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import type { Cli } from '../../cli.ts';
-import { type CliFailure, failure } from '../../failure.ts';
-import { allPages } from '../../http/api.ts';
-import { named, t } from '../../language.ts';
-import { formatTime, labelled } from '../../output/format.ts';
-import { heading } from '../../output/table.ts';
 import { progressText } from './render.ts';
 
 /** Polls until the run stops running or `waitSeconds` have passed, and shows its progress on stderr. */

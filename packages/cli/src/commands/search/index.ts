@@ -1,8 +1,8 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { t } from '@perennial/cli-kit/language';
+import { choice, integer } from '@perennial/cli-kit/options/common';
+import { table } from '@perennial/cli-kit/output/table';
 import { searchKinds } from '@perennial/domain/search/rules';
-import type { AddCommands } from '../../cli.ts';
-import { t } from '../../language.ts';
-import { choice, integer } from '../../options/common.ts';
-import { table } from '../../output/table.ts';
 
 export const addSearch: AddCommands = (program, cli) => {
   program

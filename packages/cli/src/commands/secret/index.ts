@@ -1,10 +1,10 @@
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { causeOf, usage } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
+import { requireReason, withReason } from '@perennial/cli-kit/options/reason';
+import { formatTime } from '@perennial/cli-kit/output/format';
+import { wideTable } from '@perennial/cli-kit/output/table';
 import type { Secret } from '@perennial/client/client';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { causeOf, usage } from '../../failure.ts';
-import { t } from '../../language.ts';
-import { requireReason, withReason } from '../../options/reason.ts';
-import { formatTime } from '../../output/format.ts';
-import { wideTable } from '../../output/table.ts';
 
 const secretsTable = (secrets: Secret[]): string =>
   wideTable(secrets.map(({ name, createdAt, by }) => ({ name, time: formatTime(createdAt), actor: by })));

@@ -1,11 +1,11 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { named } from '@perennial/cli-kit/language';
+import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { formatTime } from '@perennial/cli-kit/output/format';
+import { table } from '@perennial/cli-kit/output/table';
 import type { SecurityEvent } from '@perennial/client/client';
 import { securityKinds, securityStates } from '@perennial/domain/security-event/rules';
-import type { AddCommands } from '../../cli.ts';
-import { named } from '../../language.ts';
-import { choice, pagedCommand } from '../../options/common.ts';
-import { requireReason } from '../../options/reason.ts';
-import { formatTime } from '../../output/format.ts';
-import { table } from '../../output/table.ts';
 
 const eventsTable = (events: SecurityEvent[]): string =>
   table(

@@ -1,9 +1,9 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { CliFailure, exitCode } from '@perennial/cli-kit/failure';
+import { t } from '@perennial/cli-kit/language';
+import { paragraphs } from '@perennial/cli-kit/output/format';
+import { wideTable } from '@perennial/cli-kit/output/table';
 import type { SiteTest } from '@perennial/client/client';
-import type { AddCommands } from '../../cli.ts';
-import { CliFailure, exitCode } from '../../failure.ts';
-import { t } from '../../language.ts';
-import { paragraphs } from '../../output/format.ts';
-import { wideTable } from '../../output/table.ts';
 
 const testSheet = ({ site, product, items }: SiteTest): string => {
   if (items.length === 0) return t('siteTest.empty', { site });

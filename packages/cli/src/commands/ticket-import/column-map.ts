@@ -1,5 +1,7 @@
 /** The file of `--map`, and which column each field comes from. */
 
+import type { Cli } from '@perennial/cli-kit/cli';
+import { decode, invalidFile, localFaults, readDocument } from '@perennial/cli-kit/files/read';
 import { faultsOf } from '@perennial/domain/input/faults';
 import { parseFile } from '@perennial/domain/input/yaml/parse';
 import { withLines } from '@perennial/domain/input/yaml/with-lines';
@@ -11,8 +13,6 @@ import { TableError } from '@perennial/tabular/error';
 import { someOf } from '@perennial/tabular/grid';
 import { headingKey } from '@perennial/tabular/read-table';
 import type { TableFile } from '@perennial/tabular/stream/table-file';
-import type { Cli } from '../../cli.ts';
-import { decode, invalidFile, localFaults, readDocument } from '../../files/read.ts';
 
 export const readColumnMap = async (cli: Cli, name: string | undefined): Promise<ColumnMap> => {
   if (name === undefined) return columnMapSchema.parse({});

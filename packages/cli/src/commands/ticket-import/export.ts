@@ -1,13 +1,13 @@
 /** `perennial export tickets`: writes NDJSON that `perennial import tickets` reads. */
 import { mkdir, open as openFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { cannotWrite } from '@perennial/cli-kit/files/write';
+import { pathWith, targetOf } from '@perennial/cli-kit/http/api';
+import { open } from '@perennial/cli-kit/http/send';
+import { t } from '@perennial/cli-kit/language';
+import { inertJson } from '@perennial/cli-kit/output/inert';
 import type { ExchangeTicket } from '@perennial/client/client';
-import type { Cli } from '../../cli.ts';
-import { cannotWrite } from '../../files/write.ts';
-import { pathWith, targetOf } from '../../http/api.ts';
-import { open } from '../../http/send.ts';
-import { t } from '../../language.ts';
-import { inertJson } from '../../output/inert.ts';
 import { progressBar } from './progress.ts';
 
 /** Returns the fields that say where an attachment's bytes are. */

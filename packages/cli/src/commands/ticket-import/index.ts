@@ -1,6 +1,6 @@
-import type { AddCommands } from '../../cli.ts';
-import { importCommand } from '../../files/read.ts';
-import { choice } from '../../options/common.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { importCommand } from '@perennial/cli-kit/files/read';
+import { choice } from '@perennial/cli-kit/options/common';
 import { addWithdrawal } from './withdraw.ts';
 
 export const addTicketImport: AddCommands = (program, cli) => {

@@ -1,5 +1,5 @@
-import type { Cli } from '../../cli.ts';
-import { truncate } from '../../output/fit.ts';
+import type { Cli } from '@perennial/cli-kit/cli';
+import { truncate } from '@perennial/cli-kit/output/fit';
 
 const barWidth = 24;
 const logEveryMs = 5_000;

@@ -1,12 +1,13 @@
 /** Counts an import's outcomes and prints its errors and warnings. */
+
+import type { Cli } from '@perennial/cli-kit/cli';
+import { apiLocale } from '@perennial/cli-kit/http/api';
+import { faultLine } from '@perennial/cli-kit/http/problem';
+import { t } from '@perennial/cli-kit/language';
+import { lines } from '@perennial/cli-kit/output/format';
 import type { FieldError, TicketImportResult } from '@perennial/client/client';
 import type { FieldFault } from '@perennial/domain/errors';
 import { localized } from '@perennial/messages/localize';
-import type { Cli } from '../../cli.ts';
-import { apiLocale } from '../../http/api.ts';
-import { faultLine } from '../../http/problem.ts';
-import { t } from '../../language.ts';
-import { lines } from '../../output/format.ts';
 import type { Warn } from './entry.ts';
 import { progressBar } from './progress.ts';
 

@@ -1,10 +1,11 @@
 /** Sends tickets to the API, with their attachments first. */
+
+import type { Cli } from '@perennial/cli-kit/cli';
+import { CliFailure } from '@perennial/cli-kit/failure';
+import { request } from '@perennial/cli-kit/http/api';
+import { parseJson } from '@perennial/cli-kit/json';
 import type { TicketImportResult } from '@perennial/client/client';
 import type { ImportDefaults } from '@perennial/domain/ticket-import/schema';
-import type { Cli } from '../../cli.ts';
-import { CliFailure } from '../../failure.ts';
-import { request } from '../../http/api.ts';
-import { parseJson } from '../../json.ts';
 import type { PendingFile } from './attachments.ts';
 
 /** `json` is the ticket, already serialised to measure it. */

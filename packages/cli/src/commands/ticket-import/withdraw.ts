@@ -1,8 +1,8 @@
-import type { AddCommands } from '../../cli.ts';
-import { t } from '../../language.ts';
-import { requireReason } from '../../options/reason.ts';
-import { formatTime } from '../../output/format.ts';
-import { table } from '../../output/table.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { t } from '@perennial/cli-kit/language';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { formatTime } from '@perennial/cli-kit/output/format';
+import { table } from '@perennial/cli-kit/output/table';
 
 export const addWithdrawal: AddCommands = (parent, cli) => {
   parent.command('list').action(() =>

@@ -1,12 +1,12 @@
 /** The live board of open tickets as text. */
 import { styleText } from 'node:util';
+import type { RouterOutputs } from '@perennial/cli-kit/http/reporting';
+import { named, t } from '@perennial/cli-kit/language';
+import { formatDuration, formatTime, joined, lines } from '@perennial/cli-kit/output/format';
+import { fitToScreen, hiddenRows, type LiveView, stateText } from '@perennial/cli-kit/output/live';
+import { wideTable } from '@perennial/cli-kit/output/table';
 import { oneLine } from '@perennial/domain/text/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
-import type { RouterOutputs } from '../../http/reporting.ts';
-import { named, t } from '../../language.ts';
-import { formatDuration, formatTime, joined, lines } from '../../output/format.ts';
-import { fitToScreen, hiddenRows, type LiveView, stateText } from '../../output/live.ts';
-import { wideTable } from '../../output/table.ts';
 
 export type LiveTicket = RouterOutputs['tickets']['list']['items'][number];
 

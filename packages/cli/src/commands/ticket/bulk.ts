@@ -1,11 +1,11 @@
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
+import { failure } from '@perennial/cli-kit/failure';
+import type { BodyOf } from '@perennial/cli-kit/http/api';
+import type { Reply } from '@perennial/cli-kit/http/send';
+import { t } from '@perennial/cli-kit/language';
+import { bodyOptions } from '@perennial/cli-kit/options/body';
+import { grid } from '@perennial/cli-kit/output/table';
 import type { BulkResult } from '@perennial/client/client';
-import type { AddCommands, Cli } from '../../cli.ts';
-import { failure } from '../../failure.ts';
-import type { BodyOf } from '../../http/api.ts';
-import type { Reply } from '../../http/send.ts';
-import { t } from '../../language.ts';
-import { bodyOptions } from '../../options/body.ts';
-import { grid } from '../../output/table.ts';
 import { commandNames, ticketSteps } from './steps.ts';
 
 const actions = ['assign', 'updates', 'priority', 'tag', 'major-incident', 'close'] as const;

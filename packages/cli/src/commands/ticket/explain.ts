@@ -1,7 +1,6 @@
 /** How a clock's due time was calculated: the counted, paused and closed periods, and their running total. */
 
-import type { ClockExplanation, TicketExplanation } from '@perennial/client/client';
-import { inLanguage, named, t } from '../../language.ts';
+import { inLanguage, named, t } from '@perennial/cli-kit/language';
 import {
   formatTime,
   joined,
@@ -10,8 +9,9 @@ import {
   paragraphs,
   twoDigits,
   versioned,
-} from '../../output/format.ts';
-import { type Heading, heading, wideTable } from '../../output/table.ts';
+} from '@perennial/cli-kit/output/format';
+import { type Heading, heading, wideTable } from '@perennial/cli-kit/output/table';
+import type { ClockExplanation, TicketExplanation } from '@perennial/client/client';
 import { dueTime } from './render.ts';
 
 /** `h:mm:ss`, with milliseconds if there are any, so that the rows add up exactly. */

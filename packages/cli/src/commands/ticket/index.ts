@@ -1,3 +1,9 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import type { BodyOf } from '@perennial/cli-kit/http/api';
+import { t } from '@perennial/cli-kit/language';
+import { type BodyOptions, bodyOptions, required } from '@perennial/cli-kit/options/body';
+import { choice, pagedCommand, time } from '@perennial/cli-kit/options/common';
+import { wholeNumber } from '@perennial/cli-kit/options/parse';
 import { clockStates } from '@perennial/domain/sla/rules';
 import {
   impacts,
@@ -8,12 +14,6 @@ import {
   ticketTypes,
   urgencies,
 } from '@perennial/domain/ticket/rules';
-import type { AddCommands } from '../../cli.ts';
-import type { BodyOf } from '../../http/api.ts';
-import { t } from '../../language.ts';
-import { type BodyOptions, bodyOptions, required } from '../../options/body.ts';
-import { choice, pagedCommand, time } from '../../options/common.ts';
-import { wholeNumber } from '../../options/parse.ts';
 import { addBulk } from './bulk.ts';
 import { explanationSheet } from './explain.ts';
 import { clocksTable, ticketSheet, ticketsTable, timelineTable } from './render.ts';

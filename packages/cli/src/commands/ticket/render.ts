@@ -1,6 +1,4 @@
-import type { Clock, Ticket, TimelineEvent } from '@perennial/client/client';
-import { oneLine } from '@perennial/domain/text/rules';
-import { named, t } from '../../language.ts';
+import { named, t } from '@perennial/cli-kit/language';
 import {
   formatDuration,
   formatTime,
@@ -8,8 +6,10 @@ import {
   joined,
   labelled,
   paragraphs,
-} from '../../output/format.ts';
-import { facts, wideTable } from '../../output/table.ts';
+} from '@perennial/cli-kit/output/format';
+import { facts, wideTable } from '@perennial/cli-kit/output/table';
+import type { Clock, Ticket, TimelineEvent } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
 
 /** Negative once the clock is breached. */
 const timeLeft = ({ overrunMs, remainingMs }: Clock): string =>

@@ -1,4 +1,9 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import type { BodyOf } from '@perennial/cli-kit/http/api';
+import { t } from '@perennial/cli-kit/language';
+import { type BodyOptions, bodyOptions, keysOf, required } from '@perennial/cli-kit/options/body';
+import { barSeparated, checkResult, instant, wholeNumber } from '@perennial/cli-kit/options/parse';
 import {
   faultClasses,
   holdTargets,
@@ -7,11 +12,6 @@ import {
   type PostedCommand,
   requestKinds,
 } from '@perennial/domain/ticket/rules';
-import type { AddCommands } from '../../cli.ts';
-import type { BodyOf } from '../../http/api.ts';
-import { t } from '../../language.ts';
-import { type BodyOptions, bodyOptions, keysOf, required } from '../../options/body.ts';
-import { barSeparated, checkResult, instant, wholeNumber } from '../../options/parse.ts';
 import { ticketSheet } from './render.ts';
 
 const nextStep = (text: string, now: number) => {

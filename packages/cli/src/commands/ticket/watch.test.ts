@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http';
+import { liveEvents } from '@perennial/cli-kit/http/stream';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { liveEvents } from '../../http/stream.ts';
 import { type ApiDouble, apiDouble } from '../../testing/api-double.ts';
 import { terminal } from '../../testing/terminal.ts';
 

@@ -1,8 +1,8 @@
-import type { AddCommands } from '../../cli.ts';
-import { targetOf } from '../../http/api.ts';
-import { liveEvents, type StreamState } from '../../http/stream.ts';
-import { connectionLost, type LiveView } from '../../output/live.ts';
-import { openScreen } from '../../output/screen.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { targetOf } from '@perennial/cli-kit/http/api';
+import { liveEvents, type StreamState } from '@perennial/cli-kit/http/stream';
+import { connectionLost, type LiveView } from '@perennial/cli-kit/output/live';
+import { openScreen } from '@perennial/cli-kit/output/screen';
 import { type Card, cardOf, type LiveTicket, renderBoard, renderLine } from './board.ts';
 
 /** `perennial watch`: a board that redraws itself on a terminal, and one line per change in a pipe. */

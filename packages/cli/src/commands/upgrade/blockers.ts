@@ -1,11 +1,11 @@
 /** What blocks an upgrade or one of its sites, with the commands that resolve it. */
 
+import { locale, named, t } from '@perennial/cli-kit/language';
+import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/format';
+import { awaitingApproval } from '@perennial/cli-kit/output/live';
 import type { HeldRollback, SiteBlocker, SiteProgress, SiteUpgrade, Upgrade } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
 import { labelOrId } from '@perennial/messages/labels';
-import { locale, named, t } from '../../language.ts';
-import { formatTime, joined, labelled, lines } from '../../output/format.ts';
-import { awaitingApproval } from '../../output/live.ts';
 import { lossText } from './loss.ts';
 
 export const blockerLine = ({ step, reason }: SiteBlocker): string => {

@@ -1,13 +1,13 @@
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { usage } from '@perennial/cli-kit/failure';
+import { printExample } from '@perennial/cli-kit/files/example';
+import { planFiles } from '@perennial/cli-kit/files/plan';
+import { reportSaved, saveFile } from '@perennial/cli-kit/files/write';
+import { t } from '@perennial/cli-kit/language';
+import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { lines, paragraphs } from '@perennial/cli-kit/output/format';
+import { addWatch } from '@perennial/cli-kit/output/live';
 import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
-import type { AddCommands } from '../../cli.ts';
-import { usage } from '../../failure.ts';
-import { printExample } from '../../files/example.ts';
-import { planFiles } from '../../files/plan.ts';
-import { reportSaved, saveFile } from '../../files/write.ts';
-import { t } from '../../language.ts';
-import { choice, pagedCommand } from '../../options/common.ts';
-import { lines, paragraphs } from '../../output/format.ts';
-import { addWatch } from '../../output/live.ts';
 import { addApprove, nextApproval } from '../approval/approve.ts';
 import { windowsText } from './blockers.ts';
 import { renderUpgrade, renderUpgradeLine } from './progress.ts';
@@ -28,7 +28,8 @@ export const addUpgrades: AddCommands = (program, cli) => {
   const upgrade = program.command('upgrade');
   const command = (name: string) => upgrade.command(name).argument('<no>');
   const plans = planFiles(cli, {
-    loadParser: async () => (await import('@perennial/domain/product/resolve-plan')).parseUnresolvedPlan,
+    loadParser: async () =>
+      (await import('@perennial/features/product/rules/resolve-plan')).parseUnresolvedPlan,
     check: (file) => intake.post('/v1/upgrades/check', { file }),
     create: (file, idempotencyKey) => intake.post('/v1/upgrades', { file, idempotencyKey }),
   });

@@ -1,7 +1,7 @@
+import { t } from '@perennial/cli-kit/language';
+import { formatTime, lines } from '@perennial/cli-kit/output/format';
 import type { RollbackLoss } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
-import { t } from '../../language.ts';
-import { formatTime, lines } from '../../output/format.ts';
 
 export const lossText = (
   state: 'held' | 'discarded',

@@ -1,10 +1,8 @@
 /** An upgrade's progress: waves and active sites for a terminal, one line for a log. */
 
-import type { SiteCounts, SiteProgress, UpgradeProgress, WaveProgress } from '@perennial/client/client';
-import { oneLine } from '@perennial/domain/text/rules';
-import { named } from '../../language.ts';
-import { widthOf } from '../../output/fit.ts';
-import { formatTime, joined, labelled, lines } from '../../output/format.ts';
+import { named } from '@perennial/cli-kit/language';
+import { widthOf } from '@perennial/cli-kit/output/fit';
+import { formatTime, joined, labelled, lines } from '@perennial/cli-kit/output/format';
 import {
   awaitingApproval,
   bar,
@@ -15,8 +13,10 @@ import {
   type LiveView,
   percent,
   runHeader,
-} from '../../output/live.ts';
-import { heading } from '../../output/table.ts';
+} from '@perennial/cli-kit/output/live';
+import { heading } from '@perennial/cli-kit/output/table';
+import type { SiteCounts, SiteProgress, UpgradeProgress, WaveProgress } from '@perennial/client/client';
+import { oneLine } from '@perennial/domain/text/rules';
 import { blockedSiteText, blockerLine, stallLines } from './blockers.ts';
 import { doneText } from './render.ts';
 

@@ -1,3 +1,16 @@
+import { adviceOf } from '@perennial/cli-kit/files/plan';
+import { named, t } from '@perennial/cli-kit/language';
+import {
+  formatDuration,
+  formatTime,
+  joined,
+  labelled,
+  lines,
+  paragraphs,
+  shortHash,
+} from '@perennial/cli-kit/output/format';
+import { hiddenRows } from '@perennial/cli-kit/output/live';
+import { facts, heading, type Row, table } from '@perennial/cli-kit/output/table';
 import type {
   SiteCounts,
   SiteOutcome,
@@ -12,19 +25,6 @@ import type {
 } from '@perennial/client/client';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
-import { adviceOf } from '../../files/plan.ts';
-import { named, t } from '../../language.ts';
-import {
-  formatDuration,
-  formatTime,
-  joined,
-  labelled,
-  lines,
-  paragraphs,
-  shortHash,
-} from '../../output/format.ts';
-import { hiddenRows } from '../../output/live.ts';
-import { facts, heading, type Row, table } from '../../output/table.ts';
 import { componentsText } from '../release/render.ts';
 import {
   awaitedWindow,

@@ -1,12 +1,12 @@
 /** Steps of an upgrade or, with `--site`, of one of its sites. */
 
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { type BodyOf, request } from '@perennial/cli-kit/http/api';
+import { causedBy, integer, time } from '@perennial/cli-kit/options/common';
+import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import type { SiteUpgrade, Upgrade } from '@perennial/client/client';
 import type { PostedUpgradeCommand } from '@perennial/domain/upgrade/run/commands/schema';
 import type { SiteCommandName } from '@perennial/domain/upgrade/site/commands/rules';
-import type { AddCommands } from '../../cli.ts';
-import { type BodyOf, request } from '../../http/api.ts';
-import { causedBy, integer, time } from '../../options/common.ts';
-import { withRequiredReason } from '../../options/reason.ts';
 import { siteSheet, upgradeSheet } from './render.ts';
 
 export const addUpgradeSteps: AddCommands = (upgrade, cli) => {

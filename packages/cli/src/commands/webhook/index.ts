@@ -1,7 +1,7 @@
-import type { AddCommands } from '../../cli.ts';
-import { t } from '../../language.ts';
-import { requireReason } from '../../options/reason.ts';
-import { labelled } from '../../output/format.ts';
+import type { AddCommands } from '@perennial/cli-kit/cli';
+import { t } from '@perennial/cli-kit/language';
+import { requireReason } from '@perennial/cli-kit/options/reason';
+import { labelled } from '@perennial/cli-kit/output/format';
 import { registerOf } from '../register/rows.ts';
 
 export const addWebhooks: AddCommands = (program, cli) => {

@@ -2,7 +2,7 @@
 import type { ChangeContent, ChangeStep } from '@perennial/domain/change/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 
 const hour = 3_600_000;
 const day = 24 * hour;

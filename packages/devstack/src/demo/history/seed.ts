@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { lastQuarter, periodRange } from '@perennial/domain/attainment/period';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { Store } from '@perennial/store/ports';
+import type { Store } from '@perennial/features/store';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { parse } from 'yaml';
 import { rootOf } from '../../here.ts';

@@ -1,10 +1,10 @@
 /** The end of `demo:year`: the annual review is signed, and Acme accepts a stricter SLA. */
 
-import type { AnnualReview, ReviewInput } from '@perennial/domain/annual-review/rules';
-import { addDays } from '@perennial/domain/contract-year/years';
-import { answerProposal } from '@perennial/use-cases/annual-review/decide';
-import { applyOutcome, approvalOf } from '@perennial/use-cases/annual-review/follow';
-import { submitReview } from '@perennial/use-cases/annual-review/submit';
+import { addDays } from '@perennial/domain/time/dates';
+import { answerProposal } from '@perennial/features/annual-review/actions/decide';
+import { applyOutcome, approvalOf } from '@perennial/features/annual-review/actions/follow';
+import { submitReview } from '@perennial/features/annual-review/actions/submit';
+import type { AnnualReview, ReviewInput } from '@perennial/features/annual-review/rules';
 import { renewedContract } from '../contracts.ts';
 import { firstYearOf } from './mark.ts';
 import type { Past } from './past.ts';

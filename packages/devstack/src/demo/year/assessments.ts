@@ -1,10 +1,16 @@
 /** Acme's architecture and process assessments. Their figures are those of the demo's tickets and monitors on that day. */
-import type { AssessmentKind, Finding, Topic } from '@perennial/domain/assessment/rules';
-import { topicsOf } from '@perennial/domain/assessment/rules';
+
 import type { Scope } from '@perennial/domain/scope/rules';
-import { decide } from '@perennial/use-cases/assessment/decide';
-import { drawOf, editAssessment, openAssessment, submittedFrom } from '@perennial/use-cases/assessment/draft';
-import { approvalOf } from '@perennial/use-cases/assessment/follow';
+import { decide } from '@perennial/features/assessment/actions/decide';
+import {
+  drawOf,
+  editAssessment,
+  openAssessment,
+  submittedFrom,
+} from '@perennial/features/assessment/actions/draft';
+import { approvalOf } from '@perennial/features/assessment/actions/follow';
+import type { AssessmentKind, Finding, Topic } from '@perennial/features/assessment/rules';
+import { topicsOf } from '@perennial/features/assessment/rules';
 import type { YearSeed } from './past.ts';
 
 type Story = {

@@ -1,5 +1,5 @@
-import { yearId } from '@perennial/domain/contract-year/rules';
-import { loadYear } from '@perennial/store/contract-year/load';
+import { yearId } from '@perennial/domain/obligation/rules';
+import { loadYear } from '@perennial/features/contract-year/queries/load';
 import type { Past } from './past.ts';
 
 export const firstYearOf = ({ scope, contract }: Past) => ({

@@ -9,9 +9,10 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Person } from '@perennial/domain/signature/rules';
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { startOf } from '@perennial/store/contract/effective';
-import { openStore } from '@perennial/store/open';
-import type { ApprovalDraft, Store } from '@perennial/store/ports';
+import type { ApprovalDraft } from '@perennial/store/ports';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 
 export const demoTenant = 'demo-vendor';

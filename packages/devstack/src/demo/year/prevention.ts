@@ -1,20 +1,20 @@
 /** A year's version plan, monthly health checks, drills, and a customization. */
 import { policies } from '@perennial/domain/approval/policies';
-import { drillSettings } from '@perennial/domain/backup-policy/schema';
 import { dayOf } from '@perennial/domain/calendar/dates';
-import { addDays, addMonths, dateAt, instantOn } from '@perennial/domain/contract-year/years';
-import { reportApproval } from '@perennial/domain/drill/approvals';
-import { stepsOf } from '@perennial/domain/drill/checks';
-import type { Drill } from '@perennial/domain/drill/record';
-import { type DrillStep, resultOf } from '@perennial/domain/drill/rules';
-import { defaultPlan } from '@perennial/domain/health-check/checklist';
-import { reportText } from '@perennial/domain/health-check/report';
-import { healthCheckSubject, type SiteResult } from '@perennial/domain/health-check/rules';
-import { textHash } from '@perennial/domain/migration/report/hash';
-import { canonicalText } from '@perennial/domain/probe/check-set';
+import { textHash } from '@perennial/domain/hash/text';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { addDays, addMonths, dateAt, instantOn } from '@perennial/domain/time/dates';
+import { drillSettings } from '@perennial/features/backup-policy/model';
+import { drawOf as drawOfCustomization } from '@perennial/features/customization/actions/follow';
+import type { Drill } from '@perennial/features/drill/records';
+import { type DrillStep, resultOf } from '@perennial/features/drill/rules';
+import { reportApproval } from '@perennial/features/drill/rules/approvals';
+import { stepsOf } from '@perennial/features/drill/rules/checks';
+import { drawOf } from '@perennial/features/health-check/actions/open';
+import { healthCheckSubject, type SiteResult } from '@perennial/features/health-check/rules';
+import { defaultPlan } from '@perennial/features/health-check/rules/checklist';
+import { reportText } from '@perennial/features/health-check/rules/report';
 import { endOf, startOf } from '@perennial/store/contract/effective';
-import { drawOf as drawOfCustomization } from '@perennial/use-cases/customization/follow';
-import { drawOf } from '@perennial/use-cases/health-check/open';
 import type { Past, YearSeed } from './past.ts';
 
 const sites = { 'acme-shanghai': 'Acme 上海工厂', 'acme-suzhou': 'Acme 苏州仓库' };

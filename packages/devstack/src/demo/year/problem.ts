@@ -1,10 +1,10 @@
 /** A fault that recurred three times, and the problem that ended it. */
 import { takeArticleStep } from '@perennial/domain/article/steps';
 import { dayMs } from '@perennial/domain/calendar/dates';
-import { dateAt } from '@perennial/domain/contract-year/years';
-import type { Problem } from '@perennial/domain/problem/rules';
-import { incidentOf, newProblem, settled } from '@perennial/domain/problem/steps';
-import { checkEffect } from '@perennial/use-cases/problem/check';
+import { dateAt } from '@perennial/domain/time/dates';
+import { checkEffect } from '@perennial/features/problem/actions/check';
+import type { Problem } from '@perennial/features/problem/rules';
+import { incidentOf, newProblem, settled } from '@perennial/features/problem/rules/steps';
 import type { Past, YearSeed } from './past.ts';
 import { pastTicket } from './tickets.ts';
 

@@ -1,10 +1,10 @@
 /** Acme's satisfaction surveys of one year, with one low score and its follow-up. */
-import { dayAt, dayMs } from '@perennial/domain/distribution/dates';
-import { type Survey, surveyDefaults } from '@perennial/domain/survey/rules';
+import { dayAt, dayMs } from '@perennial/domain/time/china';
+import { answerSurvey } from '@perennial/features/survey/actions/answer';
+import { openSurvey } from '@perennial/features/survey/actions/open';
+import { closeSurvey } from '@perennial/features/survey/actions/sweep';
+import { type Survey, surveyDefaults } from '@perennial/features/survey/rules';
 import { surveyMessages } from '@perennial/messages/survey';
-import { answerSurvey } from '@perennial/use-cases/survey/answer';
-import { openSurvey } from '@perennial/use-cases/survey/open';
-import { closeSurvey } from '@perennial/use-cases/survey/sweep';
 import type { YearSeed } from './past.ts';
 import { actingAs } from './training.ts';
 

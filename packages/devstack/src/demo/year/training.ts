@@ -1,18 +1,18 @@
 /** Acme's controlled documents, courses and sessions of one year. A few readings and one course are left due. */
 import type { Audience } from '@perennial/domain/distribution/rules';
-import { type ControlledDocument, latestOf } from '@perennial/domain/document/rules';
-import type { NewDocument } from '@perennial/domain/document/schema';
-import { asOf, review, submit, withSubmission } from '@perennial/domain/document/steps';
 import { registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { confirmReading } from '@perennial/use-cases/document/confirm';
-import { countRevision } from '@perennial/use-cases/document/count';
-import { createDocument, editedDocument, storeDraft } from '@perennial/use-cases/document/draft';
-import { approvalDraft } from '@perennial/use-cases/document/follow';
-import { syncAssignments } from '@perennial/use-cases/training/assign';
-import { createCourse } from '@perennial/use-cases/training/course';
-import { recordResults } from '@perennial/use-cases/training/results';
-import { planSession } from '@perennial/use-cases/training/schedule';
+import { confirmReading } from '@perennial/features/document/actions/confirm';
+import { countRevision } from '@perennial/features/document/actions/count';
+import { createDocument, editedDocument, storeDraft } from '@perennial/features/document/actions/draft';
+import { approvalDraft } from '@perennial/features/document/actions/follow';
+import type { NewDocument } from '@perennial/features/document/model';
+import { type ControlledDocument, latestOf } from '@perennial/features/document/rules';
+import { asOf, review, submit, withSubmission } from '@perennial/features/document/rules/steps';
+import { syncAssignments } from '@perennial/features/training/actions/assign';
+import { createCourse } from '@perennial/features/training/actions/course';
+import { recordResults } from '@perennial/features/training/actions/results';
+import { planSession } from '@perennial/features/training/actions/schedule';
 import type { Past, YearSeed } from './past.ts';
 import { accountPolicy, interfaceProcedure, stockManual } from './training-texts.ts';
 

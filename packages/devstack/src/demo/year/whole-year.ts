@@ -2,9 +2,9 @@
 
 import { policies } from '@perennial/domain/approval/policies';
 import { periodOn } from '@perennial/domain/contract/periods';
-import { addMonths } from '@perennial/domain/contract-year/years';
-import { monitorBody, withDefaults } from '@perennial/domain/monitor/schema';
 import { reviewGate } from '@perennial/domain/quarterly-report/review';
+import { addMonths } from '@perennial/domain/time/dates';
+import { monitorBody, withDefaults } from '@perennial/features/monitor/model';
 import { endOf, startOf } from '@perennial/store/contract/effective';
 import { demoStart, pastContract } from '../contracts.ts';
 import { seedChanges } from '../history/changes.ts';

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { policyIds } from '../../approval/rules.ts';
 import { timeZone } from '../../calendar/time-zone.ts';
-import { obligationsFile } from '../../contract-year/clause.ts';
 import { periods } from '../../entitlement/rules.ts';
 import { rule } from '../../input/rule.ts';
 import { audiences, contractChannels, eventKinds } from '../../notice/rules.ts';
+import { obligationsFile } from '../../obligation/clause.ts';
 import { registerId } from '../../register/schema.ts';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '../../ticket/rules.ts';
 import { changeNoticeFile } from '../change-notice/schema.ts';

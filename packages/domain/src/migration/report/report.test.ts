@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { textHash } from '../../hash/text.ts';
 import { planHash } from '../plan/hash.ts';
-import { reportText, textHash } from './hash.ts';
+import { reportText } from './hash.ts';
 import { proveReport } from './prove.ts';
 import { latestRuleCounts } from './rule-counts.ts';
 import type { LaterWrites, Measured } from './rules.ts';

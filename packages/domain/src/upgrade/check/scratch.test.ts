@@ -1,6 +1,6 @@
+import { productFile } from '@perennial/features/product/model';
+import { resolvePlan } from '@perennial/features/product/rules/resolve-plan';
 import { expect, test } from 'vitest';
-import { resolvePlan } from '../../product/resolve-plan.ts';
-import { productFile } from '../../product/schema.ts';
 import { scratchFindings } from './scratch.ts';
 
 const site = { id: 'plant', customer: 'acme' };

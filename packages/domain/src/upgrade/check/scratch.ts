@@ -1,8 +1,8 @@
 /** Whether a plan can be rehearsed on a scratch copy, or do without a rehearsal. */
 
 import { msg } from '@perennial/messages/message';
-import { scriptsIn } from '../../product/scripts.ts';
 import type { Release } from '../../release/rules.ts';
+import { scriptsIn } from '../plan/scripts.ts';
 import { recipeSteps } from '../plan/steps.ts';
 import type { ValidPlanFields } from '../plan/valid-fields.ts';
 import { rehearsalGateOf } from '../rehearsal/rules.ts';

@@ -47,6 +47,8 @@ export const common = {
   'option.idempotencyKey': 'Use 1 to 200 visible ASCII characters.',
   'option.wait': 'Use whole seconds. To wait without a limit, put --wait last, without a value.',
   'usage.help': 'show help',
+  'option.yesOrNo': 'Enter yes or no.',
+  'option.number': 'Enter a number.',
   'option.wholeNumber': 'Use a whole number.',
   'option.instant': 'Use ISO 8601 with an offset (2026-01-05T09:00:00+08:00), or +30m, +2h or +1d.',
   'option.date': 'Use a valid date, as YYYY-MM-DD.',

@@ -100,7 +100,6 @@ export const healthCheck = {
   'customization.delivered': 'Awaiting acceptance',
   'customization.accepted': 'Accepted',
   'customization.withdrawn': 'Withdrawn',
-  'cli.number': 'Enter a number.',
   'cli.amount': 'Enter a number, optionally with kB, MB, GB or TB.',
   'cli.json': '{file} is not valid JSON.',
   'protocolChange': '{kinds} protocol {version}',

@@ -129,7 +129,6 @@ export const training = {
   'mail.affected.text':
     '{value} affects {id} “{title}”. Update it, or record that it needs no change.\n\n{url}',
 
-  'cli.yesOrNo': 'Enter yes or no.',
   'cli.result': 'Write PERSON=SCORE or PERSON=absent.',
   'cli.absent': 'Absent',
   'cli.retired': 'Retired',

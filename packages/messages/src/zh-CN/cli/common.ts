@@ -47,6 +47,8 @@ export const common = {
   'option.idempotencyKey': '请使用 1 至 200 个可见的 ASCII 字符。',
   'option.wait': '请填写整数秒。如需不限时等待，请把 --wait 放在最后且不带取值。',
   'usage.help': '显示帮助',
+  'option.yesOrNo': '请填写 yes 或 no。',
+  'option.number': '请填写数字。',
   'option.wholeNumber': '请填写整数。',
   'option.instant': '请使用带时区的 ISO 8601 时间（2026-01-05T09:00:00+08:00），或 +30m、+2h、+1d。',
   'option.date': '请填写有效的日期，格式为 YYYY-MM-DD。',

@@ -100,7 +100,6 @@ export const healthCheck = {
   'customization.delivered': '待客户验收',
   'customization.accepted': '已验收',
   'customization.withdrawn': '已撤回',
-  'cli.number': '请填写数字。',
   'cli.amount': '请填写数字，可带单位 kB、MB、GB 或 TB。',
   'cli.json': '{file} 不是有效的 JSON。',
   'protocolChange': '{kinds} 接口协议变更至 {version}',

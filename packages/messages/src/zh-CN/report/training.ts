@@ -128,7 +128,6 @@ export const training = {
   'mail.affected.subject': '{id} 受 {value} 影响，请评估更新',
   'mail.affected.text': '{value} 影响 {id}“{title}”。请更新内容，或登记“无需修订”。\n\n{url}',
 
-  'cli.yesOrNo': '请填写 yes 或 no。',
   'cli.result': '格式为 人员=分数，缺席写 人员=absent。',
   'cli.absent': '缺席',
   'cli.retired': '已停用',

@@ -1,9 +1,10 @@
 /** An audit trail in its own store, with helpers to write and corrupt it. */
+
+import { openStore } from '@perennial/features/open-store';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
 import { collectionsOf } from '../../core/collections.ts';
 import { transactor } from '../../core/transaction.ts';
-import { openStore } from '../../open.ts';
 import { appendAudit } from '../append.ts';
 import type { Entry } from '../entry.ts';
 import { sealRepository } from '../seal-repository.ts';

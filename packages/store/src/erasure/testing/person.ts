@@ -3,13 +3,14 @@ import type { TicketEvent } from '@perennial/domain/audit/rules';
 import { contractRow } from '@perennial/domain/contract/schema';
 import { type RegisterName, registers } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { recordTypes } from '@perennial/features/record-types';
+import type { Store } from '@perennial/features/store';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
 import { aManifest, aSignatureOf, scopeOf as signingScope } from '@perennial/testkit/flow/sign';
 import type { mongo } from 'mongoose';
 import type { Collections } from '../../core/collections.ts';
-import type { Store } from '../../ports.ts';
-import { treatments } from '../treatments.ts';
+import { treatmentsOf } from '../treatments.ts';
 
 export const tenant = 'north';
 export const person = 'p-7';
@@ -230,7 +231,7 @@ const seedContract = async (store: Store): Promise<void> => {
 
 /** A text may name the person wherever one is kept: collections that do not by now get such a row, as it would lie there. */
 const seedRest = async (rows: Collections): Promise<void> => {
-  for (const [name, treatment] of Object.entries(treatments)) {
+  for (const [name, treatment] of Object.entries(treatmentsOf(recordTypes))) {
     const found = Object.entries(rows).find(([one]) => one === name)?.[1];
     if ('none' in treatment || !found) continue;
     const collection = found as unknown as mongo.Collection<{ _id: string; tenant: string }>;

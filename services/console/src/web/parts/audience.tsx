@@ -1,7 +1,7 @@
 /** The audience of a controlled document or course: as form fields, and as text. */
 import type { Audience } from '@perennial/client/client';
 import { allCustomers } from '@perennial/domain/distribution/rules';
-import { trainingRoles } from '@perennial/domain/training/rules';
+import { trainingRoles } from '@perennial/features/training/rules';
 import { useDirectory, useEntries, useNameOf } from '../api/directory.ts';
 import { useTrainingT } from '../i18n/training.ts';
 import type { Choice, Field } from './form/fields.ts';

@@ -1,5 +1,5 @@
 import { type PeriodTerms, periodsIn } from '@perennial/domain/contract/periods';
-import { later } from '@perennial/domain/contract-year/years';
+import { later } from '@perennial/domain/time/dates';
 
 /** The contract's quarters and years so far, newest first, and then those of the calendar where they differ. */
 export const reportPeriods = (contract: PeriodTerms, today: string): string[] => {

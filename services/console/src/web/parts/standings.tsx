@@ -1,7 +1,8 @@
 /** Who has read or learned what. Shared by the pages of documents and of courses. */
 import { Anchor, Badge, Group, Text } from '@mantine/core';
 import type { Standing } from '@perennial/client/client';
-import { effectMethods, effectResults, isMet } from '@perennial/domain/training/rules';
+import { effectMethods, effectResults } from '@perennial/domain/people/training/rules';
+import { isMet } from '@perennial/features/training/rules';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../api/client.ts';
 import { useNameOf } from '../api/directory.ts';

@@ -1,6 +1,7 @@
 /** A listener that is killed when it has fetched a mail, just before it would store it. Arguments: store URI, master key. */
+
+import { openStore } from '@perennial/features/open-store';
 import { createLogger } from '@perennial/service-kit/logger';
-import { openStore } from '@perennial/store/open';
 import { runMailboxes } from '../listen.ts';
 
 const [uri = '', key = ''] = process.argv.slice(2);

@@ -2,7 +2,7 @@
 import { writeCase } from '@perennial/devstack/demo/history/seed';
 import { demoRegisters } from '@perennial/devstack/demo/registers';
 import { aClock, aContract, allServices } from '@perennial/domain/contract/testing/files';
-import { drawsOf } from '@perennial/use-cases/training/schedule';
+import { drawsOf } from '@perennial/features/training/actions/schedule';
 
 export const registers = demoRegisters('http://intake');
 const per = { 1: 'month', 3: 'quarter', 12: 'year' };

@@ -1,7 +1,7 @@
-import { annualDocument } from '@perennial/documents/annual-review/document';
+import { annualDocument } from '@perennial/features/annual-review/report/document';
+import { annualInput, loadAnnual } from '@perennial/features/annual-review/report/load';
 import { locales } from '@perennial/messages/translate';
 import { z } from 'zod';
-import { annualInput, loadAnnual } from '../../annual-review/load.ts';
 import { procedureFor } from '../trpc.ts';
 
 /** An annual review as the document that is printed. */

@@ -1,5 +1,5 @@
-import { statementDocument } from '@perennial/documents/statement/document';
-import { loadStatement, statementInput } from '../../statement/load.ts';
+import { statementDocument } from '@perennial/features/statement/report/document';
+import { loadStatement, statementInput } from '@perennial/features/statement/report/load';
 import { procedureFor } from '../trpc.ts';
 
 /** A statement of account as the document that is printed. */

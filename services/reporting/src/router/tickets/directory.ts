@@ -1,13 +1,13 @@
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { ReportingStore } from '../../ports.ts';
+import type { Store } from '@perennial/features/store';
 import { procedureFor } from '../trpc.ts';
 
 const pageSize = 500;
 
 /** Every row of a register that the scope may see. */
 const allOf = async <N extends RegisterName>(
-  { registers }: ReportingStore,
+  { registers }: Store,
   scope: Scope,
   name: N,
 ): Promise<RegisterRow<N>[]> => {

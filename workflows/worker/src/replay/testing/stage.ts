@@ -1,7 +1,8 @@
 /** Where histories are recorded: a private stack with the production workers on queues of their own. */
+
+import { openStore } from '@perennial/features/open-store';
+import type { Store } from '@perennial/features/store';
 import { createLogger } from '@perennial/service-kit/logger';
-import { openStore } from '@perennial/store/open';
-import type { Store } from '@perennial/store/ports';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { freshName, withDatabase } from '@perennial/testkit/stack/fresh';
 import { startStack } from '@perennial/testkit/stack/start';

@@ -2,7 +2,7 @@
 
 import { Alert, Badge, Button, Group, Stack, Tabs, Text } from '@mantine/core';
 import type { AnnualReview } from '@perennial/client/client';
-import { contractOfYear } from '@perennial/domain/contract-year/rules';
+import { contractOfYear } from '@perennial/domain/obligation/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background } from '../../api/client.ts';

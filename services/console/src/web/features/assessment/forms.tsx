@@ -1,6 +1,6 @@
 /** The dialogs of an assessment. Each edit names the revision that it saw. */
 import type { SiteAssessment } from '@perennial/client/client';
-import { ratings, risks, type Topic } from '@perennial/domain/assessment/rules';
+import { ratings, risks, type Topic } from '@perennial/features/assessment/rules';
 import { postForm } from '../../api/client.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';

@@ -1,6 +1,6 @@
 import { Alert, Badge, Button, Code, Group, Paper, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { SiteAssessment } from '@perennial/client/client';
-import { type Finding, figuresOf, paybackMonths, siteFigures } from '@perennial/domain/assessment/rules';
+import { type Finding, figuresOf, paybackMonths, siteFigures } from '@perennial/features/assessment/rules';
 import { figureText } from '@perennial/messages/assessment';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';

@@ -1,5 +1,5 @@
 import { Button, Group } from '@mantine/core';
-import { assessmentKinds } from '@perennial/domain/assessment/rules';
+import { assessmentKinds } from '@perennial/features/assessment/rules';
 import { IconReportAnalytics } from '@tabler/icons-react';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';

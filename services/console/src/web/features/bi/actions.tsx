@@ -1,7 +1,7 @@
 /** Saving, sharing, scheduling and exporting a dashboard. */
 import { Button, Code, Menu, Stack, Text } from '@mantine/core';
 import type { Dashboard } from '@perennial/client/client';
-import { type Chart, cadences, sharings, type View } from '@perennial/domain/bi/rules';
+import { type Chart, cadences, sharings, type View } from '@perennial/features/bi/rules';
 import { IconChevronDown, IconDownload } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';

@@ -1,6 +1,6 @@
 import { ActionIcon, Center, Group, Skeleton, Stack, Text, Title, Tooltip } from '@mantine/core';
 import type { MetricFigure } from '@perennial/client/client';
-import { type Chart, meetsTarget, metricOf } from '@perennial/domain/bi/rules';
+import { type Chart, meetsTarget, metricOf } from '@perennial/features/bi/rules';
 import { chartTitle, figureNotes, filtersText, targetText, valueText } from '@perennial/messages/bi';
 import {
   IconAlertTriangle,

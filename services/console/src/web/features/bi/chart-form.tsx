@@ -17,7 +17,7 @@ import {
   erpMetricIds,
   metricOf,
   type View,
-} from '@perennial/domain/bi/rules';
+} from '@perennial/features/bi/rules';
 import { chartTitle } from '@perennial/messages/bi';
 import { useState } from 'react';
 import { Failed } from '../../parts/state.tsx';

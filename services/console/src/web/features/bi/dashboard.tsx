@@ -1,7 +1,7 @@
 /** One dashboard or template. The site, the period and the filters are in the URL. */
 import { ActionIcon, Alert, Badge, Button, Stack, Text } from '@mantine/core';
 import type { Dashboard, MetricSite } from '@perennial/client/client';
-import { biLimits, type Chart, defaultPeriod, type View } from '@perennial/domain/bi/rules';
+import { biLimits, type Chart, defaultPeriod, type View } from '@perennial/features/bi/rules';
 import {
   IconLayoutDashboard,
   IconPencil,

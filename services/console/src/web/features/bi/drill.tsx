@@ -1,8 +1,8 @@
 /** The ERP rows behind a figure. */
 import { Alert, Button, Drawer, Group, Pagination, Stack, Table, Text } from '@mantine/core';
 import type { MetricFigure } from '@perennial/client/client';
-import { monthsOf } from '@perennial/domain/bi/period';
-import { type Days, dimensions, type Filters, metricOf } from '@perennial/domain/bi/rules';
+import { type Days, dimensions, type Filters, metricOf } from '@perennial/features/bi/rules';
+import { monthsOf } from '@perennial/features/bi/rules/period';
 import { filtersText } from '@perennial/messages/bi';
 import { IconDownload, IconFilter } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';

@@ -1,6 +1,5 @@
 import { Group, Loader, Select, TextInput } from '@mantine/core';
 import type { MetricSite } from '@perennial/client/client';
-import { daysOf } from '@perennial/domain/bi/period';
 import {
   type Chart,
   type Days,
@@ -8,7 +7,8 @@ import {
   dimensions,
   periodPresets,
   type View,
-} from '@perennial/domain/bi/rules';
+} from '@perennial/features/bi/rules';
+import { daysOf } from '@perennial/features/bi/rules/period';
 import { IconBuildingFactory2, IconCalendar } from '@tabler/icons-react';
 import { type ReactNode, useState } from 'react';
 import { icon, useBiT } from './messages.ts';

@@ -1,7 +1,7 @@
 /** The charts of a dashboard. In edit mode they are moved by dragging, or with their buttons. */
 import { ActionIcon, Group, VisuallyHidden } from '@mantine/core';
 import type { MetricFigure } from '@perennial/client/client';
-import type { Chart } from '@perennial/domain/bi/rules';
+import type { Chart } from '@perennial/features/bi/rules';
 import { chartTitle } from '@perennial/messages/bi';
 import {
   IconArrowLeft,

@@ -1,6 +1,6 @@
 import { Alert, Box, Button, Code, Stack, Text } from '@mantine/core';
 import type { MetricMapping } from '@perennial/client/client';
-import { erpMetricIds, metricOf } from '@perennial/domain/bi/rules';
+import { erpMetricIds, metricOf } from '@perennial/features/bi/rules';
 import { figureNotes, valueText } from '@perennial/messages/bi';
 import { IconPlugConnected } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';

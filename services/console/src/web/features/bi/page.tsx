@@ -1,6 +1,6 @@
 import { Button, Divider, Group, Select, Stack, Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
-import { isTemplate, templateIds, templates } from '@perennial/domain/bi/templates';
+import { isTemplate, templateIds, templates } from '@perennial/features/bi/rules/templates';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';

@@ -2,7 +2,7 @@
 import { UnstyledButton } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
 import type { MetricFigure } from '@perennial/client/client';
-import { meetsTarget, metricOf } from '@perennial/domain/bi/rules';
+import { meetsTarget, metricOf } from '@perennial/features/bi/rules';
 import { sumText, valueText } from '@perennial/messages/bi';
 import { type KeyboardEvent, useId, useState } from 'react';
 import { linear, niceTicks, pathOf } from '../../parts/chart/scale.ts';

@@ -1,5 +1,5 @@
 import type { MetricFigure } from '@perennial/client/client';
-import { type Chart, dimensions, type Filters, type View } from '@perennial/domain/bi/rules';
+import { type Chart, dimensions, type Filters, type View } from '@perennial/features/bi/rules';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 

@@ -1,6 +1,6 @@
 /** Groups as bars or as a table. */
 import { Anchor, Table, Text, UnstyledButton } from '@mantine/core';
-import { meetsTarget, metricOf } from '@perennial/domain/bi/rules';
+import { meetsTarget, metricOf } from '@perennial/features/bi/rules';
 import { sumText, valueText } from '@perennial/messages/bi';
 import { useState } from 'react';
 import classes from './bi.module.css';

@@ -1,5 +1,5 @@
 import type { CapacityForecast } from '@perennial/client/client';
-import { kindOf } from '@perennial/domain/capacity/rules';
+import { kindOf } from '@perennial/features/capacity/rules';
 import { api, postForm, reasonHeader } from '../../api/client.ts';
 import { useHealthCheckT } from '../../i18n/health-check.ts';
 import { useT } from '../../i18n/hooks.ts';

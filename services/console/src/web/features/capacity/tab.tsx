@@ -1,6 +1,6 @@
 import { Alert, Badge, Grid, Stack } from '@mantine/core';
 import type { CapacitySummary } from '@perennial/client/client';
-import { formatAmount, kindOf } from '@perennial/domain/capacity/rules';
+import { formatAmount, kindOf } from '@perennial/features/capacity/rules';
 import { IconChartLine } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';

@@ -1,7 +1,7 @@
 /** One contract year. The vendor and the customer see the same page. */
 import { Anchor, Button, Drawer, Select, Stack, Text } from '@mantine/core';
 import type { ContractYear } from '@perennial/client/client';
-import { isPending } from '@perennial/domain/contract-year/rules';
+import { isPending } from '@perennial/features/contract-year/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';

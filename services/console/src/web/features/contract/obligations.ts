@@ -5,8 +5,8 @@
 
 import type { Contract, Entitlements } from '@perennial/client/client';
 import { periodDates } from '@perennial/domain/attainment/period';
-import { earlier } from '@perennial/domain/contract-year/years';
 import type { ServiceKey } from '@perennial/domain/entitlement/rules';
+import { earlier } from '@perennial/domain/time/dates';
 
 export type Obligation = { on: string } & (
   | { kind: 'deliver'; service: ServiceKey; left: number; unit: Entitlements['items'][number]['unit'] }

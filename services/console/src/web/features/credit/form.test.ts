@@ -1,5 +1,5 @@
 import { creditCommands } from '@perennial/domain/credit/rules';
-import { creditBodies } from '@perennial/intake/features/credit/body';
+import { creditBodies } from '@perennial/features/credit/api/body';
 import { loadConsoleMessages } from '@perennial/messages/console';
 import { expect, test } from 'vitest';
 import { creditForm } from './form.ts';

@@ -1,6 +1,6 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import type { Customization } from '@perennial/client/client';
-import { type CustomizationStep, mayTake } from '@perennial/domain/customization/rules';
+import { type CustomizationStep, mayTake } from '@perennial/features/customization/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background, postForm } from '../../api/client.ts';

@@ -1,6 +1,6 @@
 /** What can be done with a document, and with the revision that is shown. */
 import type { ControlledDocument, DocumentRevision } from '@perennial/client/client';
-import { signerRoles } from '@perennial/domain/document/rules';
+import { signerRoles } from '@perennial/features/document/rules';
 import { useQuery } from '@tanstack/react-query';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';

@@ -1,4 +1,4 @@
-import { documentTypes } from '@perennial/domain/document/rules';
+import { documentTypes } from '@perennial/features/document/rules';
 import { useMe } from '../../api/me.ts';
 import { useTrainingT } from '../../i18n/training.ts';
 import { useAudienceFields } from '../../parts/audience.tsx';

@@ -1,7 +1,7 @@
 /** Visits as cards, which an engineer can read on a phone. */
 import { Anchor, Button, Card, Checkbox, Group, Select, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { Visit } from '@perennial/client/client';
-import { visitStates } from '@perennial/domain/field-work/rules';
+import { visitStates } from '@perennial/features/field-work/rules';
 import { IconMapPin } from '@tabler/icons-react';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';

@@ -1,7 +1,7 @@
 /** What the engineer fills in between check-in and check-out. Each answer is saved at once. */
 import { Group, Radio, Stack, TextInput } from '@mantine/core';
 import type { Visit } from '@perennial/client/client';
-import { itemResults } from '@perennial/domain/field-work/rules';
+import { itemResults } from '@perennial/features/field-work/rules';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useFieldT } from '../../i18n/field-support.ts';

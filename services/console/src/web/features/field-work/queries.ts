@@ -1,5 +1,5 @@
 import type { Query } from '@perennial/client/client';
-import type { sessionBodies, visitBodies } from '@perennial/domain/field-work/schema';
+import type { sessionBodies, visitBodies } from '@perennial/features/field-work/model';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import { api, background, postForm } from '../../api/client.ts';
 import { type Field, type Form, given, instantOf } from '../../parts/form/fields.ts';

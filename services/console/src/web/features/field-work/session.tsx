@@ -2,7 +2,7 @@
 
 import { Button, Group, Stack, Text } from '@mantine/core';
 import type { RemoteSession } from '@perennial/client/client';
-import { consentChannels } from '@perennial/domain/field-work/rules';
+import { consentChannels } from '@perennial/features/field-work/rules';
 import type { ReactNode } from 'react';
 import { useMe } from '../../api/me.ts';
 import { useFieldT } from '../../i18n/field-support.ts';

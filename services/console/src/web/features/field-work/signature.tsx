@@ -1,6 +1,6 @@
 /** A drawn signature. It is stored as points, so no image is uploaded or shown. */
 import { Button, Group, Input } from '@mantine/core';
-import { signatureArea } from '@perennial/domain/field-work/rules';
+import { signatureArea } from '@perennial/features/field-work/rules';
 import { type RefObject, useEffect, useRef } from 'react';
 import SignaturePad from 'signature_pad';
 import { useFieldT } from '../../i18n/field-support.ts';

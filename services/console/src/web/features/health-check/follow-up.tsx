@@ -1,7 +1,7 @@
 /** What is done about one item of a health check. */
 import { Group, Stack, Text } from '@mantine/core';
 import type { HealthCheck } from '@perennial/client/client';
-import { actionKinds } from '@perennial/domain/health-check/rules';
+import { actionKinds } from '@perennial/features/health-check/rules';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useHealthCheckT } from '../../i18n/health-check.ts';

@@ -1,7 +1,7 @@
 import type { HealthCheckPlan } from '@perennial/client/client';
-import { resourceKinds } from '@perennial/domain/capacity/rules';
-import { defaultPlan } from '@perennial/domain/health-check/checklist';
-import { intervals, itemKinds } from '@perennial/domain/health-check/rules';
+import { resourceKinds } from '@perennial/features/capacity/rules';
+import { intervals, itemKinds } from '@perennial/features/health-check/rules';
+import { defaultPlan } from '@perennial/features/health-check/rules/checklist';
 import { useQuery } from '@tanstack/react-query';
 import { api, fetchAllPages, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';

@@ -1,5 +1,5 @@
 import { Button, Group, Stack } from '@mantine/core';
-import { outcomes } from '@perennial/domain/health-check/rules';
+import { outcomes } from '@perennial/features/health-check/rules';
 import { IconClipboardCheck } from '@tabler/icons-react';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';

@@ -1,5 +1,5 @@
-import { parseUnresolvedPlan } from '@perennial/domain/product/resolve-plan';
 import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
+import { parseUnresolvedPlan } from '@perennial/features/product/rules/resolve-plan';
 import { expect, test } from 'vitest';
 import { upgradePlanOf } from './upgrade-plan.ts';
 import { yamlOf } from './yaml.ts';

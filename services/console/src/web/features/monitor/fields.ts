@@ -1,5 +1,5 @@
 /** The form of a monitor. */
-import { interfaceMeasures } from '@perennial/domain/monitor/rules';
+import { interfaceMeasures } from '@perennial/domain/availability/rules';
 import { probeKinds } from '@perennial/domain/probe/rules';
 import { levels } from '@perennial/domain/ticket/rules';
 import type { Choice, Codec, Field, Values } from '../../parts/form/fields.ts';

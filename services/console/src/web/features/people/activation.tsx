@@ -2,7 +2,7 @@
 
 import { Alert, List, Stack, Text } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
-import { allRecordTypes } from '@perennial/domain/record/types';
+import { allRecordTypes } from '@perennial/features/record-types';
 import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';

@@ -1,6 +1,6 @@
 import { Button, Select, Stack } from '@mantine/core';
 import type { ProblemSummary } from '@perennial/client/client';
-import { problemStates } from '@perennial/domain/problem/rules';
+import { problemStates } from '@perennial/features/problem/rules';
 import { IconZoomQuestion } from '@tabler/icons-react';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';

@@ -1,6 +1,6 @@
 /** The button and form of each step of a problem. It is absent where the user or the state does not allow the step. */
 import type { ProblemRecord } from '@perennial/client/client';
-import { causeCategories, mayTake, problemActionKinds, stepNeeds } from '@perennial/domain/problem/rules';
+import { causeCategories, mayTake, problemActionKinds, stepNeeds } from '@perennial/features/problem/rules';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale } from '../../i18n/hooks.ts';

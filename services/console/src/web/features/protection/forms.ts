@@ -1,4 +1,4 @@
-import { defaultPatchDays } from '@perennial/domain/advisory/severity';
+import { defaultPatchDays } from '@perennial/features/advisory/rules/severity';
 import type { RecoveryT, SecurityT } from '@perennial/messages/protection';
 import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
 

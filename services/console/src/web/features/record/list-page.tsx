@@ -2,7 +2,7 @@
 import { Anchor, Button, Group, Select, Stack, Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import { idOf, isStandard, type RecordType, statesOf } from '@perennial/domain/record/define';
-import { allRecordTypes } from '@perennial/domain/record/types';
+import { allRecordTypes } from '@perennial/features/record-types';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';

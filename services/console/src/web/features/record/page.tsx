@@ -2,7 +2,7 @@
 import { Anchor, Card, Stack } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import { isStandard, type RecordType } from '@perennial/domain/record/define';
-import { allRecordTypes } from '@perennial/domain/record/types';
+import { allRecordTypes } from '@perennial/features/record-types';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link, Navigate } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';

@@ -1,7 +1,7 @@
 /** A contract's statement of account for a period, or a submitted statement by its number. */
 import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
 import { currencyOf } from '@perennial/domain/contract/currency';
-import { later } from '@perennial/domain/contract-year/years';
+import { later } from '@perennial/domain/time/dates';
 import { accountMessages } from '@perennial/messages/account';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';

@@ -1,6 +1,6 @@
 /** Sends a survey now, and plans the later ones. */
 import type { SurveyPlan } from '@perennial/client/client';
-import { surveyIntervals, surveyKinds } from '@perennial/domain/survey/rules';
+import { surveyIntervals, surveyKinds } from '@perennial/features/survey/rules';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';

@@ -1,6 +1,6 @@
 import { Stack, Text } from '@mantine/core';
 import type { Survey } from '@perennial/client/client';
-import { questionsOf, scores } from '@perennial/domain/survey/rules';
+import { questionsOf, scores } from '@perennial/features/survey/rules';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';

@@ -1,6 +1,6 @@
 /** On the portal's home page: what the user has to read, learn or answer. Empty if there is nothing. */
 import { Group, Paper, Stack, Text, Title } from '@mantine/core';
-import { isOwed } from '@perennial/domain/training/rules';
+import { isOwed } from '@perennial/features/training/rules';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';

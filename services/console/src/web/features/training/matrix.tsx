@@ -1,7 +1,7 @@
 /** The competence matrix of one customer: people by courses and documents, today or on a past date. */
 import { Button, Group, Select, Stack, Table, Text, TextInput } from '@mantine/core';
 import type { Standing } from '@perennial/client/client';
-import { isMet } from '@perennial/domain/training/rules';
+import { isMet } from '@perennial/features/training/rules';
 import { IconTable } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';

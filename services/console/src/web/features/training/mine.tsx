@@ -1,7 +1,7 @@
 /** The user's own reading and courses. */
 import { Group } from '@mantine/core';
 import type { Standing } from '@perennial/client/client';
-import { isOwed } from '@perennial/domain/training/rules';
+import { isOwed } from '@perennial/features/training/rules';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';

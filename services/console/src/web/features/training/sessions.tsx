@@ -1,7 +1,7 @@
 /** The list of training sessions, and the form that plans one. */
 import { Badge, Button, Group, Stack } from '@mantine/core';
 import type { TrainingSession } from '@perennial/client/client';
-import { trainingMethods } from '@perennial/domain/training/rules';
+import { trainingMethods } from '@perennial/domain/people/training/rules';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';

@@ -1,8 +1,8 @@
 /** The fields of the contract form, named by their path in the model. */
 
 import { policyIds } from '@perennial/domain/approval/rules';
+import { availabilityClock } from '@perennial/domain/availability/rules';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
-import { availabilityClock } from '@perennial/domain/monitor/rules';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '@perennial/domain/ticket/rules';
 import { choicesOf, timeZones } from '../../../parts/form/choices.ts';

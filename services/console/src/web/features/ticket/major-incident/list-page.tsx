@@ -1,6 +1,6 @@
 import { Stack } from '@mantine/core';
 import { majorIncident } from '@perennial/domain/major-incident/record';
-import { problem } from '@perennial/domain/problem/record';
+import { problem } from '@perennial/features/problem/records';
 import { IconFlame } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { api, fetchAllPages } from '../../../api/client.ts';

@@ -1,0 +1,74 @@
+/** A report that leaves as a file: what was hashed, or a document made of it. */
+import { createHash } from 'node:crypto';
+import type { PrintedDocument } from '@perennial/documents/page/model';
+import { documentPage } from '@perennial/documents/page/page';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Locale } from '@perennial/messages/translate';
+import { locales } from '@perennial/messages/translate';
+import type { Export, PlatformStore } from '@perennial/store/ports';
+import type { Context } from 'hono';
+import { z } from 'zod';
+
+export const reportFormats = ['pdf', 'html', 'json'] as const;
+export type ReportFormat = (typeof reportFormats)[number];
+
+const types: Record<ReportFormat, string> = {
+  pdf: 'application/pdf',
+  html: 'text/html; charset=utf-8',
+  json: 'application/json; charset=utf-8',
+};
+
+/** Renders a page of HTML as PDF. */
+export type Print = (page: string) => Promise<Uint8Array<ArrayBuffer>>;
+
+export type FileDeps = { store: Pick<PlatformStore, 'exports'>; print: Print };
+
+export type ReportFile = {
+  /** Canonical JSON, and its SHA-256. */
+  text: string;
+  hash: string;
+  document: () => PrintedDocument;
+  /** What the export log says of it; the file's own hash is added. */
+  noted: Pick<Export, 'what' | 'rows' | 'customer'> & { of: string };
+  format: ReportFormat;
+  lang: Locale;
+};
+
+const bytesOf = async (
+  { text, document, format }: ReportFile,
+  print: Print,
+): Promise<Uint8Array<ArrayBuffer>> => {
+  const encode = (content: string) => new TextEncoder().encode(content);
+  // Exactly what was hashed: `sha256sum` of the file is the hash of the report.
+  if (format === 'json') return encode(text);
+  const page = await documentPage(document());
+  return format === 'html' ? encode(page) : print(page);
+};
+
+type Reader = Context<{ Variables: { scope: Scope } }>;
+
+/** Its hash goes into the trail of the report, so that a copy can be checked later; what cannot be noted does not leave. */
+export const sendBytes = async (
+  c: Reader,
+  bytes: Uint8Array<ArrayBuffer>,
+  { noted, format, lang, hash }: Pick<ReportFile, 'noted' | 'lang' | 'hash'> & { format: string },
+  type: string,
+  { exports }: Pick<PlatformStore, 'exports'>,
+): Promise<Response> => {
+  const file = createHash('sha256').update(bytes).digest('hex');
+  await exports.note(c.var.scope, { ...noted, format, file }, `${noted.what}/${noted.of}`);
+  return c.body(bytes, 200, {
+    'Content-Type': type,
+    'Content-Disposition': `attachment; filename="${noted.of}-${lang}.${format}"`,
+    'Cache-Control': 'no-store',
+    'X-Report-Hash': hash,
+  });
+};
+
+export const sendReport = async (
+  c: Reader,
+  file: ReportFile,
+  { store, print }: FileDeps,
+): Promise<Response> => sendBytes(c, await bytesOf(file, print), file, types[file.format], store);
+
+export const numberedQuery = z.object({ no: z.string().max(40), lang: z.enum(locales).default('zh-CN') });

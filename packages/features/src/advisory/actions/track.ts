@@ -1,0 +1,122 @@
+/** Keeps each site's patch deadlines, and one ticket for all that are open. */
+
+import { localDate } from '@perennial/domain/contract/local-date';
+import { textHash } from '@perennial/domain/hash/text';
+import type { Site } from '@perennial/domain/register/schema';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import type { UseCaseDeps } from '../../deps.ts';
+import {
+  attempt,
+  bilingual,
+  openFindingTicket,
+  systemScope,
+  type Text,
+  withLines,
+} from '../../protection/actions/ticket.ts';
+import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
+import type { PatchStatus } from '../records.ts';
+import { isNamed, nextExposures, type Vulnerability } from '../rules/exposure.ts';
+import { type Assessment, assess, releasesAt } from './assess.ts';
+
+const trackTicket = async (
+  deps: UseCaseDeps,
+  vulnerabilities: Vulnerability[],
+  site: Site,
+  status: PatchStatus,
+): Promise<void> => {
+  const { tenant, id, exposures, ticket, reported, episodes } = status;
+  const scope = systemScope(tenant);
+  const key = `patch/${id}/${episodes + 1}`;
+  const save = (action: string, changed: Partial<PatchStatus>) =>
+    deps.store.patchStatuses.update(scope, id, (old) =>
+      old.episodes === episodes ? { record: { ...old, ...changed }, action } : undefined,
+    );
+  const open = exposures
+    .filter(({ closedAt }) => closedAt === undefined)
+    .toSorted((a, b) => a.dueAt - b.dueAt);
+  if (open.length === 0 && ticket !== undefined) {
+    await endSystemTicket(deps, scope, ticket, {
+      id: `${key}/ended`,
+      reason: bilingual((t) => t('patch.done', { site: site.name })),
+    });
+    await save('cleared', { ticket: undefined, reported: [], episodes: episodes + 1 });
+  }
+  const fresh = open.filter(({ advisory }) => !reported.includes(advisory));
+  if (fresh.length === 0) return;
+  // Somebody has closed the ticket without an upgrade, so a new advisory needs a new one.
+  if (ticket !== undefined && !(await deps.store.tickets.findByFingerprint(scope, key))) {
+    const next = await save('ticket-closed', { ticket: undefined, reported: [], episodes: episodes + 1 });
+    return next && trackTicket(deps, vulnerabilities, site, next);
+  }
+  const found = fresh.map(({ advisory, dueAt }) => ({
+    advisory,
+    dueAt,
+    ...vulnerabilities.find((one) => isNamed(one, advisory)),
+  }));
+  const lines = found.map(
+    ({ advisory, dueAt, summary = '' }) => `${localDate(site.timeZone, dueAt)} ${advisory} ${summary}`,
+  );
+  const text: Text = (t) => t('patch.text', { site: site.name });
+  if (ticket !== undefined)
+    await endSystemTicket(deps, scope, ticket, {
+      id: `${key}/${textHash(lines.join()).slice(0, 16)}`,
+      reason: '',
+      update: withLines(text, lines),
+    });
+  const level = found.some(({ severity }) => severity === 'critical') ? 'P2' : 'P3';
+  const title: Text = (t) => t('patch.title', { site: site.name });
+  await save('reported', {
+    ticket:
+      ticket ??
+      (await openFindingTicket(deps, scope, {
+        key,
+        site: id,
+        source: 'advisories',
+        level,
+        title,
+        text,
+        lines,
+      })),
+    reported: open.map(({ advisory }) => advisory),
+  });
+};
+
+const trackSite = async (
+  deps: UseCaseDeps,
+  tenant: string,
+  assessment: Assessment,
+  site: Site,
+): Promise<void> => {
+  const { patchStatuses, securityPolicies } = deps.store;
+  const [scope, { id, customer }, now] = [systemScope(tenant), site, deps.now()];
+  const verdicts = assessment.vulnerabilities.map(
+    (one) => [one, assessment.verdictAt(site, one).verdict] as const,
+  );
+  if (!(await patchStatuses.get(scope, id))) {
+    if (!verdicts.some(([, verdict]) => verdict === 'affected')) return;
+    await patchStatuses.create(scope, {
+      id,
+      customer,
+      exposures: [],
+      reported: [],
+      episodes: 0,
+      openedAt: now,
+    });
+  }
+  const patchDays = (await securityPolicies.get(scope, id))?.settings.patchDays;
+  const status = await patchStatuses.update(scope, id, (old) => {
+    const exposures = nextExposures(old.exposures, { releases: releasesAt(site), patchDays, verdicts }, now);
+    return canonicalText(exposures) === canonicalText(old.exposures)
+      ? undefined
+      : { record: { ...old, exposures }, action: 'changed' };
+  });
+  if (status) await trackTicket(deps, assessment.vulnerabilities, site, status);
+};
+
+export const trackPatches = async (deps: UseCaseDeps, tenant: string): Promise<void> => {
+  const assessment = await assess(deps.store, systemScope(tenant));
+  for (const site of assessment.sites)
+    await attempt(deps, 'update the patch deadlines', { tenant, site: site.id }, () =>
+      trackSite(deps, tenant, assessment, site),
+    );
+};

@@ -1,0 +1,164 @@
+import { notFound } from '@perennial/domain/errors';
+import { registerId } from '@perennial/domain/register/id';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { parseFileAs, readFileBody } from '@perennial/feature-kit/http/read-file';
+import { siteOf } from '@perennial/feature-kit/http/sites';
+import { msg } from '@perennial/messages/message';
+import { instant, model, page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { toResponse } from '@perennial/service-kit/to-response';
+import type { Context } from 'hono';
+import { z } from 'zod';
+import type { Routes } from '../api-deps.ts';
+import { assess } from './actions/assess.ts';
+import { importAdvisories } from './actions/import.ts';
+import { closures } from './records.ts';
+import { isNamed, type Vulnerability } from './rules/exposure.ts';
+import { unknownCauses, verdicts } from './rules/match.ts';
+import { type OsvAdvisory, osvAdvisory, osvList } from './rules/osv.ts';
+import { severities } from './rules/severity.ts';
+
+const tag = 'Advisories';
+
+const summarySchema = model('AdvisorySummary', {
+  id: z.string(),
+  aliases: z.array(z.string()),
+  summary: z.string(),
+  severity: z.enum(severities),
+  withdrawn: z.boolean(),
+  modifiedAt: instant,
+  affectedSites: z.number(),
+  unknownSites: z.number(),
+  dueAt: instant.optional().describe('The earliest open patch deadline'),
+});
+
+const advisorySchema = model('Advisory', {
+  ...summarySchema.shape,
+  sites: z.array(
+    z.object({
+      site: z.string(),
+      siteName: z.string(),
+      verdict: z.enum(verdicts),
+      matches: z.array(
+        z.object({
+          verdict: z.enum(verdicts),
+          cause: z.enum(unknownCauses).optional(),
+          release: z.string().optional(),
+          component: z.string().optional(),
+          version: z.string().optional(),
+          fixedIn: z.string().optional(),
+        }),
+      ),
+      dueAt: instant.optional(),
+      closedAt: instant.optional(),
+      closure: z.enum(closures).optional(),
+      ticket: z.string().optional(),
+    }),
+  ),
+});
+
+const importedSchema = model('AdvisoryImport', {
+  added: z.number(),
+  updated: z.number(),
+  unchanged: z.number(),
+});
+const listQuery = z.strictObject({ site: registerId.optional() });
+const wrapped = z.object({ vulns: osvList });
+
+const readAdvisories = async (c: Context): Promise<OsvAdvisory[]> => {
+  const file = await readFileBody(c);
+  if (Array.isArray(file.value)) return parseFileAs(osvList, file);
+  return 'vulns' in Object(file.value) ? parseFileAs(wrapped, file).vulns : [parseFileAs(osvAdvisory, file)];
+};
+
+export const routes: Routes = (app, deps) => {
+  const { store } = deps;
+  const load = async (scope: Scope, only?: string) => {
+    const { vulnerabilities, sites: all, verdictAt } = await assess(store, scope);
+    const statuses = new Map((await store.patchStatuses.list(scope)).items.map((one) => [one.id, one]));
+    const viewOf = (vulnerability: Vulnerability) => {
+      const sites = all
+        .filter(({ id }) => id === (only ?? id))
+        .map((site) => {
+          const status = statuses.get(site.id);
+          const exposure = status?.exposures.findLast(({ advisory }) => isNamed(vulnerability, advisory));
+          const isOpen = exposure !== undefined && exposure.closedAt === undefined;
+          return {
+            ...exposure,
+            ...verdictAt(site, vulnerability),
+            site: site.id,
+            siteName: site.name,
+            isOpen,
+            ticket: isOpen ? status?.ticket : undefined,
+          };
+        })
+        .toSorted((a, b) => verdicts.indexOf(a.verdict) - verdicts.indexOf(b.verdict));
+      const count = (wanted: string): number => sites.filter(({ verdict }) => verdict === wanted).length;
+      const deadlines = sites.flatMap(({ isOpen, dueAt }) => (isOpen && dueAt) || []);
+      const dueAt = deadlines.length === 0 ? undefined : Math.min(...deadlines);
+      return {
+        ...vulnerability,
+        sites,
+        affectedSites: count('affected'),
+        unknownSites: count('unknown'),
+        dueAt,
+      };
+    };
+    return { vulnerabilities, viewOf };
+  };
+
+  route(app, {
+    method: 'get',
+    path: '/v1/advisories',
+    permission: 'site-security.read',
+    summary: 'List advisories, the most urgent first',
+    description: 'Advisories that are aliases of each other are one item.',
+    tag,
+    query: listQuery,
+    response: page(summarySchema),
+    handle: async (c, { readQuery }) => {
+      const { site } = readQuery();
+      if (site !== undefined) await siteOf(store, c.var.scope, site);
+      const { vulnerabilities, viewOf } = await load(c.var.scope, site);
+      const items = vulnerabilities
+        .map((one) => ({ ...viewOf(one), sites: [] }))
+        .toSorted(
+          (a, b) =>
+            (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE) ||
+            b.unknownSites - a.unknownSites ||
+            severities.indexOf(a.severity) - severities.indexOf(b.severity),
+        );
+      return c.json({ items: items.map((one) => toResponse(summarySchema, one)) });
+    },
+  });
+
+  route(app, {
+    method: 'get',
+    path: '/v1/advisories/:id',
+    permission: 'site-security.read',
+    summary: 'Get an advisory by its id or an alias, with the verdict for each site',
+    tag,
+    response: advisorySchema,
+    handle: async (c, { respond }) => {
+      const id = c.req.param('id');
+      const { vulnerabilities, viewOf } = await load(c.var.scope);
+      const found = vulnerabilities.find((one) => isNamed(one, id));
+      if (!found) throw notFound(msg('record.notFound', { id }));
+      return respond(viewOf(found));
+    },
+  });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/advisories',
+    permission: 'site-security.write',
+    summary: 'Import advisories in OSV format',
+    description:
+      'The body is one advisory, a list of up to 500, or `{"vulns": […]}` as osv.dev returns it, in JSON or YAML.',
+    tag,
+    body: z.union([z.array(z.unknown()), z.record(z.string(), z.unknown())]),
+    response: importedSchema,
+    handle: async (c, { respond }) =>
+      respond(await importAdvisories(deps, c.var.scope, await readAdvisories(c))),
+  });
+};

@@ -1,0 +1,54 @@
+import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+import { labelsOf } from '../backup-policy/records.ts';
+import type { OsvAdvisory } from './rules/osv.ts';
+
+export type Advisory = StoredRecord & OsvAdvisory;
+
+export const closures = ['upgraded', 'withdrawn', 'revised'] as const;
+
+/** The time in which one vulnerability affected a site. */
+export type Exposure = {
+  advisory: string;
+  since: number;
+  dueAt: number;
+  /** What was installed when the site was last found affected. */
+  releases: string[];
+  closedAt?: number;
+  closure?: (typeof closures)[number];
+};
+
+/** Its id is the site's. */
+export type PatchStatus = StoredRecord & {
+  id: string;
+  customer: string;
+  exposures: Exposure[];
+  /** One ticket covers all open exposures. `reported` are the advisories that it names. */
+  ticket?: string | undefined;
+  reported: string[];
+  episodes: number;
+};
+
+const shared = {
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions: { read: 'site-security.read', write: 'site-security.write' },
+  sortBy: 'id',
+  isOpen: () => true,
+} as const;
+
+export const advisory: RecordType<Advisory> = {
+  ...shared,
+  name: 'advisory',
+  path: 'advisories',
+  labels: labelsOf('advisory'),
+};
+
+export const patchStatus: RecordType<PatchStatus> = {
+  ...shared,
+  name: 'patch-status',
+  path: 'patch-statuses',
+  labels: labelsOf('patchStatus'),
+};
+
+export const records = { advisories: advisory, patchStatuses: patchStatus };

@@ -1,0 +1,30 @@
+import { notFound } from '@perennial/domain/errors';
+import { revokeAgentBody } from '@perennial/domain/upgrade/agent/schema';
+import { msg } from '@perennial/messages/message';
+import { route } from '@perennial/service-kit/route';
+import type { Routes } from '../../api-deps.ts';
+import { agentSchema } from './responses.ts';
+import { agentView, tag } from './view.ts';
+
+export const revokeAgentRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/agents/:id/revoke',
+    permission: 'site-agent.manage',
+    summary: 'Revoke a site agent',
+    description: 'Its id can be registered again, with new keys.',
+    tag,
+    body: revokeAgentBody,
+    reason: 'always',
+    response: agentSchema,
+    handle: async (c, { readBody }) => {
+      const id = c.req.param('id');
+      const missing = notFound(msg('agent.notFound', { id }));
+      if (!(await store.agents.list(c.var.scope)).some((agent) => agent.id === id)) throw missing;
+      const { reason } = await readBody();
+      const agent = await store.agents.revoke(c.var.scope, id, reason);
+      if (!agent) throw missing;
+      return c.json(agentView(agent));
+    },
+  });
+};

@@ -1,0 +1,172 @@
+/** An annual review's job: asks for the signatures of the report and of the renewal, and acts on them. */
+
+import { policies } from '@perennial/domain/approval/policies';
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { textHash } from '@perennial/domain/hash/text';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { decidingSignature, followGate } from '@perennial/feature-kit/gate/follow';
+import { annualMessages, annualWords } from '@perennial/messages/annual-review';
+import type { Locale } from '@perennial/messages/translate';
+import { notify } from '@perennial/store/delivery/notify';
+import { everyItem } from '@perennial/store/every-item';
+import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
+import type { UseCaseDeps } from '../../deps.ts';
+import { draftContract } from '../rules/renewal.ts';
+import { type AnnualReview, annualReviewSubject, reportOf, type Signer } from '../rules.ts';
+import { sourceOf } from './submit.ts';
+
+type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'> & { consoleUrl: string };
+
+/** The approval that the review waits for. A renewal's hash covers the report and the option. */
+export const approvalOf = (review: AnnualReview): Omit<ApprovalDraft, 'openedAt'> => {
+  const { tenant, customer, no, hash } = review;
+  const [report, choice] = [reportOf(review), review.state === 'accepting' ? review.choice : undefined];
+  const gate = choice ? 'renewal' : 'report';
+  const textIn = (locale: Locale): string =>
+    annualMessages(locale)(`statement.${gate}`, {
+      no,
+      hash: hash.slice(0, 12),
+      ...annualWords(report, locale, choice?.option),
+    });
+  return {
+    tenant,
+    customer,
+    gate,
+    subject: { type: annualReviewSubject, id: no },
+    title: `${annualWords(report, 'zh-CN').customer} · ${no}`.slice(-200),
+    statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    record: {
+      type: 'annual-review',
+      id: no,
+      version: choice?.round ?? 1,
+      hash: choice ? textHash(`${hash}/${choice.option}/${choice.round}`) : hash,
+    },
+    policy: choice ? { ...policies.customer, meaning: 'accepted' } : policies.document,
+    author: { id: systemActor.id, name: 'Perennial' },
+  };
+};
+
+const signersOf = ({ signatures }: ApprovalRecord): Signer[] =>
+  signatures
+    .filter((one) => one.void === undefined)
+    .map(({ id, by, role, at }) => ({ id, name: by.name, role, at }));
+
+/** Both sides hear of a success; only the vendor of a refusal. */
+const deliveriesOf = async (
+  { store, now, consoleUrl }: Deps,
+  scope: Scope,
+  review: AnnualReview,
+  approval: ApprovalRecord,
+): Promise<Delivery[]> => {
+  const { tenant, customer, no, choice } = review;
+  const isSigned = approval.state === 'approved';
+  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
+  const to = people.filter(
+    ({ customer: of, roles, deactivatedAt }) =>
+      !deactivatedAt &&
+      (of === undefined
+        ? roles.includes('project-manager') || roles.includes('lead')
+        : isSigned && of === customer && roles.includes('customer-owner')),
+  );
+  const outcome = isSigned ? (review.state === 'accepting' ? 'accepted' : 'signed') : 'returned';
+  return notify({
+    id: `annual-review/${tenant}/${approval.no}`,
+    tenant,
+    customer,
+    about: no,
+    event: 'quarterly-report',
+    now: now(),
+    to,
+    text: ({ locale }) => {
+      const subject = annualMessages(locale)(`mail.${outcome}`, {
+        no,
+        ...annualWords(reportOf(review), locale, choice?.option),
+      });
+      return { subject, text: `${subject}\n\n${consoleUrl}/annual-reviews/${no}` };
+    },
+  });
+};
+
+const changesOf = async (
+  { store }: Deps,
+  scope: Scope,
+  review: AnnualReview,
+  approval: ApprovalRecord,
+): Promise<Partial<AnnualReview>> => {
+  const [report, signers, { contract, no, choice }] = [reportOf(review), signersOf(approval), review];
+  if (approval.state !== 'approved')
+    return {
+      state: review.state === 'accepting' ? 'signed' : 'returned',
+      remark: decidingSignature(approval)?.reason,
+    };
+  const option = choice && report.renewal.options[choice.option - 1];
+  if (option) {
+    const { file: draft } = draftContract(await sourceOf(store, scope, report), report, option);
+    return {
+      state: 'accepted',
+      draft,
+      decidedAt: approval.approvedAt,
+      choice: { ...choice, signer: signers[0] },
+    };
+  }
+  // An open action with the same text is returned, so a repeat adds none.
+  for (const { what, owner, dueOn } of report.corrects ? [] : report.plan)
+    await store.improvements.create(scope, {
+      contract,
+      customer: review.customer,
+      what,
+      owner,
+      dueOn,
+      because: no,
+      state: 'open',
+      openedBy: scope.actor.id,
+      openedAt: approval.approvedAt ?? review.openedAt,
+    });
+  return { state: 'signed', signers };
+};
+
+/** Takes the outcome of the approval that the review waits for. Safe to repeat. */
+export const applyOutcome = async (
+  deps: Deps,
+  scope: Scope,
+  review: AnnualReview,
+  approval: ApprovalRecord,
+  deliveries: Delivery[] = [],
+): Promise<AnnualReview | undefined> => {
+  const changed = await changesOf(deps, scope, review, approval);
+  return deps.store.annualReviews.update(scope, review.no, (old) =>
+    old.rev === review.rev
+      ? {
+          record: { ...old, ...changed },
+          action: approval.state === 'approved' ? String(changed.state) : 'returned',
+          reason: changed.remark,
+          deliveries,
+        }
+      : undefined,
+  );
+};
+
+export const followAnnualReview = async (deps: Deps, job: Job): Promise<JobProgress> => {
+  const { store, now } = deps;
+  const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
+  await store.recordJobs.postpone('annualReviews', job, now() + 6 * 3_600_000);
+  const review = await store.annualReviews.get(scope, job.id);
+  if (review?.state !== 'awaitingSignature' && review?.state !== 'accepting') return jobDone;
+  const choice = review.state === 'accepting' ? review.choice : undefined;
+  await followGate(deps, scope, {
+    approvalNo: (choice ?? review).approval,
+    draft: () => ({ ...approvalOf(review), openedAt: now() }),
+    onRequested: ({ no: approval }) => {
+      const changed = choice ? { choice: { ...choice, approval } } : { approval };
+      return store.annualReviews.update(scope, job.id, (old) =>
+        old.rev === review.rev
+          ? { record: { ...old, ...changed }, action: 'signature-requested' }
+          : undefined,
+      );
+    },
+    onDecided: async ({ approval }) =>
+      applyOutcome(deps, scope, review, approval, await deliveriesOf(deps, scope, review, approval)),
+  });
+  return jobDone;
+};

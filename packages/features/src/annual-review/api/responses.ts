@@ -1,0 +1,68 @@
+import { levels } from '@perennial/domain/ticket/rules';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+import { slaTargetSchema } from '../../contract/api/index.ts';
+import { reviewStates } from '../rules.ts';
+
+const counts = {
+  due: z.number(),
+  met: z.number(),
+  pct: z.number().nullable().describe('Null if nothing was due'),
+};
+
+const replaySchema = model('Replay', {
+  ...counts,
+  credits: z.number().describe('For the breaches of tickets, within the caps and before any waiver'),
+  attainment: z.array(z.object({ level: z.enum(levels), clock: z.string(), ...counts })),
+});
+
+export const whatIfSchema = model('WhatIf', {
+  currency: z.string(),
+  actual: replaySchema,
+  whatIf: z.object({
+    ...replaySchema.shape,
+    targets: z.array(
+      z.object({
+        level: z.enum(levels),
+        clock: z.string(),
+        target: slaTargetSchema,
+        hours: z.object({ kind: z.enum(['24x7', 'weekdays', 'calendar']) }),
+        modules: z.array(z.string()).optional().describe('Absent: every other module'),
+      }),
+    ),
+  }),
+});
+
+const signer = z.object({ name: z.string(), role: z.string(), at: instant });
+
+export const reviewSchema = model('AnnualReview', {
+  no: z.string(),
+  year: z.string(),
+  contract: z.string(),
+  customer: z.string(),
+  state: z.enum(reviewStates),
+  hash: z.string().describe('Of `/exports/annual-review.json`, which is the whole report'),
+  isFinal: z.boolean().describe('False if it was submitted before the year ended'),
+  approval: z.string().optional(),
+  signers: z.array(signer),
+  remark: z.string().optional(),
+  currency: z.string(),
+  renewal: z.object({
+    from: z.string(),
+    to: z.string(),
+    isAmendment: z.boolean(),
+    options: z.array(
+      z.object({
+        name: z.string().optional(),
+        fee: z.number().optional(),
+        pct: counts.pct,
+        credits: z.number(),
+      }),
+    ),
+  }),
+  choice: z
+    .object({ option: z.number(), approval: z.string().optional(), signer: signer.optional() })
+    .optional(),
+  openedAt: instant,
+  decidedAt: instant.optional(),
+});

@@ -1,0 +1,26 @@
+import type { RecordType } from '@perennial/domain/record/define';
+import { annualReview as en } from '@perennial/messages/en/records/annual-review';
+import { annualReview as zhCN } from '@perennial/messages/zh-CN/records/annual-review';
+import { type AnnualReview, reviewStates } from './rules.ts';
+
+export const annualReview: RecordType<AnnualReview> = {
+  name: 'annual-review',
+  path: 'annual-reviews',
+  idField: 'no',
+  prefix: 'AR-',
+  fields: {
+    year: { kind: 'text', max: 100 },
+    contract: { kind: 'contract' },
+    state: { kind: 'choice', values: reviewStates },
+  },
+  title: 'year',
+  permissions: { read: 'report.read', write: 'report.seal' },
+  indexes: ['year', 'contract', 'state'],
+  unique: ['year'],
+  newestFirst: true,
+  labels: { en, 'zh-CN': zhCN },
+  isOpen: ({ state }) => state === 'awaitingSignature' || state === 'accepting',
+  erasure: { signedIn: reviewStates.filter((state) => state !== 'returned') },
+};
+
+export const records = { annualReviews: annualReview };

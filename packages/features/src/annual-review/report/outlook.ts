@@ -1,0 +1,163 @@
+/** What the year was worth, and what comes next. */
+
+import type { Block, Cell } from '@perennial/documents/page/model';
+import { tableOr } from '@perennial/documents/quarterly-report/blocks';
+import { targetText } from '@perennial/i18n/what-if';
+import { label } from '@perennial/messages/labels';
+import type { Benefit, CostBenefit, ValueLine } from '../rules.ts';
+import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
+
+const basisOf = (
+  { kind }: ValueLine,
+  { downtime }: CostBenefit,
+  { a, span, amount }: AnnualFormatter,
+): string => {
+  if (kind !== 'downtime') return a(`basis.${kind}`);
+  if (!downtime) return a('basis.noDowntime');
+  return a('basis.downtime', {
+    allowed: span(downtime.allowedMs),
+    down: span(downtime.downMs),
+    cost: amount(downtime.costPerHour),
+  });
+};
+
+export const valueSection: SectionOf = ({ value, services }, fmt) => {
+  const { a, amount } = fmt;
+  const table = (title: string, lines: (ValueLine | Benefit)[], sum: number): Block => ({
+    kind: 'table',
+    columns: [
+      { title, share: 26 },
+      { title: a('assumption') },
+      { title: fmt.t('amount'), align: 'end', share: 22 },
+    ],
+    rows: lines.map((line) => [
+      ...('kind' in line
+        ? [a(`value.${line.kind}`), basisOf(line, value, fmt)]
+        : [line.what, line.assumption]),
+      amount(line.amount),
+    ]),
+    total: [fmt.t('total'), '', amount(sum)],
+  });
+  const unpriced = services.filter(
+    ({ rate, used, evidenceCount }) => rate === undefined && used + evidenceCount > 0,
+  );
+  const names = new Intl.ListFormat(fmt.lang).format(
+    unpriced.map(({ service }) => label(fmt.lang, 'service', service)),
+  );
+  // While a delivered service has no price, the difference would understate what the customer got.
+  const isComplete = unpriced.length === 0 && value.costs[0]?.amount !== undefined;
+  const text = isComplete
+    ? a('balance', { amount: amount(value.benefit - value.cost) })
+    : a('unpriced', { names });
+  const balance: Block[] = isComplete || names ? [{ kind: 'text', text }] : [];
+  return {
+    title: a('value'),
+    lead: a('valueLead'),
+    blocks: [
+      table(a('cost'), value.costs, value.cost),
+      table(a('benefit'), value.benefits, value.benefit),
+      ...balance,
+    ],
+  };
+};
+
+export const counterpartsSection: SectionOf = ({ counterparts }, { a, t, name }) => ({
+  title: a('counterparts'),
+  blocks: [
+    tableOr(a('noCounterparts'), {
+      columns: [t('module'), a('vendor'), t('customer')].map((title) => ({ title })),
+      rows: counterparts.map(({ module, vendor, customer }) => [
+        module === '*' ? a('allModules') : name('module', module),
+        vendor,
+        customer,
+      ]),
+    }),
+  ],
+});
+
+export const planSection: SectionOf = ({ actions, plan }, { a, t }) => ({
+  title: a('plan'),
+  lead: a('planLead', { done: actions.filter(({ state }) => state === 'done').length, all: actions.length }),
+  blocks: [
+    tableOr(a('noPlan'), {
+      columns: [
+        { title: t('no'), share: 11 },
+        { title: t('action') },
+        { title: t('owner'), share: 16 },
+        { title: t('dueOn'), share: 14 },
+      ],
+      rows: [
+        ...actions
+          .filter(({ state }) => state === 'open')
+          .map(({ no, what, owner, dueOn }) => [no, what, owner.name, dueOn]),
+        ...plan.map(({ what, ownerName, dueOn }) => [a('new'), what, ownerName, dueOn]),
+      ],
+    }),
+  ],
+});
+
+/** `chosen` counts from 1. */
+export const renewalSection =
+  (chosen: number | undefined): SectionOf =>
+  ({ renewal, contract }, fmt) => {
+    const [{ a, t, amount, lang }, { actual, options }] = [fmt, renewal];
+    const names = options.map(({ name = a('option.keep') }, i) => `${i + 1}. ${name}`);
+    const cells = ({ pct, met, due, credits }: typeof actual): Cell[] => [
+      `${fmt.share(pct)} (${met}/${due})`,
+      amount(credits),
+    ];
+    const lines = options.flatMap(({ targets }, option) => targets.map((line) => ({ ...line, option })));
+    const targets = [
+      ...Map.groupBy(lines, ({ modules = [], level, clock }) => `${modules}/${level}/${clock}`).values(),
+    ]
+      .flatMap((same) => (same[0] ? { ...same[0], same } : []))
+      .toSorted(
+        (one, other) =>
+          String(one.modules ?? '').localeCompare(String(other.modules ?? '')) ||
+          one.level.localeCompare(other.level),
+      );
+    return {
+      title: a('renewal'),
+      lead: [
+        a('renewalLead', { term: a('dates', renewal) }),
+        ...(renewal.isAmendment ? [a('amendment')] : []),
+        ...(renewal.carriedCredits ? [a('carriedCredits', { amount: amount(renewal.carriedCredits) })] : []),
+      ].join(' '),
+      blocks: [
+        {
+          kind: 'table',
+          columns: [{ title: a('option') }, ...numeric(a('attainment'), a('ticketCredits'), a('nextFee'))],
+          rows: [
+            [a('actual'), ...cells(actual), amount(contract.annualFee?.amount)],
+            ...options.map((option, i): Cell[] => [
+              i + 1 === chosen ? { text: `${names[i]}`, tone: 'good', note: a('chosen') } : `${names[i]}`,
+              ...cells(option),
+              {
+                text: amount(option.fee),
+                ...(option.feeChangePct !== 0 && {
+                  note: `${option.feeChangePct > 0 ? '+' : ''}${option.feeChangePct}\u00a0%`,
+                }),
+              },
+            ]),
+          ],
+        },
+        {
+          kind: 'table',
+          caption: a('targets'),
+          columns: [t('slaTarget'), ...names].map((title) => ({ title })),
+          rows: targets.map(({ level, clock, modules, same }) => [
+            {
+              text: `${level} ${fmt.clock(clock)}`,
+              ...(modules && { note: modules.map((id) => fmt.name('module', id)).join(', ') }),
+            },
+            ...options.map((_, i) =>
+              targetText(
+                same.find(({ option }) => option === i),
+                lang,
+              ),
+            ),
+          ]),
+        },
+      ],
+    };
+  };

@@ -1,0 +1,117 @@
+/** How good the service was: service levels, satisfaction and root causes. */
+
+import type { Cell } from '@perennial/documents/page/model';
+import { tableOr } from '@perennial/documents/quarterly-report/blocks';
+import { attainmentSection } from '@perennial/documents/quarterly-report/promises';
+import { metrics } from '@perennial/domain/metrics/dictionary';
+import type { MetricId } from '@perennial/domain/metrics/rules';
+import { coveredCell } from '@perennial/i18n/coverage';
+import { problemMessages } from '@perennial/messages/problem';
+import { type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';
+import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
+
+export const figureText = (figures: readonly Measure[], metric: MetricId, fmt: AnnualFormatter): string => {
+  const { value = null, currency, of } = figures.find((one) => one.metric === metric) ?? {};
+  if (value === null) return fmt.t('noData');
+  const text = fmt.value(metrics[metric].unit, value, currency);
+  return of ? `${text} (${of.part}/${of.whole})` : text;
+};
+
+export const availabilityCell = ({ availabilityPct, coverage }: PeriodFigures, { lang }: AnnualFormatter) =>
+  coveredCell({ value: availabilityPct, coverage }, lang);
+
+const alsoShown: readonly MetricId[] = [
+  'handling-efficiency',
+  'first-contact-resolution',
+  'reopen-rate',
+  'change-success-rate',
+  'rollback-success-rate',
+];
+
+export const quartersSection: SectionOf = (report, fmt) => {
+  const { quarters, whole, availabilityTarget: target } = report;
+  const [{ a, t }, periods] = [fmt, [...quarters, whole]];
+  const availability = (period: PeriodFigures): Cell => ({
+    ...availabilityCell(period, fmt),
+    ...(target !== undefined && (period.availabilityPct ?? target) < target && { tone: 'bad' }),
+    ...(!period.coverage &&
+      period.unknownMs >= 60_000 && { note: a('unknownTime', { time: fmt.span(period.unknownMs) }) }),
+  });
+  const rows: Cell[][] = [
+    ...periodMetrics.map((id) => [
+      fmt.localized(metrics[id].name),
+      ...periods.map(({ figures }) => figureText(figures, id, fmt)),
+    ]),
+    [
+      {
+        text: a('availability'),
+        ...(target !== undefined && { note: a('availabilityTarget', { target: String(target) }) }),
+      },
+      ...periods.map(availability),
+    ],
+    [t('credits'), ...periods.map(({ credits }) => fmt.amount(credits))],
+  ];
+  return {
+    title: a('quarters'),
+    blocks: [
+      {
+        kind: 'table',
+        columns: [
+          { title: t('metric') },
+          ...numeric(...quarters.map(({ name }) => name.replace('..', ' – ')), a('wholeYear')),
+        ],
+        rows,
+      },
+      { kind: 'heading', text: t('attainment') },
+      ...attainmentSection(report, fmt).blocks,
+      { kind: 'heading', text: a('yearMetrics') },
+      {
+        kind: 'facts',
+        facts: alsoShown.map((id) => [fmt.localized(metrics[id].name), figureText(whole.figures, id, fmt)]),
+      },
+    ],
+  };
+};
+
+export const satisfactionSection: SectionOf = ({ satisfaction, whole }, fmt) => {
+  const { a } = fmt;
+  const cells = ({ invited, answered, responsePct, mean }: Omit<typeof satisfaction, 'surveys'>): Cell[] => [
+    `${fmt.share(responsePct)} (${answered}/${invited})`,
+    mean?.toFixed(2) ?? fmt.t('noData'),
+  ];
+  return {
+    title: a('satisfaction'),
+    together: true,
+    blocks: [
+      tableOr(a('noSurveys'), {
+        columns: [
+          { title: a('survey') },
+          { title: a('date') },
+          ...numeric(a('responseRate'), a('meanScore')),
+        ],
+        rows: satisfaction.surveys.map((one) => [one.no, fmt.date(one.openedAt), ...cells(one)]),
+        total: [a('wholeYear'), '', ...cells(satisfaction)],
+      }),
+      { kind: 'text', text: a('ticketRatings', { value: figureText(whole.figures, 'satisfaction', fmt) }) },
+    ],
+  };
+};
+
+const tones = { effective: 'good', recurred: 'bad', inconclusive: 'open' } as const;
+
+export const causesSection: SectionOf = ({ problems }, { a, lang }) => {
+  const p = problemMessages(lang);
+  const rows = problems.map(({ no, title, incidents, category, statement, actions, effect }): Cell[] => [
+    { text: `${no} ${title}`, note: a('incidents', { count: incidents }) },
+    { text: category ? p(`category.${category}`) : a('causeUnknown'), ...(statement && { note: statement }) },
+    actions.map(({ what, done }) => (done ? what : a('actionOpen', { what }))).join('; ') || '–',
+    effect ? { text: p(`result.${effect}`), tone: tones[effect] } : a('notChecked'),
+  ]);
+  const columns = [
+    { title: a('problem'), share: 27 },
+    { title: p('rootCause'), share: 29 },
+    { title: p('actions'), share: 29 },
+    { title: p('effect') },
+  ];
+  return { title: a('rootCauses'), blocks: [tableOr(a('noProblems'), { columns, rows })] };
+};

@@ -1,0 +1,219 @@
+/** The annual review of a contract year, and the renewal that it proposes. Money is in minor units, instants are epoch ms. */
+
+import type { Attainment } from '@perennial/domain/attainment/rules';
+import type { LevelTerms } from '@perennial/domain/contract/rules';
+import type { Corrects } from '@perennial/domain/correction/rules';
+import type { Coverage } from '@perennial/domain/coverage/rules';
+import type { Entitlement, ServiceKey } from '@perennial/domain/entitlement/rules';
+import type { FeeAdjustment } from '@perennial/domain/fee/rules';
+import type { MetricId } from '@perennial/domain/metrics/rules';
+import type { Evidence } from '@perennial/domain/obligation/rules';
+import type {
+  ActionFact,
+  Figure,
+  QuarterFacts,
+  QuarterNames,
+} from '@perennial/domain/quarterly-report/rules';
+import type { Target } from '@perennial/domain/sla/policy/rules';
+import type { Level } from '@perennial/domain/ticket/rules';
+import type { DateRange } from '@perennial/domain/time/rules';
+import type { Obligation } from '../contract-year/rules.ts';
+import type { CauseCategory } from '../problem/rules.ts';
+
+export const annualReviewSubject = 'annualreview';
+
+/** Changes to the SLA that would otherwise apply next year. They take effect in this order. */
+export type Scenario = {
+  /** The name of a phase whose targets apply to every module. */
+  wholeSystem?: string | undefined;
+  /** Scales every target: 50 halves them. */
+  targetPercent?: number | undefined;
+  roundTheClock?: boolean | undefined;
+  /** Sets a target, or adds one. */
+  targets?: { level: Level; clock: string; target: Target }[] | undefined;
+};
+
+export type Replay = {
+  due: number;
+  met: number;
+  /** Null if nothing was due. */
+  pct: number | null;
+  /** For the breaches of tickets, within the caps and before any waiver. */
+  credits: number;
+  attainment: Attainment[];
+};
+
+/** `modules` is absent for the targets of all the others. */
+export type TargetLine = Pick<LevelTerms['clocks'][number], 'target' | 'hours'> & {
+  level: Level;
+  clock: string;
+  modules?: string[] | undefined;
+};
+
+export type WhatIf = Replay & { targets: TargetLine[] };
+
+export type OptionInput = Scenario & { name: string; feeChangePct: number };
+
+/** The first option has no name and keeps the SLA. */
+export type RenewalOption = WhatIf & {
+  name?: string | undefined;
+  scenario: Scenario;
+  feeChangePct: number;
+  fee?: number | undefined;
+};
+
+export type Benefit = { what: string; amount: number; assumption: string };
+export type PlannedAction = { what: string; owner: string; dueOn: string };
+
+/** What the vendor adds to the facts. */
+export type ReviewInput = {
+  summary?: string | undefined;
+  downtimeCostPerHour?: number | undefined;
+  benefits: Benefit[];
+  plan: PlannedAction[];
+  options: OptionInput[];
+};
+
+export type Measure = Omit<Figure, 'evidence'>;
+
+export type PeriodFigures = {
+  name: string;
+  figures: Measure[];
+  /** Null: not measured. */
+  availabilityPct: number | null;
+  /** Of `availabilityPct`. Absent from reports of store format 6. */
+  coverage?: Coverage;
+  unknownMs: number;
+  credits: number;
+};
+
+export const periodMetrics: readonly MetricId[] = [
+  'tickets-opened',
+  'sla-attainment',
+  'first-response-time',
+  'resolution-time',
+];
+
+export type ServiceLine = {
+  service: ServiceKey;
+  included?: boolean | undefined;
+  unit?: Entitlement['unit'] | undefined;
+  promised?: number | undefined;
+  used: number;
+  billed: number;
+  rate?: number | undefined;
+  obligations: Pick<Obligation, 'kind' | 'site' | 'dueOn' | 'state' | 'late'>[];
+  /** The newest `reviewLimits.evidence` of `evidenceCount`. */
+  evidence: Pick<Evidence, 'id' | 'title' | 'at' | 'basis' | 'link' | 'demo'>[];
+  evidenceCount: number;
+};
+
+export const valueKinds = ['fee', 'billed', 'credits', 'services', 'downtime', 'recommendations'] as const;
+
+/** `amount` is absent if the data or the assumption for it is. */
+export type ValueLine = { kind: (typeof valueKinds)[number]; amount?: number | undefined };
+
+export type CostBenefit = {
+  costs: ValueLine[];
+  benefits: (ValueLine | Benefit)[];
+  cost: number;
+  benefit: number;
+  downtime?: { costPerHour: number; allowedMs: number; downMs: number } | undefined;
+};
+
+export type RootCause = {
+  no: string;
+  title: string;
+  incidents: number;
+  category?: CauseCategory | undefined;
+  statement?: string | undefined;
+  actions: { what: string; done: boolean }[];
+  effect?: 'effective' | 'recurred' | 'inconclusive' | undefined;
+};
+
+type Answers = { invited: number; answered: number; responsePct: number | null; mean: number | null };
+
+export type Satisfaction = Answers & { surveys: (Answers & { no: string; openedAt: number })[] };
+
+export type AnnualReport = {
+  corrects?: Corrects | undefined;
+  v: 1;
+  contract: QuarterFacts['contract'];
+  year: DateRange & { id: string };
+  /** The data is as of this instant: the year's end, unless the report was made before it. */
+  until: number;
+  isFinal: boolean;
+  /** It contains a demo's generated history. */
+  demo: boolean;
+  currency: string;
+  names: QuarterNames;
+  summary?: string | undefined;
+  services: ServiceLine[];
+  whole: PeriodFigures;
+  quarters: PeriodFigures[];
+  attainment: Attainment[];
+  availabilityTarget?: number | undefined;
+  satisfaction: Satisfaction;
+  problems: RootCause[];
+  value: CostBenefit;
+  concessions?: QuarterFacts['concessions'];
+  counterparts: { module: string; vendor: string; customer: string }[];
+  /** The improvement actions that were open at some time in the year. */
+  actions: ActionFact[];
+  plan: (PlannedAction & { ownerName: string })[];
+  renewal: DateRange & {
+    /** The term goes on, so the proposal amends this contract. */
+    isAmendment: boolean;
+    /** Absent if the contract has no formula. */
+    feeAdjustment?: FeeAdjustment | undefined;
+    /** The contract version that would be in force on `from`. */
+    version?: number | undefined;
+    /** Credits that are deducted from the next fee. */
+    carriedCredits?: number | undefined;
+    actual: Replay;
+    options: RenewalOption[];
+  };
+};
+
+export const reviewStates = [
+  'awaitingSignature',
+  'returned',
+  'signed',
+  'accepting',
+  'accepted',
+  'declined',
+] as const;
+
+export type Signer = { name: string; role: string; at: number; id: string };
+
+export type AnnualReview = {
+  tenant: string;
+  customer: string;
+  /** Such as `AR-1001`. */
+  no: string;
+  /** The contract year's id. */
+  year: string;
+  contract: string;
+  state: (typeof reviewStates)[number];
+  input: ReviewInput;
+  /** An `AnnualReport` as canonical JSON, and its SHA-256. */
+  text: string;
+  hash: string;
+  approval?: string | undefined;
+  signers: Signer[];
+  /** Why it was returned, or why the proposal was not accepted. */
+  remark?: string | undefined;
+  /** `option` counts from 1. `round` tells repeated attempts apart. */
+  choice?:
+    | { option: number; round: number; approval?: string | undefined; signer?: Signer | undefined }
+    | undefined;
+  decidedAt?: number | undefined;
+  /** Next year's contract, as a file that can be applied. */
+  draft?: Record<string, unknown> | undefined;
+  openedAt: number;
+  rev: number;
+};
+
+export const reviewLimits = { evidence: 40, problems: 100, options: 3, daysAhead: 120 } as const;
+
+export const reportOf = ({ text }: Pick<AnnualReview, 'text'>): AnnualReport => JSON.parse(text);

@@ -1,0 +1,83 @@
+import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
+import { capped, fact, maxLines, siteName, superseded, timeText } from '@perennial/feature-kit/gate/facts';
+import { explain } from '@perennial/messages/explain';
+import { localizeFindings } from '@perennial/messages/findings';
+import { label } from '@perennial/messages/labels';
+import { storedIn } from '@perennial/messages/stored/read';
+import { everyItem } from '@perennial/store/every-item';
+import type { Describe } from '../../../gate.ts';
+import { nameOf } from '../../../people/actions/name-of.ts';
+import { acceptedRisks } from '../../../upgrade/api/index.ts';
+
+export const describeUpgrade: Describe = async (store, scope, { no, subject, record }) => {
+  // Its statement lists the whole loss.
+  if (record.type === lossRecordType) return undefined;
+  const run = await store.upgrades.get(scope, subject.id);
+  const stored = run && (await store.upgrades.plan(run.tenant, run.planHash));
+  if (!run || !stored) return undefined;
+  const { risk, release, approvals, planHash } = run;
+  const { reason, impact, recipe, checks = [], regression = [], invariants = [] } = stored.plan;
+  const steps = [...Object.values(recipe).flat(), ...checks, ...regression, ...invariants];
+  const warnings = (await store.upgrades.warnings(run)).find((one) => one.planHash === planHash);
+  const sites = await everyItem((page) => store.siteUpgrades.list(scope, run.no, page));
+  const live = sites.filter(({ wave }) => wave > 0);
+  const names = await Promise.all(live.slice(0, maxLines).map(({ site }) => siteName(store, scope, site)));
+  const rehearsals = await Promise.all(
+    sites
+      .filter(({ wave }) => wave === 0)
+      .map(async (one) => ({ ...one, site: await siteName(store, scope, one.site) })),
+  );
+  const risks = await Promise.all(
+    (await acceptedRisks(store, run, sites)).map(async (one) => ({
+      ...one,
+      site: one.site && (await siteName(store, scope, one.site)),
+      name: await nameOf(store, scope, one.by),
+    })),
+  );
+  return (d, locale) => {
+    const titles = new Map(
+      steps.flatMap(({ id, title }) => (title ? [[id, locale === 'en' ? title.en : title.zh]] : [])),
+    );
+    const inWords = (text: string): string => explain(d, storedIn(locale, text), titles);
+    const warned = localizeFindings(warnings?.items ?? [], locale);
+    return [
+      ...(approvals.some((one) => one.no === no && one.planHash !== planHash) ? superseded(d) : []),
+      ...fact(d('change.risk'), label(locale, 'riskClass', risk)),
+      ...fact(d('basis.release'), `${release.product}@${release.version}`),
+      ...fact(d('basis.sites'), capped(d, names, live.length).join(', ')),
+      ...fact(
+        d('basis.warnings'),
+        ...capped(
+          d,
+          warned.map(({ message, remedy }) => `${message} ${remedy}`),
+          warnings?.total,
+        ),
+      ),
+      ...fact(d('basis.reason'), reason),
+      ...fact(d('change.impact'), impact),
+      ...rehearsals.flatMap(({ site, steps: done }) =>
+        fact(
+          d('basis.rehearsalAt', { site }),
+          ...done.map(({ id, stage, verdict, evidence }) =>
+            [
+              label(locale, 'siteStage', stage),
+              titles.get(id) ?? id,
+              label(locale, 'verdict', verdict),
+              inWords(evidence),
+            ]
+              .filter(Boolean)
+              .join(' · '),
+          ),
+        ),
+      ),
+      ...risks.flatMap(({ site, finding, evidence, name, at, reason: why }) =>
+        fact(
+          d('risk.title'),
+          [site, titles.get(finding) ?? finding].filter(Boolean).join(' · '),
+          inWords(evidence),
+          d('risk.acceptedBecause', { name, time: timeText(at), reason: why }),
+        ),
+      ),
+    ];
+  };
+};

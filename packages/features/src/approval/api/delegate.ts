@@ -1,0 +1,44 @@
+import { delegateBody } from '@perennial/domain/approval/schema';
+import { invalidField } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
+import { idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
+import type { Routes } from '../../api-deps.ts';
+import { findPerson } from '../../people/actions/name-of.ts';
+import { giveApproval } from './command.ts';
+import { findApproval, requirePerson, tag } from './find.ts';
+import { approvalSchema } from './responses.ts';
+import { approvalView } from './view.ts';
+
+export const delegateRoute: Routes = (app, deps) => {
+  const { store, now, urls } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/approvals/:no/delegate',
+    permission: 'approval.sign',
+    summary: 'Delegate a signing role for a period',
+    description: 'The delegate signs on the caller’s behalf and cannot delegate further.',
+    tag,
+    body: delegateBody,
+    keyed: true,
+    response: approvalSchema,
+    handle: async (c, { readBody }) => {
+      const { scope, receivedAt } = c.var;
+      requirePerson(scope);
+      const record = await findApproval(store, scope, c.req.param('no'));
+      const key = idempotencyKey(c);
+      const { to, since, ...body } = await readBody();
+      const person = await findPerson(store, scope, to);
+      if (!person) {
+        const message = msg('person.notFound', { person: to });
+        throw invalidField('/to', 'unknown', message);
+      }
+      const what = {
+        name: 'delegate',
+        body: { ...body, to: { id: to, name: person.name }, ...(since === undefined ? {} : { since }) },
+      } as const;
+      await giveApproval(deps, scope, record, what, { key, receivedAt });
+      return c.json(approvalView(await findApproval(store, scope, record.no), scope, urls, now()));
+    },
+  });
+};

@@ -1,0 +1,53 @@
+import type { ApprovalRecord, Refusal } from '@perennial/domain/approval/rules';
+import { refusals } from '@perennial/domain/approval/rules';
+import { concessionSubject } from '@perennial/domain/concession/schema';
+import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Verdict } from '@perennial/domain/signature/rules';
+import { msg } from '@perennial/messages/message';
+import type { ApprovalDeps, IntakeDeps } from '../../api-deps.ts';
+import type { Store } from '../../store.ts';
+import { ownCommand } from './own-gate.ts';
+
+export const tag = 'Approvals';
+
+/** @throws DomainError `notFound` when absent or another's. */
+export const findApproval = async (store: Store, scope: Scope, no: string): Promise<ApprovalRecord> => {
+  const record = await store.approvals.get(scope, no);
+  if (!record) throw notFound(msg('approval.notFound', { no }));
+  return record;
+};
+
+/** Approving and signing are a person's; a key that acts for nobody has no name to do it with. */
+export const requirePerson = ({ actor }: Scope): void => {
+  if (actor.kind !== 'person' && actor.kind !== 'customer')
+    throw new DomainError('auth.forbidden', msg('approval.personRequired'));
+};
+
+export const ruleError = (refusal: Refusal): DomainError =>
+  refusedBy('approval.refused', refusal, refusals[refusal]);
+
+/** @throws DomainError where what is approved tells the approval itself. */
+export const requireNotOwn = (record: ApprovalRecord): void => {
+  if (ownCommand(record) !== undefined) throw ruleError('subject.own');
+};
+
+export const approvalDeps = ({ approvals }: IntakeDeps): ApprovalDeps => {
+  if (!approvals) throw new DomainError('flow.unavailable', msg('approval.notConfigured'));
+  return approvals;
+};
+
+/** A stale concession can only be rejected. */
+export const requireCurrent = async (
+  store: Store,
+  scope: Scope,
+  { no, subject }: ApprovalRecord,
+  verdict: Verdict,
+): Promise<void> => {
+  if (
+    subject.type === concessionSubject &&
+    verdict === 'approve' &&
+    (await store.concessions.isStale(scope, no))
+  )
+    throw refusedBy('approval.refused', 'signature.stale', msg('concession.stale', { no }));
+};

@@ -1,0 +1,76 @@
+import { policies } from '@perennial/domain/approval/policies';
+import { requestBody } from '@perennial/domain/approval/schema';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
+import { bodyHash, idempotencyKey } from '@perennial/service-kit/idempotency';
+import { route } from '@perennial/service-kit/route';
+import { approvalWorkflowId } from '@perennial/temporal/ids';
+import type { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { nameOf } from '../../people/actions/name-of.ts';
+import { requirePerson, tag } from './find.ts';
+import { ownCommand } from './own-gate.ts';
+import { approvalSchema } from './responses.ts';
+import { approvalView } from './view.ts';
+
+type Asked = Pick<z.output<typeof requestBody>, 'subject' | 'gate'>;
+
+const checkGate = (asked: Asked): void => {
+  const remedy = ownCommand(asked);
+  if (remedy === undefined) return;
+  const message = msg('approval.gateReserved', { gate: asked.gate, type: asked.subject.type, remedy });
+  throw invalidField('/gate', 'reserved', message);
+};
+
+export const requestRoute: Routes = (app, { store, now, urls, wake }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/approvals',
+    permission: 'approval.request',
+    summary: 'Request approval of a record version',
+    description: 'The policy is given by name. The caller becomes the author.',
+    tag,
+    body: requestBody,
+    keyed: true,
+    statuses: { 201: 'The approval', 409: 'An approval for this subject and gate is already open' },
+    response: approvalSchema,
+    handle: async (c, { readBody }) => {
+      const { scope, receivedAt } = c.var;
+      requirePerson(scope);
+      const key = idempotencyKey(c);
+      const body = await readBody();
+      checkGate(body);
+      const { policy, window, ...rest } = body;
+      if (!(await store.registers.get(scope, 'customers', body.customer))) {
+        const message = msg('customer.notFound', { customer: body.customer });
+        throw invalidField('/customer', 'unknown', message);
+      }
+      if (window && window.to <= now()) {
+        const message = msg('approval.windowOver');
+        throw invalidField('/window/to', 'past', message);
+      }
+      const { tenant, actor } = scope;
+      const asked = await store.approvals.request(
+        scope,
+        {
+          ...rest,
+          tenant,
+          policy: policies[policy],
+          author: { id: actor.id, name: await nameOf(store, scope, actor.id) },
+          openedAt: receivedAt,
+          ...(window ? { window } : {}),
+        },
+        {
+          workflowIdOf: (no) => approvalWorkflowId(tenant, no),
+          ...(key === undefined ? {} : { request: { key, bodyHash: bodyHash(body) } }),
+        },
+      );
+      if (asked.kind === 'conflict')
+        throw new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
+      if (asked.kind === 'open')
+        throw new DomainError('approval.open', msg('approval.inProgress', { no: asked.no }));
+      wake();
+      return c.json(approvalView(asked.record, scope, urls, now()), 201);
+    },
+  });
+};

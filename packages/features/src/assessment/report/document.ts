@@ -1,0 +1,111 @@
+import type { Block, Cell, PrintedDocument, Rich } from '@perennial/documents/page/model';
+import { localDate } from '@perennial/domain/contract/local-date';
+import { assessmentMessages, figureText } from '@perennial/messages/assessment';
+import type { Locale } from '@perennial/messages/translate';
+import { type Assessment, type Finding, figuresOf, paybackMonths, siteFigures, totalsOf } from '../rules.ts';
+
+const tones = { good: 'good', fair: 'open', poor: 'bad', low: 'good', medium: 'open', high: 'bad' } as const;
+
+export const assessmentDocument = (of: Assessment, hash: string, lang: Locale): PrintedDocument => {
+  const t = assessmentMessages(lang);
+  const { no, kind, state, topics, findings, signature } = of;
+  const currency = new Intl.NumberFormat(lang, {
+    style: 'currency',
+    currency: of.currency,
+    trailingZeroDisplay: 'stripIfInteger',
+  });
+  const money = (minor: number): string =>
+    currency.format(minor / 10 ** (currency.resolvedOptions().maximumFractionDigits ?? 2));
+  const day = (at: number): string => localDate(of.timeZone, at);
+  const amounts = (one: Pick<Finding, 'cost' | 'annualBenefit'>): [string, string, string] => {
+    const n = paybackMonths(one);
+    return [money(one.cost), money(one.annualBenefit), n === null ? '–' : t('months', { n })];
+  };
+  const risk = (one: Finding): Rich => ({ text: t(`risk.${one.risk}`), tone: tones[one.risk] });
+  const paragraphs = (text = ''): Block[] => text.split(/\n+/).map((line) => ({ kind: 'text', text: line }));
+  const amountTitles = [t('cost'), t('annualBenefit'), t('payback')];
+  const totals = amounts(totalsOf(findings));
+  const topicTable: Block = {
+    kind: 'table',
+    columns: [
+      { title: t('topic'), share: 30 },
+      { title: t('rating'), share: 13 },
+      { title: t('figures'), share: 27 },
+      { title: t('note') },
+    ],
+    rows: topics.map(({ id, rating, note = '' }): Cell[] => [
+      { text: t(`topic.${id}`), note: t(`question.${id}`) },
+      rating === undefined
+        ? '–'
+        : { text: t(`rating.${rating}`), ...(rating !== 'notApplicable' && { tone: tones[rating] }) },
+      figuresOf(id)
+        .map(
+          (figure) => `${t(`figure.${figure}`)}: ${figureText(t, siteFigures[figure], of.figures[figure])}`,
+        )
+        .join(' · '),
+      note,
+    ]),
+  };
+  const findingTable: Block = {
+    kind: 'table',
+    columns: [
+      { title: t('recommendation'), share: 42 },
+      { title: t('risk') },
+      ...amountTitles.map((title) => ({ title, align: 'end' as const })),
+    ],
+    rows: findings.map((one, i) => [`${i + 1}. ${one.recommendation}`, risk(one), ...amounts(one)]),
+    total: ['', '', ...totals],
+  };
+  const details = findings.flatMap((one, i): Block[] => [
+    { kind: 'heading', text: `${i + 1}. ${one.title}` },
+    ...paragraphs(one.observation),
+    {
+      kind: 'facts',
+      facts: [
+        [t('topic'), t(`topic.${one.topic}`)],
+        [t('risk'), risk(one)],
+        [t('recommendation'), one.recommendation],
+        [t('assumptions'), one.assumptions],
+        [t('withinDays'), `${one.withinDays}`],
+      ],
+    },
+  ]);
+  return {
+    lang,
+    no,
+    kind: t(`kind.${kind}`),
+    title: of.siteName,
+    status: { text: t(`state.${state}`), tone: state === 'delivered' ? 'good' : 'open' },
+    facts: [
+      [t('customer'), of.customerName],
+      [t('contract'), of.contract],
+      [t('period'), `${day(of.from)} – ${day(of.to)}`],
+      [t('effort'), t('unit.hours', { value: of.hours })],
+    ],
+    figures: [
+      { value: `${findings.length}`, label: t('findings') },
+      ...totals.map((value, i) => ({ value, label: amountTitles[i] ?? '' })),
+    ],
+    sections: [
+      { title: t('summary'), blocks: paragraphs(of.summary) },
+      { title: t('topics'), blocks: [topicTable] },
+      {
+        title: t('findings'),
+        blocks: findings.length === 0 ? paragraphs(t('noFindings')) : [findingTable, ...details],
+      },
+    ],
+    proof: {
+      title: t('proof'),
+      lead: t('proof.lead'),
+      hash,
+      facts: [
+        [
+          t('signedBy'),
+          signature ? { text: `${signature.name} · ${day(signature.at)}`, note: signature.id } : '–',
+        ],
+        [t('hash'), { text: hash, code: true }],
+      ],
+    },
+    pages: t('pages').split('|'),
+  };
+};

@@ -1,0 +1,46 @@
+import { narrowedTo } from '@perennial/domain/access/period';
+import { rule } from '@perennial/domain/input/rule';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { sealedEventSchema } from './responses.ts';
+
+const instant = z.iso
+  .datetime({ offset: true, ...rule('input.timestamp') })
+  .transform((iso) => Date.parse(iso));
+
+const question = z
+  .strictObject({
+    stream: z.string().max(200).optional().describe('One record, such as `ticket/T-1001`'),
+    actor: z.string().max(200).optional().describe('The actor’s id'),
+    action: z.string().max(200).optional().describe('Such as `ticket.acknowledged`'),
+    from: instant.optional().describe('Events at or after this time'),
+    to: instant.optional().describe('Events before this time'),
+    limit: z.coerce.number().int().min(1).max(500).default(100),
+    cursor: z.string().max(200).optional(),
+  })
+  .refine(({ from, to }) => from === undefined || to === undefined || from < to, {
+    path: ['to'],
+    ...rule('input.afterFrom', { from: 'from' }),
+  });
+
+export const auditEventsRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/audit/events',
+    permission: 'audit.read',
+    summary: 'List sealed audit events in log order',
+    description:
+      'Each has its leaf index and hash. `values` holds the texts behind its commitments, except erased ones.',
+    tag: 'Audit trail',
+    query: question,
+    statuses: { 200: 'A page of events' },
+    response: page(sealedEventSchema),
+    handle: async (c, { readQuery }) => {
+      const { scope } = c.var;
+      const { from, to, ...asked } = readQuery();
+      return c.json(await store.audit.list(scope, { ...asked, ...narrowedTo(scope, { from, to }) }));
+    },
+  });
+};

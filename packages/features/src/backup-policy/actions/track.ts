@@ -1,0 +1,49 @@
+import { isoIn } from '@perennial/domain/calendar/iso';
+import type { UseCaseDeps } from '../../deps.ts';
+import { attempt, bilingual, openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
+import type { BackupPolicy } from '../records.ts';
+import { backupStatus } from '../rules/status.ts';
+
+const track = async (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> => {
+  const { store } = deps;
+  const { tenant, id, ticket, episodes, evidence } = policy;
+  const { state, needsTicket } = backupStatus(policy, deps.now());
+  if (needsTicket === (ticket !== undefined)) return;
+  const scope = systemScope(tenant);
+  const site = await store.registers.get(scope, 'sites', id);
+  if (!site) return;
+  const key = `backup/${id}/${episodes + 1}`;
+  const save = (action: string, changed: Partial<BackupPolicy>) =>
+    store.backupPolicies.update(scope, id, (old) =>
+      old.episodes === episodes && old.ticket === ticket
+        ? { record: { ...old, ...changed }, action }
+        : undefined,
+    );
+
+  if (ticket !== undefined) {
+    await endSystemTicket(deps, scope, ticket, {
+      id: `${key}/ended`,
+      reason: bilingual((t) => t('backup.recovered', { site: site.name })),
+    });
+    await save('recovered', { ticket: undefined, episodes: episodes + 1 });
+    return;
+  }
+  const last = evidence?.lastGoodAt === undefined ? '–' : isoIn(site.timeZone)(evidence.lastGoodAt);
+  const detail = state === 'failed' ? (evidence?.error ?? evidence?.backups[0]?.detail ?? '') : '';
+  const opened = await openFindingTicket(deps, scope, {
+    key,
+    site: id,
+    source: 'backup-policy',
+    level: 'P2',
+    title: (t) => t('backup.title', { site: site.name }),
+    text: (t) => t('backup.text', { site: site.name, state, last, detail }),
+  });
+  await save('breached', { ticket: opened });
+};
+
+/** Opens one ticket when a site's backups become late or fail, and ends it at the next good backup. */
+export const trackBackups = (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> =>
+  attempt(deps, 'open or end the backup ticket', { tenant: policy.tenant, site: policy.id }, () =>
+    track(deps, policy),
+  );

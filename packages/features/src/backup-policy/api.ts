@@ -1,0 +1,178 @@
+/** Backup policies, and the evidence that sites send. */
+
+import { invalidField } from '@perennial/domain/errors';
+import { closed } from '@perennial/domain/input/closed';
+import { reasonText } from '@perennial/domain/reason/schema';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { readFileText } from '@perennial/feature-kit/http/read-file';
+import { readPolicy, savePolicy, siteOf, sitesOf } from '@perennial/feature-kit/http/sites';
+import { msg } from '@perennial/messages/message';
+import { parseJson } from '@perennial/service-kit/body';
+import { instant, model, page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { toResponse } from '@perennial/service-kit/to-response';
+import { z } from 'zod';
+import type { IntakeDeps, Routes } from '../api-deps.ts';
+import { missingSettings } from '../drill/rules/plan.ts';
+import { productOfSite } from '../product/queries/of-site.ts';
+import { trackBackups } from './actions/track.ts';
+import { pgBackRestInfo, plainReport, policyShape } from './model.ts';
+import type { BackupPolicy } from './records.ts';
+import { addEvidence, fromPgBackRest, fromPlain, withExitCode } from './rules/evidence.ts';
+import { backupProblems, backupStatus, drillDueAt } from './rules/status.ts';
+
+const tag = 'Backups and drills';
+
+const policyBody = closed({ ...policyShape, reason: reasonText.optional() });
+
+const reportQuery = z.object({
+  exitCode: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .max(255)
+    .optional()
+    .describe('Of the backup job. Any but 0 records a failed backup'),
+});
+
+const summary = {
+  site: z.string(),
+  siteName: z.string(),
+  state: z.enum([...backupProblems, 'ok', 'noPolicy']),
+  problems: z.array(z.enum(backupProblems)),
+  lastGoodAt: instant.optional(),
+  dueAt: instant.optional().describe('When the next good backup must have finished'),
+  ticket: z.string().optional(),
+  drillPassedAt: instant.optional(),
+  drillManual: z.boolean().optional().describe('Whether that drill was a manual one'),
+  drillDueAt: instant.optional(),
+};
+
+const summarySchema = model('SiteBackupSummary', summary);
+
+const detailSchema = model('SiteBackups', {
+  ...summary,
+  policy: z.object(policyShape).optional(),
+  receivedAt: instant.optional(),
+  error: z.string().optional(),
+  backups: z.array(
+    z.object({ id: z.string(), finishedAt: instant, ok: z.boolean(), detail: z.string().optional() }),
+  ),
+});
+
+const viewOf = async (
+  { store, now }: IntakeDeps,
+  scope: Scope,
+  site: Site,
+  policy: BackupPolicy | undefined,
+) => {
+  const named = { site: site.id, siteName: site.name, backups: [] };
+  if (!policy) return { ...named, state: 'noPolicy' as const, problems: [] };
+  const { settings, evidence, ticket } = policy;
+  const [passed] = (await store.drills.list(scope, { site: site.id, state: 'passed', limit: 1 })).items;
+  return {
+    ...named,
+    ...evidence,
+    ...backupStatus(policy, now()),
+    ticket,
+    policy: settings,
+    backups: evidence?.backups.slice(0, 50) ?? [],
+    drillPassedAt: passed?.endedAt,
+    drillManual: passed?.plan.manual && true,
+    drillDueAt: drillDueAt(policy, passed?.endedAt),
+  };
+};
+
+export const routes: Routes = (app, deps) => {
+  const { store, now } = deps;
+  const { backupPolicies } = store;
+
+  route(app, {
+    method: 'get',
+    path: '/v1/site-backups',
+    permission: 'recovery.read',
+    summary: 'List the state of every site’s backups',
+    tag,
+    response: page(summarySchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const policies = new Map((await backupPolicies.list(scope)).items.map((one) => [one.id, one]));
+      const views = await Promise.all(
+        (await sitesOf(store, scope)).map((site) => viewOf(deps, scope, site, policies.get(site.id))),
+      );
+      return c.json({ items: views.map((view) => toResponse(summarySchema, view)) });
+    },
+  });
+
+  route(app, {
+    method: 'get',
+    path: '/v1/sites/:id/backups',
+    permission: 'recovery.read',
+    summary: 'Get a site’s backup policy, evidence and state',
+    tag,
+    response: detailSchema,
+    handle: async (c, { respond }) => {
+      const { scope } = c.var;
+      const site = await siteOf(store, scope, c.req.param('id'));
+      return respond(await viewOf(deps, scope, site, await backupPolicies.get(scope, site.id)));
+    },
+  });
+
+  route(app, {
+    method: 'put',
+    path: '/v1/sites/:id/backup-policy',
+    permission: 'recovery.write',
+    summary: 'Set a site’s backup policy',
+    description: 'A change needs a `reason`. A change of `drill` also needs a newly signed check set.',
+    tag,
+    body: policyBody,
+    response: detailSchema,
+    handle: async (c, { respond }) => {
+      const { scope } = c.var;
+      const site = await siteOf(store, scope, c.req.param('id'));
+      const { reason, ...settings } = await readPolicy(c, policyBody);
+      const missing = missingSettings(settings, (await productOfSite(store, scope, site))?.file);
+      const names = missing.map((path) => path.slice(1).replace('/', '.'));
+      if (missing[0]) throw invalidField(missing[0], 'missing', msg('drill.needsSettings', { names }));
+      const draft = { id: site.id, customer: site.customer, settings, episodes: 0, openedAt: now() };
+      const policy = await savePolicy(backupPolicies, scope, draft, reason);
+      return respond(await viewOf(deps, scope, site, policy));
+    },
+  });
+
+  route(app, {
+    method: 'post',
+    path: '/v1/sites/:id/backups',
+    permission: 'recovery.report',
+    summary: 'Report a site’s backups',
+    description:
+      'The body is one plain report, or the output of `pgbackrest info --output=json`. Repeats change nothing.',
+    tag,
+    query: reportQuery,
+    body: z.union([plainReport, pgBackRestInfo]),
+    response: summarySchema,
+    handle: async (c, { readQuery, respond }) => {
+      const { scope } = c.var;
+      const site = await siteOf(store, scope, c.req.param('id'));
+      const { exitCode = 0 } = readQuery();
+      const text = await readFileText(c);
+      const body = text.trimStart().startsWith('[')
+        ? parseJson(pgBackRestInfo, text)
+        : parseJson(plainReport, text);
+      const policy = await backupPolicies.update(scope, site.id, (old) => {
+        const report = Array.isArray(body) ? fromPgBackRest(body, old.settings.stanza) : fromPlain(body);
+        return {
+          record: {
+            ...old,
+            evidence: addEvidence(old.evidence, withExitCode(report, exitCode, now()), now()),
+          },
+          action: 'evidence-received',
+        };
+      });
+      if (!policy) throw invalidField('', 'noPolicy', msg('recovery.noPolicy', { site: site.id }));
+      await trackBackups(deps, policy);
+      return respond(await viewOf(deps, scope, site, await backupPolicies.get(scope, site.id)));
+    },
+  });
+};

@@ -1,0 +1,54 @@
+import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+import { protection as en } from '@perennial/messages/en/records/protection';
+import { protection as zhCN } from '@perennial/messages/zh-CN/records/protection';
+import type { PolicySettings } from './model.ts';
+
+export type Backup = { id: string; finishedAt: number; ok: boolean; detail?: string | undefined };
+
+export type BackupEvidence = {
+  receivedAt: number;
+  /** The newest first. */
+  backups: Backup[];
+  /** When the first and the last good backup that were ever reported finished. */
+  firstAt?: number | undefined;
+  lastGoodAt?: number | undefined;
+  oldestKeptAt?: number | undefined;
+  encrypted?: boolean | undefined;
+  /** The newest archived WAL segment: it was there at `since`, and was still the newest at `seenAt`. */
+  archive?: { position: string; since: number; seenAt: number } | undefined;
+  /** What pgBackRest says is wrong with the repository. */
+  error?: string | undefined;
+};
+
+/** Its id is the site's. */
+export type BackupPolicy = StoredRecord & {
+  id: string;
+  customer: string;
+  settings: PolicySettings;
+  evidence?: BackupEvidence;
+  /** Set while backups are late or failing. */
+  ticket?: string | undefined;
+  /** How many such tickets have ended. */
+  episodes: number;
+};
+
+type NameOf<Key> = Key extends `${infer Name}.plural` ? Name : never;
+
+export const labelsOf = (name: NameOf<keyof typeof en>): RecordType['labels'] => ({
+  en: { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
+  'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
+});
+
+export const backupPolicy: RecordType<BackupPolicy> = {
+  name: 'backup-policy',
+  path: 'backup-policies',
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions: { read: 'recovery.read', write: 'recovery.write' },
+  sortBy: 'id',
+  labels: labelsOf('backupPolicy'),
+  isOpen: () => true,
+};
+
+export const records = { backupPolicies: backupPolicy };

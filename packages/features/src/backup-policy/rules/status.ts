@@ -1,0 +1,58 @@
+import { msOf } from '@perennial/domain/contract/duration/parse';
+import type { BackupPolicy } from '../records.ts';
+
+export const dayMs = 86_400_000;
+
+/** `passedAt`: when the site's last drill that passed ended. */
+export const drillDueAt = ({ settings, openedAt }: BackupPolicy, passedAt = openedAt): number =>
+  passedAt + settings.drillEveryDays * dayMs;
+
+export const backupProblems = [
+  'noEvidence',
+  'failed',
+  'late',
+  'archiveStale',
+  'notEncrypted',
+  'archiveUnknown',
+  'encryptionUnknown',
+  'retentionShort',
+  'retentionUnknown',
+] as const;
+export type BackupProblem = (typeof backupProblems)[number];
+
+export type BackupStatus = {
+  /** The first problem, which is the worst. */
+  state: BackupProblem | 'ok';
+  problems: BackupProblem[];
+  /** When the next good backup must have finished. */
+  dueAt: number;
+  needsTicket: boolean;
+};
+
+export const backupStatus = ({ settings, evidence, openedAt }: BackupPolicy, now: number): BackupStatus => {
+  const dueAt = (evidence?.lastGoodAt ?? openedAt) + msOf(settings.maxBackupAge ?? settings.rpo);
+  const late = now > dueAt;
+  if (!evidence || (evidence.backups.length === 0 && evidence.error === undefined))
+    return { state: 'noEvidence', problems: ['noEvidence'], dueAt, needsTicket: late };
+  const { backups, error, encrypted, oldestKeptAt, firstAt = now } = evidence;
+  const failed = error !== undefined || backups[0]?.ok === false;
+  const keepSince = settings.retentionDays === undefined ? undefined : now - settings.retentionDays * dayMs;
+  const rpoMs = msOf(settings.rpo);
+  // Between two backups, only archived WAL keeps the recovery point within the RPO.
+  const archive = late ? undefined : evidence.archive;
+  const coveredUntil = Math.max(archive?.since ?? 0, evidence.lastGoodAt ?? 0) + rpoMs;
+  const archiveStale = archive !== undefined && archive.seenAt > coveredUntil;
+  const has: Partial<Record<BackupProblem, boolean>> = {
+    failed,
+    late,
+    archiveStale,
+    archiveUnknown: archive !== undefined && !archiveStale && now > coveredUntil,
+    notEncrypted: settings.encrypted && encrypted === false,
+    encryptionUnknown: settings.encrypted && encrypted === undefined,
+    // A repository that is younger than the retention period cannot cover it yet.
+    retentionShort: keepSince !== undefined && (oldestKeptAt ?? 0) > Math.max(keepSince, firstAt),
+    retentionUnknown: keepSince !== undefined && oldestKeptAt === undefined,
+  };
+  const problems = backupProblems.filter((problem) => has[problem]);
+  return { state: problems[0] ?? 'ok', problems, dueAt, needsTicket: failed || late || archiveStale };
+};

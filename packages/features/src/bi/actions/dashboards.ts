@@ -1,0 +1,161 @@
+/** Who sees, changes and receives a dashboard. */
+import { may } from '@perennial/domain/access/policy';
+import { mayCall } from '@perennial/domain/access/rules';
+import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
+import type { RegisterRow } from '@perennial/domain/register/schema';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { msg } from '@perennial/messages/message';
+import type { Session } from '@perennial/store/core/transaction';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '../../store.ts';
+import type { DashboardChange, dashboardBody } from '../model.ts';
+import { templates } from '../rules/templates.ts';
+import { nextDelivery } from '../rules/timetable.ts';
+import { type Audience, type Dashboard, maySee } from '../rules.ts';
+import { findSite, type QueryDeps } from './query.ts';
+
+type Deps = Pick<QueryDeps, 'store' | 'now'>;
+type Person = RegisterRow<'people'>;
+
+export const isVisible = (of: Audience, { actor, customer }: Scope): boolean =>
+  maySee(of, { id: actor.id, customer });
+
+/** Its owner, and for a shared one those who manage the dashboards of the owner's organisation. */
+export const mayEdit = (of: Audience, scope: Scope): boolean =>
+  isVisible(of, scope) &&
+  (scope.customer === undefined) === (of.side === 'vendor') &&
+  (of.owner === scope.actor.id || may(scope, 'dashboard.manage'));
+
+export const audienceOf = (scope: Scope, customer: string, sharing: Audience['sharing']): Audience => ({
+  customer,
+  sharing,
+  owner: scope.actor.id,
+  side: scope.customer === undefined ? 'vendor' : 'customer',
+});
+
+/** @throws DomainError `notFound`, also for one that is not shared with the caller. */
+export const findDashboard = async (store: Store, scope: Scope, no: string): Promise<Dashboard> => {
+  const found = await store.dashboards.get(scope, no);
+  if (!found || !isVisible(found, scope)) throw notFound(msg('record.notFound', { id: no }));
+  return found;
+};
+
+export const requireEditor = (dashboard: Dashboard, scope: Scope): void => {
+  if (!mayEdit(dashboard, scope))
+    throw new DomainError('auth.forbidden', msg('bi.notOwner', { no: dashboard.no }));
+};
+
+/** The active people who may open it. */
+export const viewersOf = async (
+  store: Store,
+  { tenant, requestId }: Scope,
+  of: Audience,
+): Promise<Person[]> => {
+  const people = await everyItem((page) =>
+    store.registers.list({ tenant, requestId, actor: systemActor }, 'people', page),
+  );
+  return people.filter(
+    (person) =>
+      person.deactivatedAt === undefined &&
+      mayCall['dashboard.read'].some((role) => person.roles.includes(role)) &&
+      maySee(of, person),
+  );
+};
+
+/** A customer's user sends to colleagues only. */
+export const recipientChoices = async (store: Store, scope: Scope, of: Audience): Promise<Person[]> =>
+  (await viewersOf(store, scope, of)).filter(({ customer }) => (scope.customer ?? customer) === customer);
+
+const isHandedOver = ({ side, sharing }: Audience): boolean => side === 'vendor' && sharing === 'everyone';
+
+/** Handing a dashboard over to the customer draws one unit of the reports service, once. */
+const drawing =
+  (store: Store, scope: Scope) =>
+  async (session: Session, { tenant, no, customer, publishedAt }: Dashboard): Promise<void> => {
+    if (publishedAt === undefined) return;
+    const draw = {
+      tenant,
+      no,
+      customer,
+      openedAt: publishedAt,
+      metered: true,
+      work: { service: 'reports', kind: 'report' },
+    } as const;
+    await store.draws.reserve(session, scope, draw);
+    await store.draws.settle(session, draw, true);
+  };
+
+export const createDashboard = async (
+  { store, now }: Deps,
+  scope: Scope,
+  {
+    template,
+    charts = template ? templates[template] : [],
+    sharing,
+    ...given
+  }: ReturnType<typeof dashboardBody.parse>,
+  key: string,
+): Promise<Dashboard> => {
+  const audience = audienceOf(scope, (await findSite(store, scope, given.site)).customer, sharing);
+  const draft = {
+    ...given,
+    ...audience,
+    charts,
+    key,
+    openedAt: now(),
+    ...(isHandedOver(audience) && { publishedAt: now() }),
+  };
+  return store.dashboards.create(scope, draft, 'created', drawing(store, scope));
+};
+
+export const changeDashboard = async (
+  { store, now }: Deps,
+  scope: Scope,
+  found: Dashboard,
+  change: DashboardChange,
+): Promise<Dashboard> => {
+  requireEditor(found, scope);
+  const { rev, archived, delivery: given, name, period, filters, charts, sharing = found.sharing } = change;
+  const { no } = found;
+  if (given) {
+    const allowed = await recipientChoices(store, scope, { ...found, sharing });
+    const person = given.to.find((id) => !allowed.some((one) => one.id === id));
+    if (person !== undefined)
+      throw invalidField('/delivery/to', 'notAllowed', msg('bi.recipient', { person }));
+    if ((charts ?? found.charts).length === 0) throw invalidField('/delivery', 'empty', msg('bi.noCharts'));
+  }
+  const delivery = given && {
+    ...given,
+    to: [...new Set(given.to)],
+    nextAt: nextDelivery(given, (await findSite(store, scope, found.site)).timeZone, now()),
+  };
+  let isFirstHandOver = false;
+  const edit = (old: Dashboard) => {
+    if ((rev ?? old.rev) !== old.rev) throw new DomainError('revision.conflict', msg('bi.changed', { no }));
+    const record: Dashboard = {
+      ...old,
+      name: name ?? old.name,
+      period: period ?? old.period,
+      filters: filters ?? old.filters,
+      charts: charts ?? old.charts,
+      sharing: change.sharing ?? old.sharing,
+      delivery: archived || delivery === null ? undefined : (delivery ?? old.delivery),
+      archivedAt: archived === false ? undefined : (old.archivedAt ?? (archived ? now() : undefined)),
+    };
+    isFirstHandOver = isHandedOver(record) && old.publishedAt === undefined;
+    if (isFirstHandOver) record.publishedAt = now();
+    const changes = (['name', 'period', 'filters', 'charts', 'sharing', 'delivery', 'archivedAt'] as const)
+      .map((field) => ({
+        path: `/${field}`,
+        old: canonicalText(old[field] ?? null),
+        new: canonicalText(record[field] ?? null),
+      }))
+      .filter((one) => one.old !== one.new);
+    return changes.length === 0 ? undefined : { record, action: 'changed', changes };
+  };
+  const changed = await store.dashboards.update(scope, no, edit, async (session, record) => {
+    if (isFirstHandOver) await drawing(store, scope)(session, record);
+  });
+  return changed ?? found;
+};

@@ -1,0 +1,67 @@
+/** The record types of mappings and dashboards. Their routes and pages are their own. */
+
+import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
+import { bi as en } from '@perennial/messages/en/records/bi';
+import { bi as zhCN } from '@perennial/messages/zh-CN/records/bi';
+import type { Dashboard, DashboardReport, MappingVersion, MetricMapping } from './rules.ts';
+
+const named = (name: 'metric-mapping' | 'metric-mapping-version' | 'dashboard' | 'dashboard-report') => ({
+  name,
+  path: `${name}s`,
+  fields: {},
+  labels: {
+    'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
+    'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
+  },
+});
+
+const mapped = {
+  idField: 'id',
+  title: 'id',
+  permissions: { read: 'metric-mapping.read', write: 'metric-mapping.write' },
+} as const;
+const shown = {
+  idField: 'no',
+  title: 'name',
+  unique: ['key'],
+  permissions: { read: 'dashboard.read', write: 'dashboard.write' },
+} as const;
+
+export const metricMapping: RecordType<MetricMapping> = {
+  ...named('metric-mapping'),
+  ...mapped,
+  isOpen: ({ retiredAt }) => retiredAt === undefined,
+};
+
+export const mappingVersion: RecordType<MappingVersion> = {
+  ...named('metric-mapping-version'),
+  ...mapped,
+  indexes: ['mapping'],
+  isOpen: () => false,
+};
+
+export const dashboard: RecordType<Dashboard> = {
+  ...named('dashboard'),
+  ...shown,
+  prefix: 'DB-',
+  indexes: ['key'],
+  ownership: byOwnerField,
+  isOpen: ({ archivedAt }) => archivedAt === undefined,
+};
+
+export const dashboardReport: RecordType<DashboardReport> = {
+  ...named('dashboard-report'),
+  ...shown,
+  prefix: 'BR-',
+  indexes: ['key', 'dashboard', 'sharing'],
+  newestFirst: true,
+  // Only an open record is found again by its key.
+  isOpen: () => true,
+};
+
+export const records = {
+  metricMappings: metricMapping,
+  metricMappingVersions: mappingVersion,
+  dashboards: dashboard,
+  dashboardReports: dashboardReport,
+};

@@ -1,0 +1,76 @@
+/**
+ * Finds the named parameters in a mapping's SQL, and names what makes it more than one query. This only gives better
+ * errors: the database role and the read-only transaction prevent writes.
+ */
+import { type Message, msg } from '@perennial/messages/message';
+import type { Engine } from '../rules.ts';
+
+export const sqlParameters = ['from', 'to', 'today', 'time_zone', 'near_expiry_days'] as const;
+
+type Token = { kind: 'blank' | 'quoted' | 'unclosed' | 'parameter' | 'word' | 'sign'; text: string };
+
+const lexer = (comment: RegExp, quoted: RegExp, unclosed: RegExp): RegExp =>
+  new RegExp(
+    [
+      `(?<blank>\\s+|/\\*[\\s\\S]*?\\*/|${comment.source})`,
+      `(?<quoted>${quoted.source})`,
+      `(?<unclosed>/\\*|${unclosed.source})`,
+      /(?<parameter>:[A-Za-z_]\w*)|(?<word>[\p{L}\p{N}_][\p{L}\p{N}_$]*)|(?<sign>::|\$\d+|[\s\S])/u.source,
+    ].join('|'),
+    'guy',
+  );
+
+const lexers: Record<Engine, RegExp> = {
+  postgresql: lexer(
+    /--.*/,
+    /[Ee]'(?:[^'\\]|\\[\s\S]|'')*'|'[^']*'|"[^"]*"|\$(?<tag>(?:[A-Za-z_]\w*)?)\$[\s\S]*?\$\k<tag>\$/,
+    /['"]/,
+  ),
+  mysql: lexer(/--(?=\s|$).*|#.*/, /'(?:[^'\\]|\\[\s\S])*'|"(?:[^"\\]|\\[\s\S])*"|`[^`]*`/, /['"`]/),
+};
+
+const kinds = ['blank', 'quoted', 'unclosed', 'parameter', 'word'] as const;
+
+/** Without the semicolon that ends the statement. */
+const tokensOf = (sql: string, engine: Engine): Token[] => {
+  const tokens = [...sql.matchAll(lexers[engine])].map(
+    ({ 0: text, groups }): Token => ({
+      kind: kinds.find((kind) => groups?.[kind]) ?? 'sign',
+      // A database reads a no-break or full-width space as part of a name.
+      text: groups?.blank ? text.replaceAll(/[^\S\n\t]/g, ' ') : text,
+    }),
+  );
+  return tokens.slice(0, tokens.findLastIndex(({ kind, text }) => kind !== 'blank' && text !== ';') + 1);
+};
+
+const writes = /^(?:INSERT INTO|DELETE FROM|MERGE INTO|FOR UPDATE|FOR SHARE|LOCK IN)$/;
+
+/** Returns why the text is not a single reading query, if it is not. */
+export const sqlFault = (sql: string, engine: Engine): Message | undefined => {
+  const tokens = tokensOf(sql, engine).filter(({ kind }) => kind !== 'blank');
+  const words = tokens.map(({ text }) => text.toUpperCase());
+  const first = words.find((word) => word !== '(') ?? '';
+  if (first !== 'SELECT' && first !== 'WITH') return msg('bi.sqlStart', { word: first.slice(0, 40) });
+  if (sql.includes('\0')) return msg('bi.sqlNul');
+  let depth = 0;
+  for (const [i, { kind, text }] of tokens.entries()) {
+    const [before = '', word = '', after = ''] = [words[i - 1], words[i], words[i + 1]];
+    if (kind === 'unclosed') return msg('bi.sqlUnclosed', { sign: text });
+    if (text === ';') return msg('bi.sqlSeveral');
+    if (writes.test(`${word} ${after}`)) return msg('bi.sqlWrites', { keyword: `${word} ${after}` });
+    const isUpdate = word === 'UPDATE' && (before === '(' || before === ')');
+    if (isUpdate || (word === 'INTO' && before !== '.')) return msg('bi.sqlWrites', { keyword: word });
+    const isPositional = engine === 'mysql' ? text === '?' : /^\$\d/.test(text);
+    if (isPositional || (kind === 'parameter' && !sqlParameters.some((name) => text === `:${name}`)))
+      return msg('bi.sqlParameter', { name: text, known: sqlParameters.map((name) => `:${name}`) });
+    depth += text === '(' ? 1 : text === ')' ? -1 : 0;
+    if (depth < 0) return msg('bi.sqlUnclosed', { sign: ')' });
+  }
+  return depth > 0 ? msg('bi.sqlUnclosed', { sign: '(' }) : undefined;
+};
+
+/** Replaces each `:name` outside strings and comments. */
+export const withParameters = (sql: string, engine: Engine, replace: (name: string) => string): string =>
+  tokensOf(sql, engine)
+    .map(({ kind, text }) => (kind === 'parameter' ? replace(text.slice(1)) : text))
+    .join('');

@@ -1,0 +1,67 @@
+/** The webhook of a phone system, in the shape of Zammad's generic CTI. */
+import { hash, timingSafeEqual } from 'node:crypto';
+import { isMissed } from '@perennial/domain/call/rules';
+import { callEvent } from '@perennial/domain/call/schema';
+import { DomainError } from '@perennial/domain/errors';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { english, msg } from '@perennial/messages/message';
+import { parseJson, readText } from '@perennial/service-kit/body';
+import { limitRefused } from '@perennial/service-kit/rate-limit';
+import { route } from '@perennial/service-kit/route';
+import type { Context } from 'hono';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { receiveInbound } from '../../inbound/actions/receive.ts';
+import { draftOf } from './draft.ts';
+
+const isSame = (a: string, b: string): boolean =>
+  timingSafeEqual(hash('sha256', a, 'buffer'), hash('sha256', b, 'buffer'));
+
+const jsonOf = async (c: Context): Promise<string> => {
+  if (!/form/i.test(c.req.header('Content-Type') ?? '')) return readText(c);
+  const form = await c.req.parseBody().catch(() => {
+    throw new DomainError('request.malformed', msg('call.badForm'));
+  });
+  return JSON.stringify({ user: form['user[]'], ...form });
+};
+
+export const callWebhook: Routes = (app, deps) => {
+  const { store } = deps;
+  app.use('/hooks/cti/*', limitRefused());
+  route(app, {
+    method: 'post',
+    path: '/hooks/cti/:tenant/:id/:token',
+    permission: { public: 'the URL holds the secret token of the channel' },
+    summary: 'Report a call event (phone systems)',
+    description: 'JSON or form data. Events may repeat and arrive in any order.',
+    tag: 'Calls',
+    body: callEvent,
+    response: z.object({}),
+    handle: async (c) => {
+      const { tenant, id, token } = c.req.param();
+      const channel = await store.channels.open({ tenant, id }, 'cti');
+      if (!channel?.enabled || !isSame(channel.credentials.token, token))
+        throw new DomainError('auth.invalid', msg('call.badToken'));
+      const event = await jsonOf(c)
+        .then((json) => parseJson(callEvent, json))
+        .catch(async (e: unknown) => {
+          if (e instanceof DomainError) await store.channels.report(channel, e.message);
+          throw e;
+        });
+      const call = await store.calls.record(channel, event, c.var.receivedAt);
+      if (isMissed(call)) await receiveInbound(deps, tenant, draftOf(call, 'missed'));
+      else if (call.endedAt !== undefined && event.event === 'answer') {
+        // The hang-up overtook the answer, so the call looked missed.
+        const scope = { tenant, actor: systemActor, requestId: c.var.requestId };
+        const task = await store.inbound.find(tenant, draftOf(call, 'missed'));
+        if (task?.outcome === 'triage')
+          await store.inbound.dismiss(scope, task.id, {
+            reason: english('call.wasAnswered'),
+            sameSender: false,
+          });
+      }
+      await store.channels.report(channel);
+      return c.json({});
+    },
+  });
+};

@@ -1,0 +1,134 @@
+/** Stores capacity samples and settings, and keeps one ticket for a limit that is near. */
+
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import type { Site } from '@perennial/domain/register/schema';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { inBothLanguages } from '@perennial/messages/health-check';
+import { msg } from '@perennial/messages/message';
+import type { UseCaseDeps } from '../../deps.ts';
+import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
+import { moduleOf } from '../../ticket/actions/module-of.ts';
+import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { forecast } from '../rules/forecast.ts';
+import { isResize } from '../rules/jumps.ts';
+import { dayAt } from '../rules/samples.ts';
+import {
+  type CapacitySeries,
+  capacityLimits,
+  dateOfDay,
+  type Forecast,
+  formatAmount,
+  isDue,
+  isNearlyFull,
+} from '../rules.ts';
+
+/** Creates the series if it is new. Writes nothing if `change` changes nothing. */
+export const changeSeries = async (
+  { store: { capacitySeries }, now }: Pick<UseCaseDeps, 'store' | 'now'>,
+  scope: Scope,
+  { id: site, customer, timeZone }: Site,
+  resource: string,
+  action: string,
+  change: (old: CapacitySeries) => Partial<CapacitySeries>,
+  reason?: string,
+): Promise<CapacitySeries> => {
+  const id = `${site}.${resource}`;
+  const create = async (): Promise<CapacitySeries> => {
+    const max = capacityLimits.seriesPerSite;
+    if ((await capacitySeries.list(scope, { site })).items.length >= max)
+      throw invalidField('', 'tooMany', msg('capacity.tooMany', { max }));
+    const draft = { id, site, customer, timeZone, resource, leadDays: 30, samples: [], alarms: 0 };
+    return capacitySeries.create(scope, { ...draft, openedAt: now() });
+  };
+  const known = (await capacitySeries.get(scope, id)) ?? (await create());
+  const changed = await capacitySeries.update(scope, id, (old) => {
+    const record = { ...old, customer, timeZone, ...change(old) };
+    return canonicalText(record) === canonicalText(old)
+      ? undefined
+      : { record, action, ...(reason && { reason }) };
+  });
+  return changed ?? known;
+};
+
+const openAlarm = async (
+  deps: UseCaseDeps,
+  scope: Scope,
+  series: CapacitySeries,
+  found: Forecast,
+): Promise<string> => {
+  const { id, site, resource, samples, alarms } = series;
+  const fingerprint = `capacity/${id}/${alarms + 1}`;
+  const known = await deps.store.tickets.findByFingerprint(scope, fingerprint);
+  if (known) return known.no;
+  const [value = '', limit = ''] = [samples.at(-1)?.value, found.limit].map((one) =>
+    formatAmount(resource, one ?? 0),
+  );
+  const [date = '', earliest = '', latest = ''] = [found.expected, found.earliest, found.latest].map((day) =>
+    day === undefined ? '…' : dateOfDay(day),
+  );
+  const state = found.state === 'full' ? 'full' : found.expected === undefined ? 'high' : 'near';
+  const percent = Math.floor((100 * (found.peak ?? 0)) / (found.limit ?? Infinity));
+  const words = { site, resource, value, limit, date, earliest, latest, percent };
+  const request = {
+    title: inBothLanguages(' / ', (t) => t(`alarm.${state}.title`, words)).slice(0, 200),
+    description: inBothLanguages('\n\n', (t) => t(`alarm.${state}.text`, words)),
+    ...({ type: 'alert', channel: 'alert', impact: 'user', urgency: 'normal' } as const),
+    ...(state === 'full' &&
+      ({ level: 'P2', levelReason: inBothLanguages(' / ', (t) => t('note.full')) } as const)),
+    module: await moduleOf(deps.store, scope, site),
+    // `run` leaves out the SLA clocks: the customer has reported nothing.
+    site,
+    requester: { name: 'Perennial' },
+    attachments: [],
+    fingerprint,
+    run: id,
+  };
+  return (await openTicket(deps, scope, request, deps.now(), fingerprint)).record.no;
+};
+
+const nextAlarm = async (
+  deps: UseCaseDeps,
+  scope: Scope,
+  series: CapacitySeries,
+): Promise<CapacitySeries['alarm']> => {
+  const { alarm, leadDays, samples, timeZone } = series;
+  const found = forecast(samples, series.limit);
+  const { since = 0, limit = 0 } = found;
+  const today = dayAt(timeZone, deps.now());
+  if (isDue(found, today, leadDays))
+    return alarm ?? { ticket: await openAlarm(deps, scope, series, found), day: today, since, limit };
+  if (!alarm) return undefined;
+  // A series that wavers around the threshold or the lead time keeps its ticket.
+  if (isNearlyFull(found, 0.02)) return alarm;
+  const isCleaned = since > alarm.since && found.state === 'collecting';
+  const isFar =
+    !isDue(found, today, 2 * leadDays) && (found.state === 'growing' || today - alarm.day > leadDays);
+  if (!isCleaned && !isFar && !isResize(alarm.limit, limit)) return alarm;
+  const reason = inBothLanguages(' / ', (t) => t('alarm.ended'));
+  await endSystemTicket(deps, scope, alarm.ticket, { id: `capacity-ended/${alarm.ticket}`, reason });
+  return undefined;
+};
+
+/** A refusal, such as a missing contract, is logged, and the hourly job tries again. */
+export const followForecast = async (deps: UseCaseDeps, series: CapacitySeries): Promise<CapacitySeries> => {
+  const { tenant, id } = series;
+  const scope: Scope = { tenant, actor: systemActor, requestId: 'capacity' };
+  try {
+    const alarm = await nextAlarm(deps, scope, series);
+    if (alarm === series.alarm) return series;
+    const changed = await deps.store.capacitySeries.update(scope, id, (old) =>
+      old.alarms === series.alarms && old.alarm?.ticket === series.alarm?.ticket
+        ? {
+            record: { ...old, alarm, alarms: old.alarms + (alarm ? 1 : 0) },
+            action: alarm ? 'alarmed' : 'cleared',
+          }
+        : undefined,
+    );
+    return changed ?? series;
+  } catch (err) {
+    if (!(err instanceof DomainError)) throw err;
+    deps.logger.warn({ err, series: id }, 'failed to open or end the capacity ticket; will retry');
+    return series;
+  }
+};

@@ -1,0 +1,51 @@
+import { rule } from '@perennial/domain/input/rule';
+import { registerId } from '@perennial/domain/register/schema';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { foundNotice, tag } from './find.ts';
+import { changeNoticeSchema } from './responses.ts';
+import { noticeView } from './view.ts';
+
+const query = z.strictObject({
+  customer: registerId.optional(),
+  silent: z.enum(['true', 'false'], rule('input.trueOnly')).default('false'),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(400).optional(),
+});
+
+export const readNoticeRoutes: Routes = (app, { store }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/change-notices',
+    permission: 'change.read',
+    summary: 'List change notices, newest first',
+    tag,
+    query,
+    response: page(changeNoticeSchema),
+    handle: async (c, { readQuery }) => {
+      const { customer, silent, limit, cursor } = readQuery();
+      const { items, nextCursor } = await store.changeNotices.list(c.var.scope, {
+        limit,
+        silent: silent === 'true',
+        ...(customer === undefined ? {} : { customer }),
+        ...(cursor === undefined ? {} : { cursor }),
+      });
+      return c.json({ items: items.map(noticeView), ...(nextCursor ? { nextCursor } : {}) });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/change-notices/:no',
+    permission: 'change.read',
+    summary: 'Get a change notice',
+    description: 'Includes the acknowledgement deadline and the earliest start of the change.',
+    tag,
+    response: changeNoticeSchema,
+    handle: async (c) => {
+      const no = c.req.param('no');
+      return c.json(noticeView(foundNotice(no, await store.changeNotices.get(c.var.scope, no))));
+    },
+  });
+};

@@ -1,0 +1,23 @@
+import { noticeKinds } from '@perennial/domain/change-notice/rules';
+import { localizedTextSchema } from '@perennial/feature-kit/http/schemas';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const changeNoticeSchema = model('ChangeNotice', {
+  no: z.string(),
+  title: localizedTextSchema,
+  kind: z.enum(noticeKinds),
+  customer: z.string(),
+  escalatedAt: instant.optional(),
+  calledOffAt: instant.optional(),
+  acknowledged: z.object({ at: instant, by: z.string(), note: z.string().optional() }).optional(),
+  told: z.object({ at: instant, letters: z.number() }).optional(),
+  sentAt: instant,
+  earliestStart: z.string(),
+  acknowledgeBy: z.string(),
+  subject: z.object({ id: z.string(), type: z.enum(['change', 'upgrade']) }),
+  content: z.string(),
+  impact: z.string(),
+  sites: z.array(z.string()),
+  rev: z.number(),
+});

@@ -1,0 +1,67 @@
+import { policies } from '@perennial/domain/approval/policies';
+import { changeGate, changePolicyOf, changeRef, changeStatement } from '@perennial/domain/change/approval';
+import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
+import { changeRefusals } from '@perennial/domain/change/rules';
+import { changeStepBodies } from '@perennial/domain/change/schema';
+import { DomainError } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
+import { route } from '@perennial/service-kit/route';
+import { approvalWorkflowId } from '@perennial/temporal/ids';
+import type { Routes } from '../../api-deps.ts';
+import { requirePerson } from '../../approval/api/index.ts';
+import { findChange, findOwnChange, tag } from './find.ts';
+import { changeSchema } from './responses.ts';
+import { changeView } from './view.ts';
+
+export const approveChangeRoute: Routes = (app, { store, wake }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/changes/:no/approve',
+    permission: 'change.write',
+    summary: 'Request the approval that the change’s risk class needs',
+    description: 'Repeating the request while the approval is pending changes nothing.',
+    tag,
+    body: changeStepBodies.approve,
+    statuses: {
+      200: 'The change. `approval` is the approval’s number',
+      409: 'Not allowed in the current state',
+    },
+    response: changeSchema,
+    handle: async (c, { readBody }) => {
+      const { scope, receivedAt } = c.var;
+      requirePerson(scope);
+      const record = await findOwnChange(store, scope, c.req.param('no'));
+      await readBody();
+      if (record.state === 'approving') return c.json(changeView(record));
+      const { tenant, no, customer = '', title, author, state } = record;
+      if (refusalOfStep(record, { name: 'ask', approval: '' }, scope.actor.id))
+        throw new DomainError(
+          'change.refused',
+          msg('change.refused', { no, state, cause: changeRefusals.state }),
+          {
+            errors: [{ path: '', code: 'state', ...changeRefusals.state }],
+            allowed: stepsFrom(state),
+          },
+        );
+      // Two at once find the same approval open: the change follows it, whoever asked first.
+      await store.approvals.request(
+        scope,
+        {
+          tenant,
+          customer,
+          subject: { type: 'change', id: no },
+          gate: changeGate,
+          title: `${no}: ${title}`.slice(0, 200),
+          statement: changeStatement(record),
+          record: changeRef(record),
+          policy: policies[changePolicyOf(record)],
+          author,
+          openedAt: receivedAt,
+        },
+        { workflowIdOf: (of) => approvalWorkflowId(tenant, of) },
+      );
+      wake();
+      return c.json(changeView(await findChange(store, scope, no)));
+    },
+  });
+};

@@ -1,0 +1,24 @@
+import type { ChangeRecord } from '@perennial/domain/change/rules';
+import { requireNotice } from '@perennial/domain/change-notice/periods';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { chinaTime } from '@perennial/service-kit/to-response';
+import type { Store } from '../../store.ts';
+
+/**
+ * A notice that was given is kept, and one that the contract promises has to be given. What cannot wait begins without.
+ * @throws DomainError `change.refused` naming the earliest date
+ */
+export const requireNoticeOf = async (
+  { changeNotices, contracts }: Pick<Store, 'changeNotices' | 'contracts'>,
+  scope: Scope,
+  { no, customer, risk }: ChangeRecord,
+  now: number,
+): Promise<void> => {
+  if (customer === undefined) return;
+  const [given, contract] = await Promise.all([
+    changeNotices.ofSubject(scope, { type: 'change', id: no }),
+    contracts.inForce(scope, customer, now),
+  ]);
+  const isPromised = risk !== 'emergency' && contract?.changeNotice?.change !== undefined;
+  if (given.length > 0 || isPromised) requireNotice({ no, customer }, given, now, chinaTime);
+};

@@ -1,0 +1,72 @@
+/** Reads a chat: its turns, the agents' replies, and its state after what has happened since the last turn. */
+import { idle, withPerson } from '@perennial/domain/chat/dialogue';
+import { type ChatState, chatLimits, type Turn } from '@perennial/domain/chat/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { isEnded } from '@perennial/domain/ticket/rules';
+import { chatMessages } from '@perennial/messages/chat';
+import type { UseCaseDeps } from '../../deps.ts';
+import { vendorScope } from '../../inbound/actions/deps.ts';
+import { type AgentReply, agentReplies } from './agent-replies.ts';
+import { type Chat, refOf, scopeOf } from './chat.ts';
+
+type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
+
+export type Loaded = {
+  turns: Turn[];
+  replies: AgentReply[];
+  state: ChatState;
+  ticket?: TicketRecord | undefined;
+};
+
+/** Replies are shown for this many of the chat's most recent tickets. */
+const followedTickets = 3;
+
+/** Follows an adoption from the triage inbox, and a merge. */
+const currentTicket = async ({ store }: Deps, chat: Chat, { ticket, waiting }: ChatState) => {
+  const queued = waiting && (await store.inbound.get(vendorScope({ ...chat, id: waiting }), waiting));
+  const no = ticket ?? (queued ? queued.ticket : undefined);
+  const read = async (one: string) => (await store.tickets.get(scopeOf(chat), one))?.record;
+  const record = no === undefined ? undefined : await read(no);
+  return {
+    record: record?.merged ? await read(record.merged.into) : record,
+    isWaiting: Boolean(queued && queued.outcome === 'triage' && !queued.triage?.handled),
+  };
+};
+
+export const loadChat = async (deps: Deps, chat: Chat): Promise<Loaded> => {
+  const t = chatMessages(chat.locale);
+  const turns = await deps.store.chats.recent(refOf(chat));
+  const last = turns.at(-1);
+  if (!last) return { turns, replies: [], state: idle({}, t) };
+
+  const { record, isWaiting } = await currentTicket(deps, chat, last.state);
+  const since = new Map<string, number>();
+  for (const { state, at } of turns)
+    if (state.ticket && !since.has(state.ticket)) since.set(state.ticket, at);
+  const from = record ? (since.get(record.no) ?? last.at) : 0;
+  if (record) since.delete(record.no);
+  const followed = [...since, ...(record ? [[record.no, from] as const] : [])].slice(-followedTickets);
+  const perTicket = await Promise.all(
+    followed.map(async ([no, begun]) =>
+      (await agentReplies(deps.store, scopeOf(chat), no, t)).filter(({ at }) => at >= begun),
+    ),
+  );
+
+  const ticket = record && !isEnded(record.state) ? record : undefined;
+  const answeredAt = (ticket && perTicket.at(-1)?.at(-1)?.at) ?? 0;
+  const quietMs = deps.now() - Math.max(last.at, answeredAt);
+  const { step } = last.state;
+  const stateNow = (): ChatState => {
+    // Once an agent has written, the next message is an answer to them and not a question for the assistant.
+    const isWithPerson = step === 'person' || (step === 'idle' && answeredAt > last.at);
+    if (isWithPerson && quietMs < chatLimits.handoverMs) {
+      if (ticket) return withPerson({ ticket: ticket.no }, t);
+      if (isWaiting) return withPerson({ waiting: last.state.waiting }, t);
+    }
+    if (quietMs >= chatLimits.draftMs) return idle({}, t);
+    if (step === 'idle' && quietMs >= chatLimits.questionMs) return idle({ ticket: ticket?.no }, t);
+    return isWithPerson ? idle({}, t) : { ...last.state, ticket: ticket?.no };
+  };
+  const state = stateNow();
+  return { turns, replies: perTicket.flat(), state, ticket: state.ticket ? ticket : undefined };
+};

@@ -1,0 +1,69 @@
+/** Asks the customer to sign the checks that their site needs now. */
+import { policies } from '@perennial/domain/approval/policies';
+import { invalidField } from '@perennial/domain/errors';
+import { needsSignature } from '@perennial/domain/probe/check-set';
+import { type CheckSet, type CheckSetContent, probeLimits } from '@perennial/domain/probe/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { msg } from '@perennial/messages/message';
+import { statementOf } from '@perennial/messages/statement';
+import { checkSetSubject } from '@perennial/store/check-set/repository';
+import { approvalWorkflowId } from '@perennial/temporal/ids';
+import type { UseCaseDeps } from '../../deps.ts';
+import { nameOf } from '../../people/actions/name-of.ts';
+import { checksAt as checkSources } from '../../registry/checks.ts';
+import type { Store } from '../../store.ts';
+
+/** The site's checks that need the customer's signature. */
+export const wantedChecks = async (
+  store: Store,
+  { tenant, requestId }: Scope,
+  site: Site,
+): Promise<CheckSetContent> => {
+  const all = await Promise.all(
+    checkSources.map((source) => source(store, { tenant, requestId, actor: systemActor }, site)),
+  );
+  const checks = all.flat().filter((check) => needsSignature(site, check));
+  return {
+    site: site.id,
+    url: site.url,
+    prometheus: site.prometheus,
+    prometheusAuth: site.prometheusAuth,
+    checks: checks.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+  };
+};
+
+/** A repeat returns the same version, and asks again only if its approval was rejected or has expired. */
+export const proposeCheckSet = async (
+  { store, now, wake }: Pick<UseCaseDeps, 'store' | 'now' | 'wake'>,
+  scope: Scope,
+  site: Site,
+  content: CheckSetContent,
+): Promise<CheckSet> => {
+  const n = content.checks.length;
+  if (n > probeLimits.checksPerSite)
+    throw invalidField('', 'tooMany', msg('checkSet.tooMany', { max: probeLimits.checksPerSite }));
+  const set = await store.checkSets.propose(scope, site, canonicalText(content));
+  const { tenant, customer, no, version, hash } = set;
+  const state = (await store.checkSets.get(scope, no))?.approval?.state;
+  if (state !== undefined && state !== 'rejected' && state !== 'expired') return set;
+  await store.approvals.request(
+    scope,
+    {
+      tenant,
+      customer,
+      subject: { type: checkSetSubject, id: no },
+      gate: 'checks',
+      title: `${site.name} · ${no}`,
+      statement: statementOf((t) => t('checkSet', { no, version, n, site: site.name })),
+      record: { type: 'check-set', id: no, version, hash },
+      policy: policies.customer,
+      author: { id: scope.actor.id, name: await nameOf(store, scope, scope.actor.id) },
+      openedAt: now(),
+    },
+    { workflowIdOf: (approval) => approvalWorkflowId(tenant, approval) },
+  );
+  wake();
+  return set;
+};

@@ -1,0 +1,192 @@
+/** Decides whether an amendment takes something from the past, and states what for the owner to sign. */
+
+import type { Change, JsonValue } from '@perennial/domain/audit/rules';
+import { type Clause, movesPastDays, weakenedClauses } from '@perennial/domain/concession/weakened';
+import { currencyOf } from '@perennial/domain/contract/currency';
+import { diffContracts } from '@perennial/domain/contract/diff';
+import type { Contract, ContractDraft } from '@perennial/domain/contract/rules';
+import { invalidField } from '@perennial/domain/errors';
+import { feeOver } from '@perennial/domain/fee/earned';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { dateAt } from '@perennial/domain/time/dates';
+import { formatInstant } from '@perennial/i18n/format';
+import { labelOrId } from '@perennial/messages/labels';
+import { msg } from '@perennial/messages/message';
+import { moneyText } from '@perennial/messages/money';
+import type { Locale } from '@perennial/messages/translate';
+import type { ConcessionDraft } from '@perennial/store/concession/port';
+import { endOf, startOf } from '@perennial/store/contract/effective';
+import { feeStepsOf, historyOf, inForceAt, type VersionInForce } from '@perennial/store/contract/history';
+import { everyItem } from '@perennial/store/every-item';
+import { hooks } from '../../registry/hooks.ts';
+import { targetsOf } from '../../sla/actions/targets.ts';
+import type { Store } from '../../store.ts';
+import { type Describe, textsOf } from './texts.ts';
+
+export type Proposal = {
+  contract: Contract;
+  draft: ContractDraft;
+  effectiveFrom: number;
+  reason: string | undefined;
+  now: number;
+};
+
+type Breach = { ticket: string; clock: string };
+
+const withdrawnBreaches = async (
+  store: Store,
+  { tenant }: Scope,
+  { contract, effectiveFrom, now }: Proposal,
+): Promise<Breach[]> => {
+  const targets = await targetsOf(store, tenant, {
+    contracts: [contract],
+    now,
+    keepsUntil: () => effectiveFrom,
+  });
+  const isPast = (dueAt: number | null): boolean => dueAt !== null && dueAt <= now;
+  return targets.flatMap(({ ticket, clocks }) =>
+    clocks
+      .filter(({ kind, oldDueAt, newDueAt }) => kind === 'sla' && isPast(oldDueAt) && !isPast(newDueAt))
+      .map(({ clock }) => ({ ticket, clock })),
+  );
+};
+
+const creditsOf = async (
+  store: Store,
+  scope: Scope,
+  contract: string,
+  breaches: Breach[],
+): Promise<number> => {
+  if (breaches.length === 0) return 0;
+  const keys = new Set(breaches.map(({ ticket, clock }) => `${ticket}/${clock}`));
+  const owed = await everyItem((page) =>
+    store.credits.list(scope, { ...page, contract, state: ['proposed', 'disputed', 'agreed', 'applied'] }),
+  );
+  return owed
+    .filter(({ credit }) =>
+      credit.evidence.some((one) => one.kind === 'breach' && keys.has(`${one.ticket}/${one.clock}`)),
+    )
+    .reduce((sum, { credit }) => sum + credit.amount, 0);
+};
+
+const feeThrough = (term: Contract, history: VersionInForce[], date: string): number =>
+  feeOver(term, feeStepsOf(history), { from: term.from, to: date });
+
+const withVersion = (history: VersionInForce[], { contract, effectiveFrom }: Proposal): VersionInForce[] => [
+  ...history.filter(({ since }) => since < effectiveFrom),
+  { since: effectiveFrom, contract },
+  ...history.filter((one) => one.since > effectiveFrom && one.contract.version > 1),
+];
+
+const termPaths = ['/from', '/to', '/timeZone', '/periods'];
+
+/** The term is compared with the newest version, and the clauses with the one that they replace. */
+const changesOf = (newest: Contract, replaced: ContractDraft, draft: ContractDraft): Change[] => [
+  ...diffContracts(newest, draft).filter(({ path }) => termPaths.includes(path)),
+  ...diffContracts(replaced, draft).filter(({ path }) => !termPaths.includes(path)),
+];
+
+const valueText = (path: string, value: JsonValue, contract: Contract, locale: Locale): string => {
+  if (typeof value === 'number' && /^\/annualFee\/amount$|\/rate$|^\/credits\/caps\//.test(path))
+    return moneyText(value, currencyOf(contract), locale);
+  if (value === null) return '–';
+  return typeof value === 'string' ? value : JSON.stringify(value);
+};
+
+/** Undefined if the amendment needs no signature. @throws DomainError for a new contract that differs from its signed renewal. */
+export const amendmentConcession = async (
+  store: Store,
+  scope: Scope,
+  proposal: Proposal,
+): Promise<ConcessionDraft | undefined> => {
+  const { contract, draft, effectiveFrom, reason = '', now } = proposal;
+  const { id, customer, version, timeZone } = contract;
+  const history = await historyOf(store.contracts, scope, id);
+  const newest = await store.contracts.get(scope, id);
+  const replaced = inForceAt(history, effectiveFrom);
+  const renewals = await Promise.all(
+    hooks.map((one) => one.againstRenewal?.(store, scope, draft, effectiveFrom)),
+  );
+  const renewal = renewals.find((one) => one !== undefined);
+  if (!newest || !replaced) {
+    if (renewal && (renewal.worse.length > 0 || renewal.hasOtherTerm))
+      throw invalidField('', 'notAsSigned', msg('annualReview.otherTerms', { no: renewal.no }));
+    return undefined;
+  }
+  // The first version of a signed year needs no second signature, even if it is applied late.
+  if (renewal?.isAsSigned && history.every(({ since }) => since < effectiveFrom)) return undefined;
+  const before = (await store.contracts.draft(scope, id, replaced.version)) ?? replaced;
+  const today = dateAt(newest.timeZone, now);
+  const isBackdated = effectiveFrom < now;
+  const weakened = weakenedClauses(before, draft);
+  const breaksRenewal = weakened.some((clause) => renewal?.worse.includes(clause));
+  const clauses: (Clause | 'term')[] = isBackdated || breaksRenewal ? weakened : [];
+  const movesTerm = movesPastDays(newest, draft, today);
+  if (movesTerm) clauses.unshift('term');
+  if (clauses.length === 0 || !(breaksRenewal || (await store.concessions.hasPast(scope, replaced))))
+    return undefined;
+
+  const amended = withVersion(history, proposal);
+  const retargets = isBackdated && inForceAt(amended, now) === contract;
+  const breaches = retargets ? await withdrawnBreaches(store, scope, proposal) : [];
+  // "From today" is an ordinary amendment, unless it could excuse a breach or an outage of earlier today.
+  const isFromToday = !breaksRenewal && dateAt(newest.timeZone, effectiveFrom) === today;
+  if (isFromToday && !movesTerm && breaches.length === 0 && !clauses.includes('availability'))
+    return undefined;
+
+  const credits = await creditsOf(store, scope, id, breaches);
+  const [oldFee, nextFee] = [feeThrough(newest, history, today), feeThrough(contract, amended, today)];
+  const currency = currencyOf(contract);
+  const amount = credits + nextFee - oldFee;
+  const changes = changesOf(newest, before, draft);
+  const edgeOf = changes.some(({ path }) => path !== '/to' && termPaths.includes(path)) ? startOf : endOf;
+  const from = movesTerm ? Math.min(effectiveFrom, edgeOf(newest), edgeOf(contract)) : effectiveFrom;
+  const describe: Describe = (t, locale) => {
+    const list = (items: string[]): string => new Intl.ListFormat(locale).format(items);
+    return {
+      title: t('amendmentTitle', { id }),
+      lines: [
+        t('amendment', {
+          id,
+          version,
+          time: formatInstant(from, timeZone),
+          clauses: list(clauses.map((clause) => t(`clause.${clause}`))),
+        }),
+        oldFee !== nextFee &&
+          t('fee', {
+            date: today,
+            old: moneyText(oldFee, currencyOf(replaced), locale),
+            next: moneyText(nextFee, currency, locale),
+          }),
+        breaches.length > 0 &&
+          t('breaches', {
+            amount: moneyText(credits, currencyOf(replaced), locale),
+            list: list(breaches.map(({ ticket, clock }) => `${ticket} ${labelOrId(locale, 'clock', clock)}`)),
+          }),
+        clauses.includes('sla') && t('openTickets'),
+        t('diff'),
+        ...changes.map(
+          ({ path, old, new: next }) =>
+            `${path}: ${valueText(path, old, replaced, locale)} → ${valueText(path, next, contract, locale)}`,
+        ),
+      ],
+    };
+  };
+  return {
+    kind: 'amendment',
+    change: {
+      contract,
+      draft,
+      reason,
+      ...(effectiveFrom !== now && { effectiveFrom }),
+      withdraws: [...new Set(breaches.map(({ ticket }) => ticket))],
+    },
+    customer,
+    contract: id,
+    about: id,
+    ...(amount > 0 && currency === currencyOf(replaced) && { cost: { amount, currency } }),
+    affects: { from, to: Math.max(from, now) },
+    reason,
+    ...textsOf(describe, reason),
+  };
+};

@@ -1,0 +1,44 @@
+/**
+ * Opens the years that are due, and wakes a year's workflow when its plan or evidence has changed. Looking for changes
+ * here, and not in the workflows, keeps their histories short.
+ */
+import type { Job } from '@perennial/domain/background/rules';
+import { currentYearIds } from '@perennial/domain/contract/years';
+import type { UseCaseDeps } from '../../deps.ts';
+import { isYearStale, stepYear, type YearDeps } from './step.ts';
+
+/** So many years are checked each minute, in rotation. Amended ones are checked in addition. */
+const batch = 100;
+
+type Deps = YearDeps & Pick<UseCaseDeps, 'logger'> & { isRunning: (job: Job) => Promise<boolean> };
+
+export const sweepYears = async (deps: Deps): Promise<void> => {
+  const { store, now, logger, isRunning } = deps;
+  const keyOf = ({ tenant, id }: Job): string => `${tenant}/${id}`;
+  const attempt = (job: Job, work: () => Promise<unknown>) =>
+    work().catch((err: unknown) =>
+      logger.warn({ err, ...job }, 'failed to check the contract year; will retry'),
+    );
+  const [terms, open] = await Promise.all([store.yearReads.terms(), store.yearReads.openYears()]);
+
+  for (const term of terms) await attempt(term, () => store.recalculations.followAmendments(term));
+
+  const known = new Set(open.map(keyOf));
+  for (const term of terms)
+    for (const job of currentYearIds(term, now()).map((id) => ({ tenant: term.tenant, id })))
+      if (!known.has(keyOf(job))) await attempt(job, () => stepYear(deps, job));
+
+  const versions = new Map(terms.map((term) => [keyOf(term), term.version]));
+  const rounds = Math.ceil(open.length / batch);
+  const round = Math.floor(now() / 60_000) % rounds;
+  for (const [i, { tenant, id, contract, version }] of open
+    .toSorted((a, b) => keyOf(a).localeCompare(keyOf(b)))
+    .entries()) {
+    if (i % rounds !== round && versions.get(keyOf({ tenant, id: contract })) === version) continue;
+    const job = { tenant, id };
+    await attempt(job, async () => {
+      if ((await isYearStale(deps, job)) || !(await isRunning(job)))
+        await store.recordJobs.postpone('contractYears', job, 0);
+    });
+  }
+};

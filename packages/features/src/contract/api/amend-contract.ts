@@ -1,0 +1,121 @@
+/** Applies a contract: a new version and the run that brings its open tickets under it, or only what that would do. */
+
+import type { Change as Difference } from '@perennial/domain/audit/rules';
+import { diffContracts } from '@perennial/domain/contract/diff';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { DomainError } from '@perennial/domain/errors';
+import { requireReason } from '@perennial/domain/reason/wanted';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { bodyHash } from '@perennial/service-kit/idempotency';
+import type { ConcessionDraft } from '@perennial/store/concession/port';
+import type { RunTarget } from '@perennial/store/run/port';
+import type { IntakeDeps } from '../../api-deps.ts';
+import { amendmentConcession } from '../../concession/actions/amendment.ts';
+import { requestConcession } from '../../concession/actions/request.ts';
+import { newRun, untilWritten } from '../../sla/actions/new-run.ts';
+import { targetsOf } from '../../sla/actions/targets.ts';
+import type { Store } from '../../store.ts';
+import type { CheckedContract } from './check-contract.ts';
+import { effectiveFromOf } from './effective.ts';
+
+export type ContractPlan = {
+  contract: Contract;
+  effectiveFrom: number;
+  /** False when the newest version says the same already. */
+  isNew: boolean;
+  isFirst: boolean;
+  diff: Difference[];
+  items: RunTarget[];
+  /** Set if the customer's owner must sign it first. */
+  concession?: ConcessionDraft | undefined;
+};
+
+export type How = {
+  effectiveFrom: string | undefined;
+  basedOn?: number;
+  reason: string | undefined;
+  now: number;
+};
+
+/** What applying the file would do; nothing is stored. */
+export const planContract = async (
+  store: Store,
+  scope: Scope,
+  { draft, contract: given }: CheckedContract,
+  { effectiveFrom: asked, basedOn, reason, now }: How,
+): Promise<ContractPlan> => {
+  const { id } = given;
+  const old = await store.contracts.get(scope, id);
+  const oldDraft = old && (await store.contracts.draft(scope, id, old.version));
+  const isFirst = old === undefined;
+  // As when the real contract replaces the standard one: no other version covers the added days.
+  const startsEarlier = old?.version === 1 && given.from < old.from;
+  const effectiveFrom = effectiveFromOf(given, asked, { isFirst: isFirst || startsEarlier, now });
+  // Canonical: neither the order of keys nor the way a duration was written makes a difference.
+  if (old && bodyHash([{ ...given, version: old.version }, draft]) === bodyHash([old, oldDraft])) {
+    const [since] = (await store.contracts.versions(scope, id)).slice(-1);
+    return {
+      contract: old,
+      effectiveFrom: since?.effectiveFrom ?? effectiveFrom,
+      isNew: false,
+      isFirst,
+      diff: [],
+      items: [],
+    };
+  }
+  if (basedOn !== undefined && basedOn !== (old?.version ?? 0))
+    throw new DomainError(
+      'register.conflict',
+      basedOn === 0 ? msg('reason.contractExists', { id }) : msg('contract.changedMeanwhile', { id }),
+    );
+  const contract: Contract = { ...given, version: (old?.version ?? 0) + 1 };
+  const items = await targetsOf(store, scope.tenant, { contracts: [contract], now });
+  return {
+    contract,
+    effectiveFrom,
+    isNew: true,
+    isFirst,
+    diff: old ? diffContracts(old, contract) : [],
+    items,
+    concession: await amendmentConcession(store, scope, { contract, draft, effectiveFrom, reason, now }),
+  };
+};
+
+export type AppliedContract = ContractPlan & { run?: { id: string; total: number }; approval?: string };
+
+/** Stores the version with its run, or asks for the owner's signature; the same file again stores nothing. */
+export const amendContract = (
+  deps: Pick<IntakeDeps, 'store' | 'wake'>,
+  scope: Scope,
+  checked: CheckedContract,
+  how: How,
+): Promise<AppliedContract> =>
+  untilWritten(async () => {
+    const { store } = deps;
+    const plan = await planContract(store, scope, checked, how);
+    const { contract, effectiveFrom, isNew, isFirst, items } = plan;
+    if (!isNew) return plan;
+    if (plan.concession) {
+      requireReason(how.reason, msg('reason.contractExists', { id: contract.id }));
+      return { ...plan, approval: await requestConcession(deps, scope, plan.concession) };
+    }
+    // Nothing can be open under a contract that was not there.
+    const run = isFirst
+      ? undefined
+      : newRun({
+          reason: 'contract-changed',
+          source: `contract/${contract.id}`,
+          contracts: [contract],
+          timeZone: contract.timeZone,
+          effectiveFrom,
+          items,
+        });
+    const written = await store.runs.amend(scope, {
+      contracts: [{ contract, draft: checked.draft, effectiveFrom }],
+      ...(run ? { run } : {}),
+      reason: how.reason,
+    });
+    if (!written) return 'outpaced';
+    return { ...plan, ...(run ? { run: { id: run.id, total: items.length } } : {}) };
+  });

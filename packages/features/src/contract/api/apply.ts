@@ -1,0 +1,119 @@
+import { isoIn } from '@perennial/domain/calendar/iso';
+import { contractFaults } from '@perennial/domain/contract/check';
+import { contractFile } from '@perennial/domain/contract/schema';
+import { DomainError } from '@perennial/domain/errors';
+import { rule } from '@perennial/domain/input/rule';
+import { readFileBody } from '@perennial/feature-kit/http/read-file';
+import { msg } from '@perennial/messages/message';
+import { readBody } from '@perennial/service-kit/body';
+import { readReason, reasonQuery } from '@perennial/service-kit/reason';
+import { route } from '@perennial/service-kit/route';
+import { fileOptions } from '@perennial/tabular/read-table';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { impactView } from '../../run/api/index.ts';
+import { amendContract, type ContractPlan, planContract } from './amend-contract.ts';
+import { checkContractFile } from './check-contract.ts';
+import { contractResultSchema, contractSchema } from './responses.ts';
+
+const applyQuery = z.strictObject({
+  dryRun: z.stringbool().default(false),
+  effectiveFrom: z
+    .union([z.iso.date(), z.iso.datetime({ offset: true })], rule('freeze.dateOrTime'))
+    .optional(),
+  basedOn: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .optional()
+    .describe('Refuse if this is not the newest version. 0: the contract must be new'),
+  encoding: fileOptions.encoding,
+  dateOrder: fileOptions.dateOrder,
+  ...reasonQuery,
+});
+const tag = 'Contracts';
+
+const contractView = ({ contract, effectiveFrom }: ContractPlan) => ({
+  ...contract,
+  effectiveFrom: isoIn(contract.timeZone)(effectiveFrom),
+});
+
+export const applyContractRoutes: Routes = (app, deps) => {
+  const { store } = deps;
+  route(app, {
+    method: 'post',
+    path: '/v1/contracts',
+    permission: 'contract.write',
+    summary: 'Apply a contract (JSON or YAML)',
+    description:
+      'Creates a version if anything differs, and recalculates its open tickets. `dryRun=true` only shows the changes.',
+    tag,
+    body: contractFile,
+    query: applyQuery,
+    reason: 'if changed',
+    statuses: {
+      201: 'A new version',
+      200: 'No changes, or a dry run',
+      202: 'It changes the past, and takes effect when the customer’s owner signs `approval`',
+    },
+    response: contractResultSchema,
+    handle: async (c, { readQuery }) => {
+      const { scope, receivedAt } = c.var;
+      const { dryRun, effectiveFrom, basedOn, encoding, dateOrder } = readQuery();
+      const reason = readReason(c);
+      const file = await readFileBody(c, { encoding, dateOrder, check: contractFaults });
+      const checked = await checkContractFile(store, scope, file);
+      const how = { effectiveFrom, basedOn, reason, now: receivedAt };
+      if (dryRun) {
+        const plan = await planContract(store, scope, checked, how);
+        const impact = impactView(scope, plan.items, plan.contract.timeZone);
+        return c.json({
+          contract: contractView(plan),
+          diff: plan.diff,
+          ...impact,
+          statement: plan.concession?.statement,
+        });
+      }
+      const { run, ...applied } = await amendContract(deps, scope, checked, how);
+      const { isNew: created, diff, approval, concession } = applied;
+      if (approval)
+        return c.json(
+          {
+            contract: contractView(applied),
+            created: false,
+            diff,
+            approval,
+            statement: concession?.statement,
+          },
+          202,
+        );
+      return c.json(
+        { contract: contractView(applied), created, diff, ...(run ? { run } : {}) },
+        created ? 201 : 200,
+      );
+    },
+  });
+  route(app, {
+    method: 'put',
+    path: '/v1/contracts',
+    permission: 'contract.write',
+    summary: 'Apply a contract (JSON) and return it',
+    tag,
+    body: contractFile,
+    reason: 'if changed',
+    response: contractSchema,
+    handle: async (c) => {
+      const { scope, receivedAt } = c.var;
+      const reason = readReason(c);
+      const body = { value: await readBody(c, z.unknown()), lineOf: () => undefined };
+      const checked = await checkContractFile(store, scope, body);
+      const how = { effectiveFrom: undefined, reason, now: receivedAt };
+      const { contract, approval } = await amendContract(deps, scope, checked, how);
+      if (approval)
+        throw new DomainError('approval.needed', msg('concession.needed', { approval }), {
+          missing: [approval],
+        });
+      return c.json(contract);
+    },
+  });
+};

@@ -1,0 +1,83 @@
+import { isoIn } from '@perennial/domain/calendar/iso';
+import { diffContracts } from '@perennial/domain/contract/diff';
+import { fieldChangeSchema } from '@perennial/feature-kit/http/schemas';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { findContract, version, versionQuery } from './find.ts';
+import { contractDetailSchema, contractSchema, contractVersionSchema } from './responses.ts';
+
+const diffQuery = z.strictObject({ from: version, to: version });
+const tag = 'Contracts';
+
+export const readContractRoutes: Routes = (app, { store }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/contracts',
+    permission: 'contract.read',
+    summary: 'List contracts',
+    description: 'The newest version of each.',
+    tag,
+    response: list(contractSchema),
+    handle: async (c) => {
+      return c.json({ items: await store.contracts.list(c.var.scope) });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/contracts/:id',
+    permission: 'contract.read',
+    summary: 'Get a contract',
+    description: 'The newest version, unless `version` is given.',
+    tag,
+    query: versionQuery,
+    response: contractDetailSchema,
+    handle: async (c, { readQuery }) => {
+      const { scope } = c.var;
+      const contract = await findContract(store, scope, c.req.param('id'), readQuery().version);
+      const { id, timeZone } = contract;
+      const stored = (await store.contracts.versions(scope, id)).find((v) => v.version === contract.version);
+      return c.json(
+        stored ? { ...contract, effectiveFrom: isoIn(timeZone)(stored.effectiveFrom) } : contract,
+      );
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/contracts/:id/versions',
+    permission: 'contract.read',
+    summary: 'List a contract’s versions',
+    tag,
+    response: list(contractVersionSchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { id, timeZone } = await findContract(store, scope, c.req.param('id'));
+      const iso = isoIn(timeZone);
+      const items = (await store.contracts.versions(scope, id)).map((v) => ({
+        version: v.version,
+        effectiveFrom: iso(v.effectiveFrom),
+        createdAt: iso(v.createdAt),
+        actor: v.actor,
+        reason: v.reason ?? null,
+      }));
+      return c.json({ items });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/contracts/:id/diff',
+    permission: 'contract.read',
+    summary: 'Compare two versions of a contract',
+    tag,
+    query: diffQuery,
+    response: list(fieldChangeSchema),
+    handle: async (c, { readQuery }) => {
+      const { scope } = c.var;
+      const { from, to } = readQuery();
+      const id = c.req.param('id');
+      const [a, b] = [await findContract(store, scope, id, from), await findContract(store, scope, id, to)];
+      return c.json({ items: diffContracts(a, b) });
+    },
+  });
+};

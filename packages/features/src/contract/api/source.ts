@@ -1,0 +1,56 @@
+/** Contracts as files to edit and apply. */
+import { checkContract } from '@perennial/domain/contract/check';
+import { localDate } from '@perennial/domain/contract/local-date';
+import { standardContract } from '@perennial/domain/contract/standard';
+import { writableFile } from '@perennial/domain/contract/writable';
+import { model } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { findContract } from './find.ts';
+
+export const contractSourceSchema = model('ContractSource', {
+  version: z.number().describe('Send it as `basedOn` when you apply the file'),
+  file: z.record(z.string(), z.unknown()),
+});
+
+export const contractSourceRoutes: Routes = (app, { store, now }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/contracts/:id/source',
+    permission: 'contract.write',
+    summary: 'Get the newest version of a contract as a file to edit',
+    description: 'Unlike the contract itself, it names a calendar version only where its author did.',
+    tag: 'Contracts',
+    response: contractSourceSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { version, ...contract } = await findContract(store, scope, c.req.param('id'));
+      const draft = await store.contracts.draft(scope, contract.id, version);
+      return c.json({ version, file: writableFile(draft ?? contract) });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/contract-template',
+    permission: 'contract.write',
+    summary: 'Get the standard contract as a file to edit',
+    description: 'It runs for one year from today. Add `id` and `customer`.',
+    tag: 'Contracts',
+    response: contractSourceSchema,
+    handle: async (c) => {
+      const timeZone = (await store.calendars.list(c.var.scope))[0]?.spec.tz ?? 'Asia/Shanghai';
+      const from = localDate(timeZone, now());
+      const checked = checkContract(standardContract({ customer: 'x', customerName: 'x', from, timeZone }));
+      if ('errors' in checked) throw new Error('the standard contract is invalid');
+      const {
+        id: _id,
+        customer: _customer,
+        title: _en,
+        titleZh: _zh,
+        ...file
+      } = writableFile(checked.contract);
+      return c.json({ version: 0, file });
+    },
+  });
+};

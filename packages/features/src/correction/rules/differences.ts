@@ -1,0 +1,77 @@
+/** Compares the figures that a customer pays on, between a signed report and the same report made today. */
+
+import type { Attainment } from '@perennial/domain/attainment/rules';
+import type { Difference } from '@perennial/domain/correction/rules';
+import { conclusiveValue } from '@perennial/domain/coverage/rules';
+import type { ServiceKey } from '@perennial/domain/entitlement/rules';
+import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
+import type { AnnualReport } from '../../annual-review/rules.ts';
+
+type Values = Partial<Record<Difference['figure'], number | null | undefined>>;
+
+/** The figures of the whole report, and of each service. */
+type KeyFigures = Map<ServiceKey | undefined, Values>;
+
+const decided = (rows: readonly Attainment[]): Values => ({
+  due: rows.reduce((sum, { due }) => sum + due, 0),
+  met: rows.reduce((sum, { met }) => sum + met, 0),
+});
+
+export const quarterlyFigures = ({
+  attainment,
+  figures,
+  worth,
+  use,
+  prevention = {},
+}: QuarterlyReport): KeyFigures => {
+  const all: KeyFigures = new Map();
+  all.set(undefined, {
+    ...decided(attainment),
+    credits: figures.find(({ metric }) => metric === 'service-credits')?.value,
+    fee: worth?.fee,
+    worth: worth?.total,
+    availability: conclusiveValue({
+      value: prevention.availabilityPct ?? null,
+      coverage: prevention.coverage,
+    }),
+    outages: prevention.outages ?? 0,
+    inconclusive: prevention.itemsInconclusive ?? 0,
+  });
+  for (const { service, unit, limit, drawn, billed } of use) {
+    const scale = unit === 'hours' ? 3_600_000 : 1;
+    all.set(service, { promised: limit && limit / scale, used: drawn / scale, billed: billed / scale });
+  }
+  return all;
+};
+
+export const annualFigures = ({ attainment, whole, value, services }: AnnualReport): KeyFigures => {
+  const cost = (kind: string): number | undefined => value.costs.find((line) => line.kind === kind)?.amount;
+  const all: KeyFigures = new Map();
+  all.set(undefined, {
+    ...decided(attainment),
+    credits: whole.credits,
+    fee: cost('fee'),
+    overage: cost('billed'),
+    availability: conclusiveValue({ value: whole.availabilityPct, coverage: whole.coverage }),
+  });
+  for (const { service, promised, used, billed, obligations } of services)
+    all.set(service, {
+      promised,
+      used,
+      billed,
+      done: obligations.filter(({ state }) => state === 'done').length,
+    });
+  return all;
+};
+
+export const differencesOf = (signed: KeyFigures, today: KeyFigures): Difference[] =>
+  [...today].flatMap(([service, values]) =>
+    (Object.keys(values) as Difference['figure'][])
+      .map((figure) => ({
+        figure,
+        ...(service && { service }),
+        signed: signed.get(service)?.[figure] ?? null,
+        now: values[figure] ?? null,
+      }))
+      .filter((one) => one.signed !== one.now),
+  );

@@ -1,0 +1,143 @@
+/** A customization's job: asks for the customer's signature, and acts on it. */
+import { policies } from '@perennial/domain/approval/policies';
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import { textHash } from '@perennial/domain/hash/text';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
+import { healthCheckMessages } from '@perennial/messages/health-check';
+import type { Locale } from '@perennial/messages/translate';
+import type { ApprovalDraft } from '@perennial/store/approval/port';
+import type { Draw } from '@perennial/store/entitlement/draws';
+import type { UseCaseDeps } from '../../deps.ts';
+import { type Customization, customizationSubject } from '../rules.ts';
+
+type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
+
+/** It counts in the period of its estimate. A service request that ordered it draws in its place. */
+export const drawOf = ({
+  tenant,
+  customer,
+  no,
+  ticket,
+  estimate,
+  delivery,
+  openedAt,
+}: Customization): Draw => ({
+  tenant,
+  customer,
+  no: estimate?.draw ?? no,
+  openedAt: estimate?.at ?? openedAt,
+  metered: true,
+  hours: (delivery ?? estimate)?.hours,
+  ...(ticket !== undefined && { serviceRequest: { no: ticket, customer } }),
+  work: { service: 'customization', kind: 'customization' },
+});
+
+/** Upgrade pre-checks read this list. */
+const enterAtSite = async (
+  { store }: Deps,
+  scope: Scope,
+  { no, site, title, estimate, delivery }: Customization,
+): Promise<void> => {
+  const basedOn = await store.registers.getMany(scope, 'sites', [site]);
+  const row = basedOn.get(site);
+  if (!row || !estimate) return;
+  const id = no.toLowerCase();
+  const entry = {
+    id,
+    name: title,
+    product: estimate.product,
+    ...(delivery?.worksWith && { worksWith: delivery.worksWith }),
+  };
+  const customizations = [...(row.customizations ?? []).filter((one) => one.id !== id), entry];
+  await store.registers.import(scope, 'sites', [{ ...row, customizations }], {
+    reason: `${no}: ${title}`,
+    basedOn,
+  });
+};
+
+const applyDecision = async (
+  deps: Deps,
+  scope: Scope,
+  record: Customization,
+  { approval, isApproved, signature }: Decision,
+): Promise<void> => {
+  const { draws, customizations } = deps.store;
+  const remark = isApproved ? undefined : signature?.reason;
+  if (isApproved && record.state === 'delivered') await enterAtSite(deps, scope, record);
+  await customizations.update(
+    scope,
+    record.no,
+    (old) => {
+      if (old.rev !== record.rev) return undefined;
+      const to = (action: string, changed: Partial<Customization>) => ({
+        record: { ...old, remark, ...changed },
+        action,
+        reason: remark,
+      });
+      if (old.state === 'estimated')
+        return isApproved
+          ? to('approved', { state: 'approved' })
+          : to('estimate-rejected', { state: 'requested', estimate: undefined });
+      return isApproved
+        ? to('accepted', { state: 'accepted', acceptedAt: approval.approvedAt ?? deps.now() })
+        : to('delivery-rejected', { state: 'approved', delivery: undefined });
+    },
+    async (session, { state }) => {
+      if (state !== 'approved') await draws.settle(session, drawOf(record), state === 'accepted');
+    },
+  );
+};
+
+const followPart = async (
+  deps: Deps,
+  scope: Scope,
+  record: Customization,
+  part: 'estimate' | 'delivery',
+): Promise<void> => {
+  const { tenant, customer, no, site, title, description, estimate, delivery, rev } = record;
+  const submitted = record[part];
+  if (!submitted || !estimate) return;
+  const words = { no, title, site, hours: submitted.hours, note: submitted.note, dueOn: estimate.dueOn };
+  const textIn = (locale: Locale): string => healthCheckMessages(locale)(`statement.${part}`, words);
+  const draft = (): ApprovalDraft => ({
+    tenant,
+    customer,
+    subject: { type: customizationSubject, id: no },
+    title: `${no} · ${title}`,
+    gate: part === 'estimate' ? 'estimate' : 'acceptance',
+    statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    record: {
+      type: 'customization',
+      id: no,
+      version: rev,
+      hash: textHash(canonicalText({ no, site, title, description, estimate, delivery })),
+    },
+    policy: part === 'estimate' ? policies.customer : { ...policies.customer, meaning: 'accepted' },
+    author: submitted.by,
+    openedAt: deps.now(),
+  });
+  await followGate(deps, scope, {
+    approvalNo: submitted.approval,
+    draft,
+    onRequested: async ({ no: approval }) => {
+      await deps.store.customizations.update(scope, no, (old) =>
+        old.rev === rev
+          ? { record: { ...old, [part]: { ...submitted, approval } }, action: 'signature-requested' }
+          : undefined,
+      );
+    },
+    onDecided: (decision) => applyDecision(deps, scope, record, decision),
+  });
+};
+
+export const followCustomization = async (deps: Deps, job: Job): Promise<JobProgress> => {
+  const { store, now } = deps;
+  const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
+  await store.recordJobs.postpone('customizations', job, now() + 6 * 3_600_000);
+  const record = await store.customizations.get(scope, job.id);
+  if (record?.state !== 'estimated' && record?.state !== 'delivered') return jobDone;
+  await followPart(deps, scope, record, record.state === 'estimated' ? 'estimate' : 'delivery');
+  return jobDone;
+};

@@ -1,0 +1,97 @@
+import { siteInventories } from '@perennial/store/site/inventory';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openPreventive } from '../testing/preventive.ts';
+import { followCustomization } from './actions/follow.ts';
+
+const hour = 3_600_000;
+let t: Awaited<ReturnType<typeof openPreventive>>;
+beforeAll(async () => {
+  const entitlement = {
+    unit: 'hours',
+    amount: 10,
+    per: 'year',
+  };
+  t = await openPreventive({ customization: { included: true, entitlement } });
+});
+afterAll(() => t.close());
+
+const request = async (title) => {
+  const { no } = (
+    await t.post('owen', '/v1/customizations', {
+      site: 'acme-shanghai',
+      title,
+      description: 'UDI on the label',
+    })
+  ).json;
+  const step = (name, body) => t.post('ann', `/v1/customizations/${no}/${name}`, body);
+  return {
+    no,
+    step,
+    estimate: (hours) =>
+      step('estimate', { hours, product: 'erp', dueOn: '2026-02-01', note: 'one template' }),
+    decide: async ({ json: { estimate, delivery } }, decision?) => {
+      await t.sign('owen', (delivery ?? estimate).approval, decision);
+      for (const _ of [1, 2]) await followCustomization(t.deps, { tenant: 'north', id: no });
+      return (await t.say('owen', 'GET', `/v1/customizations/${no}`)).json;
+    },
+  };
+};
+const reject = { verdict: 'reject', reason: 'not like this' };
+
+test('a rejected estimate and a withdrawal release the hours', async () => {
+  const { estimate, decide, step } = await request('Report');
+  expect((await estimate(11)).json.code).toBe('entitlement.exhausted');
+  expect(await decide(await estimate(8), reject)).toMatchObject({
+    state: 'requested',
+    remark: reject.reason,
+  });
+  await decide(await estimate(8));
+  await decide(await estimate(9));
+  expect(await t.used('customization')).toMatchObject({ reserved: 9 * hour });
+  expect((await step('withdraw', { reason: 'in the next release' })).json.state).toBe('withdrawn');
+  expect(await t.used('customization')).toMatchObject({ reserved: 0, drawn: 0 });
+});
+
+test('an accepted customization draws its hours once, and upgrade pre-checks see it', async () => {
+  const { no, estimate, decide, step } = await request('Label');
+  expect(await t.mails(no)).toMatchObject([{ recipient: 'lei' }]);
+  const estimated = await estimate(6);
+  expect((await step('deliver', { note: 'done' })).status).toBe(409);
+  expect((await decide(estimated)).state).toBe('approved');
+  expect((await step('deliver', { note: 'done', hours: 7 })).status).toBe(422);
+  expect((await decide(await step('deliver', { note: 'done' }), reject)).state).toBe('approved');
+  expect(
+    (await decide(await step('deliver', { note: 'fixed', hours: 5.5, worksWith: '<2.0.0' }))).state,
+  ).toBe('accepted');
+  expect(await t.used('customization')).toMatchObject({ reserved: 0, drawn: 5.5 * hour });
+  const inventoryOf = await siteInventories(t.store, t.scope, t.clock.now);
+  expect(inventoryOf(await t.store.registers.get(t.scope, 'sites', 'acme-shanghai')).customizations).toEqual([
+    { id: no.toLowerCase(), name: 'Label', product: 'erp', worksWith: '<2.0.0' },
+  ]);
+});
+
+test('a protocol change opens one change for each customer, with the affected sites', async () => {
+  const mes = (id, site, version) => ({ id, site, version, kind: 'MES', name: id, owner: 'IT' });
+  await t.store.registers.put(
+    t.scope,
+    'interfaces',
+    [mes('bohai-mes', 'bohai-tianjin', '1'), mes('gamma-mes', 'gamma-wuhan', '2')],
+    'test',
+  );
+  const body = {
+    kind: 'MES',
+    version: '2',
+    risk: 'normal',
+    reason: 'new lot format',
+    impact: 'orders pause',
+    rollbackPlan: 'switch back',
+  };
+  const open = async () => (await t.post('ann', '/v1/interface-changes', body, 'once')).json;
+  const { items } = await open();
+  expect(items).toMatchObject([
+    { kind: 'interface', sites: ['acme-shanghai'], items: ['acme-mes'] },
+    { kind: 'interface', sites: ['bohai-tianjin'], items: ['bohai-mes'] },
+  ]);
+  expect((await open()).items.map(({ no }) => no)).toEqual(items.map(({ no }) => no));
+  expect((await t.post('ann', '/v1/interface-changes', { ...body, kind: 'CRM' })).status).toBe(422);
+});

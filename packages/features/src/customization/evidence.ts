@@ -1,0 +1,36 @@
+import type { Prevention } from '@perennial/domain/quarterly-report/prevention/rules';
+import { underOneContract } from '../evidence/one-contract.ts';
+import type { EvidenceSource } from '../evidence/source.ts';
+import {
+  type FiguresQuery,
+  type ServiceEvidence,
+  untranslated,
+  withoutObligation,
+} from '../evidence/source.ts';
+
+const customizations: EvidenceSource = async ({ store, scope }) =>
+  (await store.customizations.list(scope, { state: 'accepted' })).items.map(
+    ({ no, title, site, openedAt, acceptedAt = openedAt }) => ({
+      id: `customization/${no}`,
+      service: 'customization',
+      basis: 'signed',
+      at: acceptedAt,
+      site,
+      title: untranslated(no, title),
+      link: `/customizations/${no}`,
+    }),
+  );
+
+const figures = async ({ store, scope, from, to }: FiguresQuery): Promise<Prevention> => {
+  const { items } = await store.customizations.list(scope, { state: 'accepted' });
+  const accepted = items.filter(({ acceptedAt = Infinity }) => from <= acceptedAt && acceptedAt < to);
+  return {
+    customizations: accepted.length,
+    customizationMs: accepted.reduce((ms, { delivery }) => ms + (delivery?.hours ?? 0) * 3_600_000, 0),
+  };
+};
+
+export const evidence: ServiceEvidence = {
+  pieces: withoutObligation(underOneContract(customizations)),
+  figures,
+};

@@ -1,0 +1,11 @@
+import { readers, requesters } from '@perennial/domain/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  permissions: {
+    'customization.read': [...readers, 'administrator', 'auditor'],
+    'customization.request': requesters,
+    'customization.write': ['engineer', 'lead', 'project-manager'],
+  },
+  subjects: { customization: '/customizations/' },
+});

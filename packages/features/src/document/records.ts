@@ -1,0 +1,21 @@
+import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
+import { labelsOf } from '../training/records.ts';
+import type { ControlledDocument } from './rules.ts';
+import { latestOf } from './rules.ts';
+
+export const controlledDocument: RecordType<ControlledDocument> = {
+  name: 'document',
+  path: 'documents',
+  idField: 'no',
+  prefix: 'DOC-',
+  fields: {},
+  title: 'no',
+  permissions: { read: 'document.read', write: 'document.write' },
+  unique: ['request'],
+  labels: labelsOf('document'),
+  // Also when it is withdrawn: the background job still has to end its assignments.
+  ownership: byOwnerField,
+  isOpen: (document) => document.revisions.length > 1 || latestOf(document).state !== 'discarded',
+};
+
+export const records = { documents: controlledDocument };

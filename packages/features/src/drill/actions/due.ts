@@ -1,0 +1,46 @@
+/** Requests the drills that are due, and escalates the overdue ones. */
+
+import { localDate } from '@perennial/domain/contract/local-date';
+import { DomainError } from '@perennial/domain/errors';
+import type { BackupPolicy } from '../../backup-policy/records.ts';
+import { dayMs, drillDueAt } from '../../backup-policy/rules/status.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+import { endFindingTicket, openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { requestDrill } from './request.ts';
+
+/** Time for the customer to approve the drill, and for the vendor to repeat one that failed. */
+const graceMs = 14 * dayMs;
+
+export const trackDrills = async (deps: UseCaseDeps, policy: BackupPolicy): Promise<void> => {
+  const { store, now } = deps;
+  const { id, customer, settings } = policy;
+  if (!settings.drill) return;
+  const scope = systemScope(policy.tenant);
+  const newest = async (filter = {}) =>
+    (await store.drills.list(scope, { site: id, limit: 1, ...filter })).items[0];
+  const dueAt = drillDueAt(policy, (await newest({ state: 'passed' }))?.endedAt);
+  const fingerprint = `drill-overdue/${id}`;
+  if (now() < dueAt) return endFindingTicket(deps, scope, fingerprint, (t) => t('drill.notDue'));
+  const site = await store.registers.get(scope, 'sites', id);
+  if (!site || !(await store.contracts.inForce(scope, customer, now()))) return;
+
+  const lines: string[] = [];
+  // One request for each due date: a drill that the customer rejected is not requested again.
+  if (((await newest())?.openedAt ?? 0) < dueAt)
+    await requestDrill(deps, scope, site, { metered: true }).catch((error: unknown) => {
+      if (!(error instanceof DomainError) || error.code !== 'request.invalid') throw error;
+      lines.push(error.message);
+    });
+  if (lines.length === 0 && now() < dueAt + graceMs) return;
+  const words = { site: site.name, date: localDate(site.timeZone, dueAt) };
+  await openFindingTicket(deps, scope, {
+    key: `${fingerprint}/${dueAt}`,
+    fingerprint,
+    site: id,
+    source: 'backup-policy',
+    level: 'P3',
+    lines,
+    title: (t) => t('drill.overdueTitle', words),
+    text: (t) => t('drill.overdueText', words),
+  });
+};

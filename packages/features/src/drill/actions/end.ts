@@ -1,0 +1,85 @@
+import type { DrillEnd } from '@perennial/definitions/drill/contract';
+import type { Job } from '@perennial/domain/background/rules';
+import { textHash } from '@perennial/domain/hash/text';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { requestSignature } from '@perennial/feature-kit/gate/follow';
+import { recovery as en } from '@perennial/messages/en/pages/recovery';
+import { recovery as zhCN } from '@perennial/messages/zh-CN/pages/recovery';
+import type { UseCaseDeps } from '../../deps.ts';
+import { draftOf } from '../../protection/actions/signature.ts';
+import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import { type Drill, type DrillReport, drill as type } from '../records.ts';
+import { reportApproval } from '../rules/approvals.ts';
+import { stepsOf } from '../rules/checks.ts';
+import { manualResult } from '../rules/manual.ts';
+import { resultOf } from '../rules.ts';
+
+const ended = (old: Drill, now: number): Drill => {
+  const { no, customer, site, siteName, openedBy, plan, targets, steps } = old;
+  const endedAt = plan.manual?.endedAt ?? now;
+  const result = plan.manual ? manualResult(plan.manual, targets) : resultOf(stepsOf(plan), steps, targets);
+  // Cancelling hides neither a failure nor a copy that may still be there.
+  const isCancelled = old.cancelling && result.findings.join() === 'incomplete';
+  if (old.state === 'awaitingApproval' || isCancelled) return { ...old, state: 'cancelled', endedAt: now };
+  const report: DrillReport = {
+    no,
+    customer,
+    site,
+    siteName,
+    openedBy,
+    plan,
+    targets,
+    steps,
+    result,
+    endedAt,
+  };
+  const text = canonicalText(report);
+  return { ...old, state: result.outcome, endedAt, result, report: { text, hash: textHash(text) } };
+};
+
+/** Freezes the report, asks for its signatures, and opens a ticket unless the drill passed. Safe to repeat. */
+export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> => {
+  const { store, now } = deps;
+  const scope = systemScope(job.tenant);
+  const drill = await store.protection.endDrill(scope, job.id, (old) => {
+    if (!type.isOpen(old)) return undefined;
+    const record = ended(old, now());
+    return { record, action: 'ended', changes: [{ path: '/state', old: old.state, new: record.state }] };
+  });
+  if (drill?.report && drill.result) {
+    const { no, siteName: site, report, steps } = drill;
+    const { outcome, findings } = drill.result;
+    const wanted = reportApproval(drill, report.hash);
+    const hash = report.hash.slice(0, 12);
+    await requestSignature(
+      deps,
+      scope,
+      draftOf(
+        wanted,
+        `${site} · ${no}`,
+        (t) => t(drill.plan.manual ? 'drill.reportManual' : 'drill.report', { no, site, outcome, hash }),
+        now(),
+      ),
+    );
+    if (outcome !== 'passed' && drill.ticket === undefined) {
+      const ticket = await openFindingTicket(deps, scope, {
+        key: `drill/${no}`,
+        site: drill.site,
+        source: no,
+        level: outcome === 'failed' ? 'P2' : 'P3',
+        title: (t) => t('drill.title', { no }),
+        text: (t) => t('drill.text', { site }),
+        lines: [
+          ...findings.map((finding) => `${zhCN[`finding.${finding}`]} / ${en[`finding.${finding}`]}`),
+          ...steps.filter((step) => step.outcome !== 'passed').map(({ id, detail }) => `${id}: ${detail}`),
+        ],
+      });
+      await store.drills.update(scope, no, (old) => ({
+        record: { ...old, ticket },
+        action: 'ticket-opened',
+      }));
+    }
+  }
+  await store.protection.settle('drill', job);
+  return { state: drill?.state ?? 'cancelled', rpoMs: drill?.result?.rpoMs, rtoMs: drill?.result?.rtoMs };
+};

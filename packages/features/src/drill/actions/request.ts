@@ -1,0 +1,93 @@
+import { msOf } from '@perennial/domain/contract/duration/parse';
+import type { Metering } from '@perennial/domain/entitlement/rules';
+import { invalidField } from '@perennial/domain/errors';
+import { isInSet } from '@perennial/domain/probe/check-set';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import { msg } from '@perennial/messages/message';
+import type { PolicySettings } from '../../backup-policy/model.ts';
+import { clockSkewMs } from '../../backup-policy/rules/evidence.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+import { productOfSite } from '../../product/queries/of-site.ts';
+import type { Drill, DrillPlan } from '../records.ts';
+import { drillChecks } from '../rules/checks.ts';
+import type { ManualDrill } from '../rules/manual.ts';
+import { planOf, withoutIncludes } from '../rules/plan.ts';
+import type { Target, Targets } from '../rules.ts';
+
+type Deps = Pick<UseCaseDeps, 'store' | 'now'>;
+
+/** The stricter of the contract and the site's policy counts. */
+export const targetsOf = async (
+  { store, now }: Deps,
+  scope: Scope,
+  customer: string,
+  policy: PolicySettings,
+): Promise<Targets> => {
+  const contract = await store.contracts.inForce(scope, customer, now());
+  const target = (name: keyof Targets): Target => {
+    const [agreed, own] = [contract?.recovery?.[name], msOf(policy[name])];
+    return agreed !== undefined && msOf(agreed) <= own
+      ? { ms: msOf(agreed), source: 'contract' }
+      : { ms: own, source: 'policy' };
+  };
+  return { rpo: target('rpo'), rto: target('rto') };
+};
+
+const openDrill = async (
+  deps: Deps,
+  scope: Scope,
+  { id, customer, name }: Site,
+  metering: Metering,
+  planFor: (settings: PolicySettings) => Promise<DrillPlan>,
+): Promise<Drill> => {
+  const { store, now } = deps;
+  const policy = await store.backupPolicies.get(scope, id);
+  if (!policy) throw invalidField('/site', 'noPolicy', msg('recovery.noPolicy', { site: id }));
+  if (!(await store.contracts.inForce(scope, customer, now())))
+    throw invalidField('/site', 'noContract', msg('contract.noneInForce', { customer }));
+  return store.protection.openDrill(scope, {
+    ...metering,
+    customer,
+    site: id,
+    siteName: name,
+    plan: await planFor(policy.settings),
+    steps: [],
+    state: 'awaitingApproval',
+    openedAt: now(),
+    openedBy: scope.actor.id,
+    targets: await targetsOf(deps, scope, customer, policy.settings),
+  });
+};
+
+/** Returns the site's open drill if it has one. @throws DomainError `request.invalid`, EntitlementsRefused */
+export const requestDrill = (deps: Deps, scope: Scope, site: Site, metering: Metering): Promise<Drill> =>
+  openDrill(deps, scope, site, metering, async (settings) => {
+    const { store } = deps;
+    const wanted = planOf(settings, site, (await productOfSite(store, scope, site))?.file);
+    if (!wanted) throw invalidField('/site', 'noSettings', msg('drill.noSettings', { site: site.id }));
+    const signed = await store.checkSets.signed(scope.tenant, site.id);
+    const candidates = settings.drill?.configInclude ? [wanted] : [wanted, withoutIncludes(wanted)];
+    const plan =
+      signed && candidates.find((one) => drillChecks(one).every((check) => isInSet(signed.content, check)));
+    if (!plan) throw invalidField('/site', 'notSigned', msg('drill.notSigned', { site: site.id }));
+    return plan;
+  });
+
+/** It counts once the customer's owner has confirmed it. @throws DomainError `request.invalid`, EntitlementsRefused */
+export const recordManualDrill = async (
+  deps: Deps,
+  scope: Scope,
+  site: Site,
+  metering: Metering,
+  manual: ManualDrill,
+): Promise<Drill> => {
+  if (manual.endedAt > deps.now() + clockSkewMs)
+    throw invalidField('/endedAt', 'future', msg('drill.future'));
+  const plan = { manual, timeZone: site.timeZone };
+  const drill = await openDrill(deps, scope, site, metering, async () => plan);
+  if (canonicalText(drill.plan) !== canonicalText(plan))
+    throw invalidField('/site', 'drillOpen', msg('drill.anotherOpen', { no: drill.no, site: site.id }));
+  return drill;
+};

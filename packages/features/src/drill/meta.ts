@@ -1,0 +1,6 @@
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  uses: ['backup-policy', 'protection'],
+  subjects: { drill: '/prevention?tab=drills&id=' },
+});

@@ -1,0 +1,68 @@
+import type { Metering } from '@perennial/domain/entitlement/rules';
+import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
+import type { DrillSettings } from '../backup-policy/model.ts';
+import { labelsOf } from '../backup-policy/records.ts';
+import type { ManualDrill } from './rules/manual.ts';
+import type { DrillResult, DrillState, DrillStep, Targets } from './rules.ts';
+
+type With<Name extends keyof DrillSettings> = Omit<DrillSettings, Name | 'restore'> & {
+  [Key in Name]: NonNullable<DrillSettings[Key]>;
+} & { timeZone: string; manual?: undefined };
+
+export type PgBackRestPlan = With<'binaries' | 'database' | 'heartbeat' | 'checks'> & {
+  stanza: string;
+  restore?: undefined;
+};
+export type DumpPlan = With<'restore' | 'checks'> & { engine: DatabaseEngine; site: string };
+
+/** All that the scripts are made of. */
+export type ScriptedPlan = PgBackRestPlan | DumpPlan;
+export type DrillPlan = ScriptedPlan | { manual: ManualDrill; timeZone: string };
+
+export type Drill = StoredRecord &
+  Metering & {
+    /** Such as `DR-1001`. */
+    no: string;
+    customer: string;
+    site: string;
+    siteName: string;
+    openedBy: string;
+    state: DrillState;
+    /** As they were when the drill was requested. */
+    plan: DrillPlan;
+    targets: Targets;
+    steps: DrillStep[];
+    cancelling?: true;
+    endedAt?: number;
+    result?: DrillResult;
+    /** A `DrillReport` as canonical JSON, and its SHA-256. */
+    report?: { text: string; hash: string };
+    ticket?: string;
+  };
+
+export type DrillReport = Pick<
+  Drill,
+  'no' | 'customer' | 'site' | 'siteName' | 'openedBy' | 'plan' | 'targets' | 'steps'
+> & {
+  result: DrillResult;
+  endedAt: number;
+};
+
+export const drill: RecordType<Drill> = {
+  name: 'drill',
+  path: 'drills',
+  idField: 'no',
+  prefix: 'DR-',
+  fields: { site: { kind: 'text', max: 100 } },
+  title: 'site',
+  permissions: { read: 'recovery.read', write: 'recovery.write' },
+  indexes: ['site', 'state'],
+  newestFirst: true,
+  unique: ['site'],
+  labels: labelsOf('drill'),
+  isOpen: ({ state }) => state === 'awaitingApproval' || state === 'running',
+  erasure: { none: 'ids, scripts and measurements, which must keep their signed hash' },
+};
+
+export const records = { drills: drill };

@@ -1,0 +1,143 @@
+import type { Cell, PrintedDocument, Rich, Tone } from '@perennial/documents/page/model';
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import { isoIn } from '@perennial/domain/calendar/iso';
+import { msOf } from '@perennial/domain/contract/duration/parse';
+import { formatDuration } from '@perennial/i18n/duration';
+import { labelOrId } from '@perennial/messages/labels';
+import { recoveryTexts } from '@perennial/messages/protection';
+import type { Locale } from '@perennial/messages/translate';
+import type { DrillReport } from '../records.ts';
+import type { Outcome } from '../rules.ts';
+
+const tones: Record<Outcome, Tone> = { passed: 'good', failed: 'bad', inconclusive: 'open' };
+
+export const drillDocument = (
+  report: DrillReport,
+  hash: string,
+  approvals: ApprovalRecord[],
+  lang: Locale,
+): PrintedDocument => {
+  const { no, siteName, plan, targets, steps, result } = report;
+  const t = recoveryTexts(lang);
+  const iso = isoIn(plan.timeZone);
+  const time = (at: number | undefined): string =>
+    at === undefined
+      ? '–'
+      : iso(at)
+          .replace('T', ' ')
+          .replace(/(\.\d+)?(?=[+-]\d\d:\d\d$)/, ' ');
+  const duration = (ms: number | undefined): string =>
+    ms === undefined ? t('notMeasured') : formatDuration(Math.ceil(ms / 1_000) * 1_000, lang);
+  const stateOf = (outcome: Outcome): Rich => ({ text: t(`state.${outcome}`), tone: tones[outcome] });
+  const measures = (['rpo', 'rto'] as const).map((name) => ({
+    label: t(name),
+    ms: result[`${name}Ms`],
+    target: targets[name],
+  }));
+  const signers = ({ no: id, state, signatures }: ApprovalRecord): Cell[][] => {
+    const head = { text: id, note: labelOrId(lang, 'approvalState', state) };
+    const valid = signatures.filter((one) => !one.void);
+    if (valid.length === 0) return [[head, t('report.unsigned'), '–', '–', '–']];
+    return valid.map(({ by, onBehalfOf, role, meaning, at }) => [
+      head,
+      onBehalfOf ? t('report.onBehalf', { name: by.name, other: onBehalfOf.name }) : by.name,
+      labelOrId(lang, 'role', role),
+      labelOrId(lang, 'meaning', meaning),
+      time(at),
+    ]);
+  };
+  const method = (): string => {
+    if (plan.manual) return t('manual.notice');
+    return plan.heartbeat
+      ? t('report.method', { every: duration(msOf(plan.heartbeat.every)) })
+      : t('report.methodDump');
+  };
+  const marked = (text: string): string => (plan.manual ? t('manual.marked', { text }) : text);
+  const coverage: [string, Cell][] = plan.manual
+    ? []
+    : [[t('drill.files'), t('drill.filesRestored', { n: result.files ?? 0 })]];
+  const passed = marked(
+    t(plan.manual || plan.checks.length > 0 ? 'report.passed' : 'report.passedUnchecked'),
+  );
+  const conclusion =
+    result.outcome === 'passed' ? [passed] : result.findings.map((one) => t(`finding.${one}`));
+  return {
+    lang,
+    no,
+    kind: marked(t('report.kind')),
+    title: siteName,
+    status: stateOf(result.outcome),
+    facts: [
+      [t('backup'), { text: result.backup ?? '–', code: true }],
+      [t('drill.requestedBy'), approvals[0]?.author.name ?? report.openedBy],
+      [t('drill.ended'), time(report.endedAt)],
+      [t('drill.repository'), t(result.readOnlyVerified ? 'drill.readOnly' : 'drill.notVerified')],
+    ],
+    figures: measures.map(({ label, ms }) => ({ label, value: duration(ms) })),
+    sections: [
+      {
+        title: t('report.result'),
+        blocks: [
+          ...conclusion.map((text) => ({ kind: 'text', text }) as const),
+          {
+            kind: 'facts',
+            facts: [
+              ...measures.map(({ label, ms, target }): [string, Cell] => [
+                label,
+                {
+                  text: duration(ms),
+                  tone: ms === undefined ? 'open' : ms > target.ms ? 'bad' : 'good',
+                  note: t(`target.${target.source}`, { target: duration(target.ms) }),
+                },
+              ]),
+              [t('drill.declared'), time(result.declaredAt)],
+              [t('drill.recoveredTo'), time(result.recoveredTo)],
+              ...coverage,
+            ],
+          },
+          { kind: 'text', text: method() },
+        ],
+      },
+      {
+        title: t(plan.manual ? 'manual.evidence' : 'steps'),
+        blocks: [
+          plan.manual
+            ? { kind: 'text', text: plan.manual.evidence }
+            : {
+                kind: 'table',
+                columns: [
+                  { title: t('step'), share: 66 },
+                  { title: t('state') },
+                  { title: t('step.took'), align: 'end' },
+                ],
+                rows: steps.map(({ id, phase, name, outcome, detail, startedAt, endedAt }) => [
+                  {
+                    text: [t(`phase.${phase}`), name].filter(Boolean).join(' · '),
+                    note: [plan.checks.find((check) => `check/${check.id}` === id)?.query, detail]
+                      .filter(Boolean)
+                      .join(' · '),
+                  },
+                  stateOf(outcome),
+                  t('seconds', { s: ((endedAt - startedAt) / 1_000).toFixed(1) }),
+                ]),
+              },
+        ],
+      },
+      {
+        title: t('report.approvals'),
+        together: true,
+        blocks: [
+          {
+            kind: 'table',
+            columns: (['approval', 'signer', 'role', 'meaning', 'at'] as const).map((name) => ({
+              title: t(`report.${name}`),
+            })),
+            rows: approvals.flatMap(signers),
+          },
+        ],
+      },
+    ],
+    proof: { title: t('report.proof'), lead: t('report.proofLead'), hash, facts: [] },
+    pages: [`${t('report.pageBefore')} `, ` ${t('report.pageBetween')} `, ` ${t('report.pageAfter')}`],
+  };
+};

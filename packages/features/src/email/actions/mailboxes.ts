@@ -1,0 +1,10 @@
+import type { ChannelConfig } from '@perennial/domain/channel/schema';
+import type { Store } from '../../store.ts';
+
+export type MailChannel = ChannelConfig<'imap' | 'email-gateway'>;
+
+/** A vendor's enabled mail channels, in the order of their ids. */
+export const mailChannels = ({ channels }: Pick<Store, 'channels'>, tenant: string): Promise<MailChannel[]> =>
+  Promise.all([channels.enabled('imap', tenant), channels.enabled('email-gateway', tenant)]).then((kinds) =>
+    kinds.flat().sort((a, b) => a.id.localeCompare(b.id)),
+  );

@@ -1,0 +1,87 @@
+/** Finds the ticket that a reply answers, and the delivery that a bounce reports. */
+import type { Bounce } from '@perennial/channels/email/bounce';
+import type { Mail } from '@perennial/channels/email/read';
+import { idHash, idHashIn, type StaffGrant, ticketOfToken, tokenIn } from '@perennial/channels/email/trace';
+import { ticketNumbersIn } from '@perennial/domain/inbound/read-text';
+import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import { isForwardSubject } from '@perennial/domain/inbound/subject';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { everyItem } from '@perennial/store/every-item';
+import type { Delivery } from '@perennial/store/ports';
+import type { Store } from '../../store.ts';
+
+export type Tracing = { store: Pick<Store, 'deliveries'>; tenant: string; master: Uint8Array | undefined };
+
+const byToken = (
+  { master, tenant }: Tracing,
+  marks: readonly string[],
+  staff?: StaffGrant,
+): string | undefined =>
+  master && marks.flatMap((mark) => ticketOfToken(master, tenant, tokenIn(mark) ?? '', staff) ?? [])[0];
+
+/** A mail without a token still refers to a hash of its ticket's number, and its text names that number. */
+const byThreadRoot = ({ tenant }: Tracing, ids: readonly string[], text: string): string | undefined => {
+  const hashes = ids.flatMap((id) => idHashIn(id) ?? []);
+  return hashes.length === 0
+    ? undefined
+    : ticketNumbersIn(text).find((no) => hashes.includes(idHash(`${tenant}/${no}`)));
+};
+
+const wholeText = ({ subject, text }: Mail): string => `${subject}\n${text}`;
+
+const marksOf = ({ references, to, cc, deliveredTo }: Mail): string[] => [
+  ...references,
+  ...to,
+  ...cc,
+  ...deliveredTo,
+];
+
+/** The mail that it answers counts before the address, which may be an old one from the sender's address book. */
+export const threadOf = (tracing: Tracing, mail: Mail): string | undefined =>
+  byToken(tracing, marksOf(mail)) ?? byThreadRoot(tracing, mail.references, wholeText(mail));
+
+/**
+ * Reads the sender's personal token. The mail is public only if it directly answers a notification that allows that, and
+ * goes to nobody else: a discussion among colleagues carries the token along.
+ */
+export const staffReplyOf = (tracing: Tracing, mail: Mail): Pick<InboundDraft, 'thread' | 'staffReply'> => {
+  const { from, references, to, cc, subject } = mail;
+  const granted = (visibility: StaffGrant['visibility'], marks: string[]): string | undefined =>
+    byToken(tracing, marks, { address: from.address, visibility });
+  const internal = granted('internal', marksOf(mail));
+  const thread = internal ?? granted('public', marksOf(mail));
+  if (!thread || !mail.oneAuthor) return {};
+  const isDirect =
+    granted('public', [...references.slice(0, 1), ...to]) === thread && !isForwardSubject(subject);
+  const others = [...to, ...cc].filter((address) => address !== from.address);
+  return { thread, staffReply: !internal && isDirect && others.length <= 1 ? 'public' : 'internal' };
+};
+
+/** The latest notifications about a ticket. */
+export const deliveriesOf = (
+  store: Tracing['store'],
+  tenant: string,
+  ticket: string,
+): Promise<Delivery[]> => {
+  // The system has no role that may list deliveries.
+  const scope: Scope = { tenant, actor: { ...systemActor, role: 'agent' }, requestId: 'inbound' };
+  return everyItem((page) => store.deliveries.list(scope, { ...page, ticket }), 2_000);
+};
+
+export const bouncedDelivery = async (
+  tracing: Tracing,
+  mail: Mail,
+  { returned, recipient }: Bounce,
+): Promise<string | undefined> => {
+  if (returned.delivery) return returned.delivery;
+  const { store, tenant } = tracing;
+  const named = byToken(tracing, returned.messageIds);
+  const [ticket] = named ? [named] : ticketNumbersIn(`${returned.subject}\n${wholeText(mail)}`);
+  if (ticket === undefined) return undefined;
+  const deliveries = await deliveriesOf(store, tenant, ticket);
+  const hashes = returned.messageIds.map(idHashIn);
+  const exact = deliveries.find(({ id }) => hashes.includes(idHash(id)));
+  if (exact || returned.messageIds.length > 0) return exact?.id;
+  // Some servers return no headers, only the subject and the recipient.
+  return deliveries.find(({ state, address }) => state === 'sent' && address.toLowerCase() === recipient)?.id;
+};

@@ -1,0 +1,48 @@
+import type { Contract } from '@perennial/domain/contract/rules';
+import { DomainError } from '@perennial/domain/errors';
+import { costOf } from '@perennial/domain/recalculation/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { recalculationLines } from '@perennial/i18n/recalculation';
+import { msg } from '@perennial/messages/message';
+import { moneyText } from '@perennial/messages/money';
+import { recalculationMessages } from '@perennial/messages/recalculation';
+import type { Locale } from '@perennial/messages/translate';
+import { startOf } from '@perennial/store/contract/effective';
+import { requestConcession } from '../../concession/actions/request.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+
+/** Asks the customer's owner to sign the oldest recalculation that costs them more. The vendor may also let it rest. */
+export const requestRecalculation = async (
+  deps: Pick<UseCaseDeps, 'store' | 'wake'>,
+  scope: Scope,
+  contract: Contract,
+): Promise<string> => {
+  const found = (await deps.store.recalculations.list(scope, contract.id)).find(
+    ({ signedAt, lines }) => signedAt === undefined && lines.some(({ needsSignature }) => needsSignature),
+  );
+  if (!found)
+    throw new DomainError(
+      'record.illegalTransition',
+      msg('entitlement.nothingToSign', { contract: contract.id }),
+    );
+  const { id, currency, at } = found;
+  const lines = found.lines.filter(({ needsSignature }) => needsSignature);
+  const amount = costOf(lines);
+  const textIn = (locale: Locale): string =>
+    recalculationMessages(locale)('statement', {
+      id,
+      cost: moneyText(amount, currency, locale),
+      lines: recalculationLines({ currency, lines, signedAt: at }, locale).join('\n'),
+    });
+  return requestConcession(deps, scope, {
+    kind: 'recalculation',
+    change: { id, lines },
+    customer: contract.customer,
+    contract: contract.id,
+    about: id,
+    title: id,
+    statement: { 'zh-CN': textIn('zh-CN'), 'en': textIn('en') },
+    cost: { amount, currency },
+    affects: { from: startOf(contract), to: at },
+  });
+};

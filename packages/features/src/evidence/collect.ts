@@ -1,0 +1,22 @@
+import type { Evidence } from '@perennial/domain/obligation/rules';
+import { evidence } from '../registry/evidence.ts';
+import { quarterlyReportEvidence, versionPlanEvidence } from './reports.ts';
+import type { EvidenceQuery, EvidenceSource } from './source.ts';
+import { workEvidence } from './work.ts';
+
+export const evidenceSources: EvidenceSource[] = [
+  quarterlyReportEvidence,
+  versionPlanEvidence,
+  ...workEvidence,
+  ...evidence.flatMap(({ pieces }) => pieces ?? []),
+];
+
+/** The evidence of a contract in a period, oldest first. */
+export const collectEvidence = async (query: EvidenceQuery): Promise<Evidence[]> => {
+  const { from, to, asOf } = query;
+  const all = await Promise.all(evidenceSources.map((source) => source(query)));
+  return all
+    .flat()
+    .filter(({ at, about = at }) => from <= about && about < to && at <= asOf)
+    .sort((a, b) => a.at - b.at || a.id.localeCompare(b.id));
+};

@@ -1,0 +1,95 @@
+/** Evidence from tickets, upgrades, migrations, changes, customizations, regulation updates and improvement actions. */
+
+import { periodOn } from '@perennial/domain/contract/periods';
+import { serviceOf } from '@perennial/domain/entitlement/service-of';
+import type { Evidence } from '@perennial/domain/obligation/rules';
+import { spanOf } from '@perennial/domain/time/dates';
+import { inBoth } from '@perennial/messages/contract-year';
+import { monthsIn } from './months.ts';
+import { underOneContract } from './one-contract.ts';
+import type { EvidenceSource } from './source.ts';
+import { untranslated, withoutObligation } from './source.ts';
+
+/** The service desk's tickets are counted by month. A request for another service is a piece of its own. */
+const tickets: EvidenceSource = async (query) => {
+  const { store, scope, contract, from, to, asOf } = query;
+  const closed = await store.yearReads.closedTickets(scope, contract, { from, to: Math.min(to, asOf + 1) });
+  const byService = Map.groupBy(closed, ({ type, requestKind }) => serviceOf(type, requestKind));
+  const desk = monthsIn(query).flatMap((month): Evidence | [] => {
+    const { startsAt, endsAt } = spanOf(contract.timeZone, month);
+    const own = (byService.get('desk') ?? []).filter(({ at }) => startsAt <= at && at < endsAt);
+    if (own.length === 0) return [];
+    return {
+      id: `tickets/${month.from}`,
+      service: 'desk',
+      basis: 'measured',
+      at: own.reduce((last, { at }) => Math.max(last, at), 0),
+      title: inBoth((t) => t('evidence.tickets', { count: own.length })),
+      link: `/reports?contract=${contract.id}&period=${periodOn({ ...contract, periods: 'contract' }, 'month', month.from).name}`,
+    };
+  });
+  byService.delete('desk');
+  const requests = [...byService].flatMap(([service, own]) =>
+    own.map(
+      ({ no, title, at }): Evidence => ({
+        id: `ticket/${no}`,
+        service,
+        basis: 'recorded',
+        at,
+        title: untranslated(no, title),
+        link: `/tickets/${no}`,
+      }),
+    ),
+  );
+  return [...desk, ...requests];
+};
+
+const upgrades: EvidenceSource = async ({ store, scope }) =>
+  (await store.yearReads.upgradedSites(scope)).map(({ upgrade: no, site, to: version, updatedAt }) => ({
+    id: `upgrade/${no}/${site}`,
+    service: 'maintenance',
+    basis: 'measured',
+    at: updatedAt,
+    site,
+    title: inBoth((t) => t('evidence.upgrade', { no, site, version })),
+    link: `/upgrades/${no}`,
+  }));
+
+const migrations: EvidenceSource = async ({ store, scope }) =>
+  (await store.yearReads.closedMigrations(scope)).map(({ no, title, site, finish, updatedAt }) => ({
+    id: `migration/${no}`,
+    service: 'migration',
+    basis: 'measured',
+    at: finish?.at ?? updatedAt,
+    site,
+    title: untranslated(no, title),
+    link: `/migrations/${no}`,
+  }));
+
+const changes: EvidenceSource = async ({ store, scope }) =>
+  (await store.yearReads.closedChanges(scope)).map(({ no, title, endedAt, updatedAt, approval }) => ({
+    id: `change/${no}`,
+    service: 'change',
+    basis: approval ? 'signed' : 'recorded',
+    at: endedAt ?? updatedAt,
+    title: untranslated(no, title),
+    link: `/changes/${no}`,
+  }));
+
+const improvements: EvidenceSource = async ({ store, scope, contract }) =>
+  (await store.improvements.list(scope, { contract: contract.id, state: 'done' })).items.map(
+    ({ no, what, openedAt, closedAt = openedAt }) => ({
+      id: `improvement/${no}`,
+      service: 'improvement',
+      basis: 'recorded',
+      at: closedAt,
+      title: untranslated(no, what),
+      link: `/records/improvements/${no}`,
+    }),
+  );
+
+export const workEvidence: EvidenceSource[] = [
+  tickets,
+  improvements,
+  ...[upgrades, migrations, changes].map(underOneContract),
+].map(withoutObligation);

@@ -1,0 +1,87 @@
+/** Sends the commands that remote sessions and visits have queued for their tickets. */
+
+import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { isEnded } from '@perennial/domain/ticket/rules';
+import type { RecordRepository } from '@perennial/store/record/repository';
+import type { UseCaseDeps } from '../../deps.ts';
+import { envelopeOf } from '../../ticket/actions/envelope.ts';
+import { giveCommand } from '../../ticket/actions/give-command.ts';
+import { findTicket } from '../../ticket/api/index.ts';
+import { arrivalClock, type FieldWork, type QueuedCommand, type RemoteSession } from '../rules.ts';
+
+type Deps = Pick<UseCaseDeps, 'store' | 'command' | 'now' | 'logger'>;
+
+/** Returns what the ticket's answer adds to the record. */
+const sendOne = async (
+  deps: Deps,
+  scope: Scope,
+  no: string,
+  { name, body, id, actor, at }: QueuedCommand,
+): Promise<{ timeLogged?: boolean; arrivalDueAt?: number }> => {
+  try {
+    const { record } = await findTicket(deps.store, scope, no);
+    const envelope = envelopeOf(name, { id, actor, receivedAt: at, requestId: scope.requestId }, body);
+    const { clocks } = await giveCommand(deps, record, envelope);
+    const dueAt = clocks.find((clock) => clock.name === arrivalClock)?.dueAt;
+    if (name === 'stop-clock' && dueAt) return { arrivalDueAt: dueAt };
+    return name === 'log-work' ? { timeLogged: true } : {};
+  } catch (err) {
+    if (!(err instanceof DomainError) || httpStatus[err.code] >= 500) throw err;
+    // Final, and often expected: the contract has no arrival clock, or the ticket has ended.
+    deps.logger.info({ id, command: name, code: err.code }, 'the ticket refused a command of field work');
+    return name === 'log-work' ? { timeLogged: false } : {};
+  }
+};
+
+/** Sends them in order and returns the record. What cannot be sent now stays queued. Safe to run twice at once. */
+export const sendCommands = async <R extends FieldWork>(
+  deps: Deps,
+  records: RecordRepository<R>,
+  record: R,
+): Promise<R> => {
+  const scope: Scope = { tenant: record.tenant, actor: systemActor, requestId: record.id };
+  const sent = new Set<string>();
+  const learned = {};
+  try {
+    for (const command of record.outbox) {
+      Object.assign(learned, await sendOne(deps, scope, record.ticket, command));
+      sent.add(command.id);
+    }
+  } catch (err) {
+    deps.logger.warn({ err, id: record.id }, 'failed to update the ticket of field work; will retry');
+  }
+  if (sent.size === 0) return record;
+  const updated = await records.update(scope, record.id, (old) => {
+    const outbox = old.outbox.filter(({ id }) => !sent.has(id));
+    if (outbox.length === old.outbox.length) return undefined;
+    return { record: { ...old, ...learned, outbox }, action: 'sent-to-ticket' };
+  });
+  return updated ?? record;
+};
+
+/** A consent must not outlive its ticket, nor a request stay in the customer's portal. */
+const cancelUnusedSessions = async ({ store, now }: Deps): Promise<void> => {
+  const isUnused = ({ state }: RemoteSession): boolean => state === 'requested' || state === 'consented';
+  for (const { tenant, id, ticket } of (await store.remoteSessions.allOpen()).filter(isUnused)) {
+    const scope: Scope = { tenant, actor: systemActor, requestId: id };
+    const found = await store.tickets.get(scope, ticket);
+    if (!found || !isEnded(found.record.state)) continue;
+    await store.remoteSessions.update(scope, id, (old) =>
+      isUnused(old)
+        ? { record: { ...old, state: 'cancelled', cancelled: { at: now() } }, action: 'cancel' }
+        : undefined,
+    );
+  }
+};
+
+/** Sends what an outage or a crash left queued, and cancels the unused sessions of ended tickets. */
+export const resendFieldWork = async (deps: Deps): Promise<false> => {
+  const resend = async <R extends FieldWork>(records: RecordRepository<R>): Promise<void> => {
+    for (const record of await records.allOpen()) await sendCommands(deps, records, record);
+  };
+  await resend(deps.store.visits);
+  await resend(deps.store.remoteSessions);
+  await cancelUnusedSessions(deps);
+  return false;
+};

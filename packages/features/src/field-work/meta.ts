@@ -1,0 +1,12 @@
+import { readers, staff } from '@perennial/domain/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  permissions: {
+    // Remote sessions and on-site visits.
+    'field-work.read': [...readers, 'administrator', 'auditor'],
+    'field-work.write': staff,
+    // Consent to a remote session, and sign or dispute a visit's report.
+    'field-work.confirm': ['customer', 'customer-owner'],
+  },
+});

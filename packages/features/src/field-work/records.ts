@@ -1,0 +1,46 @@
+import type { RecordType } from '@perennial/domain/record/define';
+import { fieldWork as en } from '@perennial/messages/en/records/field-work';
+import { fieldWork as zhCN } from '@perennial/messages/zh-CN/records/field-work';
+import type { FieldWork, RemoteSession, Visit } from './rules.ts';
+
+const typeOf = <R extends FieldWork & { state: string }>(
+  name: 'visit' | 'remote-session',
+  finalStates: readonly R['state'][],
+): RecordType<R> => ({
+  name,
+  path: `${name}s`,
+  idField: 'id',
+  fields: {},
+  title: 'purpose',
+  permissions: { read: 'field-work.read', write: 'field-work.write' },
+  indexes: ['ticket', 'state', 'engineer'],
+  newestFirst: true,
+  labels: {
+    'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
+    'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
+  },
+  // The job that resends commands reads only open records.
+  spanOf: ({ openedAt }) => ({ from: openedAt, to: openedAt + 1 }),
+  isOpen: ({ state, outbox }) => outbox.length > 0 || !finalStates.includes(state),
+});
+
+export const visit: RecordType<Visit> = {
+  ...typeOf<Visit>('visit', ['signed', 'cancelled']),
+  // A visit that has begun records who was there. Any of the staff can finish its report.
+  ownership: {
+    owners: ({ state, engineer }) => (state === 'dispatched' ? [engineer] : []),
+    reassigned: (old, engineer) => ({ ...old, engineer }),
+  },
+  erasure: { signedIn: ['signed'] },
+};
+
+export const remoteSession: RecordType<RemoteSession> = {
+  ...typeOf<RemoteSession>('remote-session', ['ended', 'declined', 'cancelled']),
+  ownership: {
+    owners: ({ state, engineer }) => (state === 'requested' || state === 'consented' ? [engineer] : []),
+    // The consent was for another engineer.
+    reassigned: ({ consent: _, ...old }, engineer) => ({ ...old, engineer, state: 'requested' }),
+  },
+};
+
+export const records = { visits: visit, remoteSessions: remoteSession };

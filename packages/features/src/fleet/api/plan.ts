@@ -1,0 +1,33 @@
+import { versionPlan } from '@perennial/domain/fleet/plan';
+import { registerId, type Site, type VersionPlan } from '@perennial/domain/register/schema';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { everyItem } from '@perennial/store/every-item';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { fleetPlanEntrySchema } from './responses.ts';
+
+const query = z.strictObject({ customer: registerId.optional() });
+
+export const versionPlanRoute: Routes = (app, { store: { registers }, now }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/fleet/plan',
+    permission: 'fleet.read',
+    summary: 'Get the version plan',
+    description: 'For one customer or all, with the sites that have each version.',
+    tag: 'Fleet',
+    query,
+    response: list(fleetPlanEntrySchema),
+    handle: async (c, { readQuery }) => {
+      const { scope } = c.var;
+      const { customer } = readQuery();
+      const where = customer === undefined ? {} : { where: { customer } };
+      const [sites, plans] = await Promise.all([
+        everyItem<Site>((page) => registers.list(scope, 'sites', { ...page, ...where })),
+        everyItem<VersionPlan>((page) => registers.list(scope, 'version-plans', { ...page, ...where })),
+      ]);
+      return c.json({ items: versionPlan(sites, plans, now()) });
+    },
+  });
+};

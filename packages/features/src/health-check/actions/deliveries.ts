@@ -1,0 +1,46 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import { healthCheckMessages, itemName, resultText } from '@perennial/messages/health-check';
+import { notify, type Recipient } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/delivery/port';
+import { everyItem } from '@perennial/store/every-item';
+import type { UseCaseDeps } from '../../deps.ts';
+import { countOutcomes, type HealthCheck } from '../rules.ts';
+
+/** The signed report's findings and its link, for the customer's owners and contacts. */
+export const reportDeliveries = async (
+  { store, now, consoleUrl }: Pick<UseCaseDeps, 'store' | 'now'> & { consoleUrl: string },
+  scope: Scope,
+  { tenant, customer, no, results, signature, hash = '' }: HealthCheck,
+): Promise<Delivery[]> => {
+  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
+  const owners = people.filter((one) => one.customer === customer && one.roles.includes('customer-owner'));
+  const { contacts = [], locale = 'zh-CN' } = (await store.registers.get(scope, 'customers', customer)) ?? {};
+  const others = contacts.flatMap(({ email }, i): Recipient | [] =>
+    email === undefined || owners.some((one) => one.contacts.email === email)
+      ? []
+      : { id: customer, key: `contact-${i}`, locale, contacts: { email } },
+  );
+  return notify<Recipient>({
+    id: `health-check/${tenant}/${no}`,
+    tenant,
+    customer,
+    event: 'health-check',
+    about: no,
+    now: now(),
+    to: [...owners, ...others],
+    text: ({ locale }) => {
+      const t = healthCheckMessages(locale);
+      const findings = results.flatMap(({ name, items }) =>
+        items
+          .filter(({ outcome }) => outcome === 'failed')
+          .map((item) => `- ${name} · ${itemName(item, locale)}: ${resultText(item, locale)}`),
+      );
+      const words = { no, name: signature?.name ?? '', ...countOutcomes(results) };
+      const link = t('mail.link', { url: `${consoleUrl}/health-checks/${no}`, hash });
+      return {
+        subject: t('mail.subject', words),
+        text: [t('mail.text', words), findings.slice(0, 30).join('\n'), link].filter(Boolean).join('\n\n'),
+      };
+    },
+  });
+};

@@ -1,0 +1,41 @@
+import type { SiteCheck } from '@perennial/domain/probe/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { inBothLanguages, itemName } from '@perennial/messages/health-check';
+import { capacityProbes } from '../capacity/actions/collect.ts';
+import { productOfSite } from '../product/queries/of-site.ts';
+import type { Product } from '../product/records.ts';
+import { checklistWith } from '../product/rules/defaults.ts';
+import type { Store } from '../store.ts';
+import { declaredEngine } from './actions/dialect.ts';
+import { probeOf } from './rules/checklist.ts';
+import { inDialect } from './rules/queries.ts';
+import type { ChecklistItem } from './rules.ts';
+
+/** A product's item has the same id under every contract. */
+export const checkIdOf = (contract: string, item: ChecklistItem, product: Product | undefined): string =>
+  product?.file.checklist?.includes(item) ? `health/${item.id}` : `health/${contract}/${item.id}`;
+
+/** What health checks and capacity collection run at a site. */
+export const checksAt = async (store: Store, scope: Scope, site: Site): Promise<SiteCheck[]> => {
+  const { items: plans } = await store.healthCheckPlans.list({ ...scope, customer: site.customer });
+  const product = await productOfSite(store, scope, site);
+  // A health check can also be ordered without a plan.
+  const items = (plans.length > 0 ? plans : [{ id: '', checklist: [] }]).flatMap(({ id, checklist }) =>
+    checklistWith(checklist, product).flatMap((item) => {
+      const probe = probeOf(item, site.url);
+      const name = inBothLanguages(' / ', (_, locale) => itemName(item, locale));
+      return probe ? { id: checkIdOf(id, item, product), name, probe } : [];
+    }),
+  );
+  const capacity = [...(await capacityProbes(store, scope, site, plans.length > 0))].map(
+    ([resource, probe]) => ({
+      id: `capacity/${resource}`,
+      name: `${inBothLanguages(' / ', (t) => t('capacity'))}: ${resource}`,
+      probe,
+    }),
+  );
+  const checks = [...new Map(items.map((one) => [one.id, one])).values(), ...capacity];
+  const engine = await declaredEngine(store, scope, site);
+  return checks.map((check) => ({ ...check, probe: inDialect(check.probe, engine) }));
+};

@@ -1,0 +1,12 @@
+import { readers } from '@perennial/domain/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  uses: ['capacity', 'monitor', 'protection'],
+  permissions: {
+    // Health checks, their plans, and capacity forecasts.
+    'health-check.read': [...readers, 'administrator', 'auditor'],
+    'health-check.write': ['engineer', 'lead'],
+  },
+  subjects: { healthcheck: '/health-checks/' },
+});

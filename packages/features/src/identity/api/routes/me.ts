@@ -1,0 +1,41 @@
+/** Who asks, and what the policy lets them do: what a page shows and offers hangs on it. */
+
+import { accessMatrix } from '@perennial/domain/access/matrix';
+import { may } from '@perennial/domain/access/policy';
+import { rolesOf } from '@perennial/domain/scope/rules';
+import { route } from '@perennial/service-kit/route';
+import type { Routes } from '../../../api-deps.ts';
+import { meSchema } from '../responses.ts';
+
+export const meRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/me',
+    permission: 'session.own',
+    summary: 'Get the caller’s name, roles, customer and permissions',
+    tag: 'Sessions',
+    response: meSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { actor, tenant, customer } = scope;
+      const person = await store.registers.get(
+        { tenant, actor, requestId: scope.requestId },
+        'people',
+        actor.id,
+      );
+      const vendor = await store.identity.vendors.get(tenant);
+      return c.json({
+        id: actor.id,
+        name: person?.name ?? actor.id,
+        email: person?.contacts.email,
+        phone: person?.contacts.phone,
+        roles: rolesOf(actor),
+        tenant,
+        ...(vendor ? { vendorName: vendor.name } : {}),
+        ...(customer === undefined ? {} : { customer }),
+        timeZone: person?.timeZone ?? 'Asia/Shanghai',
+        may: accessMatrix.filter(({ action }) => may(scope, action)).map(({ action }) => action),
+      });
+    },
+  });
+};

@@ -1,0 +1,81 @@
+/** Separates what a message adds to its ticket from what it repeats. */
+import { type Conversation, type Folded, foldQuotes } from '@perennial/channels/email/fold';
+import { isKnownSubject } from '@perennial/channels/email/quote-header';
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import { bareSubject } from '@perennial/domain/inbound/subject';
+import { typedIn } from '@perennial/domain/search/ticket-text';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { mailMessages } from '@perennial/messages/mail';
+import { locales } from '@perennial/messages/translate';
+import { everyItem } from '@perennial/store/every-item';
+import { deliveriesOf } from '../../email/actions/trace.ts';
+import type { Store } from '../../store.ts';
+import { vendorScope } from './deps.ts';
+
+/** `subject` is empty if the ticket has it already. */
+export type NewContent = Folded & { subject: string };
+
+const maxEvents = 5_000;
+
+/** These are added to a mail as it is sent. */
+const staffHints = (): string[] =>
+  locales.flatMap((locale) => [
+    mailMessages(locale)('email.replyIs.public'),
+    mailMessages(locale)('email.replyIs.internal'),
+  ]);
+
+const conversationOf = async (
+  store: Store,
+  message: InboundMessage,
+  tickets: readonly TicketRecord[],
+): Promise<Conversation> => {
+  const { tenant, from } = message;
+  const ofAll = async <T>(read: (no: string) => Promise<T[]>): Promise<T[]> =>
+    (await Promise.all(tickets.map(({ no }) => read(no)))).flat();
+  const [vendor, events, sent, received] = await Promise.all([
+    store.identity.vendors.get(tenant),
+    ofAll((no) => everyItem((page) => store.tickets.timeline(vendorScope(message), no, page), maxEvents)),
+    ofAll((no) => deliveriesOf(store, tenant, no)),
+    ofAll((no) => store.inbound.mailsOf(tenant, no)),
+  ]);
+  const people = [
+    vendor,
+    from,
+    ...tickets.map(({ requester }) => requester),
+    ...received.map((mail) => mail.from),
+    ...events.map(({ actor }) => actor),
+  ];
+  const sentSubjects = new Set(sent.map(({ payload }) => payload.subject));
+  return {
+    names: people.flatMap((one) => one?.name ?? []),
+    subjects: [
+      ...tickets.map(({ title }) => title),
+      ...sentSubjects,
+      ...received.flatMap(({ subject }) => subject ?? []),
+    ],
+    texts: [
+      ...tickets.map(({ description }) => description),
+      ...events.flatMap(({ data }) => typedIn(data)),
+      // The HTML part starts with the vendor's name and the subject.
+      ...sent.map(({ payload }) => `${vendor?.name ?? ''}\n${payload.subject}\n\n${payload.text}`),
+      ...staffHints(),
+    ],
+  };
+};
+
+export const newContentOf = async (
+  store: Store,
+  message: InboundMessage,
+  tickets: readonly TicketRecord[],
+): Promise<NewContent> => {
+  const { channel, subject = '', quoted, adoption } = message;
+  const text = adoption?.text ?? message.text;
+  if (channel !== 'email' || tickets.length === 0 || adoption?.text)
+    return { text, added: text, subject: bareSubject(subject), ...(quoted && { quoted }) };
+  const conversation = await conversationOf(store, message, tickets);
+  return {
+    // Earlier releases folded a mail before they stored it.
+    ...foldQuotes(quoted ? `${text}\n\n${quoted}` : text, conversation),
+    subject: isKnownSubject(conversation, subject) ? '' : bareSubject(subject),
+  };
+};

@@ -1,0 +1,82 @@
+/** Puts what colleagues write by mail on a ticket. Only a personal token for a public reply lets the customer read it. */
+import type { InboundMessage } from '@perennial/domain/inbound/rules';
+import type { Person } from '@perennial/domain/register/schema';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { isAgent } from '@perennial/domain/ticket/access';
+import { maxAttachments } from '@perennial/domain/ticket/message/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { mailMessages } from '@perennial/messages/mail';
+import type { Locale } from '@perennial/messages/translate';
+import type { UseCaseDeps } from '../../deps.ts';
+import { staffActor } from '../../people/actions/staff-actor.ts';
+import { giveCommand } from '../../ticket/actions/give-command.ts';
+import { bodyOf } from './body.ts';
+import { vendorScope } from './deps.ts';
+
+/** The note's author is the agent who adopted the message, or else Perennial. */
+export const addNote = async (
+  deps: UseCaseDeps,
+  message: InboundMessage,
+  ticket: TicketRecord,
+  note: Pick<InboundMessage, 'text' | 'attachments'>,
+  locale: Locale,
+): Promise<void> => {
+  await giveCommand(deps, ticket, {
+    name: 'updates',
+    id: `inbound-note:${message.id}`,
+    actor: message.adoption?.by ?? systemActor,
+    receivedAt: deps.now(),
+    requestId: vendorScope(message).requestId,
+    body: {
+      text: bodyOf(note, locale),
+      attachments: note.attachments.slice(0, maxAttachments),
+      visibility: 'internal',
+    },
+  });
+};
+
+export const noteForward = async (
+  deps: UseCaseDeps,
+  message: InboundMessage,
+  ticket: TicketRecord,
+  locale: Locale,
+): Promise<void> => {
+  if (!message.forwardedBy) return;
+  const text = mailMessages(locale)('inbound.forwardedBy', message.forwardedBy);
+  await addNote(deps, message, ticket, { text, attachments: [] }, locale);
+};
+
+export const noteStaffMail = (
+  deps: UseCaseDeps,
+  message: InboundMessage,
+  ticket: TicketRecord,
+  { name, locale }: Person,
+): Promise<void> => {
+  const text = mailMessages(locale)('inbound.staffMail', { name, text: message.text });
+  return addNote(deps, message, ticket, { ...message, text }, locale);
+};
+
+/** Returns false, and writes nothing, if the sender may no longer write on tickets. */
+export const postStaffReply = async (
+  deps: UseCaseDeps,
+  message: InboundMessage,
+  ticket: TicketRecord,
+  staff: Person,
+): Promise<boolean> => {
+  const scope = vendorScope(message);
+  const actor = await staffActor(deps, scope, staff.id);
+  if (!actor || !isAgent({ ...scope, actor })) return false;
+  await giveCommand(deps, ticket, {
+    name: 'updates',
+    id: `inbound:${message.id}`,
+    actor: { ...actor, name: staff.name },
+    receivedAt: message.receivedAt,
+    requestId: scope.requestId,
+    body: {
+      text: bodyOf(message, staff.locale),
+      attachments: message.attachments.slice(0, maxAttachments),
+      visibility: message.staffReply ?? 'internal',
+    },
+  });
+  return true;
+};

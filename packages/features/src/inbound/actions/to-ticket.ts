@@ -1,0 +1,201 @@
+/** Turns an inbound message into a new ticket, or into a message on one. Both are safe to repeat. */
+import { invalidField } from '@perennial/domain/errors';
+import type { InboundMessage, TicketFacts } from '@perennial/domain/inbound/rules';
+import { bareSubject } from '@perennial/domain/inbound/subject';
+import type { Customer } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { oneLine, shorten } from '@perennial/domain/text/rules';
+import type { Inbound } from '@perennial/domain/ticket/commands/rules';
+import { maxAttachments } from '@perennial/domain/ticket/message/rules';
+import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { listLimits } from '@perennial/domain/ticket/rules';
+import { mailMessages } from '@perennial/messages/mail';
+import { msg } from '@perennial/messages/message';
+import type { Locale } from '@perennial/messages/translate';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '../../store.ts';
+import { giveCommand } from '../../ticket/actions/give-command.ts';
+import { moduleOf } from '../../ticket/actions/module-of.ts';
+import { type OpenRequest, openTicket } from '../../ticket/actions/open-ticket.ts';
+import { bodyOf } from './body.ts';
+import type { Decision } from './decide.ts';
+import { type InboundDeps, recorderOf, senderScope, vendorScope } from './deps.ts';
+import { raiseToP1 } from './outage.ts';
+import { addNote, noteForward, noteStaffMail } from './staff-message.ts';
+import { followUpKey } from './thread.ts';
+
+const emailAddress = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
+
+/** Only a verified sender can add readers: anybody could forge a message with their own address in CC. */
+const ccOf = (
+  { from, cc = [] }: InboundMessage,
+  requester: string | undefined,
+  ...more: (string | undefined)[]
+): string[] => {
+  const all = [...more, ...(from.verified ? cc : [])].flatMap((one) => one?.toLowerCase() ?? []);
+  const others = all.filter((one) => emailAddress.test(one) && one !== requester?.toLowerCase());
+  return [...new Set(others)].sort().slice(0, listLimits.cc);
+};
+
+/** An agent who has spoken to the caller vouches for them. */
+const trustOf = (message: InboundMessage): Pick<Inbound, 'unverified' | 'replyTo'> => {
+  const { from, replyTo } = message;
+  return from.verified || recorderOf(message) ? { ...(replyTo && { replyTo }) } : { unverified: true };
+};
+
+/** The only row that the text names. */
+const namedIn = <Row extends { id: string; name: string; nameZh?: string | undefined }>(
+  text: string,
+  rows: Row[],
+): Row | undefined => {
+  const named = rows.filter(({ name, nameZh }) =>
+    [name, nameZh].some((one) => one && text.includes(one.toLowerCase())),
+  );
+  return named.length === 1 ? named[0] : undefined;
+};
+
+/** What the message does not state comes from the names in its text, the sender's site and the customer's defaults. */
+const placeOf = async (
+  store: Store,
+  scope: Scope,
+  text: string,
+  customer: Customer,
+  given: TicketFacts,
+  ownSite: string | undefined,
+): Promise<{ site: string; module: string }> => {
+  const { site: usualSite, module: usualModule } = customer.ticketDefaults ?? {};
+  if (given.site && given.module) return { site: given.site, module: given.module };
+  const sites = await everyItem((page) =>
+    store.registers.list(scope, 'sites', { ...page, where: { customer: customer.id } }),
+  );
+  const withId = (id: string | undefined) => sites.find((one) => one.id === id);
+  const site =
+    withId(given.site) ??
+    namedIn(text, sites) ??
+    withId(ownSite) ??
+    withId(usualSite) ??
+    sites.find((one) => !one.staging) ??
+    sites[0];
+  if (!site) throw invalidField('/site', 'required', msg('inbound.noSite', { customer: customer.id }));
+  const all = await everyItem((page) => store.registers.list(scope, 'modules', page));
+  const modules = all.filter(({ id }) => site.modules.length === 0 || site.modules.includes(id));
+  const module = given.module ?? (namedIn(text, modules) ?? modules.find(({ id }) => id === usualModule))?.id;
+  return { site: given.site ?? site.id, module: module ?? (await moduleOf(store, scope, site.id)) };
+};
+
+type Opening = Extract<Decision, { action: 'open' }>;
+
+/** @throws DomainError `idempotency.conflict` if another reply has just opened the follow-up. */
+const open = async (
+  deps: InboundDeps,
+  message: InboundMessage,
+  { sender, facts, followUp }: Opening,
+  customer: Customer,
+): Promise<TicketRecord> => {
+  const { store } = deps;
+  const scope = senderScope(message, sender);
+  const key = followUp ? followUpKey(followUp) : `inbound/${message.id}`;
+  const first = await store.tickets.findRequest(scope, key);
+  const opened = first && (await store.tickets.get(scope, first.no))?.record;
+  if (opened?.inbound === message.id) return opened;
+
+  const { locale, ticketDefaults } = customer;
+  const t = mailMessages(locale);
+  const { id, channel, from, subject = '', text, emergency, adoption, receivedAt } = message;
+  const given = { ...(followUp && { site: followUp.site, module: followUp.module }), ...facts };
+  const words = `${subject}\n${text.slice(0, 2_000)}`.toLowerCase();
+  const place = await placeOf(store, vendorScope(message), words, customer, given, sender.site);
+  const isOutage = emergency && (from.verified || adoption) && facts.urgency === undefined;
+  const isComplete = facts.site && facts.module && facts.impact && facts.urgency;
+  const title = adoption?.title ?? (bareSubject(subject) || text.trim().split('\n')[0]);
+  // Without an earlier ticket, `quoted` is a chat's transcript or a diagnosis.
+  const whole = followUp ? message : { ...message, text: `${text}\n\n${message.quoted ?? ''}` };
+  const cc = ccOf(message, sender.email);
+  const request: OpenRequest = {
+    type: 'incident',
+    title: shorten(oneLine(title || t('inbound.noSubject')), subject || adoption?.title ? 200 : 80),
+    description:
+      bodyOf(whole, locale, ...(followUp ? [t('inbound.followUp', { no: followUp.no })] : [])) ||
+      subject.trim() ||
+      t('inbound.filesOnly'),
+    ...place,
+    impact: facts.impact ?? ticketDefaults?.impact ?? 'user',
+    urgency: facts.urgency ?? ticketDefaults?.urgency ?? 'normal',
+    ...(isOutage && { impact: 'site', urgency: 'critical', level: 'P1', levelReason: t('inbound.outage') }),
+    channel,
+    requester: {
+      name: sender.name,
+      ...(sender.email && { email: sender.email }),
+      ...(sender.phone && { phone: sender.phone }),
+    },
+    attachments: [...new Set(message.attachments.slice(0, maxAttachments).map((file) => file.sha256))],
+    ...(cc.length > 0 && { cc }),
+    inbound: id,
+    ...(followUp && { followUpOf: followUp.no }),
+    ...(emergency && (facts.impact ?? 'site') === 'site' && { outageAt: receivedAt }),
+    ...(!isComplete && { needsTriage: true }),
+    ...trustOf(message),
+    // An agent who chooses the priority vouches for it.
+    ...(adoption && facts.impact && facts.urgency && { confirmed: true }),
+  };
+  return (await openTicket(deps, scope, request, receivedAt, key)).record;
+};
+
+export const openFrom = async (
+  deps: InboundDeps,
+  message: InboundMessage,
+  opening: Opening,
+  customer: Customer,
+): Promise<string> => {
+  const { staff, similar = [] } = opening;
+  const { locale } = customer;
+  // The customer sees only the subject of a colleague's mail, unless the agent wrote a description.
+  const isInternal = staff && message.adoption?.text === undefined;
+  const shown = isInternal ? { ...message, text: '', quoted: '', attachments: [], cc: [] } : message;
+  const ticket = await open(deps, shown, opening, customer);
+  if (isInternal) await noteStaffMail(deps, message, ticket, staff);
+  await noteForward(deps, message, ticket, locale);
+  if (similar.length > 0) {
+    const text = mailMessages(locale)('inbound.similar', { numbers: similar.join(', ') });
+    await addNote(deps, message, ticket, { text, attachments: [] }, locale);
+  }
+  return ticket.no;
+};
+
+export const appendTo = async (
+  deps: InboundDeps,
+  message: InboundMessage,
+  { sender, ticket, subject: newSubject }: Extract<Decision, { action: 'append' }>,
+  locale: Locale,
+): Promise<string> => {
+  const { id, channel, original, receivedAt, subject = '' } = message;
+  const { actor, requestId } = senderScope(message, sender);
+  const attachments = message.attachments.slice(0, maxAttachments);
+  const text =
+    bodyOf(message, locale) ||
+    (attachments.length > 0 ? '' : subject.trim() || mailMessages(locale)('inbound.noSubject'));
+  // The sender gets the answers too, at their registered address.
+  const cc = ccOf(message, ticket.requester.email, channel === 'email' ? sender.email : undefined);
+  const inbound: Inbound = {
+    id,
+    via: channel,
+    cc,
+    ...(newSubject && { subject: newSubject }),
+    ...(original && { original }),
+    ...trustOf(message),
+  };
+  const body = { text, ...(attachments.length > 0 && { attachments }), inbound };
+  const head = { id: `inbound:${id}`, actor, receivedAt, requestId };
+  const after = await giveCommand(
+    deps,
+    ticket,
+    recorderOf(message)
+      ? { ...head, name: 'record-customer-message', body: { text, channel: 'phone', from: sender.name } }
+      : { ...head, name: 'messages', body },
+  );
+  if (message.confirmsOutage && takesOutageConfirmation(after))
+    await raiseToP1(deps, senderScope(message, sender), message, after);
+  await noteForward(deps, message, after, locale);
+  return ticket.no;
+};

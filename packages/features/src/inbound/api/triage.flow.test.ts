@@ -1,0 +1,130 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { aContract } from '../../testing/tenant.ts';
+import { remindOfTriage } from '../actions/answers.ts';
+import { type Inbox, openInbox } from './testing/inbox.ts';
+
+let box: Inbox;
+beforeAll(async () => {
+  box = await openInbox();
+});
+afterAll(() => box.world.close());
+
+const adopt = (message, body) => box.li.post(`/inbound/${message.id}/adopt`, body);
+
+test.each([
+  ['unknownSender', { address: 'nobody@example.org' }],
+  ['severalCustomers', { address: 'consultant@example.org' }],
+  ['fromStaff', { address: 'li.wei@vendor.example' }],
+  ['unclear', { subject: '', text: ' ' }],
+  ['tooLarge', { fault: 'tooLarge' }],
+])('%s waits in the triage inbox and gets no answer', async (reason, over) => {
+  const { id } = await box.receive(over);
+  const { items } = (await box.li.get('/inbound?outcome=triage')).json;
+  expect(items.find((one) => one.id === id).triage.reason).toBe(reason);
+  expect(await box.deliveries(id)).toEqual([]);
+});
+
+test('the inbox has its own clock, and the leads are reminded once', async () => {
+  await box.receive({ address: 'early@example.org' });
+  await remindOfTriage(box.deps);
+  expect(await box.deliveries('inbound-overdue')).toEqual([]);
+  box.world.clock.now += 31 * 60_000;
+  await remindOfTriage(box.deps);
+  await remindOfTriage(box.deps);
+  expect(await box.deliveries('inbound-overdue')).toMatchObject([
+    { recipient: 'boss', payload: { text: expect.stringContaining('early@example.org') } },
+  ]);
+  const { waiting, overdue } = (await box.li.get('/inbound-summary')).json;
+  expect([waiting > 0, overdue]).toEqual([true, waiting]);
+});
+
+test('adopting opens one ticket from when the message arrived, and links the sender until that is undone', async () => {
+  const from = { address: 'new@acme.example' };
+  const message = await box.receive(from);
+  box.world.clock.now += 600_000;
+  const body = { customer: 'acme', name: '周新', remember: true };
+  const replies = await Promise.all([adopt(message, body), adopt(message, body)]);
+  expect(replies.map(({ status }) => status).sort()).toEqual([200, 409]);
+  const ticket = await box.ticket(replies.find(({ status }) => status === 200).json.ticket);
+  expect(ticket.requester).toEqual({ name: '周新', email: 'new@acme.example' });
+  expect(Date.parse(ticket.openedAt)).toBe(message.receivedAt);
+  expect((await box.receive(from)).outcome).toBe('opened');
+
+  const [link] = (await box.li.get('/senders')).json.items;
+  expect((await box.world.as('agent', 'DELETE', `/v1/senders/${link.id}?reason=left`)).status).toBe(200);
+  expect((await box.receive(from)).outcome).toBe('triage');
+});
+
+test('a message that no contract covers stays, with the cause, and can be adopted once there is one', async () => {
+  const message = await box.receive({ address: 'it@gamma.example' });
+  expect(message.triage).toMatchObject({ reason: 'refused', detail: expect.stringContaining('gamma') });
+  expect((await adopt(message, { customer: 'gamma' })).json.code).toBe('inbound.refused');
+  await box.world.store.contracts.put(box.world.scopeOf('lead'), aContract('gamma'), { reason: undefined });
+  expect((await adopt(message, { customer: 'gamma' })).json.outcome).toBe('opened');
+});
+
+test('a wrong choice is refused and changes nothing', async () => {
+  const message = await box.receive({ address: 'someone@example.org' });
+  const wrong = [
+    {},
+    { customer: 'none' },
+    { ticket: 'T-9999' },
+    { customer: 'acme', person: 'li.wei' },
+    { customer: 'acme', site: 'bohai-tianjin' },
+  ];
+  for (const body of wrong) expect((await adopt(message, body)).status, JSON.stringify(body)).toBe(422);
+  expect((await box.li.get(`/inbound/${message.id}`)).json.triage.reason).toBe('unknownSender');
+});
+
+test('a dismissed message can still be added to a ticket, and a colleague who forwards one is not linked', async () => {
+  const no = await box.acme.open();
+  const message = await box.receive({ address: 'li.wei@vendor.example', text: 'forwarded' });
+  await box.li.post(`/inbound/${message.id}/dismiss`, { reason: 'by mistake' });
+  expect((await adopt(message, { ticket: no, remember: true })).json).toMatchObject({
+    outcome: 'appended',
+    ticket: no,
+  });
+  expect((await box.receive({ address: 'li.wei@vendor.example' })).outcome).toBe('triage');
+});
+
+test('a deactivated person is no longer a known sender', async () => {
+  const person = { id: 'left', name: 'Left', customer: 'acme', contacts: { email: 'left@acme.example' } };
+  await box.put('people', person);
+  expect((await box.receive({ address: 'left@acme.example' })).sender).toMatchObject({ person: 'left' });
+  await box.world.store.identity.activation.deactivate(
+    box.world.scopeOf('administrator'),
+    'left',
+    'has left',
+  );
+  expect((await box.receive({ address: 'left@acme.example' })).outcome).toBe('triage');
+});
+
+test('an unverified emergency pages at a limited rate, until somebody handles it', async () => {
+  const { store, scopeOf } = box.world;
+  const outage = (address) => box.receive({ address, verified: false, subject: 'The system is down' });
+  const pagings = (kind, id) => store.pagings.list(scopeOf('lead'), { kind, id });
+  const senders = [
+    'a@example.org',
+    'a@example.org',
+    'wang.fang@acme.example',
+    'b@example.org',
+    'c@example.org',
+  ];
+  const messages = [];
+  for (const address of senders) messages.push(await outage(address));
+  expect(messages.map(({ pagedAt }) => pagedAt !== undefined)).toEqual([true, false, true, true, false]);
+
+  const [adopted, , { ticket }, dismissed] = messages;
+  const all = async () => [
+    ...(await pagings('triage', adopted.id)),
+    ...(await pagings('ticket', ticket)),
+    ...(await pagings('triage', dismissed.id)),
+  ];
+  expect((await all()).map(({ ended }) => ended)).toEqual([undefined, undefined, undefined]);
+  expect((await box.ticket((await adopt(adopted, { customer: 'acme' })).json.ticket)).level).toBe('P1');
+  await box.li.post(`/tickets/${ticket}/acknowledge`);
+  await box.li.post(`/inbound/${dismissed.id}/dismiss`, { reason: 'a hoax' });
+  expect((await all()).map(({ ended }) => ended?.by)).toEqual(['li.wei', 'li.wei', 'li.wei']);
+  box.world.clock.now += 3_600_001;
+  expect((await outage('c@example.org')).pagedAt).toBeDefined();
+});

@@ -1,0 +1,36 @@
+import { isoIn } from '@perennial/domain/calendar/iso';
+import { refusedBy } from '@perennial/domain/errors';
+import { nextWindow } from '@perennial/domain/freeze/windows';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { siteSchedule } from '@perennial/store/site/schedule';
+import type { Store } from '../../store.ts';
+
+/**
+ * Where the plan says so, the old system is stopped within a maintenance window of its site, and never while a freeze holds.
+ * `at`: when the cut-over is called. @throws DomainError `migration.refused` with the instant from which it may be
+ */
+export const requireWindow = async (
+  store: Store,
+  scope: Scope,
+  { tenant, planHash, site, terms: { countdownMs, freezeMs } }: MigrationRecord,
+  at: number,
+): Promise<void> => {
+  const stored = await store.migrations.plan(tenant, planHash);
+  if (!stored?.plan.cutover?.withinWindows) return;
+  const schedule = await siteSchedule(store, scope, site);
+  const freezeAt = at + countdownMs;
+  const window = schedule && nextWindow(schedule, freezeAt, freezeMs);
+  if (window?.from === freezeAt) return;
+  const iso = isoIn(schedule?.windows.timeZone ?? 'UTC');
+  const message = window
+    ? msg('migration.outsideWindow', {
+        site,
+        time: iso(freezeAt),
+        earliest: iso(window.from - countdownMs),
+        opens: iso(window.from),
+      })
+    : msg('migration.noWindow', { site });
+  throw refusedBy('migration.refused', 'window.closed', message);
+};

@@ -1,0 +1,32 @@
+import { nextCommands } from '@perennial/definitions/migration/contract';
+import { may } from '@perennial/domain/access/policy';
+import type { Procedure } from '@perennial/domain/access/rules';
+import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Urls } from '../../api-deps.ts';
+
+export const linksOf = ({ no, workflow }: MigrationRecord, { self, temporalUi, namespace }: Urls) => {
+  const run = `${self}/v1/migrations/${no}`;
+  return {
+    self: run,
+    progress: `${run}/progress`,
+    quarantine: `${run}/quarantine`,
+    report: `${run}/report`,
+    ...(temporalUi
+      ? { temporal: `${temporalUi}/namespaces/${namespace}/workflows/${encodeURIComponent(workflow.id)}` }
+      : {}),
+  };
+};
+
+export const procedureOf = (name: MigrationCommandName): Procedure => {
+  if (name === 'accept-risk') return 'migration.accept-risk';
+  return name === 'edit-plan' ? 'migration.plan' : 'migration.operate';
+};
+
+/** The run with its links and with the commands that this caller may send now. */
+export const runView = (record: MigrationRecord, urls: Urls, scope: Scope) => ({
+  ...record,
+  next: nextCommands(record, scope.actor).filter((name) => may(scope, procedureOf(name))),
+  links: linksOf(record, urls),
+});

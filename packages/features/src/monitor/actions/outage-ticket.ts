@@ -1,0 +1,184 @@
+/** The ticket of an outage: opening it once, and keeping it informed. */
+import { priorityOf } from '@perennial/domain/alert/priority';
+import type { Monitor, Outage } from '@perennial/domain/availability/rules';
+import { DomainError } from '@perennial/domain/errors';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
+import { isUnresolved } from '@perennial/domain/ticket/outage';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { CommandName } from '@perennial/domain/ticket/rules';
+import { everyItem } from '@perennial/store/every-item';
+import type { UseCaseDeps } from '../../deps.ts';
+import { isOver } from '../../ticket/actions/end-system-ticket.ts';
+import { envelopeOf } from '../../ticket/actions/envelope.ts';
+import { giveCommand } from '../../ticket/actions/give-command.ts';
+import { moduleOf } from '../../ticket/actions/module-of.ts';
+import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { outageTexts } from './outage-text.ts';
+
+type Context = {
+  deps: UseCaseDeps;
+  scope: Scope;
+  site: Site;
+  monitors: readonly Monitor[];
+  outages: readonly Outage[];
+};
+
+/** A failure that returns within this time goes on the same ticket, if that is still unresolved. */
+export const reopenWithinMs = 3_600_000;
+
+const recentMs = 7 * 86_400_000;
+
+const textsOf = async ({ deps, scope, site, monitors }: Context, outage: Outage) => {
+  const customer = await deps.store.registers.get(scope, 'customers', site.customer);
+  return outageTexts({ outage, site, monitors, now: deps.now() }, customer?.locale ?? 'zh-CN');
+};
+
+const earlierTicket = async (
+  { deps, scope, outages }: Context,
+  outage: Outage,
+): Promise<string | undefined> => {
+  const { ticket } =
+    outages.findLast(
+      ({ ticket, monitors, from, to }) =>
+        ticket &&
+        monitors.includes(outage.cause) &&
+        from < outage.from &&
+        to !== undefined &&
+        (outage.late || outage.from - to < reopenWithinMs),
+    ) ?? {};
+  const record = ticket === undefined ? undefined : (await deps.store.tickets.get(scope, ticket))?.record;
+  return record && isUnresolved(record) && record.level <= outage.level ? record.no : undefined;
+};
+
+const open = async (context: Context, outage: Outage, key: string): Promise<string> => {
+  const { deps, scope, site, monitors } = context;
+  const { store } = deps;
+  const settings = monitors.find(({ id }) => id === outage.cause)?.settings;
+  const [texts, all, watched] = await Promise.all([
+    textsOf(context, outage),
+    everyItem((page) => store.registers.list(scope, 'changes', { ...page, where: { site: site.id } })),
+    settings?.interface && store.registers.get(scope, 'interfaces', settings.interface.id),
+  ]);
+  const upgrades = await store.monitors.upgradesAt(scope.tenant, site.id, outage.from - recentMs);
+  const changes = [...all.map(({ id, what, at }) => ({ no: id, what, at: Date.parse(at) })), ...upgrades]
+    .filter(({ at }) => at > outage.from - recentMs && at <= deps.now())
+    .sort((a, b) => b.at - a.at);
+  const isRun =
+    settings?.module !== undefined && (site.modules.length === 0 || site.modules.includes(settings.module));
+  const module = (isRun && settings.module) || (await moduleOf(store, scope, site.id));
+  const { impact, urgency } = priorityOf(outage.level, []);
+  const request = {
+    ...texts.ticket(changes, watched),
+    site: site.id,
+    module,
+    impact,
+    urgency,
+    level: outage.level,
+    attachments: [],
+    ...(watched && { class: 'interface' as const }),
+  };
+  return (await openTicket(deps, scope, { ...request, type: 'alert', channel: 'alert' }, deps.now(), key))
+    .record.no;
+};
+
+/** Changes `outage`, and stores it. */
+export const openOutageTicket = async (context: Context, outage: Outage): Promise<void> => {
+  const { deps, scope } = context;
+  if (outage.ticket !== undefined || (outage.refused !== undefined && outage.to !== undefined)) return;
+  const key = `outage/${outage.site}/${outage.id}`;
+  try {
+    const own = (await deps.store.tickets.findRequest(scope, key))?.no;
+    const earlier = own === undefined ? await earlierTicket(context, outage) : undefined;
+    outage.ticket = own ?? earlier ?? (await open(context, outage, key));
+    const ended = outage.late && !earlier;
+    outage.noted = {
+      monitors: earlier ? 0 : outage.monitors.length,
+      level: outage.level,
+      ...(ended && { ended }),
+    };
+    delete outage.refused;
+  } catch (e) {
+    // Such as a customer without a contract. Anything else is retried with the review.
+    const isRefusal =
+      e instanceof DomainError && /^(?:request\.invalid|entitlement\.|approval\.needed)/.test(e.code);
+    if (!isRefusal) throw e;
+    deps.logger.error(
+      { err: e, tenant: scope.tenant, outage: key },
+      'failed to open the ticket of an outage',
+    );
+    outage.refused = e.message;
+  }
+  await deps.store.outages.put(outage);
+};
+
+/** The register names an owner in free text: a person's id or name, or a group's. */
+const ownerOf = async (
+  { deps: { store }, scope }: Context,
+  id: string,
+  ticket: TicketRecord,
+): Promise<CommandBodies['assign']> => {
+  const owner = (await store.registers.get(scope, 'interfaces', id))?.owner;
+  const isNamed = (one: { id: string; name: string }) => one.id === owner || one.name === owner;
+  const people = await everyItem((page) => store.registers.list(scope, 'people', page));
+  const person = people.find((one) => isNamed(one) && !one.customer && !one.deactivatedAt);
+  if (person) return { assignee: person.id };
+  const groups = await everyItem((page) => store.registers.list(scope, 'groups', page));
+  const group = (groups.find(isNamed) ?? ticket.context.routing.interface)?.id;
+  return group === undefined || group === ticket.group ? {} : { group };
+};
+
+/** Assigns an interface's ticket, and notes further failures and the recovery. */
+export const noteOnTicket = async (context: Context, outage: Outage): Promise<void> => {
+  const { deps, scope, monitors } = context;
+  const { ticket: no, noted, level, to } = outage;
+  if (no === undefined || !noted) return;
+  const watched = monitors.find(({ id }) => id === outage.cause)?.settings.interface;
+  const due = {
+    assign: watched && !noted.assigned,
+    raise: level < noted.level,
+    more: outage.monitors.length > noted.monitors,
+    end: to !== undefined && !noted.ended,
+  };
+  if (!Object.values(due).some(Boolean)) return;
+  const [found, texts] = await Promise.all([deps.store.tickets.get(scope, no), textsOf(context, outage)]);
+  const give = async <N extends CommandName>(
+    name: N,
+    step: string,
+    body: CommandBodies[N],
+  ): Promise<void> => {
+    if (!found || found.archived) return;
+    const head = {
+      id: `outage/${outage.id}/${step}`,
+      actor: scope.actor,
+      receivedAt: deps.now(),
+      requestId: scope.requestId,
+    };
+    await giveCommand(deps, found.record, envelopeOf(name, head, body)).catch((e: unknown) => {
+      if (!isOver(e)) throw e;
+    });
+  };
+  if (due.raise && found && level < found.record.level)
+    await give('priority', level, { level, reason: texts.raised() });
+  if (due.assign && watched && found && found.record.assignee === undefined) {
+    const owner = await ownerOf(context, watched.id, found.record);
+    if (owner.assignee ?? owner.group) await give('assign', 'assign', owner);
+  }
+  if (due.more)
+    await give('updates', `failed-${outage.monitors.length}`, {
+      text: texts.more(noted.monitors),
+      visibility: 'internal',
+    });
+  if (due.end && to !== undefined) {
+    await give('updates', 'recovered', { text: texts.ended(to), visibility: 'public' });
+    await give('alert-ended', 'ended', { endedAt: to });
+  }
+  outage.noted = {
+    monitors: outage.monitors.length,
+    level,
+    ...(watched && { assigned: true }),
+    ...(to !== undefined && { ended: true }),
+  };
+  await deps.store.outages.put(outage);
+};

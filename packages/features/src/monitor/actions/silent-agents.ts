@@ -1,0 +1,44 @@
+/** A site whose agent is silent is unknown, not down. Somebody must still find out why nothing is watching it. */
+import { isoIn } from '@perennial/domain/calendar/iso';
+import type { UseCaseDeps } from '../../deps.ts';
+import {
+  attempt,
+  endFindingTicket,
+  openFindingTicket,
+  systemScope,
+} from '../../protection/actions/ticket.ts';
+
+const patienceMs = 10 * 60_000;
+
+export const trackSilentAgents = async (deps: UseCaseDeps, tenant: string): Promise<void> => {
+  const { store } = deps;
+  const [scope, now] = [systemScope(tenant), deps.now()];
+  // No agent can be heard while intake is down.
+  const listeningSince = (await store.monitors.listeningSince()) ?? now;
+  for (const { id, site: siteId, seenAt, createdAt } of await store.agents.list(scope))
+    await attempt(deps, 'open or end the ticket of a silent agent', { tenant, agent: id }, async () => {
+      const fingerprint = `agent-silent/${id}`;
+      const heardAt = seenAt ?? createdAt;
+      if (now - heardAt < patienceMs)
+        return endFindingTicket(deps, scope, fingerprint, (t) => t('agent.back', { id }));
+      const site = await store.registers.get(scope, 'sites', siteId);
+      if (site?.checkAgent !== id || now - listeningSince < patienceMs) return;
+      const monitors = await store.monitors.list(tenant, [siteId]);
+      if (!monitors.some(({ settings }) => settings.enabled && settings.probe.how !== 'heartbeat')) return;
+      const maintenanceAt = await store.monitors.maintenance(tenant, [site], {
+        from: now - patienceMs,
+        to: now,
+      });
+      if (maintenanceAt(site, true).length > 0) return;
+      const words = { id, site: site.name, since: isoIn(site.timeZone)(heardAt) };
+      await openFindingTicket(deps, scope, {
+        key: `${fingerprint}/${heardAt}`,
+        fingerprint,
+        site: siteId,
+        source: 'monitoring',
+        level: 'P2',
+        title: (t) => t('agent.title', words),
+        text: (t) => t('agent.text', words),
+      });
+    });
+};

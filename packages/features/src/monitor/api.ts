@@ -1,0 +1,7 @@
+import { availabilityRoutes } from './api/availability.ts';
+import { heartbeatRoute } from './api/heartbeat.ts';
+import { historyRoute } from './api/history.ts';
+import { monitorRoutes } from './api/monitors.ts';
+import { templateRoutes } from './api/templates.ts';
+
+export const routes = [monitorRoutes, historyRoute, templateRoutes, availabilityRoutes, heartbeatRoute];

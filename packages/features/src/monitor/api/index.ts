@@ -1,0 +1,3 @@
+export { savedView } from './monitors.ts';
+export { monitorViews, siteOf } from './read.ts';
+export { savedSchema } from './responses.ts';

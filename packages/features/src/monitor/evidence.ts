@@ -1,0 +1,56 @@
+import { isConclusive } from '@perennial/domain/coverage/rules';
+import type { Evidence } from '@perennial/domain/obligation/rules';
+import type { Prevention } from '@perennial/domain/quarterly-report/prevention/rules';
+import { spanOf } from '@perennial/domain/time/dates';
+import { inBoth } from '@perennial/messages/contract-year';
+import { monthsIn } from '../evidence/months.ts';
+import type { EvidenceSource, FiguresQuery, ServiceEvidence } from '../evidence/source.ts';
+import { contractAvailability } from './queries/availability.ts';
+import { monitoringFigures } from './queries/figures.ts';
+
+const availabilityEvidence: EvidenceSource = async (query) => {
+  const { store, scope, contract, asOf, kindsOnly } = query;
+  const months = (kindsOnly ? [] : monthsIn(query)).map(async (month): Promise<Evidence[]> => {
+    const { startsAt: from, endsAt: to } = spanOf(contract.timeZone, month);
+    const { sites, percent, coverage } = await contractAvailability(
+      store,
+      scope,
+      contract,
+      { from, to },
+      asOf,
+    );
+    if (percent === undefined || !isConclusive(coverage)) return [];
+    return [
+      {
+        id: `availability/${month.from}`,
+        service: 'operations',
+        basis: 'measured',
+        at: Math.min(to - 1, asOf),
+        title: inBoth((t) =>
+          t('evidence.availability', {
+            percent,
+            sites: sites.length,
+            share: Math.floor((coverage.measured * 100) / coverage.whole),
+          }),
+        ),
+        link: `/prevention?tab=availability&period=${month.from}..${month.to}`,
+      },
+    ];
+  });
+  return (await Promise.all(months)).flat();
+};
+
+const figures = async ({ store, scope, contract, from, to }: FiguresQuery): Promise<Prevention> => {
+  const { availabilityPct, coverage, ...monitoring } = await monitoringFigures(
+    store,
+    scope,
+    contract,
+    { from, to },
+    to,
+  );
+  if (availabilityPct !== null) return { coverage, availabilityPct, ...monitoring };
+  // A target that nothing has measured is reported as that.
+  return { ...(contract.availability && { coverage }), interfaceFailures: monitoring.interfaceFailures };
+};
+
+export const evidence: ServiceEvidence = { pieces: availabilityEvidence, figures };

@@ -1,0 +1,12 @@
+import { authors, readers } from '@perennial/domain/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  uses: ['protection'],
+  permissions: {
+    'monitor.read': authors,
+    'monitor.write': ['engineer', 'lead', 'administrator'],
+    // And the status of sites.
+    'availability.read': [...readers, 'administrator', 'auditor'],
+  },
+});

@@ -1,0 +1,93 @@
+/** A missed availability target is a breach like any other, so its credits share the contract's caps. */
+
+import { periodRange } from '@perennial/domain/attainment/period';
+import { availabilityClock } from '@perennial/domain/availability/rules';
+import { localDate } from '@perennial/domain/contract/local-date';
+import { periodAt } from '@perennial/domain/contract/periods';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Span } from '@perennial/domain/freeze/rules';
+import { systemActor } from '@perennial/domain/scope/rules';
+import { appendAudit } from '@perennial/store/audit/append';
+import type { BreachRow } from '@perennial/store/core/collections';
+import type { StoreContext } from '@perennial/store/core/context';
+import { creditEntry } from '@perennial/store/credit/audit-entry';
+import { recompute } from '@perennial/store/credit/recompute';
+import type { KnownContracts } from '@perennial/store/ticket/known-contracts';
+
+export type JudgedPeriod = {
+  tenant: string;
+  contract: Contract;
+  site: string;
+  period: Span;
+  overrunMs: number;
+};
+
+/** A repeat changes nothing. If late results show that the target was met after all, the breach is withdrawn. */
+export const noteAvailability =
+  (store: StoreContext, contractOf: KnownContracts) =>
+  async ({ tenant, contract, site, period, overrunMs }: JudgedPeriod): Promise<void> => {
+    const { rows, transact, now } = store;
+    const [dueAt, ticket] = [period.to - 1, `${availabilityClock}.${site}`];
+    const lastDay = localDate(contract.timeZone, dueAt);
+    const _id = `${availabilityClock}/${tenant}/${site}/${lastDay}`;
+    const isCurrent = (old: BreachRow | null): boolean =>
+      old && old.fact.withdrawnAt === undefined ? old.fact.overrunMs === overrunMs : overrunMs <= 0;
+    if (isCurrent(await rows.breaches.findOne({ _id }))) return;
+    await transact(async (session) => {
+      const old = await rows.breaches.findOne({ _id }, { session });
+      if (isCurrent(old)) return;
+      const row: BreachRow =
+        old && overrunMs <= 0
+          ? { ...old, fact: { ...old.fact, withdrawnAt: now() } }
+          : {
+              _id,
+              tenant,
+              customer: contract.customer,
+              contract: contract.id,
+              version: contract.version,
+              ticket,
+              seq: Number(lastDay.replaceAll('-', '')),
+              year: periodAt(contract, 'year', dueAt).name,
+              ...old,
+              fact: {
+                id: _id,
+                ticket,
+                site,
+                period: periodAt(contract, contract.availability?.per ?? 'month', dueAt).name,
+                clock: availabilityClock,
+                level: 'P1',
+                module: '',
+                dueAt,
+                overrunMs,
+                at: now(),
+              },
+            };
+      const written = await recompute(store, session, row, contractOf, { breaches: [row] });
+      await rows.breaches.replaceOne({ _id }, row, { session, upsert: true });
+      const by = {
+        at: new Date(now()).toISOString(),
+        actor: { id: systemActor.id, kind: systemActor.kind },
+        cause: { requestId: _id },
+      };
+      if (written.length > 0)
+        await appendAudit(
+          rows,
+          session,
+          written.map((one) => creditEntry(one.old, one.row, by)),
+        );
+    });
+  };
+
+/** The other periods for which the site has a breach, such as calendar months that an earlier release judged. */
+export const settledSpans =
+  ({ rows }: StoreContext) =>
+  async ({ tenant, contract, site, period }: Omit<JudgedPeriod, 'overrunMs'>): Promise<Span[]> => {
+    const found = await rows.breaches
+      .find({ tenant, ticket: `${availabilityClock}.${site}`, contract: contract.id })
+      .toArray();
+    return found.flatMap(({ fact }) =>
+      fact.period && fact.withdrawnAt === undefined && fact.dueAt !== period.to - 1
+        ? { from: periodRange(fact.period, contract.timeZone).from, to: fact.dueAt + 1 }
+        : [],
+    );
+  };

@@ -1,0 +1,89 @@
+/** When sites were in maintenance: their agreed windows, and the stages of upgrades in which users are off the system. */
+
+import { mergeIntervals } from '@perennial/domain/calendar/intervals';
+import type { Span } from '@perennial/domain/freeze/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import type { StageRun } from '@perennial/domain/upgrade/site/rules';
+import { windowsOf, withCurrent } from '@perennial/store/availability/site-history';
+import type { StoreContext } from '@perennial/store/core/context';
+import { clip, windowSpans } from '../rules/intervals.ts';
+
+const offline: readonly StageRun['stage'][] = [
+  'drain',
+  'snapshot',
+  'apply',
+  'migrate',
+  'verify',
+  'restore-service',
+  'rollback',
+];
+
+export const siteMaintenance = ({ rows, now }: StoreContext) => {
+  const versionsOf = async (tenant: string, sites: readonly Site[]) => {
+    const found = await rows.monitoredSites
+      .find({ _id: { $in: sites.map(({ id }) => `${tenant}/${id}`) } })
+      .toArray();
+    return new Map(found.map(({ site, windows }) => [site, windows]));
+  };
+  return {
+    /** The upgrades that have touched the site since then, as recent changes. */
+    async upgradesAt(
+      tenant: string,
+      site: string,
+      since: number,
+    ): Promise<{ no: string; what: string; at: number }[]> {
+      const found = await rows.siteUpgrades
+        .find({ tenant, site, 'record.updatedAt': { $gte: since } })
+        .toArray();
+      return found.flatMap(({ record: { upgrade, from, to, stages } }) => {
+        const last = stages.findLast(({ stage }) => offline.includes(stage));
+        return last ? { no: upgrade, what: `${from} → ${to}`, at: last.endedAt ?? last.startedAt } : [];
+      });
+    },
+    async maintenance(
+      tenant: string,
+      sites: readonly Site[],
+      range: Span,
+    ): Promise<(site: Site, countsWeekly: boolean) => Span[]> {
+      const projection = {
+        'site': 1,
+        'open': 1,
+        'record.updatedAt': 1,
+        'record.stages.stage': 1,
+        'record.stages.startedAt': 1,
+        'record.stages.endedAt': 1,
+      };
+      const [stored, upgrades] = await Promise.all([
+        versionsOf(tenant, sites),
+        rows.siteUpgrades
+          .find(
+            {
+              tenant,
+              site: { $in: sites.map(({ id }) => id) },
+              $or: [{ open: true }, { 'record.updatedAt': { $gte: range.from } }],
+            },
+            { projection },
+          )
+          .toArray(),
+      ]);
+      const upgradesAt = Map.groupBy(upgrades, ({ site }) => site);
+      // Most sites share their windows, and expanding a year of them takes milliseconds.
+      const expanded = new Map<string, Span[]>();
+      return (site, countsWeekly) => {
+        const versions = withCurrent(stored.get(site.id), windowsOf(site), now());
+        const key = JSON.stringify([versions, countsWeekly]);
+        const windows = expanded.get(key) ?? windowSpans(versions, range, countsWeekly);
+        expanded.set(key, windows);
+        const stages = (upgradesAt.get(site.id) ?? []).flatMap(({ open, record }) =>
+          record.stages
+            .filter(({ stage }) => offline.includes(stage))
+            .map(({ startedAt, endedAt }) => ({
+              from: startedAt,
+              to: endedAt ?? (open ? range.to : record.updatedAt),
+            })),
+        );
+        return mergeIntervals([...windows, ...clip(stages, range)]);
+      };
+    },
+  };
+};

@@ -1,0 +1,22 @@
+/** The contract's availability target and the periods in which it is judged. */
+import { instantOf } from '@perennial/domain/calendar/zone';
+import type { Contract } from '@perennial/domain/contract/rules';
+import type { Span } from '@perennial/domain/freeze/rules';
+
+export const contractSpan = ({ from, to, timeZone }: Pick<Contract, 'from' | 'to' | 'timeZone'>): Span => ({
+  from: instantOf(timeZone, Date.parse(from)),
+  to: instantOf(timeZone, Date.parse(to) + 86_400_000),
+});
+
+/** The customer's contract that covers the latest part of the range, preferably one with a target. */
+export const contractIn = (
+  contracts: readonly Contract[],
+  customer: string,
+  range: Span,
+): Contract | undefined =>
+  contracts
+    .filter(
+      (one) =>
+        one.customer === customer && contractSpan(one).from < range.to && range.from < contractSpan(one).to,
+    )
+    .toSorted((a, b) => Number(!a.availability) - Number(!b.availability) || b.from.localeCompare(a.from))[0];

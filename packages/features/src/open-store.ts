@@ -1,0 +1,35 @@
+import { guarded } from '@perennial/store/core/outage';
+import { openPlatformStore } from '@perennial/store/open';
+import type { StoreOptions } from '@perennial/store/ports';
+import { annualReports } from './annual-review/queries/repository.ts';
+import { yearReads } from './contract-year/queries/reads.ts';
+import { preventionFigures } from './evidence/prevention.ts';
+import { monitorRepository } from './monitor/queries/repository.ts';
+import { outageRepository } from './monitor/queries/reviews.ts';
+import { problemReads } from './problem/queries/reads.ts';
+import { protectionRepository } from './protection/queries/repository.ts';
+import { recordTypes } from './record-types.ts';
+import { drawForRegulation } from './regulation/queries/draw.ts';
+import { accounts } from './statement/queries/read.ts';
+import type { Store } from './store.ts';
+
+/** Connects at the first call. A connection string that cannot be parsed throws at once. */
+export const openStore = (options: StoreOptions): Store => {
+  const { platform, records, context, meter, contractOf } = openPlatformStore(options, {
+    recordTypes,
+    prevention: (...of) => preventionFigures(store, ...of),
+  });
+  const store: Store = {
+    ...platform,
+    ...records,
+    yearReads: guarded(yearReads(context)),
+    accounts: guarded(accounts(() => store, context.now)),
+    annualReports: guarded(annualReports(context, () => store)),
+    problemReads: guarded(problemReads(context)),
+    ...guarded({ drawForRegulation: drawForRegulation(context, meter) }),
+    protection: guarded(protectionRepository(context, records, meter)),
+    monitors: guarded(monitorRepository(context, contractOf)),
+    outages: guarded(outageRepository(context)),
+  };
+  return store;
+};

@@ -1,0 +1,70 @@
+/** One attempt to page one person on one channel. */
+import { type Channel, RateLimited } from '@perennial/channels/port';
+import { addressOn } from '@perennial/domain/notice/channel';
+import type { PageAttempt, PageChannel, Paging } from '@perennial/domain/paging/rules';
+import type { Person } from '@perennial/domain/register/schema';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { pageText } from '@perennial/i18n/paging';
+import { notify } from '@perennial/store/delivery/notify';
+import type { Delivery } from '@perennial/store/ports';
+import type { UseCaseDeps } from '../../deps.ts';
+
+export type PagingDeps = Omit<UseCaseDeps, 'wake'> & {
+  senders: Record<Exclude<PageChannel, 'email'>, Channel>;
+  consoleUrl: string;
+};
+
+type Step = { paging: Paging; ticket: TicketRecord | undefined; person: Person; channel: PageChannel };
+
+/** `waits`: the person gets time to acknowledge before the next step. */
+type Sent = Pick<PageAttempt, 'result' | 'error'> & { waits: boolean; deliveries?: Delivery[] };
+
+/** A limit that ends this soon is one per minute: the person has just been paged about something else. */
+const justPagedMs = 90_000;
+
+/** Does not go through the delivery queue, except by email: a page must not wait behind a backlog, or be retried for days. */
+export const sendPage = async (
+  deps: PagingDeps,
+  { paging, ticket, person, channel }: Step,
+): Promise<Sent> => {
+  const { tenant, id, subject, title, round, startedAt } = paging;
+  const path = ticket ? `/tickets/${ticket.no}` : `/triage?${new URLSearchParams({ message: subject.id })}`;
+  const link = `${deps.consoleUrl}${path}`;
+  const facts = { title, link, ticket: ticket && { no: ticket.no, site: ticket.context.siteName } };
+  const { about, ...payload } = pageText(facts, person.locale);
+  // With the start time, because a restore can cause a ticket's number to be reused.
+  const notification = `paging/${tenant}/${id}/${startedAt}-${round}`;
+  if (channel === 'email') {
+    const deliveries = notify({
+      id: notification,
+      tenant,
+      event: 'page',
+      about: subject.id,
+      now: deps.now(),
+      to: [{ id: person.id, locale: person.locale, contacts: { email: person.contacts.email } }],
+      text: () => payload,
+    });
+    return { result: 'sent', waits: true, deliveries };
+  }
+  try {
+    await deps.senders[channel].deliver({
+      key: `${notification}/${person.id}/${channel}`,
+      tenant,
+      thread: `${tenant}/${subject.id}`,
+      to: addressOn(person.contacts, channel) ?? '',
+      locale: person.locale,
+      about,
+      ...payload,
+      page: true,
+      card: { url: link, acknowledge: `paging:${id}` },
+    });
+    return { result: 'sent', waits: true };
+  } catch (e) {
+    // Whatever is wrong with one channel, even credentials that cannot be read, must not stop the others.
+    const error = e instanceof Error ? e.message : String(e);
+    deps.logger.warn({ tenant, paging: id, channel, error }, 'failed to send the page');
+    if (!(e instanceof RateLimited)) return { result: 'failed', error, waits: false };
+    // Otherwise the second P1 of a flood would run through the whole chain at once.
+    return { result: 'limited', waits: (e.retryAfterMs ?? 0) <= justPagedMs };
+  }
+};

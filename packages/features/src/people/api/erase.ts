@@ -1,0 +1,107 @@
+/** The erasure of a person: one administrator asks, another confirms, and what came of it can be read at any time. */
+
+import type { Erasure, ErasureStep, Obstacle } from '@perennial/domain/erasure/rules';
+import { reasonText } from '@perennial/domain/reason/schema';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { listDuties } from '../../handover/actions/duties.ts';
+import { findPerson } from './find.ts';
+import { erasurePreviewSchema, erasureSchema } from './responses.ts';
+
+const body = z.strictObject({ reason: reasonText });
+
+const iso = (at: number): string => new Date(at).toISOString();
+const stepOf = ({ at, ...step }: ErasureStep) => ({ ...step, at: iso(at) });
+
+const viewOf = ({ tenant: _, asked, confirmed, cancelled, doneAt, ...erasure }: Erasure) => ({
+  ...erasure,
+  asked: stepOf(asked),
+  ...(confirmed === undefined ? {} : { confirmed: stepOf(confirmed) }),
+  ...(cancelled === undefined ? {} : { cancelled: stepOf(cancelled) }),
+  ...(doneAt === undefined ? {} : { doneAt: iso(doneAt) }),
+});
+
+/** Before it is confirmed: with what has to be handed over first. */
+const planned = (person: string, erasure: Erasure | undefined, obstacles: Obstacle[]) => ({
+  ...(erasure === undefined ? { person, state: 'none' as const } : viewOf(erasure)),
+  obstacles,
+});
+
+export const eraseRoutes: Routes = (app, { store }) => {
+  const { erasures } = store;
+  const tag = 'People';
+  route(app, {
+    method: 'get',
+    path: '/v1/people/:id/erase',
+    permission: 'person.read',
+    summary: 'Get the status of a person’s erasure',
+    description: 'What was erased, what remains, and what is retained and why.',
+    tag,
+    response: erasurePreviewSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const erasure = await erasures.get(scope, id);
+      const isPlan = erasure === undefined || erasure.state === 'asked' || erasure.state === 'cancelled';
+      return c.json(
+        isPlan ? planned(id, erasure, await listDuties(store, scope, id, c.var.receivedAt)) : viewOf(erasure),
+      );
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/people/:id/erase',
+    permission: 'person.erase',
+    summary: 'Request the erasure of a person',
+    description: 'Nothing is erased until a second person confirms.',
+    tag,
+    body,
+    reason: 'always',
+    statuses: {
+      201: 'The erasure awaits confirmation',
+      409: '`erasure.handOver` lists the duties to reassign first',
+    },
+    response: erasureSchema,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const { reason } = await readBody();
+      return c.json(viewOf(await erasures.ask(scope, id, reason)), 201);
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/people/:id/erase/confirm',
+    permission: 'person.erase',
+    summary: 'Confirm an erasure',
+    description: 'The caller must not be the requester. It cannot be undone afterwards.',
+    tag,
+    body,
+    reason: 'always',
+    statuses: { 202: 'The erasure has started' },
+    response: erasureSchema,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const { reason } = await readBody();
+      return c.json(viewOf(await erasures.confirm(scope, id, reason)), 202);
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/people/:id/erase/cancel',
+    permission: 'person.erase',
+    summary: 'Cancel an unconfirmed erasure',
+    tag,
+    body,
+    reason: 'always',
+    response: erasureSchema,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const { reason } = await readBody();
+      return c.json(viewOf(await erasures.cancel(scope, id, reason)));
+    },
+  });
+};

@@ -1,0 +1,113 @@
+/** Which roles a person holds: granted for a time, with a reason, and revoked at once. */
+
+import { overlapsPeriod } from '@perennial/domain/access/period';
+import { notFound } from '@perennial/domain/errors';
+import type { RoleGrant } from '@perennial/domain/people/roles';
+import { reasonText } from '@perennial/domain/reason/schema';
+import { isCustomerRole, roles } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { invalid } from '@perennial/service-kit/problem';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { findPerson } from './find.ts';
+import { roleGrantSchema } from './responses.ts';
+
+const instant = z.iso.datetime({ offset: true }).transform((iso) => Date.parse(iso));
+const grantBody = z.strictObject({
+  role: z.enum(roles),
+  from: instant.optional(),
+  expiresAt: instant,
+  reason: reasonText,
+});
+const revokeBody = z.strictObject({ reason: reasonText });
+const longestMs = 366 * 86_400_000;
+
+const iso = (at: number): string => new Date(at).toISOString();
+export const viewOfGrant = ({ from, expiresAt, revokedAt, ...grant }: RoleGrant) => ({
+  ...grant,
+  from: iso(from),
+  expiresAt: iso(expiresAt),
+  ...(revokedAt === undefined ? {} : { revokedAt: iso(revokedAt) }),
+});
+
+export const peopleRoleRoutes: Routes = (app, { store, now }) => {
+  const tag = 'People';
+  const { grants } = store.identity;
+  route(app, {
+    method: 'get',
+    path: '/v1/people/:id/roles',
+    permission: 'person.read',
+    summary: 'List a person’s role grants, including expired ones',
+    tag,
+    response: list(roleGrantSchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const found = await grants.ofPerson(scope, id);
+      const shown = found.filter(({ from, expiresAt }) => overlapsPeriod(scope, from, expiresAt));
+      return c.json({ items: shown.map(viewOfGrant) });
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/people/:id/roles',
+    permission: 'person.manage',
+    summary: 'Grant a role',
+    description: 'The grant expires with the training that it requires.',
+    tag,
+    body: grantBody,
+    statuses: { 201: 'The grant' },
+    response: roleGrantSchema,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const { id, customer } = await findPerson(store, scope, c.req.param('id'));
+      const given = await readBody();
+      if (isCustomerRole(given.role) !== (customer !== undefined))
+        throw invalid([
+          {
+            path: '/role',
+            code: 'audience',
+            ...(customer === undefined
+              ? msg('role.vendorPerson', { person: id })
+              : msg('role.customerPerson', { person: id, customer })),
+          },
+        ]);
+      const { from = now() } = given;
+      if (given.expiresAt <= from || given.expiresAt <= now() || given.expiresAt > now() + longestMs)
+        throw invalid([
+          {
+            path: '/expiresAt',
+            code: 'range',
+            ...msg('role.expiry'),
+          },
+        ]);
+      const granted = await grants.grant(scope, {
+        ...given,
+        person: id,
+        from,
+        ...(customer === undefined ? {} : { customer }),
+      });
+      return c.json(viewOfGrant(granted), 201);
+    },
+  });
+  route(app, {
+    method: 'post',
+    path: '/v1/people/:id/roles/:grant/revoke',
+    permission: 'person.manage',
+    summary: 'Revoke a role grant',
+    tag,
+    body: revokeBody,
+    response: roleGrantSchema,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const { grant } = c.req.param();
+      const { id } = await findPerson(store, scope, c.req.param('id'));
+      const given = await readBody();
+      const revoked = await grants.revoke(scope, id, grant, given.reason);
+      if (!revoked) throw notFound(msg('role.grantNotFound', { person: id, grant }));
+      return c.json(viewOfGrant(revoked));
+    },
+  });
+};

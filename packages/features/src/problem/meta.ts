@@ -1,0 +1,11 @@
+import { readers, staff } from '@perennial/domain/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  uses: ['backup-policy', 'monitor'],
+  permissions: {
+    // A customer reads only its own part of a problem.
+    'problem.read': [...readers, 'administrator', 'auditor'],
+    'problem.write': [...staff, 'qa', 'project-manager'],
+  },
+});

@@ -1,0 +1,25 @@
+import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
+import { problem as en } from '@perennial/messages/en/records/problem';
+import { problem as zhCN } from '@perennial/messages/zh-CN/records/problem';
+import { type Problem, problemStates } from './rules.ts';
+
+/** It belongs to no customer, because one cause may affect several. Its write routes are its own. */
+export const problem: RecordType<Problem> = {
+  name: 'problem',
+  path: 'problems',
+  idField: 'no',
+  prefix: 'PB-',
+  fields: { state: { kind: 'choice', values: problemStates } },
+  title: 'title',
+  permissions: { read: 'problem.read', write: 'problem.write' },
+  indexes: ['state'],
+  unique: ['key'],
+  newestFirst: true,
+  customerPath: 'sharedWith',
+  labels: { en, 'zh-CN': zhCN },
+  ownership: byOwnerField,
+  spanOf: ({ openedAt }) => ({ from: openedAt, to: openedAt + 1 }),
+  isOpen: ({ state }) => state !== 'closed' && state !== 'dismissed',
+};
+
+export const records = { problems: problem };

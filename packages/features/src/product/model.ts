@@ -1,0 +1,62 @@
+/** The product file: a vendor's description of its ERP. It extends the monitor template and the metric mapping. */
+
+import { closed } from '@perennial/domain/input/closed';
+import { milliseconds } from '@perennial/domain/input/milliseconds';
+import { registerId } from '@perennial/domain/register/id';
+import { siteData } from '@perennial/domain/site-data/schema';
+import { sitePart, step } from '@perennial/domain/upgrade/plan/schema';
+import { scratchSettings } from '@perennial/domain/upgrade/rehearsal/schema';
+import { z } from 'zod';
+import { drillDefaults } from '../backup-policy/model.ts';
+import { mappingSchema } from '../bi/rules/mapping.ts';
+import { planBody } from '../health-check/model.ts';
+import { templateBody } from '../monitor/model.ts';
+import { securityShape } from '../security-review/model.ts';
+import { withPlanProbes } from './rules/plan-probe.ts';
+
+const script = step.shape.run;
+const timed = { run: script, timeoutMs: milliseconds.optional() };
+const undoable = { ...timed, check: script.optional(), undo: script.optional() };
+
+/** A script alone is short for `{ run: script }`. */
+const command = <S extends z.ZodType>(schema: S) =>
+  z.preprocess((value) => (typeof value === 'string' ? { run: value } : value), schema);
+
+const commands = closed({
+  version: script.describe('Prints the installed version'),
+  stop: command(closed(timed)),
+  start: command(closed(timed)),
+  install: command(closed(undoable)).describe('Installs $PERENNIAL_TO'),
+  migrate: command(closed(undoable)).optional(),
+  drain: closed({ ...undoable, undo: script }).optional(),
+  backup: command(closed(timed)).optional(),
+  restoreCheck: command(closed(timed)).optional(),
+  snapshot: closed({ ...undoable, undo: script }).optional(),
+});
+
+const mapping = mappingSchema.shape;
+const { everyDays: _, patchDays: __, ...securityQueries } = securityShape;
+
+export const productFile = closed({
+  product: registerId,
+  name: templateBody.shape.name.optional(),
+  engine: mapping.engine.optional(),
+  folders: siteData.shape.folders,
+  volatile: siteData.shape.volatile,
+  commands: commands.optional(),
+  monitors: templateBody.shape.monitors.optional(),
+  checks: z.preprocess(withPlanProbes, sitePart.shape.checks).optional(),
+  regression: z.preprocess(withPlanProbes, sitePart.shape.regression).optional(),
+  invariants: z.preprocess(withPlanProbes, sitePart.shape.invariants).optional(),
+  checklist: planBody.in.shape.checklist.describe('Items for health checks'),
+  scratch: scratchSettings.optional(),
+  drill: drillDefaults.optional(),
+  security: closed(securityQueries).optional(),
+  metrics: mapping.metrics.optional(),
+  currency: mapping.currency,
+  nearExpiryDays: mapping.nearExpiryDays,
+  timeoutSeconds: mapping.timeoutSeconds,
+});
+
+export type ProductFile = z.output<typeof productFile>;
+export type ProductCommands = z.output<typeof commands>;

@@ -1,0 +1,67 @@
+/** Completes a version 2 plan before it is validated and hashed, so that signatures bind the commands that will run. */
+
+import type { FieldFault } from '@perennial/domain/errors';
+import { type ParsedPlan, planReader } from '@perennial/domain/input/plan-file';
+import { memberOf, membersOf } from '@perennial/domain/input/salvage';
+import { siteData } from '@perennial/domain/site-data/schema';
+import { crossFieldErrors } from '@perennial/domain/upgrade/plan/cross-field';
+import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
+import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { upgradePlanFile } from '@perennial/domain/upgrade/plan/schema';
+import { resolveRehearsal } from '@perennial/domain/upgrade/rehearsal/resolve';
+import { msg } from '@perennial/messages/message';
+import { z } from 'zod';
+import type { ProductFile } from '../model.ts';
+import { dataOf } from './site.ts';
+import { builtInRecipe, checksOf, recipeOf } from './upgrade.ts';
+
+const resolvable = z.looseObject({ version: z.literal(2), recipe: z.looseObject({}).optional() });
+
+const productOf = (plan: unknown): unknown => memberOf(memberOf(plan, 'release'), 'product');
+
+/** What the plan says takes precedence: step by step in `recipe`, and otherwise field by field. */
+export const resolvePlan = (value: unknown, files: readonly ProductFile[]): unknown => {
+  const written = resolvable.safeParse(value).data;
+  if (!written) return value;
+  const file = files.find(({ product }) => product === productOf(written));
+  const data = siteData.safeParse(written.data).data ?? (file && dataOf(file));
+  const own = { ...(file?.commands && recipeOf(file.commands)), ...written.recipe };
+  const resolved = {
+    checks: file && checksOf(file),
+    regression: file?.regression ?? [],
+    invariants: file?.invariants ?? [],
+    data,
+    ...written,
+    recipe: (file?.commands ?? written.recipe) && { migrate: [], ...builtInRecipe(data, own), ...own },
+  };
+  return Object.fromEntries(membersOf(resolveRehearsal(resolved, file?.scratch)));
+};
+
+const unresolvedFaults = (plan: unknown): FieldFault[] => {
+  const product = productOf(plan);
+  return memberOf(plan, 'version') === 2 &&
+    memberOf(plan, 'recipe') === undefined &&
+    typeof product === 'string'
+    ? [{ path: '/release/product', code: 'product', ...msg('product.noCommands', { product }) }]
+    : [];
+};
+
+export const resolvingReader = (files: readonly ProductFile[]) =>
+  planReader<UpgradePlan>(
+    upgradePlanFile,
+    (plan) => [...unresolvedFaults(plan), ...crossFieldErrors(plan)],
+    undefined,
+    (value) => resolvePlan(value, files),
+  );
+
+/** Validates a plan without its product file: a part that the file may supply is not reported as missing. */
+export const parseUnresolvedPlan = (text: string, format?: 'yaml' | 'json'): ParsedPlan<unknown> => {
+  const parsed = parseUpgradePlan(text, format);
+  if ('plan' in parsed || !parsed.lineOf || memberOf(parsed.value, 'version') !== 2) return parsed;
+  const hasSnapshot = memberOf(memberOf(parsed.value, 'recipe'), 'snapshot') !== undefined;
+  const mayBeSupplied = ({ path, code }: FieldFault): boolean =>
+    (code === 'missing' && /^\/(recipe(\/\w+)?|checks|regression|invariants)$/.test(path)) ||
+    (code === 'rollback' && !hasSnapshot && /^\/recipe\/(apply|migrate)\//.test(path));
+  const faults = parsed.faults.filter((fault) => !mayBeSupplied(fault));
+  return faults.length > 0 ? { ...parsed, faults } : { plan: parsed.value, lineOf: parsed.lineOf };
+};

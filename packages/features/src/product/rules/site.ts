@@ -1,0 +1,28 @@
+import type { Site } from '@perennial/domain/register/schema';
+import type { SiteData } from '@perennial/domain/site-data/rules';
+import type { ProductFile } from '../model.ts';
+import type { Product } from '../records.ts';
+
+/** The first of the site's installed products that has a product file. */
+export const productAt = (
+  products: readonly Product[],
+  { installed = [] }: Pick<Site, 'installed'>,
+): Product | undefined =>
+  installed.flatMap(({ product }) => products.find(({ id }) => id === product) ?? [])[0];
+
+/** Returns undefined if the file names neither a database nor folders. */
+export const dataOf = ({ engine, folders, volatile }: ProductFile): SiteData | undefined => {
+  if (!engine && !folders?.length) return undefined;
+  return {
+    ...(engine && { engine: engine.startsWith('postgres') ? 'postgresql' : 'mysql' }),
+    ...(folders && { folders }),
+    ...(volatile && { volatile }),
+  };
+};
+
+/** Gives the site's scripts its `connection` as `DATABASE_URL`, unless the target names a database itself. */
+export const withDatabaseUrl = (site: Site): Site => {
+  const { target, connection } = site;
+  if (!target || target.kind === 'agent' || !connection || target.env?.PGDATABASE) return site;
+  return { ...site, target: { ...target, env: { DATABASE_URL: connection, ...target.env } } };
+};

@@ -1,0 +1,91 @@
+/** What upgrade plans take from a product file. */
+
+import type { SiteData } from '@perennial/domain/site-data/rules';
+import { builtInPrerequisites, builtInSteps } from '@perennial/domain/site-data/steps';
+import type { UpgradeParts } from '@perennial/domain/site-test/checks';
+import type { HealthCheck, Recipe, Step } from '@perennial/domain/upgrade/plan/rules';
+import { sitePart } from '@perennial/domain/upgrade/plan/schema';
+import { withDefaults } from '../../monitor/model.ts';
+import type { ProductCommands, ProductFile } from '../model.ts';
+import { withPlanProbes } from './plan-probe.ts';
+import { dataOf } from './site.ts';
+
+const minuteMs = 60_000;
+
+const stepDefaults = {
+  'version': { title: { zh: '读取版本', en: 'Read the version' }, timeoutMs: minuteMs },
+  'prerequisites': { title: { zh: '备份前提条件', en: 'Backup prerequisites' }, timeoutMs: 5 * minuteMs },
+  'backup': { title: { zh: '备份', en: 'Backup' }, timeoutMs: 30 * minuteMs },
+  'restore-check': { title: { zh: '验证备份可恢复', en: 'Test restore' }, timeoutMs: 30 * minuteMs },
+  'drain': { title: { zh: '维护页面', en: 'Maintenance page' }, timeoutMs: 5 * minuteMs },
+  'stop': { title: { zh: '启停应用', en: 'Stop or start the application' }, timeoutMs: 5 * minuteMs },
+  'snapshot': { title: { zh: '快照', en: 'Snapshot' }, timeoutMs: 30 * minuteMs },
+  'install': { title: { zh: '安装', en: 'Installation' }, timeoutMs: 10 * minuteMs },
+  'migrate': { title: { zh: '数据库迁移', en: 'Schema migration' }, timeoutMs: 30 * minuteMs },
+};
+
+const stepOf = (id: keyof typeof stepDefaults, command: ProductCommands['install']): Step => ({
+  id,
+  ...stepDefaults[id],
+  ...command,
+});
+
+/** The shell expands both values before it assigns either. */
+const swapVersions = 'export PERENNIAL_TO="$PERENNIAL_FROM" PERENNIAL_FROM="$PERENNIAL_TO"';
+
+export const recipeOf = (commands: ProductCommands): Partial<Recipe> => {
+  const { version, backup, restoreCheck, drain, stop, start, snapshot, install, migrate } = commands;
+  const timeouts = [stop, start].map(({ timeoutMs }) => timeoutMs ?? stepDefaults.stop.timeoutMs);
+  return {
+    version: stepOf('version', { run: version }),
+    ...(backup && { backup: stepOf('backup', backup) }),
+    ...(restoreCheck && { restoreCheck: stepOf('restore-check', restoreCheck) }),
+    ...(drain && { drain: stepOf('drain', drain) }),
+    stop: stepOf('stop', { run: stop.run, undo: start.run, timeoutMs: Math.max(...timeouts) }),
+    ...(snapshot && { snapshot: stepOf('snapshot', snapshot) }),
+    apply: [stepOf('install', { undo: `${swapVersions}\n${install.run}`, ...install })],
+    migrate: migrate ? [stepOf('migrate', migrate)] : [],
+  };
+};
+
+/** Default: the HTTP monitors of the site's own pages that count towards its availability. */
+export const checksOf = ({ checks, monitors = [] }: ProductFile): HealthCheck[] => {
+  if (checks) return checks;
+  const pages = monitors
+    .map(withDefaults)
+    .filter(
+      ({ probe, enabled, availability }) =>
+        enabled && availability && probe.how === 'http' && probe.url.startsWith('site:/'),
+    )
+    .map(({ id, name, probe }) => ({
+      id: id.replaceAll(/[^a-z0-9]/g, '-'),
+      title: { zh: name, en: name },
+      probe,
+    }));
+  // `readProduct` refuses a file with commands for which this is empty.
+  return sitePart.shape.checks.safeParse(withPlanProbes(pages)).data ?? [];
+};
+
+/** The built-in steps that `own` does not replace. The built-in test restore reads only the built-in backup. */
+export const builtInRecipe = (
+  data: SiteData | undefined,
+  own: { backup?: unknown; snapshot?: unknown },
+): Partial<Recipe> => {
+  if (!(data?.engine || data?.folders?.length) || (own.backup && own.snapshot)) return {};
+  const { backup, restoreCheck, snapshot } = builtInSteps(data);
+  const prerequisites = stepOf('prerequisites', { run: builtInPrerequisites(data) });
+  return { prerequisites, ...(!own.backup && { backup, restoreCheck }), snapshot };
+};
+
+export const upgradePartsOf = (file: ProductFile): UpgradeParts => {
+  const { commands, regression = [], invariants = [] } = file;
+  const data = dataOf(file);
+  const recipe = commands ? { ...builtInRecipe(data, commands), ...recipeOf(commands) } : {};
+  return {
+    recipe,
+    checks: commands ? checksOf(file) : (file.checks ?? []),
+    regression,
+    invariants,
+    ...(data && { data }),
+  };
+};

@@ -1,0 +1,13 @@
+/** Approvals of drills, their reports and account decisions. */
+import { systemActor } from '@perennial/domain/scope/rules';
+import type { Wanted } from '@perennial/store/approval/find';
+import type { ApprovalDraft } from '@perennial/store/approval/port';
+import { protectionTexts, type Text } from './ticket.ts';
+
+export const draftOf = (wanted: Wanted, title: string, statement: Text, openedAt: number): ApprovalDraft => ({
+  ...wanted,
+  title: title.slice(0, 200).toWellFormed(),
+  statement: { 'zh-CN': statement(protectionTexts('zh-CN')), en: statement(protectionTexts('en')) },
+  author: { id: systemActor.id, name: 'Perennial' },
+  openedAt,
+});

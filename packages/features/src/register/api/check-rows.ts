@@ -1,0 +1,66 @@
+/** Rows that are to be written to a register. */
+import type { FieldFault } from '@perennial/domain/errors';
+import { memberOf } from '@perennial/domain/input/salvage';
+import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { withZh } from '@perennial/messages/localize';
+import { msg } from '@perennial/messages/message';
+import { invalid } from '@perennial/service-kit/problem';
+import type { Store } from '../../store.ts';
+import { type Callable, callableFaults } from './callable.ts';
+import { parseTable } from './parse-table.ts';
+
+/** The path of row `i` in what the caller sent. */
+export type At = (i: number) => string;
+
+export const maxFaults = 200;
+
+const duplicates = (rows: readonly unknown[], at: At): FieldFault[] => {
+  const first = new Map<unknown, number>();
+  return rows.flatMap((row, i): FieldFault[] => {
+    const id = memberOf(row, 'id');
+    const before = first.get(id);
+    if (typeof id !== 'string' || before === undefined) {
+      first.set(id, i);
+      return [];
+    }
+    return [
+      {
+        path: `${at(i)}/id`,
+        code: 'duplicate',
+        ...withZh(msg('register.duplicate', { id, place: at(before) })),
+      },
+    ];
+  });
+};
+
+/** Replaces the store's `/rows/N` by the caller's path, which may be a line of a file. */
+const placed = (errors: readonly FieldFault[], at: At): FieldFault[] =>
+  errors.map((fault) => ({
+    ...fault,
+    path: fault.path.replace(/^\/rows\/(\d+)/, (_, i: string) => at(Number(i))),
+  }));
+
+/**
+ * Validates the rows and applies their defaults. `faults` are those that the caller has found already.
+ * @throws DomainError `request.invalid` with the faults of all rows, one per field.
+ */
+export const checkRows = async <N extends RegisterName>(
+  { registers }: Pick<Store, 'registers'>,
+  scope: Scope,
+  name: N,
+  { rows, at, open, faults }: { rows: readonly unknown[]; at: At; open: Callable; faults: FieldFault[] },
+): Promise<RegisterRow<N>[]> => {
+  const { good, errors } = parseTable(name, rows, at);
+  const all = [
+    ...faults,
+    ...errors,
+    ...duplicates(rows, at),
+    ...callableFaults(name, scope.tenant, rows, at, open),
+    ...placed(await registers.faults(scope, name, rows), at),
+  ];
+  const byPath = new Map<string, FieldFault>();
+  for (const fault of all) if (!byPath.has(fault.path)) byPath.set(fault.path, fault);
+  if (all.length > 0) throw invalid([...byPath.values()].slice(0, maxFaults));
+  return good;
+};

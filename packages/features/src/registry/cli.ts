@@ -1,0 +1,42 @@
+// Generated from the features by `npm run generate`. Do not edit.
+import { commands as advisoryCommands } from '../advisory/cli.ts';
+import { commands as annualReviewCommands } from '../annual-review/cli.ts';
+import { commands as assessmentCommands } from '../assessment/cli.ts';
+import { commands as backupPolicyCommands } from '../backup-policy/cli.ts';
+import { commands as biCommands } from '../bi/cli.ts';
+import { commands as capacityCommands } from '../capacity/cli.ts';
+import { commands as contractYearCommands } from '../contract-year/cli.ts';
+import { commands as customizationCommands } from '../customization/cli.ts';
+import { commands as documentCommands } from '../document/cli.ts';
+import { commands as drillCommands } from '../drill/cli.ts';
+import { commands as healthCheckCommands } from '../health-check/cli.ts';
+import { commands as monitorCommands } from '../monitor/cli.ts';
+import { commands as problemCommands } from '../problem/cli.ts';
+import { commands as productCommands } from '../product/cli.ts';
+import { commands as regulationCommands } from '../regulation/cli.ts';
+import { commands as securityReviewCommands } from '../security-review/cli.ts';
+import { commands as statementCommands } from '../statement/cli.ts';
+import { commands as surveyCommands } from '../survey/cli.ts';
+import { commands as trainingCommands } from '../training/cli.ts';
+
+export const commands = [
+  advisoryCommands,
+  annualReviewCommands,
+  assessmentCommands,
+  backupPolicyCommands,
+  biCommands,
+  capacityCommands,
+  contractYearCommands,
+  customizationCommands,
+  documentCommands,
+  drillCommands,
+  healthCheckCommands,
+  monitorCommands,
+  problemCommands,
+  productCommands,
+  regulationCommands,
+  securityReviewCommands,
+  statementCommands,
+  surveyCommands,
+  trainingCommands,
+];

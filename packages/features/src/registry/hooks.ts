@@ -1,0 +1,10 @@
+// Generated from the features by `npm run generate`. Do not edit.
+import { hooks as annualReviewHooks } from '../annual-review/hooks.ts';
+import { hooks as contractYearHooks } from '../contract-year/hooks.ts';
+import { hooks as trainingHooks } from '../training/hooks.ts';
+
+export const hooks = [
+  annualReviewHooks,
+  contractYearHooks,
+  trainingHooks,
+];

@@ -1,0 +1,102 @@
+import { checkKinds } from '@perennial/domain/ticket/rules';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openSigners, type Signers } from '../testing/signers.ts';
+
+let t: Signers;
+beforeAll(async () => {
+  t = await openSigners();
+  const { store, scopeOf } = t.world;
+  const site = await store.registers.get(scopeOf('lead'), 'sites', 'acme-shanghai');
+  if (!site) throw new Error('the seed holds no such site');
+  const installed = [{ product: 'erp', version: '1.2.0' }];
+  await store.registers.put(scopeOf('lead'), 'sites', [{ ...site, installed }], 'as found');
+});
+afterAll(() => t.close());
+
+type Trace = {
+  changes: { customer: string; no: string }[];
+  sites: { site: string; release?: string; change: string; adopted: boolean }[];
+  readers: { person: string; read: boolean }[];
+  open: number;
+  clock: { state: string; dueAt: string };
+};
+const body = (over: object = {}) => ({
+  id: 'udi-3',
+  title: { zh: 'UDI 三期', en: 'UDI, phase 3' },
+  source: 'NMPA 2026/117',
+  effectiveOn: '2026-06-01',
+  customers: ['acme'],
+  change: { impact: 'labels', rollbackPlan: 'print the old ones' },
+  release: { product: 'erp', version: '1.3.0' },
+  documents: [{ id: 'manual', title: 'User manual', owner: 'li.wei' }],
+  readers: ['ann'],
+  ...over,
+});
+const add = (over: object = {}) => t.say('ann', 'POST', '/v1/regulations', body(over));
+const trace = async (): Promise<Trace> => {
+  const { json } = await t.say('owen', 'GET', '/v1/regulations/udi-3');
+  return { ...json } as unknown as Trace;
+};
+
+test('one record opens a change for each customer, drafts the release, and is complete when everything is', async () => {
+  const added = await add();
+  expect(added.status).toBe(201);
+  expect(await add()).toEqual(added);
+  const { store, scopeOf, clock } = t.world;
+  const lead = scopeOf('lead');
+  const ref = { product: 'erp', version: '1.3.0' };
+  expect(await store.releases.get(lead, ref)).toMatchObject({
+    state: 'draft',
+    kind: 'regulation',
+    regulations: ['udi-3'],
+  });
+  const begun = await trace();
+  expect(begun).toMatchObject({ clock: { state: 'running', dueAt: '2026-06-01T00:00:00.000+08:00' } });
+  const { length } = begun.sites;
+  expect(begun.open).toBe(length + 2);
+  expect(begun.sites.find(({ site }) => site === 'acme-shanghai')).toMatchObject({
+    release: 'missing',
+    change: 'open',
+  });
+
+  const no = begun.changes[0]?.no ?? '';
+  expect((await t.say('ann', 'GET', `/v1/changes/${no}`)).json).toMatchObject({
+    source: { type: 'regulation', id: 'udi-3' },
+  });
+  const step = (given: Parameters<typeof store.changes.step>[2]) =>
+    store.changes.step(lead, no, given, { id: given.name, at: clock.now });
+  await step({ name: 'ask', approval: 'none' });
+  await step({ name: 'grant' });
+  await step({ name: 'execute', executor: { id: 'wu.tao', name: 'Wu Tao' } });
+  await step({ name: 'verify', checks: checkKinds.map((kind) => ({ kind, result: 'pass' })) });
+  await step({ name: 'close' });
+  expect((await trace()).sites.filter(({ adopted }) => !adopted)).toMatchObject([{ site: 'acme-shanghai' }]);
+
+  const site = await store.registers.get(lead, 'sites', 'acme-shanghai');
+  if (site) await store.registers.put(lead, 'sites', [{ ...site, installed: [ref] }], 'upgraded');
+  const manual = '/v1/regulations/udi-3/documents/manual/done';
+  expect((await t.say('ann', 'POST', manual, { note: 'version 7' })).status).toBe(200);
+  expect((await t.say('ann', 'POST', manual.replace('manual', 'none'), { note: 'x' })).status).toBe(404);
+  const record = { person: 'ann', course: 'regulation-udi-3', version: '1', date: clock.now - 1 };
+  await store.identity.training.add(lead, { ...record, expiresAt: clock.now + 86_400_000 });
+  expect(await trace()).toMatchObject({ open: 0, clock: { state: 'met' } });
+});
+
+test('every name that is in no register is told at once, and nothing is made', async () => {
+  const documents = [{ id: 'manual', title: 'Manual', owner: 'nobody' }];
+  const { status, json } = await add({
+    id: 'other',
+    customers: ['acme', 'none'],
+    documents,
+    readers: ['who'],
+  });
+  expect(status).toBe(422);
+  expect(json.errors.map(({ path }) => path)).toEqual(['/customers/1', '/documents/0/owner', '/readers/0']);
+  expect((await t.say('ann', 'GET', '/v1/regulations/other')).status).toBe(404);
+});
+
+test('a customer sees what concerns it, and nobody else’s', async () => {
+  expect((await t.say('bo', 'GET', '/v1/regulations')).json.items).toEqual([]);
+  expect((await t.say('bo', 'GET', '/v1/regulations/udi-3')).status).toBe(404);
+  expect((await t.say('sun', 'GET', '/v1/regulations/udi-3')).status).toBe(404);
+});

@@ -1,0 +1,19 @@
+import type { Evidence } from '@perennial/domain/obligation/rules';
+import type { EvidenceSource } from '../evidence/source.ts';
+import { type ServiceEvidence, withoutObligation } from '../evidence/source.ts';
+
+const regulations: EvidenceSource = async ({ store, scope }) =>
+  (await store.regulations.list(scope)).items.flatMap(({ id, title, completedAt: at }): Evidence | [] =>
+    at === undefined
+      ? []
+      : {
+          id: `regulation/${id}`,
+          service: 'compliance',
+          basis: 'measured',
+          at,
+          title,
+          link: `/regulations/${id}`,
+        },
+  );
+
+export const evidence: ServiceEvidence = { pieces: withoutObligation(regulations) };

@@ -1,0 +1,23 @@
+import { regulationWork } from '@perennial/domain/entitlement/service-of';
+import { appendAudit } from '@perennial/store/audit/append';
+import { entryOf } from '@perennial/store/audit/entry';
+import type { StoreContext } from '@perennial/store/core/context';
+import type { Meter } from '@perennial/store/entitlement/meter';
+import { holdingsOfRun } from '@perennial/store/entitlement/meter';
+import type { DrawForRegulation } from './port.ts';
+
+export const drawForRegulation =
+  ({ rows, transact, now }: StoreContext, meter: Meter): DrawForRegulation =>
+  (scope, { id, openedAt }, customers) =>
+    transact(async (session) => {
+      const { tenant } = scope;
+      if (await rows.regulations.findOne({ _id: `${tenant}/${id}` }, { session })) return;
+      const run = { tenant, no: `regulation/${id}`, openedAt, metered: true } as const;
+      // An earlier attempt may have drawn and then failed before the regulation was stored.
+      const drawn = await rows.holdings.distinct('customer', holdingsOfRun(run), { session });
+      const rest = customers.filter((customer) => !drawn.includes(customer));
+      if ((await meter.reserve(session, scope, run, regulationWork, rest)) === 0) return;
+      await meter.settle(session, run, regulationWork, { customers: rest, served: rest });
+      const noted = { type: 'regulation', id, action: 'regulation.counted', at: now(), record: run };
+      await appendAudit(rows, session, [entryOf(scope, noted)]);
+    });

@@ -1,0 +1,32 @@
+import type { RecordType } from '@perennial/domain/record/define';
+import { regulation as en } from '@perennial/messages/en/records/regulation';
+import { regulation as zhCN } from '@perennial/messages/zh-CN/records/regulation';
+import type { Regulation } from './rules.ts';
+
+/** It has no states: it is complete when every site, document and reader is. Its write routes are its own. */
+export const regulation: RecordType<Regulation> = {
+  name: 'regulation',
+  path: 'regulations',
+  idField: 'id',
+  fields: {
+    title: { kind: 'bilingual', max: 200 },
+    source: { kind: 'text', max: 500 },
+    effectiveOn: { kind: 'date' },
+  },
+  title: 'title',
+  permissions: { read: 'change.read', write: 'change.write' },
+  sortBy: 'effectiveOn',
+  unpaged: true,
+  customerPath: 'changes.customer',
+  labels: { en, 'zh-CN': zhCN },
+  ownership: {
+    owners: ({ documents }) => documents.filter(({ done }) => !done).map(({ owner }) => owner),
+    reassigned: (old, owner, from) => ({
+      ...old,
+      documents: old.documents.map((one) => (one.owner === from && !one.done ? { ...one, owner } : one)),
+    }),
+  },
+  isOpen: ({ completedAt }) => completedAt === undefined,
+};
+
+export const records = { regulations: regulation };

@@ -1,0 +1,71 @@
+import type { ChangeState } from '@perennial/domain/change/rules';
+import type { AffectedItem } from '@perennial/domain/distribution/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import { compareVersions } from '@perennial/domain/release/versions';
+import { openItemsOf } from '../../training/rules/affected.ts';
+import { type Regulation, type RegulationTrace, type SiteAdoption, warnDays } from '../rules.ts';
+
+/** As the registers are now. */
+export type RegulationFacts = {
+  /** Of the customers concerned. */
+  sites: readonly Pick<Site, 'id' | 'customer' | 'installed'>[];
+  /** By their numbers. */
+  changes: ReadonlyMap<string, ChangeState>;
+  /** Persons with a valid record of the course. */
+  readers: ReadonlySet<string>;
+  affected?: AffectedItem[];
+};
+
+/** The first moment of the day in China, which has no daylight saving time. */
+export const dueAt = ({ effectiveOn }: Pick<Regulation, 'effectiveOn'>): number =>
+  Date.parse(`${effectiveOn}T00:00:00+08:00`);
+
+const adoptionOf = (
+  { release, changes }: Regulation,
+  { id: site, customer, installed = [] }: RegulationFacts['sites'][number],
+  states: RegulationFacts['changes'],
+): SiteAdoption => {
+  const no = changes.find((one) => one.customer === customer)?.no ?? '';
+  const change = states.get(no) ?? 'missing';
+  const has = installed.find(({ product }) => product === release?.product)?.version;
+  // A site without the product has nothing to install.
+  const isBehind = release !== undefined && has !== undefined && compareVersions(has, release.version) < 0;
+  return {
+    site,
+    customer,
+    ...(release === undefined || has === undefined ? {} : { release: isBehind ? 'missing' : 'installed' }),
+    change,
+    adopted: change === 'closed' && !isBehind,
+  };
+};
+
+const clockOf = (regulation: Regulation, isDone: boolean, now: number): RegulationTrace['clock'] => {
+  const due = dueAt(regulation);
+  const until = regulation.completedAt ?? now;
+  const state = until >= due ? 'breached' : isDone ? 'met' : 'running';
+  return { dueAt: due, remainingMs: Math.max(0, due - until), state };
+};
+
+export const traceRegulation = (
+  regulation: Regulation,
+  { sites, changes, readers, affected = [] }: RegulationFacts,
+  now: number,
+): RegulationTrace => {
+  const adoptions = sites.map((site) => adoptionOf(regulation, site, changes));
+  const reading = regulation.reading.people.map((person) => ({ person, read: readers.has(person) }));
+  const open =
+    adoptions.filter(({ adopted }) => !adopted).length +
+    regulation.documents.filter(({ done }) => !done).length +
+    reading.filter(({ read }) => !read).length +
+    openItemsOf(affected);
+  const clock = clockOf(regulation, open === 0, now);
+  return { sites: adoptions, documents: regulation.documents, reading, affected, open, clock };
+};
+
+/** Days before the deadline of which somebody has to be warned now; undefined where that was done. */
+export const warningDue = (regulation: Regulation, now: number): number | undefined => {
+  const left = (dueAt(regulation) - now) / 86_400_000;
+  const reached = warnDays.findLast((days) => left <= days);
+  const { warnedDays = Number.POSITIVE_INFINITY } = regulation;
+  return reached !== undefined && reached < warnedDays ? reached : undefined;
+};

@@ -1,0 +1,36 @@
+import { reportInput } from '@perennial/domain/attainment/schema';
+import { notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
+import { route } from '@perennial/service-kit/route';
+import type { Routes } from '../api-deps.ts';
+import { sealedReportSchema } from './api/responses.ts';
+
+/** Sealing is a write, and on record; the report itself is reporting's to show. */
+export const routes: Routes = (app, { store }) => {
+  route(app, {
+    method: 'post',
+    path: '/v1/reports/quarterly',
+    permission: 'report.seal',
+    summary: 'Finalise the report of an ended period',
+    description: 'Repeating the request returns the same report. A returned report goes to review again.',
+    tag: 'Reports',
+    body: reportInput,
+    statuses: {
+      200: 'The report’s hash, when it was finalised, and its review status',
+      409: 'The period has not ended',
+    },
+    response: sealedReportSchema,
+    handle: async (c, { readBody }) => {
+      const key = await readBody();
+      const sealed = await store.quarterlyReports.seal(c.var.scope, key);
+      if (!sealed) throw notFound(msg('contract.notFound', { contract: key.contract }));
+      const { hash, sealedAt = 0, review } = sealed;
+      return c.json({
+        ...key,
+        hash,
+        sealedAt: new Date(sealedAt).toISOString(),
+        ...(review ? { review: { state: review.state, approval: review.approval } } : {}),
+      });
+    },
+  });
+};

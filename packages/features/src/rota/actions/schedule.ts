@@ -1,0 +1,25 @@
+import type { Person, Rota } from '@perennial/domain/register/schema';
+import { type Gap, gapsIn, type Shift, shiftsOf } from '@perennial/domain/rota/shifts';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '../../store.ts';
+
+export type Schedule = { rota: Rota; shifts: Shift[]; gaps: Gap[]; people: Map<string, Person> };
+
+export const dayMs = 86_400_000;
+
+/** Of all the vendor's rotas. */
+export const schedules = async (
+  { registers }: Pick<Store, 'registers'>,
+  scope: Scope,
+  from: number,
+  to: number,
+): Promise<Schedule[]> => {
+  const rotas = await everyItem((page) => registers.list(scope, 'rotas', page));
+  const ids = rotas.flatMap(({ people, swaps }) => [...people, ...swaps.map(({ person }) => person)]);
+  const people = await registers.getMany(scope, 'people', [...new Set(ids)]);
+  return rotas.map((rota) => {
+    const shifts = shiftsOf(rota, from, to);
+    return { rota, shifts, gaps: gapsIn(shifts, people), people };
+  });
+};

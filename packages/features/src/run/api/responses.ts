@@ -1,0 +1,20 @@
+import { deadlineChangeSchema, versionRefSchema } from '@perennial/feature-kit/http/schemas';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const recalculationSchema = model('Recalculation', {
+  id: z.string(),
+  state: z.enum(['done', 'waiting', 'running']),
+  nextCursor: z.string().optional(),
+  items: z.array(deadlineChangeSchema),
+  endedAt: instant.optional(),
+  reason: z.enum(['contract-changed', 'calendar-changed']),
+  source: z.string(),
+  contracts: z.array(versionRefSchema),
+  actor: z.string(),
+  total: z.number(),
+  done: z.number(),
+  failed: z.number(),
+  effectiveFrom: instant,
+  startedAt: instant,
+});

@@ -1,0 +1,47 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import { dayMs } from '../../backup-policy/rules/status.ts';
+import type { UseCaseDeps } from '../../deps.ts';
+import { systemScope } from '../../protection/actions/ticket.ts';
+import type { SecurityPolicy, SecurityReview } from '../records.ts';
+
+/** Replaces a review whose accounts were never all decided. Returns one that is running or awaits its signature. */
+export const openReview = async (
+  { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
+  scope: Scope,
+  { id: site, customer }: Pick<SecurityPolicy, 'id' | 'customer'>,
+): Promise<SecurityReview> => {
+  const [newest] = (await store.securityReviews.list(scope, { site, limit: 1 })).items;
+  if (newest?.state === 'awaitingSignature') return newest;
+  const opened = await store.protection.openReview(scope, {
+    site,
+    customer,
+    openedAt: now(),
+    state: 'running',
+    checks: [],
+    accounts: [],
+    round: 0,
+  });
+  // Only now, so that a refusal by the contract discards no decisions.
+  for (const { no } of (await store.securityReviews.list(scope, { site, state: 'awaitingDecisions' })).items)
+    await store.securityReviews.update(scope, no, (old) =>
+      old.state === 'awaitingDecisions' && no !== opened.no
+        ? { record: { ...old, state: 'superseded' }, action: 'superseded' }
+        : undefined,
+    );
+  return opened;
+};
+
+/** The first review is due a day after the policy is set, which leaves time to sign its checks. */
+export const reviewDueAt = (
+  { settings, openedAt }: SecurityPolicy,
+  last: SecurityReview | undefined,
+): number => (last ? last.openedAt + settings.everyDays * dayMs : openedAt + dayMs);
+
+export const openDueReview = async (deps: UseCaseDeps, policy: SecurityPolicy): Promise<void> => {
+  const { store, now } = deps;
+  const scope = systemScope(policy.tenant);
+  const [last] = (await store.securityReviews.list(scope, { site: policy.id, limit: 1 })).items;
+  if (last?.state === 'running' || last?.state === 'awaitingSignature' || reviewDueAt(policy, last) > now())
+    return;
+  if (await store.contracts.inForce(scope, policy.customer, now())) await openReview(deps, scope, policy);
+};

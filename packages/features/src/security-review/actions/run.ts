@@ -1,0 +1,69 @@
+import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
+import type { UseCaseDeps } from '../../deps.ts';
+import type { RunCheck } from '../../drill/actions/run.ts';
+import { openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
+import type { ReviewCheck, SecurityReview } from '../records.ts';
+import {
+  accountsCheck,
+  backupEncryption,
+  findingsCheck,
+  queriesOf,
+  readAccounts,
+  readFindings,
+  withErpAccounts,
+} from '../rules/checks.ts';
+import { securitySettingsAt } from './settings.ts';
+
+const examine = async ({ store }: UseCaseDeps, run: RunCheck, { tenant, site }: SecurityReview) => {
+  const scope = systemScope(tenant);
+  const settings = (await securitySettingsAt(store, scope, site)) ?? { everyDays: 1 };
+  const queries = queriesOf(settings);
+  const checks: ReviewCheck[] = [];
+  for (const query of queries)
+    checks.push(readFindings(query, await run({ tenant, site, check: findingsCheck(query) })));
+  const encryption = backupEncryption(await store.backupPolicies.get(scope, site));
+  if (!queries.some(({ id }) => id === encryption.id)) checks.push(encryption);
+  const [last] = (await store.securityReviews.list(scope, { site, state: 'signed', limit: 1 })).items;
+  const revoked = new Map(
+    last?.accounts.filter(({ decision }) => decision === 'revoke').map(({ name }) => [name, last.no]),
+  );
+  const listed = await run({ tenant, site, check: accountsCheck(settings) });
+  const judged = checks.map((one) => withErpAccounts(one, settings, listed));
+  const { accounts, check } = readAccounts(listed, judged, revoked);
+  return { accounts, checks: [...judged, check] };
+};
+
+/** Runs a review's checks, and opens one ticket for all that did not pass. Safe to repeat. */
+export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Promise<JobProgress> => {
+  const { securityReviews, protection } = deps.store;
+  const scope = systemScope(job.tenant);
+  await protection.wakeAt('security-review', job, deps.now() + 3_600_000);
+  let review = await securityReviews.get(scope, job.id);
+  if (review?.state === 'running') {
+    const found = await examine(deps, run, review);
+    const state = found.accounts.length > 0 ? 'awaitingDecisions' : 'incomplete';
+    review = await protection.endReview(scope, job.id, (old) =>
+      old.state === 'running' ? { record: { ...old, ...found, state }, action: 'checked' } : undefined,
+    );
+  }
+  const open = review?.checks.filter(({ outcome }) => outcome !== 'passed') ?? [];
+  if (review && open.length > 0 && review.findingsTicket === undefined) {
+    const { no, site } = review;
+    const findingsTicket = await openFindingTicket(deps, scope, {
+      key: `security-review/${no}`,
+      site,
+      source: no,
+      level: 'P3',
+      title: (t) => t('findings.title', { no }),
+      text: (t) => t('findings.text', { site }),
+      // Every user of the customer can read a ticket, so it names no account.
+      lines: open.map(({ id, name = id, findings }) => `${name}: ${findings.length || '?'}`),
+    });
+    await securityReviews.update(scope, no, (old) => ({
+      record: { ...old, findingsTicket },
+      action: 'ticket-opened',
+    }));
+  }
+  await protection.settle('security-review', job);
+  return jobDone;
+};

@@ -1,0 +1,26 @@
+import { fact, siteName, superseded } from '@perennial/feature-kit/gate/facts';
+import { securityTexts } from '@perennial/messages/protection';
+import type { Describe, GatesOf } from '../gate.ts';
+import { decisionsHash } from './actions/decide.ts';
+import type { meta } from './meta.ts';
+
+/** Every account is listed, because the signature is for each. */
+const describeReview: Describe = async (store, scope, { subject, record }) => {
+  const review = await store.securityReviews.get(scope, subject.id);
+  if (!review) return undefined;
+  if (decisionsHash(review) !== record.hash) return superseded;
+  const site = await siteName(store, scope, review.site);
+  return (d, locale) => [
+    ...fact(d('basis.sites'), site),
+    ...(['revoke', 'confirm'] as const).flatMap((wanted) =>
+      fact(
+        securityTexts(locale)(`decision.${wanted}`),
+        ...review.accounts.filter(({ decision }) => decision === wanted).map(({ name }) => name),
+      ),
+    ),
+  ];
+};
+
+export const gates: GatesOf<typeof meta> = {
+  review: { facts: { permission: 'site-security.read', describe: describeReview } },
+};

@@ -1,0 +1,6 @@
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  uses: ['backup-policy', 'drill', 'protection'],
+  subjects: { review: '/prevention?tab=reviews&id=' },
+});

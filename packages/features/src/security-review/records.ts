@@ -1,0 +1,84 @@
+import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+import { labelsOf } from '../backup-policy/records.ts';
+import type { Outcome } from '../drill/rules.ts';
+import type { Decision, SecuritySettings } from './model.ts';
+
+/** Its id is the site's. */
+export type SecurityPolicy = StoredRecord & { id: string; customer: string; settings: SecuritySettings };
+
+export const reviewStates = [
+  'running',
+  'awaitingDecisions',
+  'awaitingSignature',
+  'signed',
+  'incomplete',
+  'superseded',
+] as const;
+
+export type ReviewCheck = {
+  id: string;
+  name?: string | undefined;
+  outcome: Outcome;
+  findings: { subject: string; detail: string }[];
+  /** There were more findings than are kept. */
+  truncated?: boolean | undefined;
+  /** What could not be checked, and why. */
+  unknown?: string | undefined;
+};
+
+export type Account = {
+  name: string;
+  detail: string;
+  /** The checks with a finding about it. */
+  flags: string[];
+  decision?: Decision;
+};
+
+export type SecurityReview = StoredRecord & {
+  /** Such as `SR-1001`. */
+  no: string;
+  customer: string;
+  site: string;
+  state: (typeof reviewStates)[number];
+  checks: ReviewCheck[];
+  accounts: Account[];
+  /** How often the decisions were submitted for signature. */
+  round: number;
+  approval?: string | undefined;
+  signedAt?: number;
+  findingsTicket?: string;
+  revocationTicket?: string;
+};
+
+const permissions = { read: 'site-security.read', write: 'site-security.write' } as const;
+
+export const securityPolicy: RecordType<SecurityPolicy> = {
+  name: 'security-policy',
+  path: 'security-policies',
+  idField: 'id',
+  fields: {},
+  title: 'id',
+  permissions,
+  sortBy: 'id',
+  labels: labelsOf('securityPolicy'),
+  isOpen: () => true,
+};
+
+export const securityReview: RecordType<SecurityReview> = {
+  name: 'security-review',
+  path: 'security-reviews',
+  idField: 'no',
+  prefix: 'SR-',
+  fields: { site: { kind: 'text', max: 100 } },
+  title: 'site',
+  permissions,
+  indexes: ['site', 'state'],
+  newestFirst: true,
+  unique: ['site', 'state'],
+  labels: labelsOf('securityReview'),
+  isOpen: ({ state }) =>
+    state === 'running' || state === 'awaitingDecisions' || state === 'awaitingSignature',
+  erasure: { signedIn: ['signed'] },
+};
+
+export const records = { securityPolicies: securityPolicy, securityReviews: securityReview };

@@ -1,0 +1,5 @@
+import type { Routes } from '../api-deps.ts';
+import { paymentRoutes } from './api/payments.ts';
+import { statementRoutes } from './api/routes.ts';
+
+export const routes: Routes[] = [statementRoutes, paymentRoutes];

@@ -1,0 +1,6 @@
+import type { GatesOf } from '../gate.ts';
+import type { meta } from './meta.ts';
+
+export const gates: GatesOf<typeof meta> = {
+  statement: {},
+};

@@ -1,0 +1,78 @@
+import type { Scope } from '@perennial/domain/scope/rules';
+import { heading, money, text } from '@perennial/feature-kit/report/cells';
+import {
+  type FileDeps,
+  reportFormats,
+  sendBytes,
+  sendReport,
+} from '@perennial/feature-kit/report/report-file';
+import { xlsxOf } from '@perennial/feature-kit/report/tables';
+import { accountMessages } from '@perennial/messages/account';
+import type { Locale } from '@perennial/messages/translate';
+import { readQuery } from '@perennial/service-kit/body';
+import type { Handler } from 'hono';
+import { defineReport } from '../report.ts';
+import type { Store } from '../store.ts';
+import type { LoadedStatement } from './model.ts';
+import { statementDocument } from './report/document.ts';
+import { accountHeadings, accountRows } from './report/lines.ts';
+import { loadStatement, statementInput } from './report/load.ts';
+
+const statementFormats = [...reportFormats, 'xlsx'] as const;
+
+const xlsxType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+
+const sheetOf = ({ statement, state, hash }: LoadedStatement, lang: Locale) => {
+  const { customerName, contract, period, currency } = statement;
+  const t = accountMessages(lang);
+  return {
+    sheet: t('title'),
+    columns: [14, 44, 26, 18, 18].map((width) => ({ width })),
+    data: [
+      [contract, customerName, period.name, currency, t(`state.${state}`)].map(heading),
+      accountHeadings(lang).map(heading),
+      ...accountRows(statement, lang).map(({ date, item, about = '', amount, balance }) => [
+        { value: new Date(date), type: Date, format: 'yyyy-mm-dd' },
+        text(item),
+        text(about),
+        amount === undefined ? null : money(amount, currency),
+        money(balance, currency),
+      ]),
+      [text(t('lead'))],
+      [text('SHA-256'), text(hash)],
+    ],
+  };
+};
+
+/** GET /exports/statement.pdf?contract=ID[&period=…][&lang=en], or `?no=ST-1001`. Also `.html`, `.json` and `.xlsx`. */
+const statementExport =
+  (
+    format: (typeof statementFormats)[number],
+    deps: FileDeps & { store: Pick<Store, 'accounts'> },
+  ): Handler<{ Variables: { scope: Scope } }> =>
+  async (c) => {
+    const { lang, ...key } = readQuery(c, statementInput);
+    const loaded = await loadStatement(deps.store, c.var.scope, key);
+    const { contract, period, customer, lines } = loaded.statement;
+    const noted = {
+      what: 'statement',
+      of: loaded.no ?? `${contract}.${period.name}`,
+      rows: lines.length,
+      customer,
+    } as const;
+    if (format === 'xlsx')
+      return sendBytes(
+        c,
+        await xlsxOf([sheetOf(loaded, lang)]),
+        { ...loaded, noted, format, lang },
+        xlsxType,
+        deps.store,
+      );
+    return sendReport(
+      c,
+      { ...loaded, format, lang, noted, document: () => statementDocument(loaded, lang) },
+      deps,
+    );
+  };
+
+export const reports = defineReport('statement', statementFormats, statementExport);

@@ -1,0 +1,32 @@
+import type { StandardRecord } from '@perennial/domain/record/define';
+import type { PlatformStore } from '@perennial/store/ports';
+import type { RecordRepository, RepositoriesOf } from '@perennial/store/record/repository';
+import type { AnnualReports } from './annual-review/queries/port.ts';
+import type { YearReads } from './contract-year/queries/reads.ts';
+import type { MonitorRepository } from './monitor/queries/repository.ts';
+import type { OutageRepository } from './monitor/queries/reviews.ts';
+import type { ProblemReads } from './problem/queries/reads.ts';
+import type { ProtectionRepository } from './protection/queries/port.ts';
+import type { RecordTypes } from './record-types.ts';
+import type { DrawForRegulation } from './regulation/queries/port.ts';
+import type { Accounts } from './statement/queries/port.ts';
+
+export type RecordRepositories = RepositoriesOf<RecordTypes>;
+
+/** The whole store: that of the platform, a repository for each record type, and the modules' own queries. */
+export interface Store extends PlatformStore, RecordRepositories {
+  yearReads: YearReads;
+  accounts: Accounts;
+  annualReports: AnnualReports;
+  problemReads: ProblemReads;
+  drawForRegulation: DrawForRegulation;
+  protection: ProtectionRepository;
+  monitors: MonitorRepository;
+  outages: OutageRepository;
+}
+
+/** The repository of one of `standardTypes`, for code that serves them all. */
+export const standardRepository = (
+  store: RecordRepositories,
+  collection: keyof RecordTypes,
+): RecordRepository<StandardRecord> => store[collection] as unknown as RecordRepository<StandardRecord>;

@@ -1,0 +1,131 @@
+/** Finds the customers, sites, modules and people that imported tickets name. */
+import { type FieldFault, invalidField } from '@perennial/domain/errors';
+import type { Module, Person, Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { ExchangeTicket, ImportDefaults } from '@perennial/domain/ticket-import/schema';
+import { type Message, msg } from '@perennial/messages/message';
+import { everyItem } from '@perennial/store/every-item';
+import type { Store } from '../../store.ts';
+
+export type Place = { site: Site; module: Module };
+export type Warn = (path: string, message: Message) => void;
+
+export const nameKey = (name: string): string => name.normalize('NFKC').toLowerCase().replaceAll(/\s/g, '');
+
+/** Returns the rows of that name. An ID wins over a name. */
+const finder = <Row extends { id: string }>(rows: Row[], namesOf: (row: Row) => (string | undefined)[]) => {
+  const byId = Map.groupBy(rows, ({ id }) => nameKey(id));
+  const byName = new Map<string, Row[]>();
+  for (const row of rows)
+    for (const key of new Set(namesOf(row).flatMap((name) => (name === undefined ? [] : [nameKey(name)]))))
+      byName.set(key, [...(byName.get(key) ?? []), row]);
+  return (name: string): Row[] => byId.get(nameKey(name)) ?? byName.get(nameKey(name)) ?? [];
+};
+
+const only = <Row extends { id: string }>(
+  path: string,
+  name: string,
+  found: Row[],
+  unknown: Message,
+): Row => {
+  const [first, second] = found;
+  if (!first) throw invalidField(path, 'unknown', unknown);
+  if (second)
+    throw invalidField(
+      path,
+      'ambiguous',
+      msg('ticketImport.ambiguousName', { name, ids: found.map(({ id }) => id) }),
+    );
+  return first;
+};
+
+export const warnings = (): { list: FieldFault[]; warn: Warn } => {
+  const list: FieldFault[] = [];
+  return { list, warn: (path, message) => void list.push({ path, code: 'warning', ...message }) };
+};
+
+/** @throws DomainError `request.invalid` if a default is not in the master data. */
+export const loadDirectory = async (
+  { registers }: Pick<Store, 'registers'>,
+  scope: Scope,
+  defaults: ImportDefaults,
+) => {
+  const [customers, sites, modules, people] = await Promise.all([
+    everyItem((page) => registers.list(scope, 'customers', page)),
+    everyItem((page) => registers.list(scope, 'sites', page)),
+    everyItem((page) => registers.list(scope, 'modules', page)),
+    everyItem((page) => registers.list(scope, 'people', page)),
+  ]);
+  const customersNamed = finder(customers, ({ name }) => [name]);
+  const sitesNamed = finder(sites, ({ name }) => [name]);
+  const modulesNamed = finder(modules, ({ name, nameZh }) => [name, nameZh]);
+  const peopleNamed = finder(people, ({ name, contacts }) => [name, contacts.email]);
+  const sitesOf = Map.groupBy(sites, ({ customer }) => customer);
+
+  const customerNamed = (name: string, path = '/customer'): string =>
+    only(path, name, customersNamed(name), msg('ticketImport.unknownCustomer', { name })).id;
+  const siteNamed = (name: string, customer: string | undefined, path = '/site'): Site => {
+    const found = sitesNamed(name);
+    const own = found.filter((site) => customer === undefined || site.customer === customer);
+    const foreign = found.length > 0 && customer !== undefined;
+    return only(
+      path,
+      name,
+      own,
+      foreign
+        ? msg('ticketImport.foreignSite', { name, customer })
+        : msg('ticketImport.unknownSite', { name }),
+    );
+  };
+  const moduleNamed = (name: string, path = '/module'): Module =>
+    only(path, name, modulesNamed(name), msg('ticketImport.unknownModule', { name }));
+
+  const defaultCustomer =
+    defaults.customer === undefined ? undefined : customerNamed(defaults.customer, '/defaults/customer');
+  const defaultSite =
+    defaults.site === undefined ? undefined : siteNamed(defaults.site, defaultCustomer, '/defaults/site');
+  const defaultModule =
+    defaults.module === undefined ? undefined : moduleNamed(defaults.module, '/defaults/module');
+
+  /** A default never replaces an unknown customer or site: the wrong customer could then read the ticket. */
+  const siteOf = (ticket: ExchangeTicket): Site => {
+    const named = ticket.customer === undefined ? undefined : customerNamed(ticket.customer);
+    const customer = named ?? defaultCustomer;
+    if (ticket.site !== undefined) return siteNamed(ticket.site, customer);
+    if (defaultSite && (named === undefined || named === defaultSite.customer)) return defaultSite;
+    if (customer === undefined) throw invalidField('/site', 'required', msg('ticketImport.noSite'));
+    const own = sitesOf.get(customer) ?? [];
+    if (own[0] && own.length === 1) return own[0];
+    throw invalidField('/site', 'required', msg('ticketImport.whichSite', { customer, count: own.length }));
+  };
+
+  const moduleOf = (ticket: ExchangeTicket, site: Site, warn: Warn): Module => {
+    const name = ticket.module ?? ticket.moduleHint;
+    const mustExist = ticket.module !== undefined && !defaultModule;
+    if (name !== undefined && (mustExist || modulesNamed(name).length > 0)) return moduleNamed(name);
+    const candidates = site.modules.length > 0 ? site.modules.flatMap(modulesNamed) : modules;
+    const module = defaultModule ?? candidates[0];
+    if (!module) throw invalidField('/module', 'required', msg('site.noModules'));
+    if (name !== undefined) warn('/module', msg('ticketImport.moduleReplaced', { name, module: module.id }));
+    else if (!defaultModule && candidates.length > 1)
+      warn('/module', msg('ticketImport.moduleAssumed', { module: module.id }));
+    return module;
+  };
+
+  return {
+    /** @throws DomainError `request.invalid` */
+    placeOf: (ticket: ExchangeTicket, warn: Warn): Place => {
+      const site = siteOf(ticket);
+      return { site, module: moduleOf(ticket, site, warn) };
+    },
+    /** The one person of that name among the staff and, if given, one customer's people. */
+    person: (name: string, customer?: string): Person | undefined => {
+      const found = peopleNamed(name).filter(
+        (one) => one.customer === undefined || one.customer === customer,
+      );
+      return found.length === 1 ? found[0] : undefined;
+    },
+  };
+};
+
+export type Directory = Awaited<ReturnType<typeof loadDirectory>>;

@@ -1,0 +1,170 @@
+/** Opens one ticket: context, level, first clocks, and everything stored in one transaction. */
+
+import type { TicketInput } from '@perennial/definitions/ticket/contract';
+import type { ContractTerms } from '@perennial/domain/contract/rules';
+import type { Contract } from '@perennial/domain/contract/schema';
+import { counterpartOf, termsFor } from '@perennial/domain/contract/terms';
+import { DomainError, invalidField } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { firstClocks } from '@perennial/domain/sla/first-clocks';
+import { openRecord } from '@perennial/domain/ticket/open';
+import type { TicketOrigin, TicketRecord, TicketSnapshot } from '@perennial/domain/ticket/record/rules';
+import type { FaultClass, Level } from '@perennial/domain/ticket/rules';
+import type { OpenTicket } from '@perennial/domain/ticket/schema';
+import { msg } from '@perennial/messages/message';
+import { bodyHash } from '@perennial/service-kit/idempotency';
+import type { TicketEntitlement } from '@perennial/store/ports';
+import { ticketNo } from '@perennial/store/ticket/number';
+import { ticketWorkflowId } from '@perennial/temporal/ids';
+import type { UseCaseDeps } from '../../deps.ts';
+import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
+import { exhausted } from '../../entitlement/actions/exhausted.ts';
+import { gatherContext, placeOf } from './gather-context.ts';
+import { lapsedContract, uncoveredNotices } from './uncovered.ts';
+
+/** The contract's terms for this module and the customer's tier at this time. */
+export const termsAt = async (
+  { store }: Pick<UseCaseDeps, 'store'>,
+  scope: Scope,
+  contract: Contract,
+  module: string,
+  at: number,
+): Promise<ContractTerms> => {
+  const customer = await store.registers.get(scope, 'customers', contract.customer);
+  return termsFor(contract, { module, tier: customer?.tier ?? 'standard', at });
+};
+
+/** The business calendars that the clocks of any level count by. */
+export const hoursIn = ({ levels }: ContractTerms) =>
+  Object.values(levels).flatMap(({ clocks }) => clocks.map((clock) => clock.hours));
+
+/** Removes the SLA clocks, for uncovered tickets and those that a migration opens. */
+export const withoutSlaClocks = (terms: ContractTerms): ContractTerms => {
+  const own = ({ clocks }: ContractTerms['levels'][Level]) => ({
+    clocks: clocks.filter(({ kind }) => kind !== 'sla'),
+  });
+  const { P1, P2, P3 } = terms.levels;
+  return { ...terms, levels: { P1: own(P1), P2: own(P2), P3: own(P3) } };
+};
+
+/** @throws DomainError `request.invalid` for a file that the caller has not uploaded or may not use. */
+export const checkAttachments = async (
+  { store }: Pick<UseCaseDeps, 'store'>,
+  scope: Scope,
+  given: string[],
+): Promise<void> => {
+  const known = new Set(given.length === 0 ? [] : await store.attachments.exists(scope, given));
+  const errors = given.flatMap((hash, i) =>
+    known.has(hash) ? [] : [{ path: `/attachments/${i}`, code: 'unknown', ...msg('attachment.notUploaded') }],
+  );
+  if (errors.length > 0) throw new DomainError('request.invalid', msg('attachment.someMissing'), { errors });
+};
+
+/** Only the product itself may set the fields beyond `OpenTicket`. */
+export type OpenRequest = OpenTicket &
+  TicketOrigin & {
+    fingerprint?: string;
+    run?: string;
+    cc?: string[];
+    class?: FaultClass;
+    /** An agent chose the impact and urgency of an unverified message. */
+    confirmed?: true;
+  };
+
+export const openTicket = async (
+  deps: UseCaseDeps,
+  scope: Scope,
+  request: OpenRequest,
+  receivedAt: number,
+  key?: string,
+): Promise<{ record: TicketRecord; repeated: boolean; entitlement?: TicketEntitlement }> => {
+  const { store } = deps;
+  const hash = bodyHash(request);
+  const first = key === undefined ? undefined : await store.tickets.findRequest(scope, key);
+  const conflict = () => new DomainError('idempotency.conflict', msg('request.idempotencyKeyReused'));
+  if (first && first.bodyHash !== hash) throw conflict();
+  const known = first && (await store.tickets.get(scope, first.no));
+  if (known) {
+    const entitlement = await store.entitlements.ofTicket(scope, known.record.no);
+    return { record: known.record, repeated: true, ...(entitlement ? { entitlement } : {}) };
+  }
+
+  const place = await placeOf(store, scope, request);
+  const { customer } = place.site;
+  const inForce = await store.contracts.inForce(scope, customer, receivedAt);
+  // Perennial opens no tickets of its own for a former customer.
+  const isRequest = request.run === undefined && request.fingerprint === undefined;
+  const contract =
+    inForce ?? (isRequest ? await lapsedContract(store, scope, customer, receivedAt) : undefined);
+  if (!contract) {
+    const message = msg('contract.noneInForce', { customer });
+    throw invalidField('/site', 'noContract', message);
+  }
+  // The files of an inbound message were stored for the vendor, before its customer was known.
+  if (request.inbound === undefined) await checkAttachments(deps, scope, request.attachments);
+  const promised = await termsAt(deps, scope, contract, place.module.id, receivedAt);
+  const terms = inForce && request.run === undefined ? promised : withoutSlaClocks(promised);
+  const byMatrix = terms.matrix[request.impact][request.urgency];
+  // Anybody can forge a sender's address, so an unverified message never makes a P1.
+  const level =
+    request.level ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
+  const number = await store.tickets.nextNumber(scope.tenant);
+  const no = ticketNo(number);
+  const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = request;
+  const [context, calendars] = await Promise.all([
+    gatherContext(store, scope, place, dataScope),
+    store.calendars.lookup(scope.tenant, hoursIn(terms)),
+  ]);
+  const counterpart = counterpartOf(contract, place.module.id);
+  const ticket: TicketSnapshot = {
+    ...facts,
+    ...(inForce ? {} : { uncovered: true }),
+    tenant: scope.tenant,
+    no,
+    number,
+    customer,
+    context: { ...context, ...(counterpart ? { counterpart } : {}) },
+    terms,
+    openedAt: receivedAt,
+  };
+  const { record, event } = openRecord({
+    ticket,
+    level,
+    levelReason,
+    requestKind,
+    estimate,
+    clocks: firstClocks(
+      terms,
+      { level, openedAt: receivedAt, group: context.routing.default?.id },
+      calendars,
+    ),
+    actor: scope.actor,
+    requestId: scope.requestId,
+  });
+  const input: TicketInput = { record, terms };
+  const outcome = await store.tickets.open(scope, {
+    record,
+    event,
+    ...(key === undefined ? {} : { request: { key, bodyHash: hash } }),
+    ...(inForce ? {} : { deliveries: await uncoveredNotices(store, record, contract) }),
+    start: { workflowId: ticketWorkflowId(scope.tenant, no), input },
+  });
+  if (outcome.kind === 'conflict') throw conflict();
+  if (outcome.kind === 'refused') {
+    const asked =
+      outcome.code === 'approval.needed'
+        ? await askOverdraw(deps, scope, contract, outcome, receivedAt)
+        : undefined;
+    throw exhausted(outcome, contract.id, asked);
+  }
+  if (outcome.kind === 'created') deps.wake();
+  const entitlement =
+    outcome.kind === 'created'
+      ? outcome.entitlement
+      : await store.entitlements.ofTicket(scope, outcome.record.no);
+  return {
+    record: outcome.record,
+    repeated: outcome.kind === 'repeated',
+    ...(entitlement ? { entitlement } : {}),
+  };
+};

@@ -1,0 +1,99 @@
+/** Commands that change two tickets. Each half is idempotent, so repeating the command completes an interrupted one. */
+
+import { DomainError, httpStatus, invalidField } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Envelope } from '@perennial/domain/ticket/commands/rules';
+import { isUnresolved } from '@perennial/domain/ticket/outage';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { listLimits } from '@perennial/domain/ticket/rules';
+import { msg } from '@perennial/messages/message';
+import type { UseCaseDeps } from '../../deps.ts';
+import { earlierClocks } from './earlier-clocks.ts';
+import { giveCommand } from './give-command.ts';
+
+type Deps = Pick<UseCaseDeps, 'store' | 'command' | 'now'>;
+
+const otherTicket = async ({ store }: Deps, scope: Scope, self: TicketRecord, no: string, path: string) => {
+  if (no === self.no) throw invalidField(path, 'same', msg('ticket.sameTicket', { no }));
+  const found = await store.tickets.get(scope, no);
+  if (!found) throw invalidField(path, 'unknown', msg('ticket.notFound', { no }));
+  return found;
+};
+
+/** An archived ticket is read-only, so a link to it shows on one side only. */
+export const linkTickets = async (
+  deps: Deps,
+  scope: Scope,
+  ticket: TicketRecord,
+  envelope: Envelope<'link'> | Envelope<'unlink'>,
+): Promise<TicketRecord> => {
+  const { record: other, archived } = await otherTicket(deps, scope, ticket, envelope.body.ticket, '/ticket');
+  const { links = [] } = other;
+  if (envelope.name === 'link' && !archived && links.length >= listLimits.links && !links.includes(ticket.no))
+    throw invalidField(
+      '/ticket',
+      'tooMany',
+      msg('ticket.listFull', { list: 'links', max: listLimits.links }),
+    );
+  const after = await giveCommand(deps, ticket, envelope);
+  if (!archived)
+    await giveCommand(deps, other, {
+      ...envelope,
+      id: `${envelope.id}/${ticket.no}`,
+      body: { ticket: ticket.no },
+    });
+  return after;
+};
+
+/** Two merges in opposite directions would end both tickets, so the pair is claimed for one direction first. */
+const endDuplicate = async (deps: Deps, scope: Scope, source: TicketRecord, envelope: Envelope<'merge'>) => {
+  const { tickets } = deps.store;
+  const [{ no }, { into }] = [source, envelope.body];
+  const claim = [scope, `merge/${[no, into].sort().join('/')}`, into] as const;
+  await tickets.claimKey(...claim, no).catch((e: unknown) => {
+    const isTaken = e instanceof DomainError && e.code === 'idempotency.conflict';
+    throw isTaken ? invalidField('/into', 'merging', msg('ticket.mergeOpposite', { no, into })) : e;
+  });
+  return giveCommand(deps, source, envelope).catch(async (e: unknown) => {
+    if (e instanceof DomainError && httpStatus[e.code] < 500) await tickets.releaseKey(...claim);
+    throw e;
+  });
+};
+
+/** Returns the merged ticket. Its requester gets the target's mail from now on. */
+export const mergeTickets = async (
+  deps: Deps,
+  scope: Scope,
+  source: TicketRecord,
+  envelope: Envelope<'merge'>,
+): Promise<TicketRecord> => {
+  const { into } = envelope.body;
+  const { record: target } = await otherTicket(deps, scope, source, into, '/into');
+  if (target.customer !== source.customer)
+    throw invalidField('/into', 'otherCustomer', msg('ticket.mergeOtherCustomer', { no: into }));
+  const isRepeat = source.merged?.into === into;
+  if (!isRepeat && !isUnresolved(target))
+    throw invalidField('/into', 'ended', msg('ticket.mergeEnded', { no: into }));
+  const isUnreported = target.run !== undefined || target.uncovered || target.contract.id === '';
+  if (!isRepeat && isUnreported && source.clocks.some(({ kind }) => kind === 'sla'))
+    throw invalidField('/into', 'noSla', msg('ticket.mergeWithoutSla', { no: source.no, into }));
+  const merged = isRepeat ? source : await endDuplicate(deps, scope, source, envelope);
+  const { no, title, tags = [], watchers = [], cc = [], requester, level, openedAt } = merged;
+  const addresses = [requester.email?.toLowerCase() ?? [], cc].flat();
+  const running = merged.clocks.filter(({ name }) => merged.merged?.clocks?.includes(name));
+  const own = target.requester.email?.toLowerCase();
+  await giveCommand(deps, target, {
+    ...envelope,
+    name: 'absorb',
+    id: `${envelope.id}/${no}`,
+    body: {
+      ticket: no,
+      title,
+      tags,
+      watchers,
+      cc: addresses.filter((address) => address !== own),
+      sla: { level, openedAt, clocks: await earlierClocks(deps, running, target) },
+    },
+  });
+  return merged;
+};

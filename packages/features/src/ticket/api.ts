@@ -1,0 +1,20 @@
+import type { Routes } from '../api-deps.ts';
+import { bulkRoutes } from './api/bulk.ts';
+import { clocksRoute } from './api/clocks.ts';
+import { commandRoutes } from './api/command.ts';
+import { explainRoute } from './api/explain.ts';
+import { listRoute } from './api/list.ts';
+import { openRoute } from './api/open.ts';
+import { showRoute } from './api/show.ts';
+import { timelineRoute } from './api/timeline.ts';
+
+export const routes: Routes[] = [
+  openRoute,
+  listRoute,
+  showRoute,
+  timelineRoute,
+  clocksRoute,
+  explainRoute,
+  commandRoutes,
+  bulkRoutes,
+];

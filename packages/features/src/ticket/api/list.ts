@@ -1,0 +1,63 @@
+import { registerId } from '@perennial/domain/register/schema';
+import { clockStates } from '@perennial/domain/sla/rules';
+import { levels, ticketStates } from '@perennial/domain/ticket/rules';
+import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { ticketSchema } from './responses.ts';
+import { readerOf } from './views/reader.ts';
+import { ticketView } from './views/ticket.ts';
+
+/** One value, or several with commas between. */
+const anyOf = <const T extends readonly [string, ...string[]]>(values: T) =>
+  z
+    .string()
+    .transform((text) => text.split(','))
+    .pipe(z.array(z.enum(values)).min(1));
+
+const query = z.strictObject({
+  state: anyOf(ticketStates).optional(),
+  level: anyOf(levels).optional(),
+  customer: registerId.optional(),
+  site: registerId.optional(),
+  module: registerId.optional(),
+  assignee: assigneeFilter.optional(),
+  tag: tag.optional(),
+  majorIncident: z.string().min(1).max(40).optional(),
+  sla: z.enum(clockStates).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(200).optional(),
+});
+
+export const listRoute: Routes = (app, { store, now, urls }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/tickets',
+    permission: 'ticket.read',
+    summary: 'List tickets, newest first',
+    tag: 'Tickets',
+    query,
+    response: page(ticketSchema),
+    handle: async (c, { readQuery }) => {
+      const { scope } = c.var;
+      const { items, nextCursor } = await store.tickets.list(scope, readQuery());
+      const reader = await readerOf({ store, now }, scope, items);
+      return c.json({
+        items: items.map((r) => ticketView(r, scope, reader, urls)),
+        ...(nextCursor ? { nextCursor } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/ticket-tags',
+    permission: 'ticket.read',
+    summary: 'List the tags of tickets that are not archived',
+    description: 'Customers see none.',
+    tag: 'Tickets',
+    response: z.object({ items: z.array(z.string()) }),
+    handle: async (c) => c.json({ items: await store.tickets.tags(c.var.scope) }),
+  });
+};

@@ -1,0 +1,48 @@
+/** Sends one prepared command to one ticket. The workflow decides whether it is allowed. */
+
+import { randomUUID } from 'node:crypto';
+import { DomainError, httpStatus } from '@perennial/domain/errors';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { msg } from '@perennial/messages/message';
+import { bodyHash } from '@perennial/service-kit/idempotency';
+import type { IntakeDeps } from '../../api-deps.ts';
+import { envelopeOf } from '../actions/envelope.ts';
+import { giveCommand } from '../actions/give-command.ts';
+import { withPlace } from '../actions/move.ts';
+import { linkTickets, mergeTickets } from '../actions/relate.ts';
+import type { Caller, Posted } from './posted.ts';
+import type { Prepared } from './prepare.ts';
+
+export type SendDeps = Pick<IntakeDeps, 'store' | 'command' | 'now'>;
+
+/** A refused command changed nothing, so its key is released. After a timeout the command may have been applied. */
+const isRefusal = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] < 500;
+
+export const requireLive = (archived: boolean): void => {
+  if (archived) throw new DomainError('ticket.archived', msg('ticket.archived'), { allowed: [] });
+};
+
+export const sendCommand = async (
+  deps: SendDeps,
+  { scope, receivedAt, key }: Caller,
+  record: TicketRecord,
+  posted: Posted,
+  { name, body, selfAssign }: Prepared,
+): Promise<TicketRecord> => {
+  const { tickets } = deps.store;
+  const id = key === undefined ? randomUUID() : `${posted.name}:${key}`;
+  const head = { id, actor: scope.actor, receivedAt, requestId: scope.requestId };
+  const envelope = envelopeOf(name, selfAssign ? { ...head, selfAssign } : head, body);
+  const claim = [scope, `${record.no}/${id}`, bodyHash(posted.body)] as const;
+  if (key !== undefined) await tickets.claimKey(...claim, record.no);
+  try {
+    if (envelope.name === 'merge') return await mergeTickets(deps, scope, record, envelope);
+    if (envelope.name === 'link' || envelope.name === 'unlink')
+      return await linkTickets(deps, scope, record, envelope);
+    if (envelope.name === 'triage') envelope.body = await withPlace(deps.store, scope, record, envelope.body);
+    return await giveCommand(deps, record, envelope);
+  } catch (e) {
+    if (key !== undefined && isRefusal(e)) await tickets.releaseKey(...claim);
+    throw e;
+  }
+};

@@ -1,0 +1,47 @@
+import { route } from '@perennial/service-kit/route';
+import type { Routes } from '../../api-deps.ts';
+import { ticketEntitlementView } from '../../entitlement/api/index.ts';
+import { findTicket } from './find.ts';
+import { ticketDetailSchema } from './responses.ts';
+import { namesOf } from './views/names.ts';
+import { approvalOf } from './views/pending-approval.ts';
+import { readerOf } from './views/reader.ts';
+import { ticketView } from './views/ticket.ts';
+
+export const showRoute: Routes = (app, { store, now, urls }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/tickets/:no',
+    permission: 'ticket.read',
+    summary: 'Get a ticket',
+    tag: 'Tickets',
+    response: ticketDetailSchema,
+    handle: async (c) => {
+      const { scope } = c.var;
+      const { record } = await findTicket(store, scope, c.req.param('no'));
+      const { assignee, plan, fix } = record;
+      const [reader, entitlement, approval, files, names] = await Promise.all([
+        readerOf({ store, now }, scope, [record]),
+        store.entitlements.ofTicket(scope, record.no),
+        approvalOf(store, scope, record),
+        store.attachments.describe(scope, [...new Set(record.attachments)]),
+        namesOf(store, scope, [
+          assignee,
+          ...(plan?.nextSteps.map(({ owner }) => owner) ?? []),
+          ...(fix?.checks.map(({ by }) => by) ?? []),
+        ]),
+      ]);
+      return c.json({
+        ...ticketView(record, scope, { ...reader, approval }, urls),
+        files: files.map(({ sha256, name = sha256.slice(0, 12), type, bytes }) => ({
+          sha256,
+          name,
+          type,
+          bytes,
+        })),
+        names: Object.fromEntries(names),
+        ...(entitlement ? { entitlement: ticketEntitlementView(entitlement) } : {}),
+      });
+    },
+  });
+};

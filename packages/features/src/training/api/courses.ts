@@ -1,0 +1,98 @@
+import { invalidField, notFound } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { msg } from '@perennial/messages/message';
+import { list } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { toResponse } from '@perennial/service-kit/to-response';
+import type { Routes } from '../../api-deps.ts';
+import { openCauses } from '../actions/causes.ts';
+import { changeCourse, createCourse } from '../actions/course.ts';
+import { courseUpdate, newCourse } from '../model.ts';
+import { vendorOf } from '../queries/facts.ts';
+import { visibilityOf } from '../queries/visible.ts';
+import type { Course } from '../rules.ts';
+import { courseSchema } from './responses.ts';
+import { distribute } from './shared.ts';
+
+export const courseRoutes: Routes = (app, deps) => {
+  const { store, now } = deps;
+  const shared = { tag: 'Training', response: courseSchema };
+  const visible = async (scope: Scope): Promise<Course[]> => {
+    const { sees } = await visibilityOf(store, scope, now());
+    const [{ items }, sessions] = await Promise.all([
+      store.courses.list(vendorOf(scope)),
+      scope.customer === undefined ? undefined : store.trainingSessions.list(scope),
+    ]);
+    return items.filter(
+      ({ id, audience }) => sees(id, audience) || sessions?.items.some((one) => one.course === id),
+    );
+  };
+  const find = async (scope: Scope, id: string): Promise<Course> => {
+    const course = (await visible(scope)).find((one) => one.id === id);
+    if (!course) throw notFound(msg('record.notFound', { id }));
+    return course;
+  };
+  const viewer = async (scope: Scope) => {
+    const causes = scope.customer === undefined ? await openCauses(store, scope) : undefined;
+    return (course: Course) =>
+      toResponse(courseSchema, {
+        ...course,
+        version: course.versions.length,
+        retired: course.retired === true,
+        documents: course.versions.at(-1)?.documents ?? [],
+        control: causes && { ...course, openCauses: causes.ofCourse(course) },
+      });
+  };
+  route(app, {
+    ...shared,
+    method: 'get',
+    path: '/v1/courses',
+    permission: 'course.read',
+    summary: 'List courses',
+    response: list(courseSchema),
+    handle: async (c) => c.json({ items: (await visible(c.var.scope)).map(await viewer(c.var.scope)) }),
+  });
+  route(app, {
+    ...shared,
+    method: 'get',
+    path: '/v1/courses/:id',
+    permission: 'course.read',
+    summary: 'Get one course',
+    handle: async (c) => c.json((await viewer(c.var.scope))(await find(c.var.scope, c.req.param('id')))),
+  });
+  route(app, {
+    ...shared,
+    method: 'post',
+    path: '/v1/courses',
+    permission: 'course.write',
+    summary: 'Add a course',
+    description: 'It becomes due for its audience. Training records with the same course id count for it.',
+    body: newCourse,
+    statuses: { 201: 'The course' },
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const body = await readBody();
+      if (await store.courses.get(scope, body.id))
+        throw invalidField('/id', 'taken', msg('training.courseExists', { course: body.id }));
+      const course = await createCourse(deps, scope, body);
+      await distribute(deps, scope, course.id);
+      return c.json((await viewer(scope))(course), 201);
+    },
+  });
+  route(app, {
+    ...shared,
+    method: 'post',
+    path: '/v1/courses/:id',
+    permission: 'course.write',
+    summary: 'Update a course',
+    description: 'Giving `retraining` or `causes`, or changing `documents`, makes a new version.',
+    body: courseUpdate,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const found = await find(scope, c.req.param('id'));
+      const course = await changeCourse(deps, scope, found.id, await readBody());
+      await distribute(deps, scope, found.id);
+      return c.json((await viewer(scope))(course ?? found));
+    },
+  });
+};

@@ -1,0 +1,34 @@
+/** The contract year's evidence from sessions, controlled documents and surveys. */
+
+import { both } from '@perennial/messages/training';
+import type { CustomerWork } from '../evidence/one-contract.ts';
+import { underOneContract } from '../evidence/one-contract.ts';
+import type { EvidenceQuery, ServiceEvidence } from '../evidence/source.ts';
+
+/** A session counts once somebody has attended and been assessed. */
+export const trainingEvidence = async ({
+  store,
+  scope,
+  contract: { customer },
+}: EvidenceQuery): Promise<CustomerWork[]> =>
+  (await store.trainingSessions.list(scope, { state: 'held', customer })).items.flatMap(
+    ({ no, title, startsAt, closed, attendees, contract, ticket }): CustomerWork | [] => {
+      const attended = attendees.filter((one) => one.attended).length;
+      const passed = attendees.filter(({ record }) => record).length;
+      if (!closed || attended === 0) return [];
+      return {
+        id: `training-session/${no}`,
+        service: 'training',
+        kind: 'training',
+        basis: 'measured',
+        at: closed.at,
+        about: startsAt,
+        link: `/training/sessions/${no}`,
+        contract,
+        ticket,
+        title: both((t) => t('evidence.session', { title, attended, passed })),
+      };
+    },
+  );
+
+export const evidence: ServiceEvidence = { pieces: underOneContract(trainingEvidence) };

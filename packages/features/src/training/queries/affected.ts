@@ -1,0 +1,25 @@
+import { may } from '@perennial/domain/access/policy';
+import type { AffectedItem } from '@perennial/domain/distribution/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { Regulation } from '../../regulation/rules.ts';
+import { traceAffected } from '../rules/affected.ts';
+import { type TrainingStore, trainingFacts } from './facts.ts';
+import { visibilityOf } from './visible.ts';
+
+/** The documents, courses and people that a regulation change affects, as far as the caller may see them. */
+export const affectedBy = async (
+  store: TrainingStore,
+  scope: Scope,
+  { id, affects }: Regulation,
+  now: number,
+): Promise<AffectedItem[]> => {
+  if (!affects) return [];
+  const seesAll = scope.actor.kind === 'system' || may(scope, 'competence.read');
+  const facts = await trainingFacts(store, scope, now, seesAll ? {} : { person: scope.actor.id });
+  const { sees, revisionsOf } = await visibilityOf(store, scope, now);
+  const shown = [
+    ...facts.documents.flatMap((one) => (revisionsOf(one).length > 0 ? one.no : [])),
+    ...facts.courses.flatMap((one) => (sees(one.id, one.audience) ? one.id : [])),
+  ];
+  return traceAffected(facts, `regulation/${id}`, affects, now).filter((item) => shown.includes(item.id));
+};

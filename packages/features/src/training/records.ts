@@ -1,0 +1,68 @@
+import type { Assignment } from '@perennial/domain/distribution/rules';
+import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
+import { training as en } from '@perennial/messages/en/records/training';
+import { training as zhCN } from '@perennial/messages/zh-CN/records/training';
+import type { Course, TrainingSession } from './rules.ts';
+
+type Name = 'document' | 'course' | 'training-session' | 'assignment' | 'survey' | 'survey-plan';
+
+export const labelsOf = (name: Name): RecordType['labels'] => ({
+  'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
+  'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
+});
+
+const permissions = { read: 'course.read', write: 'course.write' } as const;
+
+export const course: RecordType<Course> = {
+  name: 'course',
+  path: 'courses',
+  idField: 'id',
+  fields: {},
+  title: 'title',
+  permissions,
+  ownership: byOwnerField,
+  labels: labelsOf('course'),
+  // Also when it is retired: the background job still has to end its assignments.
+  isOpen: () => true,
+};
+
+export const trainingSession: RecordType<TrainingSession> = {
+  name: 'training-session',
+  path: 'training-sessions',
+  idField: 'no',
+  prefix: 'TS-',
+  fields: {},
+  title: 'title',
+  permissions,
+  sortBy: 'startsAt',
+  newestFirst: true,
+  indexes: ['course', 'state', 'customer'],
+  unique: ['request'],
+  labels: labelsOf('training-session'),
+  ownership: {
+    owners: ({ state, trainer }) => (state === 'planned' ? [trainer] : []),
+    // The next sequence number sends the invitations again. Nobody assesses themselves.
+    reassigned: (old, trainer) => ({
+      ...old,
+      trainer,
+      sequence: old.sequence + 1,
+      attendees: old.attendees.filter(({ person }) => person !== trainer),
+    }),
+  },
+  isOpen: ({ state, sequence, invited }) =>
+    state === 'planned' || (state === 'cancelled' && invited?.sequence !== sequence),
+};
+
+export const assignment: RecordType<Assignment> = {
+  name: 'assignment',
+  path: 'assignments',
+  idField: 'id',
+  fields: {},
+  title: 'item',
+  permissions,
+  indexes: ['person', 'item', 'customer'],
+  labels: labelsOf('assignment'),
+  isOpen: ({ periods }) => periods.at(-1)?.to === undefined,
+};
+
+export const records = { courses: course, trainingSessions: trainingSession, assignments: assignment };

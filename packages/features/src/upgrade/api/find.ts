@@ -1,0 +1,41 @@
+import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { type UpgradeRefusal, upgradeRefusals } from '@perennial/domain/upgrade/run/refusals/rules';
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { msg } from '@perennial/messages/message';
+import type { IntakeDeps, UpgradeDeps } from '../../api-deps.ts';
+import type { Store } from '../../store.ts';
+
+export const tag = 'Upgrades';
+
+/** @throws DomainError `notFound` when absent or another's. */
+export const findUpgrade = async (
+  { upgrades }: Pick<Store, 'upgrades'>,
+  scope: Scope,
+  no: string,
+): Promise<UpgradeRecord> => {
+  const record = await upgrades.get(scope, no);
+  if (!record) throw notFound(msg('upgrade.notFound', { no }));
+  return record;
+};
+
+/** A customer finds its own sites, also of upgrades that concern others. @throws DomainError `notFound` */
+export const findSite = async (
+  { siteUpgrades }: Pick<Store, 'siteUpgrades'>,
+  scope: Scope,
+  no: string,
+  site: string,
+): Promise<SiteUpgrade> => {
+  const record = await siteUpgrades.get(scope, no, site);
+  if (!record) throw notFound(msg('upgrade.siteNotFound', { no, site }));
+  return record;
+};
+
+export const ruleError = (refusal: UpgradeRefusal): DomainError =>
+  refusedBy('upgrade.refused', refusal, upgradeRefusals[refusal]);
+
+export const upgradeDeps = ({ upgrades }: IntakeDeps): UpgradeDeps => {
+  if (!upgrades) throw new DomainError('flow.unavailable', msg('upgrade.notConfigured'));
+  return upgrades;
+};

@@ -1,0 +1,50 @@
+/** The loss of a rollback in responses. */
+import { verdicts } from '@perennial/domain/migration/verdict/rules';
+import type { Loss } from '@perennial/domain/upgrade/loss/rules';
+import { lossLines } from '@perennial/domain/upgrade/loss/text';
+import { rollbackCauses } from '@perennial/domain/upgrade/site/rules';
+import { actorSchema } from '@perennial/feature-kit/http/schemas';
+import { instant, model } from '@perennial/service-kit/response';
+import { z } from 'zod';
+
+export const lossSchema = model('RollbackLoss', {
+  since: instant,
+  countedAt: instant,
+  addedOnly: z.literal(true).optional(),
+  tables: z.array(
+    z.object({
+      name: z.string(),
+      before: z.number(),
+      now: z.number(),
+      written: z
+        .number()
+        .optional()
+        .describe('Rows inserted or updated. Absent if the database cannot tell.'),
+      columns: z.array(z.string()).optional(),
+    }),
+  ),
+  moreTables: z.number().optional(),
+  files: z
+    .object({ added: z.number(), changed: z.number(), removed: z.number(), paths: z.array(z.string()) })
+    .optional(),
+  unknown: z.array(z.string()).describe('What could not be counted'),
+  backup: z.string().optional(),
+  discards: z.array(z.string()).optional().describe('The same in sentences'),
+});
+
+export const heldRollbackSchema = model('HeldRollback', {
+  cause: z.enum(rollbackCauses),
+  reason: z.string(),
+  calledAt: instant,
+  by: actorSchema.optional(),
+  now: z.boolean(),
+  loss: lossSchema.optional().describe('Absent while it is being counted'),
+  approval: z.string().optional(),
+});
+
+export const comparisonSchema = z.object({ verdict: z.enum(verdicts), evidence: z.string() });
+
+export const lossView = <L extends Loss>(loss: L): L => ({ ...loss, discards: lossLines(loss) });
+
+export const withLossView = <R extends { loss?: Loss }>(rollback: R | undefined): R | undefined =>
+  rollback?.loss ? { ...rollback, loss: lossView(rollback.loss) } : rollback;

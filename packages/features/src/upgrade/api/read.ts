@@ -1,0 +1,89 @@
+import { rule } from '@perennial/domain/input/rule';
+import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
+import { storedPlanSchema } from '@perennial/feature-kit/http/schemas';
+import { page } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import { runEntitlements } from '../../entitlement/api/index.ts';
+import { findUpgrade, tag } from './find.ts';
+import { upgradeDetailSchema, upgradeSchema } from './responses.ts';
+import { upgradeView } from './view.ts';
+
+const query = z.strictObject({
+  state: z.enum(upgradeStates).optional(),
+  open: z
+    .enum(['true', 'false'])
+    .transform((text) => text === 'true')
+    .optional(),
+  release: z
+    .string()
+    .regex(/^[^@\s]+@[^@\s]+$/, rule('release.idFormat'))
+    .transform((text) => {
+      const [product = '', version = ''] = text.split('@');
+      return { product, version };
+    })
+    .optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+  cursor: z.string().max(400).optional(),
+});
+
+export const readRoutes: Routes = (app, { store, urls }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades',
+    permission: 'upgrade.read',
+    summary: 'List upgrades, newest first',
+    description: 'A customer sees only those that involve no other customer.',
+    tag,
+    query,
+    response: page(upgradeSchema),
+    handle: async (c, { readQuery, respond }) => {
+      const { limit, state, open, release, cursor } = readQuery();
+      const { items, nextCursor } = await store.upgrades.list(c.var.scope, {
+        limit,
+        ...(state === undefined ? {} : { state }),
+        ...(open === undefined ? {} : { open }),
+        ...(release === undefined ? {} : { release }),
+        ...(cursor === undefined ? {} : { cursor }),
+      });
+      return respond({
+        items: items.map((record) => upgradeView(record, urls)),
+        ...(nextCursor ? { nextCursor } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no',
+    permission: 'upgrade.read',
+    summary: 'Get an upgrade',
+    description: 'Phases, waves, approvals, blockers, and the warnings that its plan was signed with.',
+    tag,
+    response: upgradeDetailSchema,
+    handle: async (c, { respond }) => {
+      const record = await findUpgrade(store, c.var.scope, c.req.param('no'));
+      const found = await store.upgrades.warnings(record);
+      const warnings = found.find(({ planHash }) => planHash === record.planHash);
+      return respond({
+        ...upgradeView(record, urls),
+        entitlements: await runEntitlements(store, c.var.scope, record.no),
+        ...(warnings ? { warnings } : {}),
+      });
+    },
+  });
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no/plan',
+    permission: 'upgrade.read',
+    summary: 'Get an upgrade’s plan, parsed and as written',
+    tag,
+    response: storedPlanSchema,
+    handle: async (c, { respond }) => {
+      const { tenant, planHash, planVersion } = await findUpgrade(store, c.var.scope, c.req.param('no'));
+      const stored = await store.upgrades.plan(tenant, planHash);
+      if (!stored) throw new Error(`the plan ${planHash} is not there`);
+      return respond({ ...stored, version: planVersion });
+    },
+  });
+};

@@ -1,0 +1,51 @@
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { instant, list, model } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { everyItem } from '@perennial/store/every-item';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import type { Store } from '../../store.ts';
+import { findUpgrade, tag } from './find.ts';
+
+const riskSchema = model('UpgradeRisk', {
+  site: z.string().optional().describe('Absent for a finding of the whole upgrade'),
+  finding: z.string(),
+  evidence: z.string(),
+  by: z.string(),
+  at: instant,
+  reason: z.string(),
+});
+
+/** Those of the whole upgrade and of its sites, oldest first. */
+export const acceptedRisks = async (
+  store: Store,
+  record: UpgradeRecord,
+  sites: readonly SiteUpgrade[],
+): Promise<z.input<typeof riskSchema>[]> => {
+  const own = await store.upgrades.accepted(record);
+  const atSites = sites.flatMap(({ site, steps }) =>
+    steps.flatMap(({ id: finding, evidence, accepted }) =>
+      accepted ? { site, finding, evidence, ...accepted, at: new Date(accepted.at).toISOString() } : [],
+    ),
+  );
+  return [...own, ...atSites].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
+};
+
+export const risksRoute: Routes = (app, { store }) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/upgrades/:no/risks',
+    permission: 'upgrade.read',
+    summary: 'List the findings that were accepted as risks',
+    description: 'With who accepted each, when and why. Oldest first.',
+    tag,
+    response: list(riskSchema),
+    handle: async (c) => {
+      const { scope } = c.var;
+      const record = await findUpgrade(store, scope, c.req.param('no'));
+      const sites = await everyItem((page) => store.siteUpgrades.list(scope, record.no, page));
+      return c.json({ items: await acceptedRisks(store, record, sites) });
+    },
+  });
+};

@@ -1,0 +1,41 @@
+/** An upgrade and its sites as HTTP shows them. */
+
+import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
+import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import type { Urls } from '../../api-deps.ts';
+import { withLossView } from './loss.ts';
+
+const temporalLink = (workflowId: string, { temporalUi, namespace }: Urls) =>
+  temporalUi
+    ? { temporal: `${temporalUi}/namespaces/${namespace}/workflows/${encodeURIComponent(workflowId)}` }
+    : {};
+
+export const linksOf = ({ no, workflow }: UpgradeRecord, urls: Urls) => {
+  const run = `${urls.self}/v1/upgrades/${no}`;
+  return {
+    self: run,
+    progress: `${run}/progress`,
+    sites: `${run}/sites`,
+    report: `${run}/report`,
+    ...temporalLink(workflow.id, urls),
+  };
+};
+
+export const upgradeView = (record: UpgradeRecord, urls: Urls) => ({
+  ...record,
+  links: linksOf(record, urls),
+});
+
+export const siteView = (record: SiteUpgrade, urls: Urls) => {
+  const { workflow, upgrade, site } = record;
+  const links = {
+    self: `${urls.self}/v1/upgrades/${upgrade}/sites/${site}`,
+    ...temporalLink(workflow.id, urls),
+  };
+  return {
+    ...record,
+    heldRollback: withLossView(record.heldRollback),
+    rollback: withLossView(record.rollback),
+    links,
+  };
+};

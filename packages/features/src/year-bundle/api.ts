@@ -1,0 +1,104 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { requireCovered } from '@perennial/domain/access/covered';
+import { DomainError, notFound } from '@perennial/domain/errors';
+import { msg } from '@perennial/messages/message';
+import { locales } from '@perennial/messages/translate';
+import { route } from '@perennial/service-kit/route';
+import type { SealKey } from '@perennial/store/ports';
+import { z } from 'zod';
+import { reviewedYear } from '../annual-review/queries/year.ts';
+import type { Routes } from '../api-deps.ts';
+import { readableFiles } from '../audit/bundle/readable.ts';
+import { sendBundle } from '../audit/bundle/send.ts';
+import { storedSource } from '../audit/bundle/stored-source.ts';
+import { type BundleSource, bundleFiles } from '../audit/bundle/write.ts';
+import { yearDelivery } from '../contract-year/queries/delivered.ts';
+import { contentsOf, fileOf } from './api/contents.ts';
+import type { ExportedYear } from './api/item.ts';
+import { type Proof, proofsIn, proofsOf } from './api/proofs.ts';
+
+const query = z.strictObject({ lang: z.enum(locales).default('zh-CN') });
+const sealing = { attempts: 40, pauseMs: 250 };
+
+/** Waits until a signed checkpoint covers the export's own event. */
+const sealedLog = async (
+  of: ExportedYear,
+  key: SealKey,
+  stream: string,
+  hash: string,
+): Promise<{ source: BundleSource; anchor: Proof }> => {
+  const { store, scope } = of;
+  for (let attempt = 0; attempt < sealing.attempts; attempt += 1) {
+    const anchor = (await proofsIn(of, stream)).find(({ event }) => event.includes(hash));
+    const source = anchor && (await storedSource(store.seals, scope.tenant, key));
+    if (anchor && source && anchor.leaf < source.size) return { source, anchor };
+    await delay(sealing.pauseMs);
+  }
+  throw new DomainError('store.unavailable', msg('bundle.notSealed'));
+};
+
+/** Staff write the reasons of ticket commands for each other. */
+const withoutTicketReasons = (source: BundleSource): BundleSource => ({
+  ...source,
+  events: async (ids) =>
+    (await source.events(ids)).map((one) =>
+      one?.event.stream.startsWith('ticket/') ? { ...one, values: [] } : one,
+    ),
+});
+
+export const routes: Routes = (app, deps) => {
+  route(app, {
+    method: 'get',
+    path: '/v1/contract-years/:id/export',
+    permission: 'contract-year.export',
+    summary: 'Export the evidence of a contract year',
+    description: 'A .tar.gz with an index page and its own verifier. It is the same whoever asks.',
+    tag: 'Audit trail',
+    query,
+    statuses: { 200: 'The bundle', 503: 'The audit log is not being sealed' },
+    response: 'application/gzip',
+    handle: async (c, { readQuery }) => {
+      const [{ scope }, { store, master }, id] = [c.var, deps, c.req.param('id')];
+      const { lang } = readQuery();
+      const year = await reviewedYear(store, scope, id, deps.now());
+      const delivery = year && (await yearDelivery(store, year.scope, id, year.now));
+      if (!year || !delivery) throw notFound(msg('contractYear.notFound', { id }));
+      const { name, from, to } = year.period;
+      requireCovered(scope, name, from, year.until);
+      if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
+
+      const of = { ...year, store, lang, evidence: delivery.services.flatMap(({ evidence }) => evidence) };
+      const { entries, files, stored, manifestHash } = await contentsOf(of);
+      const [{ tenant }, { customer }, stream] = [scope, year.contract, `year-bundle/${id}`];
+      const rows = files.length + stored.length;
+      await store.exports.note(
+        scope,
+        { what: 'year-bundle', format: 'tar.gz', of: id, rows, customer, file: manifestHash },
+        stream,
+      );
+      const { source, anchor } = await sealedLog(
+        of,
+        await store.seals.key(tenant, master),
+        stream,
+        manifestHash,
+      );
+      const proofs: Record<string, Proof[]> = { 'year.json': [anchor] };
+      for (const { item, path, signatures } of entries) proofs[path] = await proofsOf(of, item, signatures);
+
+      const period = { name, from: new Date(from).toISOString(), to: new Date(to).toISOString() };
+      const range = await store.seals.rangeOf(tenant, period);
+      const leaves = { from: Math.min(range.from, source.size), to: Math.min(range.to, source.size) };
+      const readable = [
+        ...files,
+        fileOf('proofs.json', JSON.stringify(proofs)),
+        ...(await readableFiles({ tenant, customer, period })),
+      ];
+      return sendBundle(
+        c,
+        deps,
+        id,
+        bundleFiles(withoutTicketReasons(source), { customer, period, leaves, readable, stored }),
+      );
+    },
+  });
+};

@@ -1,0 +1,87 @@
+/** Lays a year out as files. `year.json` lists them all with their hashes. */
+import { hash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { extname } from 'node:path';
+import { documentPage } from '@perennial/documents/page/page';
+import type { BundleFile } from '../../audit/bundle/tiles.ts';
+import type { StoredFile } from '../../audit/bundle/write.ts';
+import { vendorOf } from '../../training/queries/facts.ts';
+import { indexDocument, type Listed } from './index-page.ts';
+import type { ExportedYear, Item } from './item.ts';
+import { paperSources } from './papers.ts';
+import { signaturesOf } from './proofs.ts';
+import { yearRecords } from './records.ts';
+import { reportSources } from './reports.ts';
+
+export const fileOf = (path: string, text: string): BundleFile => ({ path, bytes: Buffer.from(text) });
+
+/** Any other type, such as HTML or a program, must not open on a click. */
+const openable = /^\.(pdf|png|jpe?g|gif|webp|txt|md|log|csv|json|docx|xlsx|pptx|zip)$/i;
+
+const listed = async (of: ExportedYear, item: Item): Promise<Listed> => {
+  const base = `${item.folder}/${item.name}`;
+  return {
+    item,
+    path: `${base}.json`,
+    page: `${base}.html`,
+    signatures: await signaturesOf(of, item),
+    // An uploaded name never becomes a path.
+    attachments: (item.attachments ?? []).map(({ sha256, name = sha256 }) => ({
+      sha256,
+      name,
+      path: `files/${sha256}${openable.test(extname(name)) ? extname(name).toLowerCase() : '.bin'}`,
+    })),
+  };
+};
+
+export type Contents = { entries: Listed[]; files: BundleFile[]; stored: StoredFile[]; manifestHash: string };
+
+export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
+  const { store, scope, year, period, until } = of;
+  const { items, totals } = await yearRecords(of);
+  for (const source of [...paperSources, ...reportSources]) items.push(...(await source(of)));
+  const entries: Listed[] = [];
+  for (const item of items) entries.push(await listed(of, item));
+
+  const totalsFile = fileOf('totals.json', JSON.stringify(totals, null, 2));
+  const index = indexDocument(of, entries, totals, hash('sha256', totalsFile.bytes));
+  const files = [
+    fileOf('index.html', await documentPage(index, { embedFonts: false })),
+    totalsFile,
+    {
+      path: 'verify_year.py',
+      bytes: await readFile(new URL('../../audit/bundle/verify_year.py', import.meta.url)),
+    },
+  ];
+  for (const { item, path, page } of entries) {
+    files.push(fileOf(path, item.text));
+    if (item.document) files.push(fileOf(page, await documentPage(item.document, { embedFonts: false })));
+  }
+  const attached = new Map(
+    entries.flatMap(({ attachments }) => attachments.map(({ path, sha256 }) => [path, sha256] as const)),
+  );
+  const manifest = {
+    year: year.id,
+    from: period.from,
+    until,
+    files: Object.fromEntries([
+      ...files.map(({ path, bytes }) => [path, hash('sha256', bytes)]),
+      ...attached,
+    ]),
+    /** The log recorded these before the export. */
+    finalised: entries
+      .filter(({ item, signatures }) => item.stream || signatures.length > 0)
+      .map(({ path }) => path),
+  };
+  const manifestFile = fileOf('year.json', JSON.stringify(manifest, null, 2));
+  return {
+    entries,
+    files: [manifestFile, ...files],
+    stored: [...attached].map(([path, sha256]) => ({
+      path,
+      sha256,
+      read: async () => (await store.attachments.get(vendorOf(scope), sha256))?.bytes,
+    })),
+    manifestHash: hash('sha256', manifestFile.bytes),
+  };
+};

@@ -1,0 +1,124 @@
+/** The contract, statements, changes, documents and certificates of a year, as the customer's owner may see them. */
+
+import { isWithin } from '@perennial/domain/attainment/in-period';
+import { textHash } from '@perennial/domain/hash/text';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { canonicalize } from '@perennial/domain/signature/canonicalize';
+import { yearBundleMessages } from '@perennial/messages/year-bundle';
+import { everyItem } from '@perennial/store/every-item';
+import { changeView } from '../../change/api/index.ts';
+import { textOf } from '../../document/queries/content.ts';
+import { asOf } from '../../document/rules/steps.ts';
+import { statementSubject } from '../../statement/model.ts';
+import { loadSubmitted } from '../../statement/queries/read.ts';
+import { statementDocument } from '../../statement/report/document.ts';
+import { loadCertificate } from '../../training/queries/certificate.ts';
+import { trainingFacts, vendorOf } from '../../training/queries/facts.ts';
+import { visibilityOf } from '../../training/queries/visible.ts';
+import { certificateDocument, revisionDocument } from '../../training/report/printed.ts';
+import type { ExportedYear, Item } from './item.ts';
+
+const asOwner = (scope: Scope): Scope => ({ ...scope, actor: { ...scope.actor, role: 'customer-owner' } });
+
+const versions = async ({ store, scope, contract: { id }, lang }: ExportedYear): Promise<Item[]> =>
+  Promise.all(
+    (await store.contracts.versions(scope, id)).map(
+      async ({ version }): Promise<Item> => ({
+        folder: 'contract',
+        name: `v${version}`,
+        title: yearBundleMessages(lang)('version', { id, version }),
+        text: canonicalize(await store.contracts.get(scope, id, version)),
+        stream: `contract/${id}`,
+        version,
+      }),
+    ),
+  );
+
+const statements = async ({ store, scope, contract, year, lang }: ExportedYear): Promise<Item[]> => {
+  const { items } = await store.statements.list(scope, { contract: contract.id });
+  const loaded = await Promise.all(
+    items
+      .filter(({ from, to }) => from <= year.to && year.from <= to)
+      .map((one) => loadSubmitted(store, one)),
+  );
+  return loaded.flatMap((one): Item | [] =>
+    one.state === 'confirmed' && one.no
+      ? {
+          folder: 'statements',
+          name: one.no,
+          subject: `${statementSubject}/${one.no}`,
+          text: one.text,
+          document: statementDocument(one, lang),
+        }
+      : [],
+  );
+};
+
+const changes = async ({ store, scope, period }: ExportedYear): Promise<Item[]> => {
+  const all = await everyItem((page) => store.changes.list(scope, page));
+  return Promise.all(
+    all
+      .filter(({ openedAt, endedAt = Infinity }) => openedAt < period.to && period.from <= endedAt)
+      .toReversed()
+      .map(async (change): Promise<Item> => {
+        const hashes = [...new Set(change.evidence.flatMap(({ attachments }) => attachments))];
+        const known = await store.attachments.describe(vendorOf(scope), hashes);
+        return {
+          folder: 'changes',
+          name: change.no,
+          title: `${change.no} ${change.title}`,
+          text: JSON.stringify(changeView(change), null, 2),
+          attachments: hashes.map((sha256) => known.find((one) => one.sha256 === sha256) ?? { sha256 }),
+        };
+      }),
+  );
+};
+
+const documents = async ({ store, scope, period, lang, now }: ExportedYear): Promise<Item[]> => {
+  const { revisionsOf } = await visibilityOf(store, asOwner(scope), now);
+  const items: Item[] = [];
+  for (const stored of (await store.documents.list(vendorOf(scope))).items) {
+    const found = { ...stored, revisions: revisionsOf(asOf(stored, now)) };
+    for (const revision of found.revisions) {
+      const { number, content, effectiveAt = Infinity, retiredAt, destruction } = revision;
+      if (effectiveAt >= period.to || (retiredAt ?? Infinity) <= period.from) continue;
+      const { title, sha256, file } = content;
+      items.push({
+        folder: 'documents',
+        name: `${found.no}-r${number}`,
+        title: `${found.no} ${title}`,
+        text: JSON.stringify(
+          { no: found.no, revision: number, title, sha256, effectiveAt, retiredAt },
+          null,
+          2,
+        ),
+        document: revisionDocument(found, revision, await textOf(store, scope, found, revision), {
+          lang,
+          now,
+        }),
+        attachments: destruction ? [] : [{ sha256, name: file?.name ?? 'text.md' }],
+      });
+    }
+  }
+  return items;
+};
+
+const certificates = async ({ store, scope, period, lang, now }: ExportedYear): Promise<Item[]> => {
+  const { records } = await trainingFacts(store, asOwner(scope), now);
+  const items: Item[] = [];
+  for (const { id, method, date } of records) {
+    if (method === 'reading' || !isWithin(date, period)) continue;
+    const { certificate, text } = await loadCertificate(store, asOwner(scope), id, now);
+    const document = certificateDocument(certificate, textHash(text), lang);
+    items.push({
+      folder: 'certificates',
+      name: `${items.length + 1}`,
+      title: `${certificate.name} · ${certificate.title}`,
+      text,
+      document,
+    });
+  }
+  return items;
+};
+
+export const paperSources = [versions, statements, changes, documents, certificates];

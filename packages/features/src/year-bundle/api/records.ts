@@ -1,0 +1,82 @@
+/** A year's totals, and the records from which the verifier recomputes them. */
+
+import { attainmentOf } from '@perennial/domain/attainment/attainment';
+import type { Coverage } from '@perennial/domain/coverage/rules';
+import { yearBundleMessages } from '@perennial/messages/year-bundle';
+import { creditsIn } from '@perennial/store/credit/in-period';
+import { contractAvailability } from '../../monitor/queries/availability.ts';
+import { draftStatement } from '../../statement/queries/read.ts';
+import { statementDocument } from '../../statement/report/document.ts';
+import type { ExportedYear, Item } from './item.ts';
+
+export type Totals = {
+  attainment: ReturnType<typeof attainmentOf>;
+  availability: { percent: number | null; coverage: Coverage };
+  currency: string;
+  credits: number;
+  balance: number;
+};
+
+export const yearRecords = async (of: ExportedYear): Promise<{ items: Item[]; totals: Totals }> => {
+  const { store, scope, contract, year, period, until, now, lang } = of;
+  const t = yearBundleMessages(lang);
+  const targets = (await store.annualReports.targets(scope, year.id, now)) ?? [];
+  const {
+    percent = null,
+    coverage,
+    sites,
+    over,
+  } = await contractAvailability(store, scope, contract, period, until);
+  const [account, credits] = await Promise.all([
+    draftStatement(
+      store,
+      scope,
+      (await store.contracts.get(scope, contract.id)) ?? contract,
+      period.name,
+      now,
+    ),
+    creditsIn(store.credits, scope, contract, period),
+  ]);
+  const item = (name: 'targets' | 'availability' | 'credits' | 'delivered', value: unknown): Item => ({
+    folder: 'records',
+    name,
+    title: t(name),
+    text: JSON.stringify(value),
+  });
+  const { currency, totals, closing } = account.statement;
+  return {
+    items: [
+      item('targets', targets),
+      item('availability', {
+        over,
+        sites: sites.map(({ site, intervals }) => ({ site: site.id, intervals })),
+      }),
+      item(
+        'credits',
+        credits.map(({ id, credit: { state, amount, minimum, guarantee, evidence } }) => ({
+          id,
+          state,
+          amount,
+          minimum,
+          guarantee,
+          evidence,
+        })),
+      ),
+      item('delivered', of.evidence),
+      {
+        folder: 'records',
+        name: 'account',
+        title: t('account'),
+        text: account.text,
+        document: statementDocument(account, lang),
+      },
+    ],
+    totals: {
+      attainment: attainmentOf(targets),
+      availability: { percent, coverage },
+      currency,
+      credits: Math.abs(totals.credit),
+      balance: closing,
+    },
+  };
+};

@@ -1,0 +1,131 @@
+/** The finalised reports of a year, each with the exact text that was signed. */
+
+import { migrationDocument } from '@perennial/documents/migration-report/document';
+import { quarterlyDocument } from '@perennial/documents/quarterly-report/document';
+import { periodDates } from '@perennial/domain/attainment/period';
+import { textHash } from '@perennial/domain/hash/text';
+import { approvalFor } from '@perennial/store/approval/find';
+import { annualDocument } from '../../annual-review/report/document.ts';
+import { annualReviewSubject, reportOf } from '../../annual-review/rules.ts';
+import { assessmentDocument } from '../../assessment/report/document.ts';
+import { assessmentText } from '../../assessment/rules/report.ts';
+import { assessmentSubject } from '../../assessment/rules.ts';
+import { drillDocument } from '../../drill/report/document.ts';
+import { planApproval, reportApproval } from '../../drill/rules/approvals.ts';
+import { healthCheckDocument } from '../../health-check/report/document.ts';
+import { reportText } from '../../health-check/rules/report.ts';
+import { healthCheckSubject } from '../../health-check/rules.ts';
+import { type ExportedYear, fromEvidence, type Item } from './item.ts';
+
+const folder = 'reports';
+
+const quarterly = async ({ store, scope, contract: { id }, year, lang }: ExportedYear): Promise<Item[]> => {
+  const items: Item[] = [];
+  for (const period of await store.quarterlyReports.sealedPeriods(scope, id)) {
+    const { from, to } = periodDates(period);
+    const found =
+      from <= year.to &&
+      year.from <= to &&
+      (await store.quarterlyReports.read(scope, { contract: id, period }));
+    if (!found || found.sealedAt === undefined) continue;
+    const { text, hash, report, sealedAt } = found;
+    const document = quarterlyDocument(report, { hash, sealedAt }, lang);
+    items.push({
+      folder,
+      name: period,
+      text,
+      document,
+      stream: `quarterly-report/${id}.${period}`,
+      subject: `contract/${id}`,
+      record: `${id}.${period}`,
+    });
+  }
+  return items;
+};
+
+const annual = async ({ store, scope, contract, year, lang }: ExportedYear): Promise<Item[]> => {
+  const { items } = await store.annualReviews.list(scope, { contract: contract.id });
+  return items.flatMap((review): Item | [] => {
+    const [{ no, text, hash, signers }, report] = [review, reportOf(review)];
+    if (signers.length === 0 || report.year.id !== year.id) return [];
+    return {
+      folder,
+      name: no,
+      subject: `${annualReviewSubject}/${no}`,
+      text,
+      document: annualDocument({ review, report, text, hash }, lang),
+    };
+  });
+};
+
+const healthChecks = (of: ExportedYear): Promise<Item[]> =>
+  fromEvidence(of, 'health-check', async (no) => {
+    const check = await of.store.healthChecks.get(of.scope, no);
+    if (!check) return undefined;
+    const text = reportText(check);
+    return {
+      folder,
+      name: no,
+      subject: `${healthCheckSubject}/${no}`,
+      text,
+      document: healthCheckDocument(check, textHash(text), of.lang),
+    };
+  });
+
+const assessments = (of: ExportedYear): Promise<Item[]> =>
+  fromEvidence(of, 'assessment', async (no) => {
+    const found = await of.store.assessments.get(of.scope, no);
+    if (!found) return undefined;
+    const text = assessmentText(found);
+    return {
+      folder,
+      name: no,
+      subject: `${assessmentSubject}/${no}`,
+      text,
+      document: assessmentDocument(found, textHash(text), of.lang),
+    };
+  });
+
+const drills = (of: ExportedYear): Promise<Item[]> =>
+  fromEvidence(of, 'drill', async (no) => {
+    const drill = await of.store.drills.get(of.scope, no);
+    if (!drill?.report) return undefined;
+    const { text, hash } = drill.report;
+    const approvals = await Promise.all(
+      [planApproval(drill), reportApproval(drill, hash)].map((one) => approvalFor(of.store, one)),
+    );
+    const document = drillDocument(
+      JSON.parse(text),
+      hash,
+      approvals.filter((one) => one !== undefined),
+      of.lang,
+    );
+    return { folder, name: no, subject: `drill/${no}`, text, document };
+  });
+
+const migrations = (of: ExportedYear): Promise<Item[]> =>
+  fromEvidence(of, 'migration', async (no) => {
+    const found = await of.store.migrationReports.read(of.scope, no);
+    if (found?.sealedAt === undefined) return undefined;
+    const { text, hash, report, sealedAt } = found;
+    const document = migrationDocument(report, { hash, sealedAt: new Date(sealedAt).toISOString() }, of.lang);
+    return { folder, name: no, stream: `migration-report/${no}`, text, document };
+  });
+
+const securityReviews = (of: ExportedYear): Promise<Item[]> =>
+  fromEvidence(of, 'security-review', async (no) => {
+    const review = await of.store.securityReviews.get(of.scope, no);
+    if (!review) return undefined;
+    const { site, openedAt, signedAt, checks } = review;
+    return { folder, name: no, text: JSON.stringify({ no, site, openedAt, signedAt, checks }, null, 2) };
+  });
+
+export const reportSources = [
+  quarterly,
+  annual,
+  healthChecks,
+  assessments,
+  drills,
+  migrations,
+  securityReviews,
+];

@@ -1,0 +1,204 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createLogger } from '@perennial/service-kit/logger';
+import { withClient } from '@perennial/store/core/bulk-client';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { submitReview } from '../../annual-review/actions/submit.ts';
+import { sealOnce } from '../../audit/actions/sealer.ts';
+import { openFebruary } from '../../testing/february.ts';
+import { auditGrant } from '../../testing/world.ts';
+
+const master = randomBytes(32);
+const scratch = mkdtempSync(join(tmpdir(), 'perennial-year-'));
+const quarter = '2026-02-15..2026-05-14';
+let t: Awaited<ReturnType<typeof openFebruary>>;
+let [bundle, scan] = ['', ''];
+
+const ask = (as) =>
+  t.world.app.request('/v1/contract-years/feb.2026/export?lang=en', {
+    headers: { authorization: `Bearer ${t.secretOf(as)}` },
+  });
+const exported = async (as) => {
+  const response = await ask(as);
+  expect(response.status).toBe(200);
+  const dir = mkdtempSync(join(scratch, 'b-'));
+  execFileSync('tar', ['-xzm', '-C', dir], { input: await response.bytes() });
+  return dir;
+};
+const verify = (dir) => {
+  const { status, stdout, stderr } = spawnSync('python3', [join(dir, 'verify.py')], { encoding: 'utf8' });
+  return { status, said: stdout + stderr };
+};
+const read = (dir, path) => readFileSync(join(dir, path), 'utf8');
+const copy = () => {
+  const dir = mkdtempSync(join(scratch, 'c-'));
+  cpSync(bundle, dir, { recursive: true });
+  return dir;
+};
+
+beforeAll(async () => {
+  t = await openFebruary(() => ({ master }));
+  const { store, scope } = t;
+  // The sealer runs in another process; here it takes a turn after each export.
+  const { note } = store.exports;
+  vi.spyOn(store.exports, 'note').mockImplementation(async (...args) => {
+    await note(...args);
+    while (
+      (await sealOnce({ seals: store.seals, master, logger: createLogger('intake', 'silent') }, 'one')) > 0
+    );
+  });
+  for (const minutes of [10, 90, 90, 90]) await t.answeredAfter(minutes);
+  await t.post('tickets/T-1001/updates', { text: 'between us', visibility: 'internal' });
+  await t.answeredAfter(90, { site: 'bohai-tianjin' });
+  const { sha256 } = await store.attachments.put(scope, {
+    bytes: Buffer.from('a scan'),
+    type: 'text/html',
+    name: '../<b>.html',
+  });
+  scan = `files/${sha256}.bin`;
+  const words = { title: '<i>FEFO</i>', reason: 'expiry', impact: 'picking', rollbackPlan: 'set it back' };
+  await t.post('changes', {
+    ...words,
+    kind: 'configuration',
+    risk: 'normal',
+    sites: ['acme-shanghai'],
+    evidence: [{ what: 'trial', result: 'fine', attachments: [sha256] }],
+  });
+  await t.post('contracts/feb/payments', { amount: 2_000_000, paidOn: '2026-02-28', reference: 'bank 1' });
+  // After the year, so that the log entries of these lie outside its range.
+  t.goTo('2027-02-20');
+  await store.quarterlyReports.seal(scope, { contract: 'feb', period: quarter });
+  await t.sign((await t.post('contracts/feb/statement', { period: quarter })).approval);
+  await t.signed(await submitReview(t.deps, scope, 'feb.2026', { benefits: [], plan: [], options: [] }), [
+    'pam',
+    'owen',
+  ]);
+  bundle = await exported('owen');
+});
+afterAll(async () => {
+  rmSync(scratch, { recursive: true });
+  await t.close();
+});
+
+test('the verifier recomputes the year’s totals, which are those of the signed review', () => {
+  expect(verify(bundle).said).not.toContain('note:');
+  const totals = [
+    'attainment: 1 of 4 targets met',
+    'availability: inconclusive, measured for 0.0 % of the time',
+    'credits: 50000 minor units of CNY',
+    'balance: 9950000 minor units of CNY',
+  ];
+  expect(verify(bundle)).toEqual({ status: 0, said: expect.stringContaining(totals.join('\n')) });
+});
+
+test('the index links to each file, and users’ text stays text', () => {
+  const index = read(bundle, 'index.html');
+  const links = [...index.matchAll(/href="\.\/([^"]+)"/g)].map(([, path]) => path);
+  expect(links).toEqual(
+    expect.arrayContaining(['contract/v1.json', `reports/${quarter}.html`, 'statements/ST-1001.html', scan]),
+  );
+  for (const path of links) expect(read(bundle, path)).not.toBe('');
+  expect(index).toMatch(/Printed pam.*Printed owen/);
+  expect(JSON.parse(read(bundle, 'proofs.json'))['reports/AR-1001.json']).toHaveLength(2);
+  expect(index).toContain('&lt;i&gt;FEFO');
+});
+
+test('a lead’s export has nothing of another customer, and no internal note', async () => {
+  const files = readdirSync(await exported('lei'), { recursive: true, withFileTypes: true }).filter((one) =>
+    one.isFile(),
+  );
+  expect(
+    files.filter(({ parentPath, name }) => /bohai|T-1005|between us/.test(read(parentPath, name))),
+  ).toEqual([]);
+  expect((await ask('bo')).status).toBe(404);
+});
+
+test.each([
+  ['totals.json', '9950000', '9950001', 'balance: totals.json says 9950001, the records give 9950000'],
+  ['totals.json', '"percent": null', '"percent": 100', 'availability: totals.json says 100'],
+  ['records/targets.json', '"met"', '"breached"', 'response met: totals.json says 1, the records give 0'],
+  [
+    'contract/v1.json',
+    '"fixed":20000',
+    '"fixed":100',
+    'credits: totals.json says 50000, the records give 300',
+  ],
+  ['statements/ST-1001.json', '950000', '1', 'ST-1001.json says 1, its lines give 950000'],
+  ['records/credits.json', '[', '', 'records cannot be read'],
+])('a change to %s names the file and the total', (path, from, to, named) => {
+  const dir = copy();
+  writeFileSync(join(dir, path), read(dir, path).replace(from, to));
+  const { status, said } = verify(dir);
+  expect(status).toBe(1);
+  expect(said).toContain(`${path}: it is not the file that was made`);
+  expect(said).toContain(named);
+});
+
+test('each changed, added or missing file is named', () => {
+  const dir = copy();
+  for (const path of [scan, 'index.html', 'reports/extra.html']) writeFileSync(join(dir, path), 'other');
+  const { said } = verify(dir);
+  for (const path of [scan, 'index.html', 'reports/extra.html']) expect(said).toContain(`${path}: it`);
+  const without = copy();
+  rmSync(join(without, 'year.json'));
+  expect(verify(without)).toEqual({ status: 2, said: 'cannot be judged: year.json is not there\n' });
+});
+
+test('an auditor needs a grant for the whole year', async () => {
+  const grant = (from) =>
+    t.store.auditGrants.create(t.scope, { ...auditGrant('aud', t.world.clock.now), from: Date.parse(from) });
+  await grant('2026-06-01');
+  expect((await ask('aud')).status).toBe(403);
+  await expect(t.get(`contracts/feb/statement?period=${quarter}`, 'aud')).rejects.toThrow('auth.forbidden');
+  t.goTo('2027-02-22');
+  await grant('2026-01-01');
+  expect(verify(await exported('aud')).status).toBe(0);
+  for (const path of [
+    'contract-years/feb.2026',
+    'contracts/feb/statement',
+    'annual-reviews',
+    'problems',
+    'visits',
+    'remote-sessions',
+  ])
+    expect([path, (await t.say('aud', 'GET', `/v1/${path}`)).status]).toEqual([path, 200]);
+});
+
+test('a contract whose text was scrubbed still verifies, with a note', async () => {
+  await withClient(t.world.uri, (client) =>
+    client
+      .db()
+      .collection('contracts')
+      .updateOne({ id: 'feb' }, { $set: { 'contract.title': 'Agreed with [erased]' } }),
+  );
+  const dir = await exported('owen');
+  expect(verify(dir)).toEqual({ status: 0, said: expect.stringContaining('note: contract/v1.json') });
+  // Signed reports are kept as they were signed.
+  expect(spawnSync('grep', ['-r', '--exclude-dir=reports', 'Quirina', dir]).status).toBe(1);
+});
+
+test('records that were edited in the database do not verify, though the vendor’s key signed the bundle', async () => {
+  await withClient(t.world.uri, async (client) => {
+    const text = read(bundle, 'statements/ST-1001.json').replace('bank 1', 'bank 2');
+    await client
+      .db()
+      .collection('statements')
+      .updateOne({}, { $set: { 'statement.text': text } });
+    await client
+      .db()
+      .collection('contracts')
+      .updateOne({ id: 'feb' }, { $set: { 'contract.annualFee.amount': 12_000_400 } });
+    await client
+      .db()
+      .collection('credits')
+      .updateOne({}, { $set: { 'credit.amount': 1 } });
+  });
+  const { status, said } = verify(await exported('owen'));
+  expect(status).toBe(1);
+  expect(said).toContain('statements/ST-1001.json: it is not what the audit log recorded');
+  expect(said).toContain('contract/v1.json: it is not what the audit log recorded');
+  expect(said).toContain('credits: totals.json says 30001, the records give 50000');
+});

@@ -1,8 +1,0 @@
-import type { Routes } from '../../deps.ts';
-import { registerAgentRoute } from './register.ts';
-import { revokeAgentRoute } from './revoke.ts';
-
-export const agentRoutes: Routes = (app, deps) => {
-  registerAgentRoute(app, deps);
-  revokeAgentRoute(app, deps);
-};

@@ -1,1 +1,0 @@
-export { afterSignature } from './signed.ts';

@@ -1,1 +1,0 @@
-export { addReadRoutes, findRecord, tagOf } from './read.ts';
