@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { cli as en } from '@perennial/messages/en/cli/index';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
-import { type Locale, type Translate, translator } from '@perennial/messages/translate';
+import { defineMessages, type Locale, type Translate } from '@perennial/messages/translate';
 import { cli as zhCN } from '@perennial/messages/zh-CN/cli/index';
 
 type Reader = { locale: Locale; timeZone: () => string };
@@ -16,7 +16,7 @@ export const locale = (): Locale => readers.getStore()?.locale ?? 'en';
 
 export const timeZone = (): string => readers.getStore()?.timeZone() ?? 'UTC';
 
-const translate = translator(en, zhCN);
+const translate = defineMessages(en, zhCN);
 
 export const t: Translate<typeof en> = (code, ...params) => {
   // The formatter loads Intl's data, which is slow, so texts without parameters bypass it.

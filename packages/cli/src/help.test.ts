@@ -1,14 +1,14 @@
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { widthOf } from '@perennial/cli-kit/output/fit';
-import { help } from '@perennial/messages/en/cli/help/index';
 import { expect, test } from 'vitest';
-import { describe } from './help.ts';
+import { describe, helpTexts } from './help.ts';
 import { createProgram } from './program.ts';
-import { serviceCommands } from './service-commands.ts';
+import { serviceCommands, serviceHelp } from './service-commands.ts';
 import { terminal } from './testing/terminal.ts';
 
+const help = helpTexts(serviceHelp);
 const perennial = terminal();
-const program = () => createProgram({ settings: { lang: 'en' } }, serviceCommands).program;
+const program = () => createProgram({ settings: { lang: 'en' } }, serviceCommands, serviceHelp).program;
 
 /** Every command, visible option and argument, with its description. */
 const entriesOf = (command: CommandUnknownOpts, path = 'perennial'): [string, string][] => [
@@ -27,7 +27,7 @@ test('every command, option and argument has a description', () => {
   expect(undescribed(program())).toEqual([]);
   const extended = program();
   extended.command('probe').option('--unheard-of');
-  describe(extended);
+  describe(extended, help);
   expect(undescribed(extended)).toEqual(['perennial probe', 'perennial probe --unheard-of']);
 });
 

@@ -12,7 +12,7 @@ import { locale, t } from '@perennial/cli-kit/language';
 import { widthOf, wrap } from '@perennial/cli-kit/output/fit';
 import { joined, labelled } from '@perennial/cli-kit/output/format';
 import { help as en } from '@perennial/messages/en/cli/help/index';
-import type { Catalogue } from '@perennial/messages/translate';
+import type { Catalogue, Locale } from '@perennial/messages/translate';
 import { help as zhCN } from '@perennial/messages/zh-CN/cli/help/index';
 
 /** `['ticket', 'show']` */
@@ -23,11 +23,15 @@ const pathOf = (command: CommandUnknownOpts): string[] =>
 const keysOf = (path: string[], term: string): string[] =>
   [...path, term].map((_, i) => [...path.slice(0, path.length - i), term].join(' '));
 
+export type Help = Record<Locale, Catalogue>;
+
+export const helpTexts = (modules?: Help): Catalogue => ({
+  ...(locale() === 'en' ? en : zhCN),
+  ...modules?.[locale()],
+});
+
 /** Fills in the missing descriptions of a command tree from the catalogues in `cli/help`, which are keyed by command path. */
-export const describe = (
-  command: CommandUnknownOpts,
-  texts: Catalogue = locale() === 'en' ? en : zhCN,
-): void => {
+export const describe = (command: CommandUnknownOpts, texts: Catalogue): void => {
   const path = pathOf(command);
   const key = path.join(' ') || command.name();
   const find = (term: string): string => texts[keysOf(path, term).find((one) => one in texts) ?? ''] ?? '';

@@ -37,7 +37,7 @@ import { addBoard } from './commands/ticket/watch.ts';
 import { addTicketImport } from './commands/ticket-import/index.ts';
 import { addUpgrades } from './commands/upgrade/index.ts';
 import { addWebhooks } from './commands/webhook/index.ts';
-import { describe, helpConfiguration, LocalizedCommand } from './help.ts';
+import { describe, type Help, helpConfiguration, helpTexts, LocalizedCommand } from './help.ts';
 
 /** In the order of `--help`. */
 const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
@@ -90,6 +90,7 @@ const seconds = (text: string): number => {
 export const createProgram = (
   terminal: Terminal,
   services: readonly AddCommands[] = [],
+  help?: Help,
 ): { program: Command; cli: Cli } => {
   const program = new LocalizedCommand('perennial');
   const cli = cliOf(
@@ -113,7 +114,7 @@ export const createProgram = (
     .configureOutput({ writeOut: cli.out, writeErr: cli.err })
     .exitOverride();
   for (const add of featuresWith(services)) add(program, cli);
-  describe(program);
+  describe(program, helpTexts(help));
   return { program, cli };
 };
 
@@ -127,5 +128,6 @@ export const programFor = async (
   const options = Object.fromEntries(valued.map((option) => [option.name(), { type: 'string' } as const]));
   const [name] = parseArgs({ args: argv, strict: false, options }).positionals;
   if (core.program.commands.some((command) => command.name() === name)) return core;
-  return createProgram(terminal, (await import('./service-commands.ts')).serviceCommands);
+  const { serviceCommands, serviceHelp } = await import('./service-commands.ts');
+  return createProgram(terminal, serviceCommands, serviceHelp);
 };

@@ -7,11 +7,13 @@ import type { Catalogue } from './translate.ts';
 
 /** Every message of a language, by `file code`. */
 const messagesIn = async (locale: string): Promise<Map<string, string>> => {
-  const cwd = join(import.meta.dirname, locale);
+  const cwd = join(import.meta.dirname, '../..');
+  const files = globSync([`messages/src/${locale}/**/*.ts`, `features/src/*/messages/${locale}.ts`], { cwd });
   const messages = new Map<string, string>();
-  for (const file of globSync('**/*.ts', { cwd }).filter((name) => !name.endsWith('index.ts')))
-    for (const catalogue of Object.values<Catalogue>(await import(join(cwd, file))))
-      for (const [code, text] of Object.entries(catalogue)) messages.set(`${file} ${code}`, text);
+  for (const file of files.filter((name) => !name.endsWith('index.ts')))
+    for (const [name, catalogue] of Object.entries<Catalogue>(await import(join(cwd, file))))
+      for (const [code, text] of Object.entries(catalogue))
+        messages.set(`${file.replace(new RegExp(`/${locale}\\b`), '')} ${name} ${code}`, text);
   return messages;
 };
 

@@ -1,6 +1,6 @@
 /** The texts of the web console, together with the shared labels. */
 import type { catalogue as english } from './en/console/index.ts';
-import { type Locale, type Translate, translator } from './translate.ts';
+import { defineMessages, type Locale, type Translate } from './translate.ts';
 
 export type ConsoleTranslate = Translate<typeof english>;
 
@@ -9,5 +9,5 @@ export const loadConsoleMessages = async (locale: Locale): Promise<ConsoleTransl
   const { catalogue } = await (locale === 'en'
     ? import('./en/console/index.ts')
     : import('./zh-CN/console/index.ts'));
-  return translator(catalogue as typeof english, catalogue)(locale);
+  return defineMessages(catalogue as typeof english, catalogue)(locale);
 };

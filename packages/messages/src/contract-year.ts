@@ -1,9 +1,9 @@
 /** The texts of contract years that mail, Temporal UI, the CLI and the console share. */
 import { contractYear as en } from './en/report/contract-year.ts';
-import { type Translate, translator } from './translate.ts';
+import { defineMessages, type Translate } from './translate.ts';
 import { contractYear as zhCN } from './zh-CN/report/contract-year.ts';
 
-export const yearMessages = translator(en, zhCN);
+export const yearMessages = defineMessages(en, zhCN);
 
 type Use = {
   included?: boolean | undefined;

@@ -1,5 +1,5 @@
 import { correction as en } from './en/report/correction.ts';
-import { translator } from './translate.ts';
+import { defineMessages } from './translate.ts';
 import { correction as zhCN } from './zh-CN/report/correction.ts';
 
-export const correctionMessages = translator(en, zhCN);
+export const correctionMessages = defineMessages(en, zhCN);

@@ -12,7 +12,7 @@ import { run as runEn } from './en/mail/run.ts';
 import { system as systemEn } from './en/mail/system.ts';
 import { ticket as ticketEn } from './en/mail/ticket.ts';
 import { labels } from './labels.ts';
-import { translator } from './translate.ts';
+import { defineMessages } from './translate.ts';
 import { account as accountZh } from './zh-CN/mail/account.ts';
 import { approval as approvalZh } from './zh-CN/mail/approval.ts';
 import { change as changeZh } from './zh-CN/mail/change.ts';
@@ -25,7 +25,7 @@ import { run as runZh } from './zh-CN/mail/run.ts';
 import { system as systemZh } from './zh-CN/mail/system.ts';
 import { ticket as ticketZh } from './zh-CN/mail/ticket.ts';
 
-export const mailMessages = translator(
+export const mailMessages = defineMessages(
   {
     ...labels.en,
     ...accountEn,

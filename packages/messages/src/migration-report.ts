@@ -1,7 +1,7 @@
 /** The texts of the migration report. */
 
 import { migration as migrationEn } from './en/report/migration.ts';
-import { translator } from './translate.ts';
+import { defineMessages } from './translate.ts';
 import { migration as migrationZh } from './zh-CN/report/migration.ts';
 
-export const migrationReportMessages = translator(migrationEn, migrationZh);
+export const migrationReportMessages = defineMessages(migrationEn, migrationZh);

@@ -1,5 +1,5 @@
 import { providers as en } from './en/pages/providers.ts';
-import { translator } from './translate.ts';
+import { defineMessages } from './translate.ts';
 import { providers as zh } from './zh-CN/pages/providers.ts';
 
-export const providersMessages = translator(en, zh);
+export const providersMessages = defineMessages(en, zh);

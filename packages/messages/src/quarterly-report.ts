@@ -2,7 +2,7 @@
 
 import { quarterly as quarterlyEn } from './en/report/quarterly.ts';
 import { labels } from './labels.ts';
-import { translator } from './translate.ts';
+import { defineMessages } from './translate.ts';
 import { quarterly as quarterlyZh } from './zh-CN/report/quarterly.ts';
 
 /** The codes that take no parameters. */
@@ -11,7 +11,7 @@ export type QuarterlyCode = Exclude<
   'inProgress' | 'metricsLeadCompared' | 'pageNumber'
 >;
 
-export const quarterlyMessages = translator(
+export const quarterlyMessages = defineMessages(
   { ...labels.en, ...quarterlyEn },
   { ...labels['zh-CN'], ...quarterlyZh },
 );

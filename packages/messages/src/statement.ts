@@ -1,9 +1,9 @@
 /** What a signer agrees to. A statement is stored with its approval, so rewording one does not affect past signatures. */
 import { statement as en } from './en/report/statement.ts';
-import { type Locale, type Translate, translator } from './translate.ts';
+import { defineMessages, type Locale, type Translate } from './translate.ts';
 import { statement as zhCN } from './zh-CN/report/statement.ts';
 
-const messages = translator(en, zhCN);
+const messages = defineMessages(en, zhCN);
 
 /** Both languages are signed together. */
 export const statementOf = (

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { translator } from './translate.ts';
+import { defineMessages } from './translate.ts';
 
-const messages = translator(
+const messages = defineMessages(
   { rows: '{table} has {n, plural, one {# row} other {# rows}}', flag: 'Use --site <id>' },
   { rows: '{table} 有 {n} 行', flag: '请使用 --site <id>' },
 );

@@ -43,8 +43,15 @@ export const format = (text: string, locale: Locale, params?: Params): string =>
 };
 
 /** Returns a function that gives the `t(code, params)` of a locale. */
-export const translator =
+export const defineMessages =
   <const English extends Catalogue>(en: English, zhCN: Translation<English>) =>
   (locale: Locale): Translate<English> =>
   (code, ...[params]) =>
     format((locale === 'en' ? en : zhCN)[code] ?? code, locale, params as Params | undefined);
+
+/** For a text that is stored once and read in either language, such as a ticket's. */
+export const inBothLanguages = <T>(
+  messages: (locale: Locale) => T,
+  separator: string,
+  textOf: (t: T, locale: Locale) => string,
+): string => [...new Set(locales.map((locale) => textOf(messages(locale), locale)))].join(separator);

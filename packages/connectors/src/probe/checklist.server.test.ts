@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
+import { databaseSize, inDialect } from '@perennial/domain/probe/built-in-queries';
 import { defaultChecklist } from '@perennial/features/health-check/rules/checklist';
 import { judgeProbe, judgeTableGrowth } from '@perennial/features/health-check/rules/judge';
-import { databaseSize, inDialect } from '@perennial/features/health-check/rules/queries';
 import { judgeSlowQueries } from '@perennial/features/health-check/rules/slow-queries';
 import mysql from 'mysql2/promise';
 import pg from 'pg';

@@ -182,3 +182,15 @@ export const textOf = (type: RecordType, record: object, field: string, locale: 
     ? labelOf(type, locale, `${field}.${value}`)
     : String(value);
 };
+
+type NamedLabels<Name extends string> = NoInfer<Record<`${Name}.singular` | `${Name}.plural`, string>>;
+
+/** For a catalogue that names several types, each by `{name}.singular` and `{name}.plural`. */
+export const labelsOf = <Name extends string>(
+  name: Name,
+  en: NamedLabels<Name>,
+  zhCN: NamedLabels<Name>,
+): RecordType['labels'] => ({
+  'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
+  'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
+});

@@ -1,9 +1,10 @@
 /** How an edit of a rota takes effect, and whose duty it changes. */
+
+import { dayMs } from '../calendar/dates.ts';
 import { onCall } from '../register/on-call.ts';
 import type { Rota } from '../register/schema.ts';
 import { shiftsOf } from './shifts.ts';
 
-const dayMs = 86_400_000;
 /** As far back as the calendar feed goes. */
 const keptDays = 30;
 const minPreviewDays = 42;

@@ -55,3 +55,10 @@ export type Scope = {
 };
 
 export const systemActor: Actor = { id: 'perennial', kind: 'system', role: 'system' };
+
+/** Documents and courses belong to the vendor. Their audiences decide what a customer sees of them. */
+export const vendorOf = ({ tenant, requestId }: Pick<Scope, 'tenant' | 'requestId'>): Scope => ({
+  tenant,
+  actor: systemActor,
+  requestId,
+});

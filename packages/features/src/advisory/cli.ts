@@ -4,7 +4,7 @@ import type { Got } from '@perennial/cli-kit/http/api';
 import { locale } from '@perennial/cli-kit/language';
 import { formatTime, joined, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
-import { securityTexts } from '@perennial/messages/protection';
+import { securityTexts } from '../protection/messages.ts';
 
 const text = () => securityTexts(locale());
 

@@ -1,5 +1,7 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf } from '../backup-policy/records.ts';
+import { labelsOf } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { OsvAdvisory } from './rules/osv.ts';
 
 export type Advisory = StoredRecord & OsvAdvisory;
@@ -41,14 +43,14 @@ export const advisory: RecordType<Advisory> = {
   ...shared,
   name: 'advisory',
   path: 'advisories',
-  labels: labelsOf('advisory'),
+  labels: labelsOf('advisory', en, zhCN),
 };
 
 export const patchStatus: RecordType<PatchStatus> = {
   ...shared,
   name: 'patch-status',
   path: 'patch-statuses',
-  labels: labelsOf('patchStatus'),
+  labels: labelsOf('patchStatus', en, zhCN),
 };
 
 export const records = { advisories: advisory, patchStatuses: patchStatus };

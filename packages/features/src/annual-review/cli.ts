@@ -11,9 +11,9 @@ import { facts, grid, heading, table } from '@perennial/cli-kit/output/table';
 import type { AnnualReview } from '@perennial/client/client';
 import { percentText } from '@perennial/domain/metrics/percent';
 import { levels } from '@perennial/domain/ticket/rules';
-import { whatIfRows } from '@perennial/i18n/what-if';
-import { annualMessages } from '@perennial/messages/annual-review';
 import { moneyText } from '@perennial/messages/money';
+import { annualMessages } from './messages.ts';
+import { whatIfRows } from './report/what-if.ts';
 
 const words = () => annualMessages(locale());
 

@@ -1,8 +1,8 @@
 import type { Evidence } from '@perennial/domain/obligation/rules';
 import { instantOn } from '@perennial/domain/time/dates';
-import { annualMessages } from '@perennial/messages/annual-review';
 import { successorOf } from '@perennial/store/contract/successor';
 import type { EvidenceQuery, EvidenceSource, ServiceEvidence } from '../evidence/source.ts';
+import { annualMessages } from './messages.ts';
 import { type AnnualReview, reportOf } from './rules.ts';
 
 const piecesOf = async (

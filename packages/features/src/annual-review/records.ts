@@ -1,6 +1,6 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { annualReview as en } from '@perennial/messages/en/records/annual-review';
-import { annualReview as zhCN } from '@perennial/messages/zh-CN/records/annual-review';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import { type AnnualReview, reviewStates } from './rules.ts';
 
 export const annualReview: RecordType<AnnualReview> = {

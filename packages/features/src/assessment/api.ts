@@ -1,3 +1,4 @@
+import { requestKey } from '@perennial/feature-kit/http/request-key';
 import { addReadRoutes, findRecord, tagOf } from '@perennial/feature-kit/record/read-routes';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { instant, model } from '@perennial/service-kit/response';
@@ -6,7 +7,6 @@ import { toResponse } from '@perennial/service-kit/to-response';
 import type { Context } from 'hono';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
-import { requestKey } from '../bi/api/index.ts';
 import { meteringOf, withinContracts } from '../entitlement/api/index.ts';
 import { decide } from './actions/decide.ts';
 import { editAssessment, openAssessment, submitAssessment, withdrawAssessment } from './actions/draft.ts';

@@ -7,7 +7,7 @@ import { choice, integer, pagedCommand } from '@perennial/cli-kit/options/common
 import { paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { SiteAssessment } from '@perennial/client/client';
-import { assessmentMessages, figureText } from '@perennial/messages/assessment';
+import { assessmentMessages, figureText } from './messages.ts';
 import { assessmentKinds, assessmentStates, figuresOf, siteFigures } from './rules.ts';
 
 const words = () => assessmentMessages(locale());

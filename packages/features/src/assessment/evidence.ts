@@ -1,6 +1,6 @@
-import { assessmentMessages } from '@perennial/messages/assessment';
-import { inBoth } from '@perennial/messages/bi';
+import { inBoth } from '../bi/messages.ts';
 import type { EvidenceSource, ServiceEvidence } from '../evidence/source.ts';
+import { assessmentMessages } from './messages.ts';
 
 export const assessmentEvidence: EvidenceSource = async ({ store, scope, contract }) => {
   const { items } = await store.assessments.list(scope, { contract: contract.id, state: 'delivered' });

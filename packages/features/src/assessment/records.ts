@@ -1,6 +1,7 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { bi as en } from '@perennial/messages/en/records/bi';
-import { bi as zhCN } from '@perennial/messages/zh-CN/records/bi';
+import { labelsOf } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import { type Assessment, assessmentStates } from './rules.ts';
 
 export const assessment: RecordType<Assessment> = {
@@ -16,10 +17,7 @@ export const assessment: RecordType<Assessment> = {
   newestFirst: true,
   // The customer sees it once it is signed.
   customerPath: 'sentTo',
-  labels: {
-    'en': { singular: en['assessment.singular'], plural: en['assessment.plural'] },
-    'zh-CN': { singular: zhCN['assessment.singular'], plural: zhCN['assessment.plural'] },
-  },
+  labels: labelsOf('assessment', en, zhCN),
   isOpen: ({ state, decisions }) =>
     state === 'draft' ||
     state === 'awaitingSignature' ||

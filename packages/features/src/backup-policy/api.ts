@@ -14,11 +14,11 @@ import { route } from '@perennial/service-kit/route';
 import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../api-deps.ts';
-import { missingSettings } from '../drill/rules/plan.ts';
 import { productOfSite } from '../product/queries/of-site.ts';
 import { trackBackups } from './actions/track.ts';
 import { pgBackRestInfo, plainReport, policyShape } from './model.ts';
 import type { BackupPolicy } from './records.ts';
+import { missingSettings } from './rules/drill-settings.ts';
 import { addEvidence, fromPgBackRest, fromPlain, withExitCode } from './rules/evidence.ts';
 import { backupProblems, backupStatus, drillDueAt } from './rules/status.ts';
 

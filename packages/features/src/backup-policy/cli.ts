@@ -6,7 +6,7 @@ import { locale } from '@perennial/cli-kit/language';
 import { withReason } from '@perennial/cli-kit/options/reason';
 import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
-import { recoveryTexts } from '@perennial/messages/protection';
+import { recoveryTexts } from '../protection/messages.ts';
 
 const text = () => recoveryTexts(locale());
 const siteRow = ({

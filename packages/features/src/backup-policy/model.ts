@@ -7,6 +7,7 @@ import { rule } from '@perennial/domain/input/rule';
 import { text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { databaseEngines } from '@perennial/domain/site-data/rules';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { z } from 'zod';
 
 const name = z.string().regex(/^\w[\w.-]{0,62}$/, rule('recovery.name'));
@@ -114,10 +115,6 @@ export const policyShape = {
   drill: drillSettings.optional(),
 };
 export type PolicySettings = z.output<z.ZodObject<typeof policyShape>>;
-
-export const isoInstant = z.iso
-  .datetime({ offset: true, ...rule('input.timestamp') })
-  .transform((iso) => Date.parse(iso));
 
 export const plainReport = closed({
   status: z.enum(['ok', 'failed']),

@@ -1,6 +1,7 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { protection as en } from '@perennial/messages/en/records/protection';
-import { protection as zhCN } from '@perennial/messages/zh-CN/records/protection';
+import { labelsOf } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { PolicySettings } from './model.ts';
 
 export type Backup = { id: string; finishedAt: number; ok: boolean; detail?: string | undefined };
@@ -32,13 +33,6 @@ export type BackupPolicy = StoredRecord & {
   episodes: number;
 };
 
-type NameOf<Key> = Key extends `${infer Name}.plural` ? Name : never;
-
-export const labelsOf = (name: NameOf<keyof typeof en>): RecordType['labels'] => ({
-  en: { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
-  'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
-});
-
 export const backupPolicy: RecordType<BackupPolicy> = {
   name: 'backup-policy',
   path: 'backup-policies',
@@ -47,7 +41,7 @@ export const backupPolicy: RecordType<BackupPolicy> = {
   title: 'id',
   permissions: { read: 'recovery.read', write: 'recovery.write' },
   sortBy: 'id',
-  labels: labelsOf('backupPolicy'),
+  labels: labelsOf('backupPolicy', en, zhCN),
   isOpen: () => true,
 };
 

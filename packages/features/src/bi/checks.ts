@@ -1,9 +1,9 @@
 import type { SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { inBoth } from '@perennial/messages/bi';
 import type { Store } from '../store.ts';
 import { mappingsOf } from './actions/query.ts';
+import { inBoth } from './messages.ts';
 import { boundMetrics, mappingAt } from './rules/mapping.ts';
 import { statementsOf } from './rules/statement.ts';
 

@@ -8,9 +8,9 @@ import { withReason } from '@perennial/cli-kit/options/reason';
 import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { MetricMapping } from '@perennial/client/client';
-import { chartTitle, sumText, valueText } from '@perennial/messages/bi';
 import { addDashboards } from './cli/dashboard.ts';
 import { filterOption, saveCsv, words } from './cli/shared.ts';
+import { chartTitle, sumText, valueText } from './messages.ts';
 import { erpMetricIds, groupings, metricOf } from './rules.ts';
 
 const mappingSheet = ({ id, version, file, trial }: MetricMapping): string =>

@@ -1,7 +1,7 @@
 import type { Evidence } from '@perennial/domain/obligation/rules';
-import { inBoth } from '@perennial/messages/bi';
 import { underOneContract } from '../evidence/one-contract.ts';
 import type { EvidenceSource, ServiceEvidence } from '../evidence/source.ts';
+import { inBoth } from './messages.ts';
 
 /** Measured reports that the vendor has sent to the customer. Each dashboard gives its first of each month. */
 export const reportEvidence: EvidenceSource = async ({ store, scope, from, to }) => {

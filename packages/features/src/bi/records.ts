@@ -1,18 +1,15 @@
 /** The record types of mappings and dashboards. Their routes and pages are their own. */
 
-import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
-import { bi as en } from '@perennial/messages/en/records/bi';
-import { bi as zhCN } from '@perennial/messages/zh-CN/records/bi';
+import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Dashboard, DashboardReport, MappingVersion, MetricMapping } from './rules.ts';
 
 const named = (name: 'metric-mapping' | 'metric-mapping-version' | 'dashboard' | 'dashboard-report') => ({
   name,
   path: `${name}s`,
   fields: {},
-  labels: {
-    'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
-    'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
-  },
+  labels: labelsOf(name, en, zhCN),
 });
 
 const mapped = {

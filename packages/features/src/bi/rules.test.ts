@@ -1,6 +1,6 @@
 import { dataCsv } from '@perennial/domain/text/csv';
-import { biMessages, sumText, valueText } from '@perennial/messages/bi';
 import { expect, test } from 'vitest';
+import { biMessages, sumText, valueText } from './messages.ts';
 import { queryBody } from './model.ts';
 import { readMapping } from './rules/mapping.ts';
 import { measuresOf } from './rules/measure.ts';

@@ -6,17 +6,17 @@ import { integer, pagedCommand, parsed, time } from '@perennial/cli-kit/options/
 import { joined, paragraphs } from '@perennial/cli-kit/output/format';
 import { table } from '@perennial/cli-kit/output/table';
 import type { CapacitySummary } from '@perennial/client/client';
-import { healthCheckMessages } from '@perennial/messages/health-check';
+import { capacityMessages } from './messages.ts';
 import { formatAmount } from './rules.ts';
 
 const amount = (text: string): number => {
   const [, digits, prefix = ''] = /^(\d+(?:\.\d+)?) ?(?:([kmgt])b)?$/i.exec(text) ?? [];
-  if (digits === undefined) throw new InvalidArgumentError(healthCheckMessages(locale())('cli.amount'));
+  if (digits === undefined) throw new InvalidArgumentError(capacityMessages(locale())('cli.amount'));
   return Number(digits) * 1_000 ** ['', 'k', 'm', 'g', 't'].indexOf(prefix.toLowerCase());
 };
 
 const forecastsTable = (items: CapacitySummary[]): string => {
-  const t = healthCheckMessages(locale());
+  const t = capacityMessages(locale());
   return table(
     items.map(
       ({

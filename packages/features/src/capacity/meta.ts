@@ -2,7 +2,6 @@ import { staff } from '@perennial/domain/access/rules';
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['health-check'],
   permissions: {
     'capacity.write': staff,
   },

@@ -3,7 +3,6 @@ import { announceChangeRoute } from './api/announce.ts';
 import { approveChangeRoute } from './api/approve.ts';
 import { changeAttachmentRoute } from './api/attachment.ts';
 import { executeChangeRoute } from './api/execute.ts';
-import { interfaceChangeRoute } from './api/interface.ts';
 import { openChangeRoute } from './api/open.ts';
 import { readChangeRoutes } from './api/read.ts';
 import { repeatChangeRoute } from './api/repeat.ts';
@@ -12,7 +11,6 @@ import { withdrawChangeRoute } from './api/withdraw.ts';
 
 export const routes: Routes = (app, deps) => {
   for (const add of [
-    interfaceChangeRoute,
     openChangeRoute,
     repeatChangeRoute,
     readChangeRoutes,

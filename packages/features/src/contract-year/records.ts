@@ -1,6 +1,6 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { contractYear as en } from '@perennial/messages/en/records/contract-year';
-import { contractYear as zhCN } from '@perennial/messages/zh-CN/records/contract-year';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import { type ContractYear, isPending } from './rules.ts';
 
 /** Only its workflow writes it. No route completes an obligation. */

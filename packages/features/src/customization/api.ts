@@ -2,7 +2,6 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { addReadRoutes, findRecord, tagOf } from '@perennial/feature-kit/record/read-routes';
-import { healthCheckMessages } from '@perennial/messages/health-check';
 import { msg } from '@perennial/messages/message';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -14,6 +13,8 @@ import type { Routes } from '../api-deps.ts';
 import { meteringOf, withinContracts } from '../entitlement/api/index.ts';
 import { nameOf } from '../people/actions/name-of.ts';
 import { drawOf, followCustomization } from './actions/follow.ts';
+import { interfaceChangeRoute } from './api/protocol-change.ts';
+import { customizationMessages } from './messages.ts';
 import { customizationBody, deliveryBody, estimateBody, withdrawalBody } from './model.ts';
 import { customization } from './records.ts';
 import { type Customization, type CustomizationStep, customizationStates, mayTake } from './rules.ts';
@@ -80,6 +81,7 @@ export const routes: Routes = (app, deps) => {
     return toResponse(schema, await findRecord(customizations, scope, no));
   };
 
+  interfaceChangeRoute(app, deps);
   addReadRoutes(app, customization, customizations, { schema, of: (record) => record });
   route(app, {
     ...shared,
@@ -115,7 +117,7 @@ export const routes: Routes = (app, deps) => {
           now: now(),
           to: await staffOrLeads(store, { ...vendor, actor: systemActor }, [accountManager]),
           text: ({ locale }) => ({
-            subject: healthCheckMessages(locale)('requested', { no, title, site: site.name }),
+            subject: customizationMessages(locale)('requested', { no, title, site: site.name }),
             text: description,
           }),
         }),

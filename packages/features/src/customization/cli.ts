@@ -7,11 +7,11 @@ import { decimal } from '@perennial/cli-kit/options/parse';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Customization } from '@perennial/client/client';
 import { riskClasses } from '@perennial/domain/change/rules';
-import { healthCheckMessages } from '@perennial/messages/health-check';
+import { customizationMessages } from './messages.ts';
 import { customizationStates } from './rules.ts';
 
 const rowOf = ({ no, site, state, estimate, delivery, title }: Customization) => {
-  const t = healthCheckMessages(locale());
+  const t = customizationMessages(locale());
   const hours = (delivery ?? estimate)?.hours;
   return {
     no,

@@ -1,8 +1,11 @@
+import { riskClasses } from '@perennial/domain/change/rules';
 import { serviceRequestNo } from '@perennial/domain/entitlement/schema';
 import { closed } from '@perennial/domain/input/closed';
+import { rule } from '@perennial/domain/input/rule';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { date, text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
+import { interfaceRow } from '@perennial/domain/register/schema';
 import { range } from '@perennial/domain/release/versions';
 import { z } from 'zod';
 
@@ -29,3 +32,16 @@ export const deliveryBody = closed({
 });
 
 export const withdrawalBody = closed({ reason: reasonText });
+
+export const interfaceChangeBody = closed({
+  kind: interfaceRow.shape.kind.optional().describe('Every interface of this kind'),
+  interfaces: z.array(registerId).min(1).max(200).optional(),
+  version: text(60).describe('The new protocol version. Interfaces that have it already are left out'),
+  risk: z.enum(riskClasses),
+  reason: reasonText,
+  impact: text(2_000),
+  rollbackPlan: text(4_000),
+}).refine(({ kind, interfaces }) => (kind === undefined) !== (interfaces === undefined), {
+  path: ['kind'],
+  ...rule('customization.kindOrInterfaces'),
+});

@@ -1,15 +1,13 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { preventive as en } from '@perennial/messages/en/records/preventive';
-import { preventive as zhCN } from '@perennial/messages/zh-CN/records/preventive';
+import { labelsOf } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import { type Customization, customizationStates } from './rules.ts';
 
 export const customization: RecordType<Customization> = {
   name: 'customization',
   path: 'customizations',
-  labels: {
-    'en': { singular: en['customization.singular'], plural: en['customization.plural'] },
-    'zh-CN': { singular: zhCN['customization.singular'], plural: zhCN['customization.plural'] },
-  },
+  labels: labelsOf('customization', en, zhCN),
   idField: 'no',
   prefix: 'CU-',
   fields: { site: { kind: 'text', max: 100 }, state: { kind: 'choice', values: customizationStates } },

@@ -1,8 +1,8 @@
 import { coversCustomer } from '@perennial/domain/distribution/rules';
 import type { Evidence } from '@perennial/domain/obligation/rules';
-import { both } from '@perennial/messages/training';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import type { EvidenceSource, ServiceEvidence } from '../evidence/source.ts';
-import { vendorOf } from '../training/queries/facts.ts';
+import { both } from '../training/messages.ts';
 import { asOf } from './rules/steps.ts';
 import { inEffectAt } from './rules.ts';
 

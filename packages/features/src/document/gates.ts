@@ -1,12 +1,12 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { fact, superseded } from '@perennial/feature-kit/gate/facts';
 import { msg } from '@perennial/messages/message';
-import { trainingMessages } from '@perennial/messages/training';
 import type { IntakeDeps } from '../api-deps.ts';
 import type { Describe, GatesOf } from '../gate.ts';
 import { distribute } from '../training/api/index.ts';
-import { vendorOf } from '../training/queries/facts.ts';
+import { trainingMessages } from '../training/messages.ts';
 import { followDocument } from './actions/follow.ts';
 import type { meta } from './meta.ts';
 import { textOf } from './queries/content.ts';

@@ -1,5 +1,6 @@
-import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
-import { labelsOf } from '../training/records.ts';
+import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { ControlledDocument } from './rules.ts';
 import { latestOf } from './rules.ts';
 
@@ -12,7 +13,7 @@ export const controlledDocument: RecordType<ControlledDocument> = {
   title: 'no',
   permissions: { read: 'document.read', write: 'document.write' },
   unique: ['request'],
-  labels: labelsOf('document'),
+  labels: labelsOf('document', en, zhCN),
   // Also when it is withdrawn: the background job still has to end its assignments.
   ownership: byOwnerField,
   isOpen: (document) => document.revisions.length > 1 || latestOf(document).state !== 'discarded',

@@ -7,7 +7,7 @@ import { choice } from '@perennial/cli-kit/options/common';
 import { requireReason } from '@perennial/cli-kit/options/reason';
 import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
-import { recoveryTexts } from '@perennial/messages/protection';
+import { recoveryTexts } from '../protection/messages.ts';
 
 const text = () => recoveryTexts(locale());
 const seconds = (ms: number | undefined) =>

@@ -1,8 +1,8 @@
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { fact } from '@perennial/feature-kit/gate/facts';
 import { formatDuration } from '@perennial/i18n/duration';
-import { recoveryTexts } from '@perennial/messages/protection';
 import type { Describe, GatesOf } from '../gate.ts';
+import { recoveryTexts } from '../protection/messages.ts';
 import type { meta } from './meta.ts';
 import { manualResult } from './rules/manual.ts';
 

@@ -1,8 +1,10 @@
 import type { Metering } from '@perennial/domain/entitlement/rules';
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+import { labelsOf } from '@perennial/domain/record/define';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import type { DrillSettings } from '../backup-policy/model.ts';
-import { labelsOf } from '../backup-policy/records.ts';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { ManualDrill } from './rules/manual.ts';
 import type { DrillResult, DrillState, DrillStep, Targets } from './rules.ts';
 
@@ -60,7 +62,7 @@ export const drill: RecordType<Drill> = {
   indexes: ['site', 'state'],
   newestFirst: true,
   unique: ['site'],
-  labels: labelsOf('drill'),
+  labels: labelsOf('drill', en, zhCN),
   isOpen: ({ state }) => state === 'awaitingApproval' || state === 'running',
   erasure: { none: 'ids, scripts and measurements, which must keep their signed hash' },
 };

@@ -1,6 +1,7 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { fieldWork as en } from '@perennial/messages/en/records/field-work';
-import { fieldWork as zhCN } from '@perennial/messages/zh-CN/records/field-work';
+import { labelsOf } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { FieldWork, RemoteSession, Visit } from './rules.ts';
 
 const typeOf = <R extends FieldWork & { state: string }>(
@@ -15,10 +16,7 @@ const typeOf = <R extends FieldWork & { state: string }>(
   permissions: { read: 'field-work.read', write: 'field-work.write' },
   indexes: ['ticket', 'state', 'engineer'],
   newestFirst: true,
-  labels: {
-    'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
-    'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
-  },
+  labels: labelsOf(name, en, zhCN),
   // The job that resends commands reads only open records.
   spanOf: ({ openedAt }) => ({ from: openedAt, to: openedAt + 1 }),
   isOpen: ({ state, outbox }) => outbox.length > 0 || !finalStates.includes(state),

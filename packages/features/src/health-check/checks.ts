@@ -1,15 +1,16 @@
+import { inDialect } from '@perennial/domain/probe/built-in-queries';
 import type { SiteCheck } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { inBothLanguages, itemName } from '@perennial/messages/health-check';
+import { inBothLanguages } from '@perennial/messages/translate';
 import { capacityProbes } from '../capacity/actions/collect.ts';
+import { declaredEngine } from '../product/actions/dialect.ts';
 import { productOfSite } from '../product/queries/of-site.ts';
 import type { Product } from '../product/records.ts';
 import { checklistWith } from '../product/rules/defaults.ts';
 import type { Store } from '../store.ts';
-import { declaredEngine } from './actions/dialect.ts';
+import { healthCheckMessages, itemName } from './messages.ts';
 import { probeOf } from './rules/checklist.ts';
-import { inDialect } from './rules/queries.ts';
 import type { ChecklistItem } from './rules.ts';
 
 /** A product's item has the same id under every contract. */
@@ -24,14 +25,14 @@ export const checksAt = async (store: Store, scope: Scope, site: Site): Promise<
   const items = (plans.length > 0 ? plans : [{ id: '', checklist: [] }]).flatMap(({ id, checklist }) =>
     checklistWith(checklist, product).flatMap((item) => {
       const probe = probeOf(item, site.url);
-      const name = inBothLanguages(' / ', (_, locale) => itemName(item, locale));
+      const name = inBothLanguages(healthCheckMessages, ' / ', (_, locale) => itemName(item, locale));
       return probe ? { id: checkIdOf(id, item, product), name, probe } : [];
     }),
   );
   const capacity = [...(await capacityProbes(store, scope, site, plans.length > 0))].map(
     ([resource, probe]) => ({
       id: `capacity/${resource}`,
-      name: `${inBothLanguages(' / ', (t) => t('capacity'))}: ${resource}`,
+      name: `${inBothLanguages(healthCheckMessages, ' / ', (t) => t('capacity'))}: ${resource}`,
       probe,
     }),
   );

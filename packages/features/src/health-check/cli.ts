@@ -11,7 +11,7 @@ import { decimal } from '@perennial/cli-kit/options/parse';
 import { formatTime, joined, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { HealthCheck, HealthCheckPlan } from '@perennial/client/client';
-import { healthCheckMessages, itemName, resultText } from '@perennial/messages/health-check';
+import { healthCheckMessages, itemName, resultText } from './messages.ts';
 import { actionKinds, healthCheckStates, intervals } from './rules.ts';
 
 const words = () => healthCheckMessages(locale());

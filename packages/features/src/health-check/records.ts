@@ -1,6 +1,7 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { preventive as en } from '@perennial/messages/en/records/preventive';
-import { preventive as zhCN } from '@perennial/messages/zh-CN/records/preventive';
+import { labelsOf } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import { type HealthCheck, type HealthCheckPlan, healthCheckStates } from './rules.ts';
 
 const shared = (name: 'health-check' | 'health-check-plan') => ({
@@ -8,10 +9,7 @@ const shared = (name: 'health-check' | 'health-check-plan') => ({
   path: `${name}s`,
   fields: {},
   permissions: { read: 'health-check.read', write: 'health-check.write' } as const,
-  labels: {
-    'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
-    'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
-  },
+  labels: labelsOf(name, en, zhCN),
 });
 
 export const healthCheck: RecordType<HealthCheck> = {

@@ -1,4 +1,5 @@
 import { interfaceMeasures, type MonitorSettings, monitorLimits } from '@perennial/domain/availability/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { closed } from '@perennial/domain/input/closed';
 import { millisecondsIn } from '@perennial/domain/input/milliseconds';
 import { rule } from '@perennial/domain/input/rule';
@@ -8,7 +9,6 @@ import { levels } from '@perennial/domain/ticket/rules';
 import { z } from 'zod';
 
 const name = z.string().trim().min(1).max(200);
-const dayMs = 86_400_000;
 
 export const threshold = closed({
   above: z.number().optional(),

@@ -7,7 +7,7 @@ import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
 import { instant, wholeNumber } from '@perennial/cli-kit/options/parse';
 import { facts, grid, table } from '@perennial/cli-kit/output/table';
 import type { ProblemRecord, ProblemSummary } from '@perennial/client/client';
-import { problemMessages } from '@perennial/messages/problem';
+import { problemMessages } from './messages.ts';
 import { causeCategories, problemActionKinds, problemStates, type stepNeeds } from './rules.ts';
 
 const rowOf = ({ no, state, owner, incidents, title }: ProblemSummary) => ({

@@ -2,7 +2,7 @@ import { readers, staff } from '@perennial/domain/access/rules';
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['backup-policy', 'monitor'],
+  uses: ['monitor'],
   permissions: {
     // A customer reads only its own part of a problem.
     'problem.read': [...readers, 'administrator', 'auditor'],

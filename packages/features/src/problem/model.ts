@@ -5,8 +5,8 @@ import { rule } from '@perennial/domain/input/rule';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { date, text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { z } from 'zod';
-import { isoInstant } from '../backup-policy/model.ts';
 import { causeCategories, problemActionKinds, problemLimits } from './rules.ts';
 
 const tickets = z.array(text(40)).max(problemLimits.incidents);

@@ -1,6 +1,6 @@
 import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
-import { problem as en } from '@perennial/messages/en/records/problem';
-import { problem as zhCN } from '@perennial/messages/zh-CN/records/problem';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import { type Problem, problemStates } from './rules.ts';
 
 /** It belongs to no customer, because one cause may affect several. Its write routes are its own. */

@@ -1,6 +1,7 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { product as en } from '@perennial/messages/en/records/product';
-import { product as zhCN } from '@perennial/messages/zh-CN/records/product';
+import { labelsOf } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { ProductFile } from './model.ts';
 
 export type Product = StoredRecord & {
@@ -22,10 +23,7 @@ const recordType = (name: 'product' | 'product-version'): RecordType<Product> =>
   title: 'id',
   fields: {},
   permissions: { read: 'product.read', write: 'product.write' },
-  labels: {
-    'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
-    'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
-  },
+  labels: labelsOf(name, en, zhCN),
   isOpen: () => name === 'product',
 });
 

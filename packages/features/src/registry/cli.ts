@@ -15,6 +15,7 @@ import { commands as problemCommands } from '../problem/cli.ts';
 import { commands as productCommands } from '../product/cli.ts';
 import { commands as regulationCommands } from '../regulation/cli.ts';
 import { commands as securityReviewCommands } from '../security-review/cli.ts';
+import { commands as siteTestCommands } from '../site-test/cli.ts';
 import { commands as statementCommands } from '../statement/cli.ts';
 import { commands as surveyCommands } from '../survey/cli.ts';
 import { commands as trainingCommands } from '../training/cli.ts';
@@ -36,6 +37,7 @@ export const commands = [
   productCommands,
   regulationCommands,
   securityReviewCommands,
+  siteTestCommands,
   statementCommands,
   surveyCommands,
   trainingCommands,

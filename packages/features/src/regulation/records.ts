@@ -1,6 +1,6 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { regulation as en } from '@perennial/messages/en/records/regulation';
-import { regulation as zhCN } from '@perennial/messages/zh-CN/records/regulation';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Regulation } from './rules.ts';
 
 /** It has no states: it is complete when every site, document and reader is. Its write routes are its own. */

@@ -7,7 +7,7 @@ import { withReason } from '@perennial/cli-kit/options/reason';
 import { formatTime, joined, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import { levels } from '@perennial/domain/ticket/rules';
-import { checkNameOf, securityTexts } from '@perennial/messages/protection';
+import { checkNameOf, securityTexts } from '../protection/messages.ts';
 
 const text = () => securityTexts(locale());
 

@@ -1,6 +1,6 @@
 import { fact, siteName, superseded } from '@perennial/feature-kit/gate/facts';
-import { securityTexts } from '@perennial/messages/protection';
 import type { Describe, GatesOf } from '../gate.ts';
+import { securityTexts } from '../protection/messages.ts';
 import { decisionsHash } from './actions/decide.ts';
 import type { meta } from './meta.ts';
 

@@ -3,8 +3,9 @@ import { rule } from '@perennial/domain/input/rule';
 import { text } from '@perennial/domain/record/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { levels } from '@perennial/domain/ticket/rules';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { z } from 'zod';
-import { hasUniqueIds, isoInstant, sqlText } from '../backup-policy/model.ts';
+import { hasUniqueIds, sqlText } from '../backup-policy/model.ts';
 
 export const decisions = ['confirm', 'revoke'] as const;
 export type Decision = (typeof decisions)[number];

@@ -1,6 +1,8 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf } from '../backup-policy/records.ts';
+import { labelsOf } from '@perennial/domain/record/define';
 import type { Outcome } from '../drill/rules.ts';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Decision, SecuritySettings } from './model.ts';
 
 /** Its id is the site's. */
@@ -60,7 +62,7 @@ export const securityPolicy: RecordType<SecurityPolicy> = {
   title: 'id',
   permissions,
   sortBy: 'id',
-  labels: labelsOf('securityPolicy'),
+  labels: labelsOf('securityPolicy', en, zhCN),
   isOpen: () => true,
 };
 
@@ -75,7 +77,7 @@ export const securityReview: RecordType<SecurityReview> = {
   indexes: ['site', 'state'],
   newestFirst: true,
   unique: ['site', 'state'],
-  labels: labelsOf('securityReview'),
+  labels: labelsOf('securityReview', en, zhCN),
   isOpen: ({ state }) =>
     state === 'running' || state === 'awaitingDecisions' || state === 'awaitingSignature',
   erasure: { signedIn: ['signed'] },

@@ -8,7 +8,7 @@ import { requireReason } from '@perennial/cli-kit/options/reason';
 import { formatMoney, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, grid } from '@perennial/cli-kit/output/table';
 import type { AccountStatement, Payment } from '@perennial/client/client';
-import { accountMessages } from '@perennial/messages/account';
+import { accountMessages } from './messages.ts';
 import { accountHeadings, accountRows } from './report/lines.ts';
 
 const formats = [...reportFormats, 'xlsx'] as const;

@@ -1,7 +1,7 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { account as en } from '@perennial/messages/en/report/account';
-import { account as zhCN } from '@perennial/messages/zh-CN/report/account';
 import type { z } from 'zod';
+import { texts as en } from './messages/en.ts';
+import { texts as zhCN } from './messages/zh-CN.ts';
 import type { paymentBody, StatementLine } from './model.ts';
 
 type OfContract = StoredRecord & { no: string; customer: string; contract: string };

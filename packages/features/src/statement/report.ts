@@ -7,12 +7,12 @@ import {
   sendReport,
 } from '@perennial/feature-kit/report/report-file';
 import { xlsxOf } from '@perennial/feature-kit/report/tables';
-import { accountMessages } from '@perennial/messages/account';
 import type { Locale } from '@perennial/messages/translate';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Handler } from 'hono';
 import { defineReport } from '../report.ts';
 import type { Store } from '../store.ts';
+import { accountMessages } from './messages.ts';
 import type { LoadedStatement } from './model.ts';
 import { statementDocument } from './report/document.ts';
 import { accountHeadings, accountRows } from './report/lines.ts';

@@ -1,9 +1,10 @@
 import { isWithinPeriod, narrowedTo } from '@perennial/domain/access/period';
 import { may } from '@perennial/domain/access/policy';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { notFound } from '@perennial/domain/errors';
 import { date } from '@perennial/domain/record/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dayMs, startOfDay } from '@perennial/domain/time/china';
+import { startOfDay } from '@perennial/domain/time/china';
 import { msg } from '@perennial/messages/message';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';

@@ -7,7 +7,7 @@ import { number, repeated, yesOrNo } from '@perennial/cli-kit/options/kinds';
 import { formatTime, joined, labelled, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Survey, SurveyPlan } from '@perennial/client/client';
-import { surveyMessages } from '@perennial/messages/survey';
+import { surveyMessages } from './messages.ts';
 import { questions, surveyIntervals, surveyKinds } from './rules.ts';
 
 const words = () => surveyMessages(locale());

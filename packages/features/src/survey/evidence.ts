@@ -1,6 +1,6 @@
 import type { Evidence } from '@perennial/domain/obligation/rules';
-import { both } from '@perennial/messages/training';
 import type { EvidenceSource, ServiceEvidence } from '../evidence/source.ts';
+import { both } from '../training/messages.ts';
 
 /** A survey counts from its first answer. */
 const surveyEvidence: EvidenceSource = async ({ store, scope, contract }) =>

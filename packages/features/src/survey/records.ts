@@ -1,5 +1,6 @@
-import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
-import { labelsOf } from '../training/records.ts';
+import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Survey, SurveyPlan } from './rules.ts';
 
 const permissions = { read: 'survey.read', write: 'survey.write' } as const;
@@ -24,7 +25,7 @@ export const survey: RecordType<Survey> = {
   indexes: ['contract'],
   newestFirst: true,
   unique: ['contract', 'kind'],
-  labels: labelsOf('survey'),
+  labels: labelsOf('survey', en, zhCN),
   ownership: byOwnerField,
   isOpen: ({ closed }) => !closed,
   erasure: { without: withoutPerson },
@@ -37,7 +38,7 @@ export const surveyPlan: RecordType<SurveyPlan> = {
   fields: {},
   title: 'id',
   permissions,
-  labels: labelsOf('survey-plan'),
+  labels: labelsOf('survey-plan', en, zhCN),
   ownership: byOwnerField,
   isOpen: ({ every, annual }) => annual || every !== 'none',
 };

@@ -1,9 +1,9 @@
 /** The contract year's evidence from sessions, controlled documents and surveys. */
 
-import { both } from '@perennial/messages/training';
 import type { CustomerWork } from '../evidence/one-contract.ts';
 import { underOneContract } from '../evidence/one-contract.ts';
 import type { EvidenceQuery, ServiceEvidence } from '../evidence/source.ts';
+import { both } from './messages.ts';
 
 /** A session counts once somebody has attended and been assessed. */
 export const trainingEvidence = async ({

@@ -1,15 +1,8 @@
 import type { Assignment } from '@perennial/domain/distribution/rules';
-import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
-import { training as en } from '@perennial/messages/en/records/training';
-import { training as zhCN } from '@perennial/messages/zh-CN/records/training';
+import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { labels as en } from './messages/en.ts';
+import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Course, TrainingSession } from './rules.ts';
-
-type Name = 'document' | 'course' | 'training-session' | 'assignment' | 'survey' | 'survey-plan';
-
-export const labelsOf = (name: Name): RecordType['labels'] => ({
-  'en': { singular: en[`${name}.singular`], plural: en[`${name}.plural`] },
-  'zh-CN': { singular: zhCN[`${name}.singular`], plural: zhCN[`${name}.plural`] },
-});
 
 const permissions = { read: 'course.read', write: 'course.write' } as const;
 
@@ -21,7 +14,7 @@ export const course: RecordType<Course> = {
   title: 'title',
   permissions,
   ownership: byOwnerField,
-  labels: labelsOf('course'),
+  labels: labelsOf('course', en, zhCN),
   // Also when it is retired: the background job still has to end its assignments.
   isOpen: () => true,
 };
@@ -38,7 +31,7 @@ export const trainingSession: RecordType<TrainingSession> = {
   newestFirst: true,
   indexes: ['course', 'state', 'customer'],
   unique: ['request'],
-  labels: labelsOf('training-session'),
+  labels: labelsOf('training-session', en, zhCN),
   ownership: {
     owners: ({ state, trainer }) => (state === 'planned' ? [trainer] : []),
     // The next sequence number sends the invitations again. Nobody assesses themselves.
@@ -61,7 +54,7 @@ export const assignment: RecordType<Assignment> = {
   title: 'item',
   permissions,
   indexes: ['person', 'item', 'customer'],
-  labels: labelsOf('assignment'),
+  labels: labelsOf('assignment', en, zhCN),
   isOpen: ({ periods }) => periods.at(-1)?.to === undefined,
 };
 

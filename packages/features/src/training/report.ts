@@ -1,8 +1,10 @@
 /** The files of controlled documents and training. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { textHash } from '@perennial/domain/hash/text';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dayAt, dayMs, startOfDay } from '@perennial/domain/time/china';
+import { vendorOf } from '@perennial/domain/scope/rules';
+import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import { heading, text as textCell } from '@perennial/feature-kit/report/cells';
 import {
   type FileDeps,
@@ -12,7 +14,6 @@ import {
   sendReport,
 } from '@perennial/feature-kit/report/report-file';
 import { csvOf, xlsxOf } from '@perennial/feature-kit/report/tables';
-import { trainingMessages } from '@perennial/messages/training';
 import { locales } from '@perennial/messages/translate';
 import { readQuery } from '@perennial/service-kit/body';
 import type { Context } from 'hono';
@@ -22,9 +23,10 @@ import { asOf } from '../document/rules/steps.ts';
 import { inEffectAt, shownOf } from '../document/rules.ts';
 import { defineReport } from '../report.ts';
 import type { Store } from '../store.ts';
+import { trainingMessages } from './messages.ts';
 import { competenceQuery } from './model.ts';
 import { loadCertificate } from './queries/certificate.ts';
-import { competenceOn, vendorOf } from './queries/facts.ts';
+import { competenceOn } from './queries/facts.ts';
 import { certificateDocument, revisionDocument } from './report/printed.ts';
 import { linesOf, tableOf } from './report/table.ts';
 

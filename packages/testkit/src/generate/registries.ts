@@ -31,7 +31,7 @@ export const featuresWith = (root: string, file: string): string[] =>
 const identifier = (feature: string, name: string): string =>
   `${feature}-${name}`.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
-const sourceOf = (file: string, { name, shape }: Registry, features: string[]): string => {
+export const registrySource = (file: string, { name, shape }: Registry, features: string[]): string => {
   const imports = features.map(
     (feature) => `import { ${name} as ${identifier(feature, name)} } from '../${feature}/${file}.ts';\n`,
   );
@@ -46,5 +46,5 @@ const sourceOf = (file: string, { name, shape }: Registry, features: string[]): 
 export const registryFiles = (root: string): [string, string][] =>
   Object.entries(registries).map(([file, registry]) => [
     `${featuresFolder}/registry/${file}.ts`,
-    sourceOf(file, registry, featuresWith(root, file)),
+    registrySource(file, registry, featuresWith(root, file)),
   ]);

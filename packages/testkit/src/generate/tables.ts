@@ -6,16 +6,25 @@ import type { RecordLayout } from '@perennial/domain/record/layout';
 import type { FeatureMeta } from '@perennial/feature-kit/define';
 import { featuresFolder, featuresWith } from './registries.ts';
 
-/** One export of the file of this name, by feature. */
-export const loadAll = <T>(root: string, file: string, name: string = file): Promise<[string, T][]> =>
+type Exports<T> = Partial<Record<string, T>>;
+
+/** The exports of the file of this name, by feature. */
+export const importAll = <T>(root: string, file: string): Promise<[string, Exports<T>][]> =>
   Promise.all(
-    featuresWith(root, file).map(async (feature): Promise<[string, T]> => {
-      const path = join(root, featuresFolder, feature, `${file}.ts`);
-      const value: T | undefined = (await import(pathToFileURL(path).href))[name];
-      if (value === undefined) throw new Error(`${feature}/${file}.ts must export \`${name}\``);
-      return [feature, value];
-    }),
+    featuresWith(root, file).map(
+      async (feature): Promise<[string, Exports<T>]> => [
+        feature,
+        await import(pathToFileURL(join(root, featuresFolder, feature, `${file}.ts`)).href),
+      ],
+    ),
   );
+
+/** The export that is named after its file. */
+const loadAll = async <T>(root: string, file: string): Promise<[string, T][]> =>
+  (await importAll<T>(root, file)).map(([feature, { [file]: value }]) => {
+    if (value === undefined) throw new Error(`${feature}/${file}.ts has no export named ${file}`);
+    return [feature, value];
+  });
 
 /** @throws Error if two features declare the same key. */
 export const merged = <From, T>(

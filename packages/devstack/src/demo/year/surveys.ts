@@ -1,10 +1,12 @@
 /** Acme's satisfaction surveys of one year, with one low score and its follow-up. */
-import { dayAt, dayMs } from '@perennial/domain/time/china';
+
+import { dayMs } from '@perennial/domain/calendar/dates';
+import { dayAt } from '@perennial/domain/time/china';
 import { answerSurvey } from '@perennial/features/survey/actions/answer';
 import { openSurvey } from '@perennial/features/survey/actions/open';
 import { closeSurvey } from '@perennial/features/survey/actions/sweep';
+import { surveyMessages } from '@perennial/features/survey/messages';
 import { type Survey, surveyDefaults } from '@perennial/features/survey/rules';
-import { surveyMessages } from '@perennial/messages/survey';
 import type { YearSeed } from './past.ts';
 import { actingAs } from './training.ts';
 

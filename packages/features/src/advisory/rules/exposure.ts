@@ -1,5 +1,5 @@
 /** Vulnerabilities, and the patch deadlines of the sites that they affect. */
-import { dayMs } from '../../backup-policy/rules/status.ts';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { SecuritySettings } from '../../security-review/model.ts';
 import type { Advisory, Exposure } from '../records.ts';
 import type { Verdict } from './match.ts';

@@ -1,8 +1,8 @@
 /** Advisories in the Open Source Vulnerability format: https://ossf.github.io/osv-schema/. Unknown fields are dropped. */
 
 import { rule } from '@perennial/domain/input/rule';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { z } from 'zod';
-import { isoInstant } from '../../backup-policy/model.ts';
 import { severityOf } from './rating.ts';
 import { worstSeverity } from './severity.ts';
 

@@ -1,4 +1,5 @@
 import type { Alert } from '@perennial/domain/alert/schema';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import { shorten } from '@perennial/domain/text/rules';
 import { alertsRefusedText } from '@perennial/i18n/alert';
@@ -10,7 +11,6 @@ import { fireAlerts } from './fire.ts';
 
 type Request = Omit<Batch, 'site' | 'report'>;
 
-const dayMs = 86_400_000;
 const running = new Map<string, Promise<unknown>>();
 
 /** Requests for one site run one after another, so that each sees the storm that the others have begun. */

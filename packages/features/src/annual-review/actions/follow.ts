@@ -6,12 +6,12 @@ import { type Job, type JobProgress, jobDone } from '@perennial/domain/backgroun
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { decidingSignature, followGate } from '@perennial/feature-kit/gate/follow';
-import { annualMessages, annualWords } from '@perennial/messages/annual-review';
 import type { Locale } from '@perennial/messages/translate';
 import { notify } from '@perennial/store/delivery/notify';
 import { everyItem } from '@perennial/store/every-item';
 import type { ApprovalDraft, Delivery } from '@perennial/store/ports';
 import type { UseCaseDeps } from '../../deps.ts';
+import { annualMessages, annualWords } from '../messages.ts';
 import { draftContract } from '../rules/renewal.ts';
 import { type AnnualReview, annualReviewSubject, reportOf, type Signer } from '../rules.ts';
 import { sourceOf } from './submit.ts';

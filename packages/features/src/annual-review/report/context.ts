@@ -1,7 +1,7 @@
 import type { Column, Section } from '@perennial/documents/page/model';
 import { formatter } from '@perennial/documents/quarterly-report/format';
-import { annualMessages } from '@perennial/messages/annual-review';
 import type { Locale } from '@perennial/messages/translate';
+import { annualMessages } from '../messages.ts';
 import type { AnnualReport } from '../rules.ts';
 
 /** The quarterly report's formatter, with the annual review's own texts as `a`. */

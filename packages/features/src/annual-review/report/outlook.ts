@@ -2,10 +2,10 @@
 
 import type { Block, Cell } from '@perennial/documents/page/model';
 import { tableOr } from '@perennial/documents/quarterly-report/blocks';
-import { targetText } from '@perennial/i18n/what-if';
 import { label } from '@perennial/messages/labels';
 import type { Benefit, CostBenefit, ValueLine } from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
+import { targetText } from './what-if.ts';
 
 const basisOf = (
   { kind }: ValueLine,

@@ -6,7 +6,7 @@ import { attainmentSection } from '@perennial/documents/quarterly-report/promise
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import { coveredCell } from '@perennial/i18n/coverage';
-import { problemMessages } from '@perennial/messages/problem';
+import { problemMessages } from '../../problem/messages.ts';
 import { type Measure, type PeriodFigures, periodMetrics } from '../rules.ts';
 import { type AnnualFormatter, numeric, type SectionOf } from './context.ts';
 

@@ -3,14 +3,14 @@ import { type Article, currentOf } from '@perennial/domain/article/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { article as en } from '@perennial/messages/en/records/article';
-import { translator } from '@perennial/messages/translate';
+import { defineMessages } from '@perennial/messages/translate';
 import { article as zhCN } from '@perennial/messages/zh-CN/records/article';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
-const messages = translator(en, zhCN);
+const messages = defineMessages(en, zhCN);
 
 type Occasion = 'submitted' | 'returned' | 'due' | 'flagged';
 

@@ -4,10 +4,10 @@ import { dayMs } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { assessmentMessages } from '@perennial/messages/assessment';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { UseCaseDeps } from '../../deps.ts';
+import { assessmentMessages } from '../messages.ts';
 import type { DecisionRequest } from '../model.ts';
 import { type Assessment, decisionOn } from '../rules.ts';
 

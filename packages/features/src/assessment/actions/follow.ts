@@ -4,12 +4,12 @@ import { type Job, type JobProgress, jobDone } from '@perennial/domain/backgroun
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
-import { assessmentMessages } from '@perennial/messages/assessment';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import { notify } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
 import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
+import { assessmentMessages } from '../messages.ts';
 import { assessmentText } from '../rules/report.ts';
 import { type Assessment, assessmentSubject } from '../rules.ts';
 import { openActions } from './decide.ts';

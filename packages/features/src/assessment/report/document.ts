@@ -1,7 +1,7 @@
 import type { Block, Cell, PrintedDocument, Rich } from '@perennial/documents/page/model';
 import { localDate } from '@perennial/domain/contract/local-date';
-import { assessmentMessages, figureText } from '@perennial/messages/assessment';
 import type { Locale } from '@perennial/messages/translate';
+import { assessmentMessages, figureText } from '../messages.ts';
 import { type Assessment, type Finding, figuresOf, paybackMonths, siteFigures, totalsOf } from '../rules.ts';
 
 const tones = { good: 'good', fair: 'open', poor: 'bad', low: 'good', medium: 'open', high: 'bad' } as const;

@@ -1,7 +1,6 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import type { BackupPolicy } from '../records.ts';
-
-export const dayMs = 86_400_000;
 
 /** `passedAt`: when the site's last drill that passed ended. */
 export const drillDueAt = ({ settings, openedAt }: BackupPolicy, passedAt = openedAt): number =>

@@ -2,15 +2,8 @@
 import { type Job, type JobProgress, jobDone } from '@perennial/domain/background/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { dataCsv } from '@perennial/domain/text/csv';
-import {
-  type BiText,
-  biMessages,
-  chartTitle,
-  figureNotes,
-  filtersText,
-  valueText,
-} from '@perennial/messages/bi';
 import { notify } from '@perennial/store/delivery/notify';
+import { type BiText, biMessages, chartTitle, figureNotes, filtersText, valueText } from '../messages.ts';
 import { resultCells, resultRows } from '../rules/table.ts';
 import { nextDelivery } from '../rules/timetable.ts';
 import {

@@ -2,6 +2,7 @@ import { invalidField, notFound } from '@perennial/domain/errors';
 import { closed } from '@perennial/domain/input/closed';
 import { registerId } from '@perennial/domain/register/id';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { requestKey } from '@perennial/feature-kit/http/request-key';
 import { msg } from '@perennial/messages/message';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -22,7 +23,7 @@ import { saveReport, sendDashboard } from '../actions/deliver.ts';
 import { findSite, queryMetrics } from '../actions/query.ts';
 import { dashboardBody, dashboardChange, reportBody } from '../model.ts';
 import type { Dashboard } from '../rules.ts';
-import { biDeps, requestKey, tag } from './deps.ts';
+import { biDeps, tag } from './deps.ts';
 import { dashboardSchema, reportSchema, reportSummarySchema } from './responses.ts';
 
 const listQuery = closed({

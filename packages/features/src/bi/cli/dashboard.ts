@@ -6,7 +6,7 @@ import { choice, integer } from '@perennial/cli-kit/options/common';
 import { formatTime, paragraphs } from '@perennial/cli-kit/output/format';
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Dashboard, MetricResults } from '@perennial/client/client';
-import { chartTitle, figureNotes, valueText } from '@perennial/messages/bi';
+import { chartTitle, figureNotes, valueText } from '../messages.ts';
 import { templateIds } from '../rules/templates.ts';
 import { cadences, metricOf, sharings } from '../rules.ts';
 import { filterOption, words } from './shared.ts';

@@ -4,7 +4,7 @@ import { saveFile } from '@perennial/cli-kit/files/write';
 import { targetOf } from '@perennial/cli-kit/http/api';
 import { open } from '@perennial/cli-kit/http/send';
 import { locale } from '@perennial/cli-kit/language';
-import { type BiText, biMessages } from '@perennial/messages/bi';
+import { type BiText, biMessages } from '../messages.ts';
 import { dimensions, type Filters } from '../rules.ts';
 
 export const words = (): BiText => biMessages(locale());

@@ -2,6 +2,7 @@
 
 import type { Block, Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
 import { localAt } from '@perennial/domain/calendar/zone';
+import type { Locale } from '@perennial/messages/translate';
 import {
   type BiText,
   biMessages,
@@ -11,8 +12,7 @@ import {
   sumText,
   targetText,
   valueText,
-} from '@perennial/messages/bi';
-import type { Locale } from '@perennial/messages/translate';
+} from '../messages.ts';
 import { biLimits, type Chart, type DashboardReport, type Figure, meetsTarget, metricOf } from '../rules.ts';
 
 const barsShown = 24;

@@ -1,9 +1,9 @@
 /** A dashboard's report as a workbook: an overview, and one sheet for each chart. */
 
 import { heading, percent, text } from '@perennial/feature-kit/report/cells';
-import { biMessages, chartTitle } from '@perennial/messages/bi';
 import type { Locale } from '@perennial/messages/translate';
 import type { Cell, SheetData } from 'write-excel-file/node';
+import { biMessages, chartTitle } from '../messages.ts';
 import { biLimits, type DashboardReport, type ErpMetricId, type Measure, metricOf } from '../rules.ts';
 import { chartsOf, factsOf, notesOf } from './document.ts';
 

@@ -2,7 +2,7 @@
 
 import { metrics } from '@perennial/domain/metrics/dictionary';
 import { metricIds, type Words } from '@perennial/domain/metrics/rules';
-import { inBoth } from '@perennial/messages/bi';
+import { inBoth } from '../messages.ts';
 import { type Dimension, erpMetricIds, metricOf } from '../rules.ts';
 
 export type CatalogueEntry = Record<'name' | 'definition' | 'formula', Words> & {

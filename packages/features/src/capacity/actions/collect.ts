@@ -1,12 +1,12 @@
 /** Collects capacity samples from sites. */
 
+import { databaseSize } from '@perennial/domain/probe/built-in-queries';
 import type { CheckRequest, Probe, ProbeResult } from '@perennial/domain/probe/rules';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
-import { runInDialect } from '../../health-check/actions/dialect.ts';
-import { databaseSize } from '../../health-check/rules/queries.ts';
+import { runInDialect } from '../../product/actions/dialect.ts';
 import type { Store } from '../../store.ts';
 import { dayAt, mergeSamples, sampleIn } from '../rules/samples.ts';
 import { changeSeries, followForecast } from './series.ts';

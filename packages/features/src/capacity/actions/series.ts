@@ -4,12 +4,13 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Site } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { inBothLanguages } from '@perennial/messages/health-check';
 import { msg } from '@perennial/messages/message';
+import { inBothLanguages } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
 import { moduleOf } from '../../ticket/actions/module-of.ts';
 import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { capacityMessages } from '../messages.ts';
 import { forecast } from '../rules/forecast.ts';
 import { isResize } from '../rules/jumps.ts';
 import { dayAt } from '../rules/samples.ts';
@@ -71,11 +72,14 @@ const openAlarm = async (
   const percent = Math.floor((100 * (found.peak ?? 0)) / (found.limit ?? Infinity));
   const words = { site, resource, value, limit, date, earliest, latest, percent };
   const request = {
-    title: inBothLanguages(' / ', (t) => t(`alarm.${state}.title`, words)).slice(0, 200),
-    description: inBothLanguages('\n\n', (t) => t(`alarm.${state}.text`, words)),
+    title: inBothLanguages(capacityMessages, ' / ', (t) => t(`alarm.${state}.title`, words)).slice(0, 200),
+    description: inBothLanguages(capacityMessages, '\n\n', (t) => t(`alarm.${state}.text`, words)),
     ...({ type: 'alert', channel: 'alert', impact: 'user', urgency: 'normal' } as const),
     ...(state === 'full' &&
-      ({ level: 'P2', levelReason: inBothLanguages(' / ', (t) => t('note.full')) } as const)),
+      ({
+        level: 'P2',
+        levelReason: inBothLanguages(capacityMessages, ' / ', (t) => t('note.full')),
+      } as const)),
     module: await moduleOf(deps.store, scope, site),
     // `run` leaves out the SLA clocks: the customer has reported nothing.
     site,
@@ -105,7 +109,7 @@ const nextAlarm = async (
   const isFar =
     !isDue(found, today, 2 * leadDays) && (found.state === 'growing' || today - alarm.day > leadDays);
   if (!isCleaned && !isFar && !isResize(alarm.limit, limit)) return alarm;
-  const reason = inBothLanguages(' / ', (t) => t('alarm.ended'));
+  const reason = inBothLanguages(capacityMessages, ' / ', (t) => t('alarm.ended'));
   await endSystemTicket(deps, scope, alarm.ticket, { id: `capacity-ended/${alarm.ticket}`, reason });
   return undefined;
 };

@@ -5,11 +5,11 @@ import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
-import { healthCheckMessages } from '@perennial/messages/health-check';
 import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import type { Draw } from '@perennial/store/entitlement/draws';
 import type { UseCaseDeps } from '../../deps.ts';
+import { customizationMessages } from '../messages.ts';
 import { type Customization, customizationSubject } from '../rules.ts';
 
 type Deps = Pick<UseCaseDeps, 'store' | 'now' | 'wake'>;
@@ -100,7 +100,7 @@ const followPart = async (
   const submitted = record[part];
   if (!submitted || !estimate) return;
   const words = { no, title, site, hours: submitted.hours, note: submitted.note, dueOn: estimate.dueOn };
-  const textIn = (locale: Locale): string => healthCheckMessages(locale)(`statement.${part}`, words);
+  const textIn = (locale: Locale): string => customizationMessages(locale)(`statement.${part}`, words);
   const draft = (): ApprovalDraft => ({
     tenant,
     customer,

@@ -6,7 +6,6 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { formatDeadline } from '@perennial/i18n/format';
 import { chatMessages } from '@perennial/messages/chat';
-import { diagnosisMessages } from '@perennial/messages/diagnosis';
 import { label } from '@perennial/messages/labels';
 import { msg } from '@perennial/messages/message';
 import type { Locale } from '@perennial/messages/translate';
@@ -14,6 +13,7 @@ import type { IntakeDeps } from '../../api-deps.ts';
 import { receiveInbound } from '../../inbound/actions/receive.ts';
 import { senderOf } from '../../people/actions/sender-of.ts';
 import { placeOf } from '../../ticket/actions/gather-context.ts';
+import { diagnosisMessages } from '../messages.ts';
 
 type Request = { severity: Severity; text?: string | undefined; locale: Locale; at: number };
 

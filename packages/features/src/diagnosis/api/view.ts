@@ -8,7 +8,6 @@ import {
 } from '@perennial/domain/diagnosis/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { checkKinds, faultClasses, levels, ticketStates } from '@perennial/domain/ticket/rules';
-import { diagnosisMessages } from '@perennial/messages/diagnosis';
 import { locales } from '@perennial/messages/translate';
 import { instant, model } from '@perennial/service-kit/response';
 import { toResponse } from '@perennial/service-kit/to-response';
@@ -17,6 +16,7 @@ import { findAnswer, publicArticles } from '../../chat/actions/find-answer.ts';
 import { vendorScope } from '../../inbound/actions/deps.ts';
 import { statusOf } from '../../inbound/actions/status.ts';
 import type { Store } from '../../store.ts';
+import { diagnosisMessages } from '../messages.ts';
 
 export const diagnosisSchema = model('Diagnosis', {
   id: z.string(),

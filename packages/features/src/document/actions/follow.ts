@@ -2,14 +2,14 @@
 import { policies } from '@perennial/domain/approval/policies';
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { followGate } from '@perennial/feature-kit/gate/follow';
-import { trainingMessages } from '@perennial/messages/training';
 import type { Locale } from '@perennial/messages/translate';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import { nameOf } from '../../people/actions/name-of.ts';
 import type { TrainingDeps } from '../../training/actions/deps.ts';
-import { vendorOf } from '../../training/queries/facts.ts';
+import { trainingMessages } from '../../training/messages.ts';
 import { textOf } from '../queries/content.ts';
 import { asOf, giveBack, withSubmission } from '../rules/steps.ts';
 import { type ControlledDocument, latestOf, revisionSubject, type Submission } from '../rules.ts';

@@ -1,4 +1,5 @@
 import { notFound } from '@perennial/domain/errors';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { disposition } from '@perennial/feature-kit/http/disposition';
 import { msg } from '@perennial/messages/message';
 import { list } from '@perennial/service-kit/response';
@@ -6,7 +7,6 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { recordSchema } from '../../training/api/index.ts';
-import { vendorOf } from '../../training/queries/facts.ts';
 import { visibilityOf } from '../../training/queries/visible.ts';
 import { confirmReading } from '../actions/confirm.ts';
 import { readingBody } from '../model.ts';

@@ -2,9 +2,10 @@
 
 import { notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
-import { type TrainingStore, vendorOf } from '../../training/queries/facts.ts';
+import type { TrainingStore } from '../../training/queries/facts.ts';
 import { visibilityOf } from '../../training/queries/visible.ts';
 import { asOf } from '../rules/steps.ts';
 import type { ControlledDocument, DocumentRevision } from '../rules.ts';

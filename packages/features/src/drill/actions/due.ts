@@ -1,9 +1,10 @@
 /** Requests the drills that are due, and escalates the overdue ones. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { DomainError } from '@perennial/domain/errors';
 import type { BackupPolicy } from '../../backup-policy/records.ts';
-import { dayMs, drillDueAt } from '../../backup-policy/rules/status.ts';
+import { drillDueAt } from '../../backup-policy/rules/status.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endFindingTicket, openFindingTicket, systemScope } from '../../protection/actions/ticket.ts';
 import { requestDrill } from './request.ts';

@@ -4,8 +4,8 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import { formatDuration } from '@perennial/i18n/duration';
 import { labelOrId } from '@perennial/messages/labels';
-import { recoveryTexts } from '@perennial/messages/protection';
 import type { Locale } from '@perennial/messages/translate';
+import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
 import type { Outcome } from '../rules.ts';
 

@@ -4,8 +4,8 @@ import { closed } from '@perennial/domain/input/closed';
 import { rule } from '@perennial/domain/input/rule';
 import { text } from '@perennial/domain/record/schema';
 import { ticketNumber } from '@perennial/domain/ticket/schema';
+import { isoInstant } from '@perennial/domain/time/schema';
 import { z } from 'zod';
-import { isoInstant } from '../../backup-policy/model.ts';
 import type { DrillFinding, DrillResult, Targets } from '../rules.ts';
 
 export const manualDrillBody = closed({

@@ -3,9 +3,10 @@ import { closed } from '@perennial/domain/input/closed';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { policyShape } from '../../backup-policy/model.ts';
+import { missingSettings } from '../../backup-policy/rules/drill-settings.ts';
 import { productFile } from '../../product/model.ts';
 import { drillChecks } from './checks.ts';
-import { missingSettings, planOf, withoutIncludes } from './plan.ts';
+import { planOf, withoutIncludes } from './plan.ts';
 
 const site = { id: 'plant', timeZone: 'UTC' };
 const checks = [{ id: 'lots', name: 'Lots', query: 'SELECT true' }];

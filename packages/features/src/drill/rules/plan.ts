@@ -1,29 +1,9 @@
 /** Combines a site's drill settings with the defaults of its product. */
-import type { DrillSettings, PolicySettings } from '../../backup-policy/model.ts';
+import type { PolicySettings } from '../../backup-policy/model.ts';
+import { withDefaults } from '../../backup-policy/rules/drill-settings.ts';
 import type { ProductFile } from '../../product/model.ts';
 import { dataOf } from '../../product/rules/site.ts';
 import type { ScriptedPlan } from '../records.ts';
-
-/** A policy that names a stanza and no `restore` uses pgBackRest, whatever its product says. */
-const withDefaults = (
-  drill: DrillSettings,
-  stanza: string | undefined,
-  product: ProductFile | undefined,
-): DrillSettings => {
-  const { restore: inherited = product?.engine && ({ kind: 'built-in' } as const), ...defaults } =
-    product?.drill ?? {};
-  return { ...defaults, ...(stanza === undefined && inherited && { restore: inherited }), ...drill };
-};
-
-/** The JSON pointers of what a pgBackRest drill needs and lacks. */
-export const missingSettings = ({ drill, stanza }: PolicySettings, product?: ProductFile): string[] => {
-  const settings = drill && withDefaults(drill, stanza, product);
-  if (!settings || settings.restore) return [];
-  const missing = (['binaries', 'database', 'heartbeat', 'checks'] as const).filter(
-    (name) => !settings[name],
-  );
-  return [...(stanza === undefined ? ['/stanza'] : []), ...missing.map((name) => `/drill/${name}`)];
-};
 
 /** Returns undefined if the settings are absent or incomplete. */
 export const planOf = (

@@ -2,10 +2,10 @@ import { invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { formatDeadline } from '@perennial/i18n/format';
-import { fieldWorkMessages } from '@perennial/messages/field-work';
 import { msg } from '@perennial/messages/message';
 import { nameOf } from '../../people/actions/name-of.ts';
 import type { Store } from '../../store.ts';
+import { fieldWorkMessages } from '../messages.ts';
 import type { StepContext } from '../rules/step.ts';
 
 /** Customers may know the name of their engineer, but cannot read the register that has it. */

@@ -2,8 +2,8 @@
 
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { type Actor, type KeyRef, systemActor } from '@perennial/domain/scope/rules';
-import type { FieldWorkTranslate } from '@perennial/messages/field-work';
 import { msg } from '@perennial/messages/message';
+import type { FieldWorkTranslate } from '../messages.ts';
 import { type FieldWork, maxWorkMs, type TicketCommand } from '../rules.ts';
 
 export type StepContext = {

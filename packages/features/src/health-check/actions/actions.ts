@@ -3,13 +3,14 @@
 import { localDate } from '@perennial/domain/contract/local-date';
 import { invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { inBothLanguages, itemName, resultText } from '@perennial/messages/health-check';
 import { msg } from '@perennial/messages/message';
+import { inBothLanguages } from '@perennial/messages/translate';
 import { dayMs } from '../../capacity/rules.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { findPerson, nameOf } from '../../people/actions/name-of.ts';
 import { moduleOf } from '../../ticket/actions/module-of.ts';
 import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import type { ActionRequest } from '../model.ts';
 import type { FindingAction, HealthCheck } from '../rules.ts';
 import { monitoringOf } from './evidence.ts';
@@ -44,9 +45,9 @@ export const actOnFinding = async (
   const isSame = (one: FindingAction): boolean => one.site === site && one.item === id && one.kind === kind;
   if (check.actions.some(isSame)) return check;
 
-  const title = `${at.name}: ${request.what ?? inBothLanguages(' / ', (_, locale) => itemName(item, locale))}`;
+  const title = `${at.name}: ${request.what ?? inBothLanguages(healthCheckMessages, ' / ', (_, locale) => itemName(item, locale))}`;
   const finding = [
-    `${no}: ${inBothLanguages(' / ', (_, locale) => resultText(item, locale))}`,
+    `${no}: ${inBothLanguages(healthCheckMessages, ' / ', (_, locale) => resultText(item, locale))}`,
     ...item.evidence,
   ].join('\n');
   const beforeMs =

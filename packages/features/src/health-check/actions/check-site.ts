@@ -2,10 +2,12 @@
 
 import { localDate } from '@perennial/domain/contract/local-date';
 import { siteVersions } from '@perennial/domain/fleet/versions';
+import { builtInOf, slowQueries } from '@perennial/domain/probe/built-in-queries';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
 import { collectAt, type ProbingDeps } from '../../capacity/actions/collect.ts';
 import { kindOf } from '../../capacity/rules.ts';
+import { runInDialect } from '../../product/actions/dialect.ts';
 import { productOfSite } from '../../product/queries/of-site.ts';
 import { checklistWith } from '../../product/rules/defaults.ts';
 import { backupHealth } from '../../protection/queries/figures.ts';
@@ -22,10 +24,8 @@ import {
   judgeVersions,
   type Verdict,
 } from '../rules/judge.ts';
-import { builtInOf, slowQueries } from '../rules/queries.ts';
 import { judgeSlowQueries } from '../rules/slow-queries.ts';
 import type { ChecklistItem, HealthCheck, ItemResult, SiteResult } from '../rules.ts';
-import { runInDialect } from './dialect.ts';
 import { monitoringOf } from './evidence.ts';
 
 export const checkSite = async (

@@ -1,9 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
-import { healthCheckMessages, itemName, resultText } from '@perennial/messages/health-check';
 import { notify, type Recipient } from '@perennial/store/delivery/notify';
 import type { Delivery } from '@perennial/store/delivery/port';
 import { everyItem } from '@perennial/store/every-item';
 import type { UseCaseDeps } from '../../deps.ts';
+import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import { countOutcomes, type HealthCheck } from '../rules.ts';
 
 /** The signed report's findings and its link, for the customer's owners and contacts. */

@@ -5,9 +5,9 @@ import { type Job, type JobProgress, jobDone } from '@perennial/domain/backgroun
 import { textHash } from '@perennial/domain/hash/text';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type Decision, followGate } from '@perennial/feature-kit/gate/follow';
-import { healthCheckMessages } from '@perennial/messages/health-check';
 import type { ApprovalDraft } from '@perennial/store/approval/port';
 import type { ProbingDeps } from '../../capacity/actions/collect.ts';
+import { healthCheckMessages } from '../messages.ts';
 import { reportText } from '../rules/report.ts';
 import { countOutcomes, type HealthCheck, healthCheckSubject } from '../rules.ts';
 import { measureFinishedTunings } from './actions.ts';

@@ -1,8 +1,8 @@
 import type { Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
 import { tableOr } from '@perennial/documents/quarterly-report/blocks';
 import { formatter } from '@perennial/documents/quarterly-report/format';
-import { healthCheckMessages, itemName, resultText } from '@perennial/messages/health-check';
 import type { Locale } from '@perennial/messages/translate';
+import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import { countOutcomes, type HealthCheck, type ItemResult, outcomes } from '../rules.ts';
 
 const tones = {

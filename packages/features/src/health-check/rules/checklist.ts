@@ -1,8 +1,13 @@
 /** The default checklist. At a MySQL site, `inDialect` replaces its queries. */
 
+import {
+  failedJobs,
+  longTransactions,
+  slowQueries,
+  tableSizes,
+} from '@perennial/domain/probe/built-in-queries';
 import type { Probe } from '@perennial/domain/probe/rules';
 import type { ChecklistItem, PlanSettings } from '../rules.ts';
-import { failedJobs, longTransactions, slowQueries, tableSizes } from './queries.ts';
 
 export const defaultChecklist: ChecklistItem[] = [
   { id: 'availability', kind: 'availability' },

@@ -1,5 +1,5 @@
-import { resultText } from '@perennial/messages/health-check';
 import { expect, test } from 'vitest';
+import { resultText } from '../messages.ts';
 import { judgeAvailability, judgeResponseTime } from './judge.ts';
 import { judgeSlowQueries } from './slow-queries.ts';
 

@@ -1,8 +1,9 @@
 /** A database's statement counters are cumulative, so the mean of a period comes from the difference between two checks. */
+
+import { minCalls } from '@perennial/domain/probe/built-in-queries';
 import type { ProbeResult } from '@perennial/domain/probe/rules';
 import type { ChecklistItem } from '../rules.ts';
 import { inconclusive, judgeProbe, type Verdict, within } from './judge.ts';
-import { minCalls } from './queries.ts';
 
 export const judgeSlowQueries = (
   item: ChecklistItem,

@@ -1,5 +1,6 @@
 /** Carries out the decision about one stored message, and records the outcome. Safe to repeat. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError } from '@perennial/domain/errors';
 import {
   type InboundMessage,
@@ -24,8 +25,6 @@ import { appendTo, openFrom } from './to-ticket.ts';
 import { urgencyOf } from './urgency.ts';
 
 type Done = InboundResult & { answers?: Delivery[] };
-
-const dayMs = 86_400_000;
 
 const outcomes = { open: 'opened', append: 'appended', status: 'answered', converse: 'answered' } as const;
 

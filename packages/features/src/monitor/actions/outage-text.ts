@@ -4,8 +4,8 @@ import type { Monitor, Outage } from '@perennial/domain/availability/rules';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import type { Interface, Site } from '@perennial/domain/register/schema';
 import { oneLine, shorten } from '@perennial/domain/text/rules';
-import { outageMessages } from '@perennial/messages/outage';
 import type { Locale } from '@perennial/messages/translate';
+import { outageMessages } from '../messages.ts';
 import { ancestorsOf } from '../rules/dependencies.ts';
 import { stateNow } from '../rules/track.ts';
 

@@ -1,6 +1,7 @@
 /** What customers see too: availability and current status. Probes and their evidence are left out. */
 import { coversPeriod, narrowedTo } from '@perennial/domain/access/period';
 import type { Monitor, MonitorState, Outage } from '@perennial/domain/availability/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { instantOf, localAt } from '@perennial/domain/calendar/zone';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { registerId } from '@perennial/domain/register/id';
@@ -14,7 +15,6 @@ import { availabilityOf, clip, overlay } from '../rules/intervals.ts';
 import { currentState, maintenanceIn, rangeOf, rangeQuery, siteOf, tag } from './read.ts';
 import { availabilityList, siteAvailabilitySchema, statusSchema } from './responses.ts';
 
-const dayMs = 86_400_000;
 const listQuery = rangeQuery.extend({ customer: registerId.optional() });
 
 const named = ({ id, name, customer }: Site) => ({ site: id, name, customer });

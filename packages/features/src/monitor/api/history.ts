@@ -1,4 +1,5 @@
 import { monitorLimits, type Sample } from '@perennial/domain/availability/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { route } from '@perennial/service-kit/route';
 import type { RollUp } from '@perennial/store/availability/row';
@@ -7,7 +8,6 @@ import { asMaintenance, availabilityOf, intervalsOf, overlay } from '../rules/in
 import { maintenanceIn, monitorAt, rangeOf, rangeQuery, tag } from './read.ts';
 import { historySchema } from './responses.ts';
 
-const dayMs = 86_400_000;
 const maxPoints = 360;
 
 const mean = (numbers: readonly number[]) =>

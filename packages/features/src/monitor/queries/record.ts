@@ -5,6 +5,7 @@ import {
   monitorLimits,
   type Sample,
 } from '@perennial/domain/availability/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { type MonitorRow, partKey, partsFrom } from '@perennial/store/availability/row';
 import type { Collections, Rows } from '@perennial/store/core/collections';
 import type { StoreContext } from '@perennial/store/core/context';
@@ -30,8 +31,6 @@ type Writes = {
     | 'monitorStates'
     | 'monitoredSites']: mongo.AnyBulkWriteOperation<Rows[N]>[];
 };
-
-const dayMs = 86_400_000;
 
 /** MongoDB expires rows by the real clock, whatever the store's. */
 const after = (ms: number): Date => new Date(Date.now() + ms);

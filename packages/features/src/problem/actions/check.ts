@@ -1,12 +1,12 @@
 /** Checks whether the incidents of a resolved problem have stopped. */
 
 import type { Scope } from '@perennial/domain/scope/rules';
-import { problemMessages } from '@perennial/messages/problem';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
 import { availabilityAt } from '../../monitor/queries/availability.ts';
 import { availabilityOf } from '../../monitor/rules/intervals.ts';
+import { problemMessages } from '../messages.ts';
 import { doubtOf, type Exposure, recurrencesOf } from '../rules/detect.ts';
 import { settled, withIncidents } from '../rules/steps.ts';
 import { type EffectCheck, type Incident, type Problem, problemLimits } from '../rules.ts';

@@ -2,11 +2,11 @@
 import { takeArticleStep } from '@perennial/domain/article/steps';
 import { invalidField, refusedBy } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
-import { problemMessages } from '@perennial/messages/problem';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Routes } from '../../api-deps.ts';
 import { articleMail } from '../../article/actions/notify.ts';
+import { problemMessages } from '../messages.ts';
 import { problemBodies as bodies } from '../model.ts';
 import { requireNoOtherCustomer, requireStaff } from './guards.ts';
 import { addStepRoute } from './step-route.ts';

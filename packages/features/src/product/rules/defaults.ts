@@ -1,10 +1,10 @@
 /** What monitors, health checks, security reviews and dashboards take from a product file. */
 
 import type { MonitorTemplate } from '@perennial/domain/availability/rules';
+import { inDialect } from '@perennial/domain/probe/built-in-queries';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { MappingFile, MetricMapping } from '../../bi/rules.ts';
 import { defaultChecklist } from '../../health-check/rules/checklist.ts';
-import { inDialect } from '../../health-check/rules/queries.ts';
 import type { ChecklistItem } from '../../health-check/rules.ts';
 import { withDefaults } from '../../monitor/model.ts';
 import type { SecuritySettings } from '../../security-review/model.ts';

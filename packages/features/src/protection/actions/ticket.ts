@@ -1,15 +1,15 @@
 /** The tickets of backups, drills, security reviews and advisories. Their texts are in both languages. */
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { Level } from '@perennial/domain/ticket/rules';
-import { protection as en } from '@perennial/messages/en/mail/protection';
-import { type Translate, translator } from '@perennial/messages/translate';
-import { protection as zhCN } from '@perennial/messages/zh-CN/mail/protection';
+import { defineMessages, type Translate } from '@perennial/messages/translate';
 import type { UseCaseDeps } from '../../deps.ts';
 import { endSystemTicket } from '../../ticket/actions/end-system-ticket.ts';
 import { moduleOf } from '../../ticket/actions/module-of.ts';
 import { openTicket } from '../../ticket/actions/open-ticket.ts';
+import { mail as en } from '../messages/en.ts';
+import { mail as zhCN } from '../messages/zh-CN.ts';
 
-export const protectionTexts = translator(en, zhCN);
+export const protectionTexts = defineMessages(en, zhCN);
 
 export type Text = (t: Translate<typeof en>) => string;
 

@@ -3,7 +3,7 @@ import { labelOf, type StandardRecord, type StandardType, textOf } from '@perenn
 import { needsReminder } from '@perennial/domain/record/lifecycle';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { reminder as en } from '@perennial/messages/en/records/reminder';
-import { type Locale, translator } from '@perennial/messages/translate';
+import { defineMessages, type Locale } from '@perennial/messages/translate';
 import { reminder as zhCN } from '@perennial/messages/zh-CN/records/reminder';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
@@ -11,7 +11,7 @@ import { standardTypes } from '../../record-types.ts';
 import { standardRepository } from '../../store.ts';
 import type { ReminderDeps } from './deps.ts';
 
-const messages = translator(en, zhCN);
+const messages = defineMessages(en, zhCN);
 
 const reminderText = (
   type: StandardType,

@@ -6,8 +6,6 @@ import type { Store } from '../../store.ts';
 
 export type Schedule = { rota: Rota; shifts: Shift[]; gaps: Gap[]; people: Map<string, Person> };
 
-export const dayMs = 86_400_000;
-
 /** Of all the vendor's rotas. */
 export const schedules = async (
   { registers }: Pick<Store, 'registers'>,

@@ -1,11 +1,13 @@
 /** Mails the leads about a gap in a rota two weeks before it, and again a day before. */
+
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { formatDeadline } from '@perennial/i18n/format';
 import { mailMessages } from '@perennial/messages/mail';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { Store } from '../../store.ts';
-import { dayMs, schedules } from './schedule.ts';
+import { schedules } from './schedule.ts';
 
 type Deps = { store: Pick<Store, 'calendars' | 'deliveries' | 'registers'>; now: () => number };
 

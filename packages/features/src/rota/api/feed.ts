@@ -3,6 +3,7 @@
  * which can call nothing, and so is audited, listed and revoked like any other.
  */
 import { randomBytes } from 'node:crypto';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError, notFound } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
@@ -13,7 +14,7 @@ import { declareRoute } from '@perennial/service-kit/may-declare';
 import { route } from '@perennial/service-kit/route';
 import ICAL from 'ical.js';
 import type { Routes } from '../../api-deps.ts';
-import { dayMs, type Schedule, schedules } from '../actions/schedule.ts';
+import { type Schedule, schedules } from '../actions/schedule.ts';
 import { feedSchema } from './responses.ts';
 
 const feedPath = '/hooks/on-call/:token/:file';

@@ -1,4 +1,5 @@
 import { may } from '@perennial/domain/access/policy';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { notFound } from '@perennial/domain/errors';
 import { reasonText } from '@perennial/domain/reason/schema';
 import { addOverride, type Changer, endOverride, period, swapShifts } from '@perennial/domain/rota/overrides';
@@ -10,7 +11,7 @@ import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { changeRota, type RotaChange } from '../actions/change.ts';
-import { dayMs, schedules } from '../actions/schedule.ts';
+import { schedules } from '../actions/schedule.ts';
 import { scheduleSchema } from './responses.ts';
 
 const usualDays = 42;

@@ -1,5 +1,5 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dayMs } from '../../backup-policy/rules/status.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { systemScope } from '../../protection/actions/ticket.ts';
 import type { SecurityPolicy, SecurityReview } from '../records.ts';

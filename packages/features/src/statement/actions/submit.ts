@@ -2,12 +2,12 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import { DomainError } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { dateAt } from '@perennial/domain/time/dates';
-import { accountMessages } from '@perennial/messages/account';
 import { msg } from '@perennial/messages/message';
 import { moneyText } from '@perennial/messages/money';
 import type { Locale } from '@perennial/messages/translate';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../../deps.ts';
+import { accountMessages } from '../messages.ts';
 import type { LoadedStatement } from '../model.ts';
 import { confirmationOf, loadSubmitted, statementOf } from '../queries/read.ts';
 

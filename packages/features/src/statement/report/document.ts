@@ -1,7 +1,7 @@
 import type { Cell, Column, PrintedDocument } from '@perennial/documents/page/model';
 import { formatter } from '@perennial/documents/quarterly-report/format';
-import { accountMessages } from '@perennial/messages/account';
 import type { Locale } from '@perennial/messages/translate';
+import { accountMessages } from '../messages.ts';
 import { type LoadedStatement, lineKinds } from '../model.ts';
 import { accountHeadings, accountRows } from './lines.ts';
 

@@ -1,6 +1,6 @@
-import { accountMessages } from '@perennial/messages/account';
 import { label } from '@perennial/messages/labels';
 import type { Locale } from '@perennial/messages/translate';
+import { accountMessages } from '../messages.ts';
 import type { Statement, StatementLine } from '../model.ts';
 
 export type AccountRow = Pick<StatementLine, 'date'> &

@@ -1,14 +1,15 @@
 /** Stores an answer, and opens the follow-up of a low score. */
 import { personalKeyOf } from '@perennial/domain/access/personal';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dayAt, dayMs } from '@perennial/domain/time/china';
+import { vendorOf } from '@perennial/domain/scope/rules';
+import { dayAt } from '@perennial/domain/time/china';
 import { msg } from '@perennial/messages/message';
-import { surveyMessages } from '@perennial/messages/survey';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { TrainingDeps } from '../../training/actions/deps.ts';
-import { vendorOf } from '../../training/queries/facts.ts';
+import { surveyMessages } from '../messages.ts';
 import { type Answer, needsFollowUp, type Survey, type SurveyInvitation } from '../rules.ts';
 
 /** Why this person cannot answer now. */

@@ -1,13 +1,14 @@
 /** Opens a survey, and sends each recipient a personal link. */
 import { randomBytes } from 'node:crypto';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { invalid, invalidField } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dayMs } from '@perennial/domain/time/china';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { TrainingDeps } from '../../training/actions/deps.ts';
-import { membersOf, vendorOf } from '../../training/queries/facts.ts';
+import { membersOf } from '../../training/queries/facts.ts';
 import { maxRecipients, type Survey, type SurveySettings } from '../rules.ts';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now'>;

@@ -1,10 +1,11 @@
 /** The background job of surveys: sends the planned ones, reminds, follows up and closes. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { dayAt, dayMs, startOfDay } from '@perennial/domain/time/china';
+import { vendorOf } from '@perennial/domain/scope/rules';
+import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { TrainingDeps } from '../../training/actions/deps.ts';
-import { vendorOf } from '../../training/queries/facts.ts';
 import { surveyDates } from '../rules/schedule.ts';
 import { needsFollowUp, type Survey, type SurveyPlan } from '../rules.ts';
 import { openFollowUps } from './answer.ts';

@@ -1,9 +1,9 @@
 /** The form behind a survey link. */
 import { dayAt } from '@perennial/domain/time/china';
 import { type Markup, page } from '@perennial/feature-kit/http/link-page';
-import { surveyMessages } from '@perennial/messages/survey';
 import type { Locale } from '@perennial/messages/translate';
 import { html } from 'hono/html';
+import { surveyMessages } from '../messages.ts';
 import { maxComment, type Question, questionsOf, type Survey, scores } from '../rules.ts';
 
 type Form = {

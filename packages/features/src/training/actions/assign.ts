@@ -1,15 +1,17 @@
 /** Stores who must read or learn what, and notifies each person of what has become due. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { type Assignment, type Audience, isInAudience } from '@perennial/domain/distribution/rules';
 import { textHash } from '@perennial/domain/hash/text';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { dayAt, dayMs } from '@perennial/domain/time/china';
-import { trainingMessages } from '@perennial/messages/training';
+import { dayAt } from '@perennial/domain/time/china';
 import { notify } from '@perennial/store/delivery/notify';
 import { effectiveOf, latestOf, stateOf } from '../../document/rules.ts';
-import { trainingFacts, vendorOf } from '../queries/facts.ts';
+import { trainingMessages } from '../messages.ts';
+import { trainingFacts } from '../queries/facts.ts';
 import { type Standing, standingsAt, type TrainingFacts } from '../rules/competence.ts';
 import { isOwed } from '../rules.ts';
 import type { TrainingDeps } from './deps.ts';

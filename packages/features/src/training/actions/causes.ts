@@ -2,9 +2,9 @@
 import type { Affects } from '@perennial/domain/distribution/rules';
 import { releaseId } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { answerTo, type ControlledDocument } from '../../document/rules.ts';
 import type { Store } from '../../store.ts';
-import { vendorOf } from '../queries/facts.ts';
 import type { Course } from '../rules.ts';
 
 export type OpenCauses = {

@@ -1,9 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { formatInstant } from '@perennial/i18n/format';
-import { trainingMessages } from '@perennial/messages/training';
 import { notify } from '@perennial/store/delivery/notify';
-import { vendorOf } from '../queries/facts.ts';
+import { trainingMessages } from '../messages.ts';
 import { invitationOf } from '../rules/invitation.ts';
 import type { TrainingSession } from '../rules.ts';
 import type { TrainingDeps } from './deps.ts';

@@ -3,9 +3,9 @@ import { type Affects, type Audience, allCustomers } from '@perennial/domain/dis
 import { type FieldFault, invalid } from '@perennial/domain/errors';
 import { releaseId } from '@perennial/domain/release/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
-import { vendorOf } from '../queries/facts.ts';
 
 type Ids = string[] | undefined;
 

@@ -2,12 +2,13 @@
 
 import { DomainError, invalid, invalidField } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
 import type { Draw } from '@perennial/store/entitlement/draws';
 import { changesOf } from '@perennial/store/register/changes-of';
 import type { NewSession, SessionUpdate } from '../model.ts';
-import { competenceOn, membersOf, vendorOf } from '../queries/facts.ts';
+import { competenceOn, membersOf } from '../queries/facts.ts';
 import { isOwed, maxAttendees, type TrainingSession } from '../rules.ts';
 import type { TrainingDeps } from './deps.ts';
 import { requireKnown } from './references.ts';

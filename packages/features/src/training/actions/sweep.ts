@@ -1,17 +1,18 @@
 /** The background job of documents, courses and sessions. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
-import { dateAfter, dayAt, dayMs, startOfDay } from '@perennial/domain/time/china';
-import { trainingMessages } from '@perennial/messages/training';
+import { dateAfter, dayAt, startOfDay } from '@perennial/domain/time/china';
 import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { UseCaseDeps } from '../../deps.ts';
 import { countRevision } from '../../document/actions/count.ts';
 import { followDocument } from '../../document/actions/follow.ts';
 import { type ControlledDocument, effectiveOf } from '../../document/rules.ts';
-import { vendorOf } from '../queries/facts.ts';
+import { trainingMessages } from '../messages.ts';
 import type { TrainingFacts } from '../rules/competence.ts';
 import { notifyOfDuties, syncAssignments } from './assign.ts';
 import { openCauses } from './causes.ts';

@@ -1,5 +1,6 @@
 import { invalidField, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -8,7 +9,6 @@ import type { Routes } from '../../api-deps.ts';
 import { openCauses } from '../actions/causes.ts';
 import { changeCourse, createCourse } from '../actions/course.ts';
 import { courseUpdate, newCourse } from '../model.ts';
-import { vendorOf } from '../queries/facts.ts';
 import { visibilityOf } from '../queries/visible.ts';
 import type { Course } from '../rules.ts';
 import { courseSchema } from './responses.ts';

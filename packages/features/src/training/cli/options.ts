@@ -4,7 +4,7 @@ import { locale } from '@perennial/cli-kit/language';
 import { repeated } from '@perennial/cli-kit/options/kinds';
 import { joined } from '@perennial/cli-kit/output/format';
 import type { Audience } from '@perennial/client/client';
-import { trainingMessages } from '@perennial/messages/training';
+import { trainingMessages } from '../messages.ts';
 
 export const words = () => trainingMessages(locale());
 

@@ -1,7 +1,6 @@
 import { may } from '@perennial/domain/access/policy';
-import type { AffectedItem } from '@perennial/domain/distribution/rules';
+import type { AffectedItem, Affects } from '@perennial/domain/distribution/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
-import type { Regulation } from '../../regulation/rules.ts';
 import { traceAffected } from '../rules/affected.ts';
 import { type TrainingStore, trainingFacts } from './facts.ts';
 import { visibilityOf } from './visible.ts';
@@ -10,7 +9,7 @@ import { visibilityOf } from './visible.ts';
 export const affectedBy = async (
   store: TrainingStore,
   scope: Scope,
-  { id, affects }: Regulation,
+  { id, affects }: { id: string; affects?: Affects | undefined },
   now: number,
 ): Promise<AffectedItem[]> => {
   if (!affects) return [];

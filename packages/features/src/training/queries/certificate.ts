@@ -1,8 +1,9 @@
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Store } from '../../store.ts';
 import { standingsAt } from '../rules/competence.ts';
-import { type TrainingStore, trainingFacts, vendorOf } from './facts.ts';
+import { type TrainingStore, trainingFacts } from './facts.ts';
 import { findTraining } from './find.ts';
 
 type Sources = TrainingStore & { identity: { vendors: Pick<Store['identity']['vendors'], 'get'> } };

@@ -1,11 +1,13 @@
 /** Reads what the competence of people is computed from. */
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import { may } from '@perennial/domain/access/policy';
+import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError, invalidField } from '@perennial/domain/errors';
 import { isPending } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { dayAt, dayMs, startOfDay } from '@perennial/domain/time/china';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
+import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
 import { asOf } from '../../document/rules/steps.ts';
@@ -16,13 +18,6 @@ import { type Standing, standingsAt, type TrainingFacts } from '../rules/compete
 export type TrainingStore = Pick<Store, 'identity' | 'documents' | 'courses' | 'assignments'> & {
   registers: Pick<Store['registers'], 'get' | 'list'>;
 };
-
-/** Documents and courses belong to the vendor. Their audiences decide what a customer sees of them. */
-export const vendorOf = ({ tenant, requestId }: Pick<Scope, 'tenant' | 'requestId'>): Scope => ({
-  tenant,
-  actor: systemActor,
-  requestId,
-});
 
 type Filter = Pick<CompetenceQuery, 'customer' | 'staff' | 'person' | 'item'>;
 

@@ -4,8 +4,9 @@ import { notFound } from '@perennial/domain/errors';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
-import { type TrainingStore, vendorOf } from './facts.ts';
+import type { TrainingStore } from './facts.ts';
 
 /** The record of a course, with its person. @throws DomainError `notFound`, also for one that the caller may not see. */
 export const findTraining = async (

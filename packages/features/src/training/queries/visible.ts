@@ -2,8 +2,9 @@
 import { may } from '@perennial/domain/access/policy';
 import { type Audience, coversCustomer, isInAudience } from '@perennial/domain/distribution/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import type { ControlledDocument, DocumentRevision } from '../../document/rules.ts';
-import { membersOf, type TrainingStore, vendorOf } from './facts.ts';
+import { membersOf, type TrainingStore } from './facts.ts';
 
 export type Visibility = {
   /** Whether a document or course with this audience is, or once was, meant for the reader. */

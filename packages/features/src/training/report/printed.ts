@@ -4,7 +4,6 @@ import type { Block, Cell, PrintedDocument, Tone } from '@perennial/documents/pa
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import { dayAt } from '@perennial/domain/time/china';
 import { formatInstant } from '@perennial/i18n/format';
-import { type Translate, trainingMessages } from '@perennial/messages/training';
 import type { Locale } from '@perennial/messages/translate';
 import {
   type ControlledDocument,
@@ -12,6 +11,7 @@ import {
   type Signoff,
   stateOf,
 } from '../../document/rules.ts';
+import { type Translate, trainingMessages } from '../messages.ts';
 
 const time = (at: number): string => formatInstant(at, 'Asia/Shanghai');
 

@@ -1,7 +1,7 @@
 /** The inspector's table: who was trained on which revision. */
 import { dayAt } from '@perennial/domain/time/china';
-import { trainingMessages } from '@perennial/messages/training';
 import type { Locale } from '@perennial/messages/translate';
+import { trainingMessages } from '../messages.ts';
 import type { Standing } from '../rules/competence.ts';
 
 const dayOr = (at: number | undefined): string | undefined => (at === undefined ? undefined : dayAt(at));

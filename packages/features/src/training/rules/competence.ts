@@ -1,5 +1,6 @@
 /** Who had to read or learn what at an instant, and whether they had. */
 
+import { dayMs } from '@perennial/domain/calendar/dates';
 import {
   type Assignment,
   type Audience,
@@ -9,7 +10,7 @@ import {
 } from '@perennial/domain/distribution/rules';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import type { DueReason } from '@perennial/domain/people/training/rules';
-import { dayAt, dayMs } from '@perennial/domain/time/china';
+import { dayAt } from '@perennial/domain/time/china';
 import { type ControlledDocument, inEffectAt } from '../../document/rules.ts';
 import { type Course, type StandingState, versionAt } from '../rules.ts';
 

@@ -1,7 +1,7 @@
 import type { Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
 import { formatter } from '@perennial/documents/quarterly-report/format';
 import { coveredText } from '@perennial/i18n/coverage';
-import { yearBundleMessages } from '@perennial/messages/year-bundle';
+import { yearBundleMessages } from '../messages.ts';
 import { type ExportedYear, folders, type Item } from './item.ts';
 import type { ItemSignature } from './proofs.ts';
 import type { Totals } from './records.ts';

@@ -3,8 +3,8 @@
 import { isWithin } from '@perennial/domain/attainment/in-period';
 import { textHash } from '@perennial/domain/hash/text';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
-import { yearBundleMessages } from '@perennial/messages/year-bundle';
 import { everyItem } from '@perennial/store/every-item';
 import { changeView } from '../../change/api/index.ts';
 import { textOf } from '../../document/queries/content.ts';
@@ -13,9 +13,10 @@ import { statementSubject } from '../../statement/model.ts';
 import { loadSubmitted } from '../../statement/queries/read.ts';
 import { statementDocument } from '../../statement/report/document.ts';
 import { loadCertificate } from '../../training/queries/certificate.ts';
-import { trainingFacts, vendorOf } from '../../training/queries/facts.ts';
+import { trainingFacts } from '../../training/queries/facts.ts';
 import { visibilityOf } from '../../training/queries/visible.ts';
 import { certificateDocument, revisionDocument } from '../../training/report/printed.ts';
+import { yearBundleMessages } from '../messages.ts';
 import type { ExportedYear, Item } from './item.ts';
 
 const asOwner = (scope: Scope): Scope => ({ ...scope, actor: { ...scope.actor, role: 'customer-owner' } });

@@ -2,9 +2,9 @@
 
 import { counted } from '@perennial/domain/approval/quorum/rules';
 import { textHash } from '@perennial/domain/hash/text';
+import { vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { everyItem } from '@perennial/store/every-item';
-import { vendorOf } from '../../training/queries/facts.ts';
 import type { ExportedYear, Item } from './item.ts';
 
 /** `event` holds the hash of the file, or else of `manifest`, which is what a person signed and holds the file's hash. */

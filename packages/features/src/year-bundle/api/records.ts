@@ -2,11 +2,11 @@
 
 import { attainmentOf } from '@perennial/domain/attainment/attainment';
 import type { Coverage } from '@perennial/domain/coverage/rules';
-import { yearBundleMessages } from '@perennial/messages/year-bundle';
 import { creditsIn } from '@perennial/store/credit/in-period';
 import { contractAvailability } from '../../monitor/queries/availability.ts';
 import { draftStatement } from '../../statement/queries/read.ts';
 import { statementDocument } from '../../statement/report/document.ts';
+import { yearBundleMessages } from '../messages.ts';
 import type { ExportedYear, Item } from './item.ts';
 
 export type Totals = {

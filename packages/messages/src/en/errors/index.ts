@@ -1,7 +1,7 @@
+import { moduleErrors } from '../../generated/en.ts';
 import { account } from './account.ts';
 import { agent } from './agent.ts';
 import { alert } from './alert.ts';
-import { annualReview } from './annual-review.ts';
 import { approval } from './approval.ts';
 import { article } from './article.ts';
 import { assist } from './assist.ts';
@@ -9,7 +9,6 @@ import { attachment } from './attachment.ts';
 import { audit } from './audit.ts';
 import { auditGrant } from './audit-grant.ts';
 import { auth } from './auth.ts';
-import { bi } from './bi.ts';
 import { calendar } from './calendar.ts';
 import { change } from './change.ts';
 import { checkSet } from './check-set.ts';
@@ -25,27 +24,22 @@ import { entitlement } from './entitlement.ts';
 import { erasure } from './erasure.ts';
 import { file } from './file.ts';
 import { freeze } from './freeze.ts';
-import { healthCheck } from './health-check.ts';
 import { holidays } from './holidays.ts';
 import { inbound } from './inbound.ts';
 import { input } from './input.ts';
 import { key } from './key.ts';
 import { list } from './list.ts';
 import { migration } from './migration.ts';
-import { monitor } from './monitor.ts';
 import { oversight } from './oversight.ts';
 import { person } from './person.ts';
 import { phase } from './phase.ts';
 import { plan } from './plan.ts';
 import { problem } from './problem.ts';
-import { product } from './product.ts';
 import { proof } from './proof.ts';
-import { protection } from './protection.ts';
 import { provider } from './provider.ts';
 import { reason } from './reason.ts';
 import { record } from './record.ts';
 import { register } from './register.ts';
-import { regulation } from './regulation.ts';
 import { release } from './release.ts';
 import { remedy } from './remedy.ts';
 import { report } from './report.ts';
@@ -60,7 +54,6 @@ import { site } from './site.ts';
 import { table } from './table.ts';
 import { ticket } from './ticket.ts';
 import { ticketImport } from './ticket-import.ts';
-import { training } from './training.ts';
 import { upgrade } from './upgrade.ts';
 import { url } from './url.ts';
 import { vendor } from './vendor.ts';
@@ -70,7 +63,6 @@ export const errors = {
   ...account,
   ...agent,
   ...alert,
-  ...annualReview,
   ...approval,
   ...article,
   ...assist,
@@ -78,14 +70,10 @@ export const errors = {
   ...audit,
   ...auditGrant,
   ...auth,
-  ...bi,
   ...calendar,
   ...change,
   ...checkSet,
-  ...protection,
-  ...monitor,
   ...codec,
-  ...healthCheck,
   ...contract,
   ...contractYear,
   ...credit,
@@ -113,7 +101,6 @@ export const errors = {
   ...reason,
   ...record,
   ...register,
-  ...regulation,
   ...release,
   ...remedy,
   ...report,
@@ -128,10 +115,9 @@ export const errors = {
   ...table,
   ...ticket,
   ...ticketImport,
-  ...training,
   ...upgrade,
   ...url,
   ...vendor,
-  ...product,
   ...wecom,
+  ...moduleErrors,
 } as const;

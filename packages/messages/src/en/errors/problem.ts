@@ -25,8 +25,6 @@ export const problem = {
   'problem.approval.refused': 'Not allowed for this approval',
   'problem.approval.open': 'An approval is in progress',
   'problem.migration.refused': 'Not allowed for this migration',
-  'problem.survey.answered': 'Survey already answered',
-  'problem.survey.closed': 'Survey closed',
   'problem.upgrade.refused': 'Not allowed for this upgrade',
   'problem.database.unavailable': 'Database unavailable',
   'problem.signature.stepUp': 'Signer verification failed',

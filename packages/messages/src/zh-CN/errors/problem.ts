@@ -28,8 +28,6 @@ export const problem = {
   'problem.approval.refused': '该审批不允许此操作',
   'problem.approval.open': '审批进行中',
   'problem.migration.refused': '该迁移不允许此操作',
-  'problem.survey.answered': '调查已提交',
-  'problem.survey.closed': '调查已截止',
   'problem.upgrade.refused': '该升级不允许此操作',
   'problem.database.unavailable': '无法连接数据库',
   'problem.signature.stepUp': '签署人身份验证失败',

@@ -1,7 +1,8 @@
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { explain } from '@perennial/messages/explain';
-import { useDeliveryT } from './delivery.ts';
+import { useMessages } from './hooks.ts';
 
 export const useExplain = (titles?: ReadonlyMap<string, string>): ((text: string) => string) => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   return (text) => explain(d, text, titles);
 };

@@ -1,11 +1,13 @@
 /** The form fields in which a release or regulation names the controlled documents and courses that it affects. */
+
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { coursesQuery, documentsQuery } from '../api/training.ts';
-import { useDeliveryT } from '../i18n/delivery.ts';
+import { useMessages } from '../i18n/hooks.ts';
 import type { Choice, Field } from './form/fields.ts';
 
 export const useAffectsFields = (): Field[] => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const documents = useQuery(documentsQuery).data?.items ?? [];
   const courses = useQuery(coursesQuery).data?.items ?? [];
   const field = (name: 'documents' | 'courses', choices: Choice[]): Field => ({

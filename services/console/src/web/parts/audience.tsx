@@ -1,9 +1,10 @@
 /** The audience of a controlled document or course: as form fields, and as text. */
 import type { Audience } from '@perennial/client/client';
 import { allCustomers } from '@perennial/domain/distribution/rules';
+import { trainingPages } from '@perennial/features/training/messages';
 import { trainingRoles } from '@perennial/features/training/rules';
 import { useDirectory, useEntries, useNameOf } from '../api/directory.ts';
-import { useTrainingT } from '../i18n/training.ts';
+import { useMessages } from '../i18n/hooks.ts';
 import type { Choice, Field } from './form/fields.ts';
 
 /** Active people: of one customer, of the vendor (null), or all. */
@@ -19,7 +20,9 @@ export const usePeople = (): ((customer?: string | null) => Choice[]) => {
 };
 
 export const useAudienceFields = (): Field[] => {
-  const [[s], customers, peopleOf] = [useTrainingT(), useEntries('customers'), usePeople()];
+  const s = useMessages(trainingPages);
+  const customers = useEntries('customers');
+  const peopleOf = usePeople();
   const choices = [
     { value: allCustomers, label: s('audience.all') },
     ...customers.map(({ id, name }) => ({ value: id, label: name })),
@@ -53,7 +56,8 @@ export const useAudienceFields = (): Field[] => {
 };
 
 export const useAudienceText = (): ((audience: Audience) => string) => {
-  const [[s], nameOf] = [useTrainingT(), useNameOf()];
+  const s = useMessages(trainingPages);
+  const nameOf = useNameOf();
   const roleName = (role: string): string => {
     const known = trainingRoles.find((one) => one === role);
     return known ? s(`role.${known}`) : role;

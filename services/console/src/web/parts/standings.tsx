@@ -2,13 +2,13 @@
 import { Anchor, Badge, Group, Text } from '@mantine/core';
 import type { Standing } from '@perennial/client/client';
 import { effectMethods, effectResults } from '@perennial/domain/people/training/rules';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { isMet } from '@perennial/features/training/rules';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../api/client.ts';
 import { useNameOf } from '../api/directory.ts';
 import { useMe } from '../api/me.ts';
-import { useLocale } from '../i18n/hooks.ts';
-import { useTrainingT } from '../i18n/training.ts';
+import { useLocale, useMessages } from '../i18n/hooks.ts';
 import { FilteredTable } from './filtered-table.tsx';
 import { bind } from './form/bind.ts';
 import { choicesOf } from './form/choices.ts';
@@ -38,13 +38,14 @@ const colors = {
 
 export const StandingBadge = ({ state }: Pick<Standing, 'state'>) => (
   <Badge variant="light" color={colors[state]} miw="max-content">
-    {useTrainingT()[1](`standing.${state}`)}
+    {useMessages(trainingMessages)(`standing.${state}`)}
   </Badge>
 );
 
 /** When it was read, until when it is valid, or why and by when it is due. */
 export const useStandingText = (): ((standing: Standing, brief?: true) => string) => {
-  const [s, r] = useTrainingT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
   return ({ kind, state, reason, dueOn, record }, brief) => {
     if (record && isMet(state))
       return kind === 'reading' ? dayOf(record.date) : s('validUntil', { date: dayOf(record.expiresAt) });
@@ -55,7 +56,9 @@ export const useStandingText = (): ((standing: Standing, brief?: true) => string
 };
 
 export const CertificateLink = ({ record }: { record: string }) => {
-  const [[, r], lang, { can }] = [useTrainingT(), useLocale(), useMe()];
+  const r = useMessages(trainingMessages);
+  const lang = useLocale();
+  const { can } = useMe();
   return can('report.export') ? (
     <Anchor
       href={`/exports/certificate.pdf?${new URLSearchParams({ record, lang })}`}
@@ -68,7 +71,9 @@ export const CertificateLink = ({ record }: { record: string }) => {
 };
 
 const Effect = ({ standing: { record, person, name } }: { standing: Standing }) => {
-  const [[s, r], me] = [useTrainingT(), useMe()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const me = useMe();
   if (record?.effect)
     return `${r(`effect.${record.effect.result}`)} · ${r(`effect.${record.effect.method}`)}`;
   if (!record || !me.can('training.evaluate') || me.id === person) return null;
@@ -109,7 +114,10 @@ const Effect = ({ standing: { record, person, name } }: { standing: Standing }) 
 
 /** The readers of a document, or the trainees of a course. */
 export const People = ({ item, kind }: Pick<Standing, 'item' | 'kind'>) => {
-  const [[s, r], nameOf, textOf] = [useTrainingT(), useNameOf(), useStandingText()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const nameOf = useNameOf();
+  const textOf = useStandingText();
   const query = useQuery(standingsQuery({ item }));
   const required = query.data?.items.filter((one) => one.required) ?? [];
   const done = required.filter(({ state }) => isMet(state)).length;

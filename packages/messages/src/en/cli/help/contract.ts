@@ -84,4 +84,7 @@ export const contract = {
     'list the retroactive changes that need or have the signature of the customer’s owner',
   'contract recalculations': 'list the amounts that changed when its periods were recalculated',
   'contract recalculations --request': 'ask the customer’s owner to sign those that cost more',
+  'report check': 'compare the finalised reports of a contract with today’s calculation',
+  'report correct': 'issue a correction of a finalised report',
+  'report correct <report>': 'its period, or the number of an annual review',
 } as const;

@@ -84,4 +84,7 @@ export const contract = {
   'contract concessions': '列出须由客户负责人签署的追溯调整',
   'contract recalculations': '列出按合同周期重算后变动的金额',
   'contract recalculations --request': '请客户负责人签署增加费用的部分',
+  'report check': '将合同已定稿的报告与重新计算的结果比对',
+  'report correct': '为已定稿的报告出具更正',
+  'report correct <report>': '报告期间，或年度评审编号',
 } satisfies Translation<typeof en>;

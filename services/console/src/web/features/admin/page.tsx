@@ -3,6 +3,7 @@
 import { NativeSelect, Stack, Text } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
+import { setupMessages } from '@perennial/messages/setup';
 import {
   IconActivityHeartbeat,
   IconArrowsExchange,
@@ -27,8 +28,7 @@ import {
 import { getRouteApi, Link } from '@tanstack/react-router';
 import type { ComponentType } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed } from '../../parts/state.tsx';
@@ -83,7 +83,8 @@ const parts: Record<AdminTab, Part> = {
 const { useSearch, useNavigate } = getRouteApi('/admin');
 
 const Content = ({ tab, person }: { tab: AdminTab; person: string | undefined }) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const [, , , Part] = parts[tab];
   if (tab === 'start') return <Part />;
   if (tab === 'people' && person !== undefined) return <PersonPage id={person} />;
@@ -99,7 +100,8 @@ const Content = ({ tab, person }: { tab: AdminTab; person: string | undefined })
 };
 
 export const AdminPage = () => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const { customer, can } = useMe();
   const { tab, person } = useSearch();
   const navigate = useNavigate();

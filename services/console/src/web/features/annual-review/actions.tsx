@@ -1,21 +1,27 @@
 import type { AnnualReview } from '@perennial/client/client';
 import { currencyOf } from '@perennial/domain/contract/currency';
+import { annualMessages, annualReviewPages } from '@perennial/features/annual-review/messages';
+import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Codec, Field } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { minorUnits, useMoney } from '../../parts/money.ts';
 import type { Contract } from '../contract/index.ts';
-import { useAnnualT } from './messages.ts';
 import { useScenarioFields } from './what-if.tsx';
 
 const changes = ['annual-reviews'];
 
 export const Submit = ({ year, contract }: { year: string; contract: Contract }) => {
-  const [[s, a, r], scenario, navigate] = [useAnnualT(), useScenarioFields(contract), useNavigate()];
+  const s = useMessages(annualReviewPages);
+  const a = useMessages(annualMessages);
+  const r = useMessages(quarterlyMessages);
+  const scenario = useScenarioFields(contract);
+  const navigate = useNavigate();
   const currency = currencyOf(contract);
   const codec: Codec = { read: String, write: (text) => Math.round(Number(text) * minorUnits(currency)) };
   const rows = (name: string, label: string, add: string, columns: Field[]): Field => ({
@@ -70,7 +76,9 @@ export const Submit = ({ year, contract }: { year: string; contract: Contract })
 };
 
 const Answer = ({ review: { no, state, currency, renewal } }: { review: AnnualReview }) => {
-  const [[s, a], money] = [useAnnualT(), useMoney()];
+  const s = useMessages(annualReviewPages);
+  const a = useMessages(annualMessages);
+  const money = useMoney();
   const choices = renewal.options.map(({ name = a('option.keep'), fee }, i) => ({
     value: String(i + 1),
     label: fee === undefined ? name : `${name} · ${money(fee, currency)}`,
@@ -102,7 +110,8 @@ const Answer = ({ review: { no, state, currency, renewal } }: { review: AnnualRe
 
 /** What the reader can do next. */
 export const NextStep = ({ review }: { review: AnnualReview }) => {
-  const [[s], { can }] = [useAnnualT(), useMe()];
+  const s = useMessages(annualReviewPages);
+  const { can } = useMe();
   const { no, state, choice, contract, renewal } = review;
   if (state === 'signed' || state === 'declined')
     return can('renewal.decide') ? <Answer review={review} /> : null;

@@ -3,12 +3,13 @@
 import { Alert, Badge, Button, Group, Stack, Tabs, Text } from '@mantine/core';
 import type { AnnualReview } from '@perennial/client/client';
 import { contractOfYear } from '@perennial/domain/obligation/rules';
+import { annualMessages, annualReviewPages } from '@perennial/features/annual-review/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { queries } from '../../api/reporting.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Figures } from '../../parts/figures.tsx';
 import { TextLink } from '../../parts/links.tsx';
@@ -18,7 +19,6 @@ import { ReportStanding } from '../../parts/report-standing.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { contractQuery } from '../contract/index.ts';
 import { NextStep, Submit } from './actions.tsx';
-import { useAnnualT } from './messages.ts';
 import { WhatIfForm } from './what-if.tsx';
 
 const route = getRouteApi('/annual-reviews/$id');
@@ -31,7 +31,8 @@ const pollMs = (review: AnnualReview | undefined): number | false => {
 };
 
 const Submitted = ({ year }: { year: string }) => {
-  const [s, a] = useAnnualT();
+  const s = useMessages(annualReviewPages);
+  const a = useMessages(annualMessages);
   const { data } = useQuery({
     queryKey: ['annual-reviews', 'of', year],
     queryFn: ({ signal }) => api.get('/v1/annual-reviews', { query: { year }, signal }),
@@ -50,7 +51,10 @@ const Submitted = ({ year }: { year: string }) => {
 };
 
 const Report = ({ no, year, review }: { no: string; year: string; review?: AnnualReview }) => {
-  const [[s, a], lang, { can }] = [useAnnualT(), useLocale(), useMe()];
+  const s = useMessages(annualReviewPages);
+  const a = useMessages(annualMessages);
+  const lang = useLocale();
+  const { can } = useMe();
   const [{ tab }, navigate] = [route.useSearch(), route.useNavigate()];
   const contract = useQuery(contractQuery(contractOfYear(year)));
   const printed = useQuery(queries.reports.annual.queryOptions({ no, lang }, { staleTime: 0 }));

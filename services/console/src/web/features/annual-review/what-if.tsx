@@ -1,22 +1,26 @@
 import { Text } from '@mantine/core';
 import type { WhatIf } from '@perennial/client/client';
 import { levels } from '@perennial/domain/ticket/rules';
-import { whatIfRows } from '@perennial/i18n/what-if';
+import { annualMessages, annualReviewPages } from '@perennial/features/annual-review/messages';
+import { whatIfRows } from '@perennial/features/annual-review/report/what-if';
+import { quarterlyMessages } from '@perennial/messages/quarterly-report';
 import { useState } from 'react';
 import { postForm } from '../../api/client.ts';
-import { useClockName, useLocale } from '../../i18n/hooks.ts';
+import { useClockName, useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import type { Field } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Rows } from '../../parts/report-table.tsx';
 import type { Contract } from '../contract/index.ts';
-import { useAnnualT } from './messages.ts';
 
 const clocks = ['acknowledge', 'triage', 'response', 'workaround', 'resolution'];
 
 export const useScenarioFields = ({ phases = [] }: Contract): Field[] => {
-  const [[s, , r], locale, clockName] = [useAnnualT(), useLocale(), useClockName()];
+  const s = useMessages(annualReviewPages);
+  const r = useMessages(quarterlyMessages);
+  const locale = useLocale();
+  const clockName = useClockName();
   const stages = phases.map(({ name, nameZh = name }) => ({
     value: name,
     label: locale === 'en' ? name : nameZh,
@@ -56,7 +60,11 @@ export const useScenarioFields = ({ phases = [] }: Contract): Field[] => {
 };
 
 export const WhatIfForm = ({ year, contract }: { year: string; contract: Contract }) => {
-  const [[s, a, r], locale, fields] = [useAnnualT(), useLocale(), useScenarioFields(contract)];
+  const s = useMessages(annualReviewPages);
+  const a = useMessages(annualMessages);
+  const r = useMessages(quarterlyMessages);
+  const locale = useLocale();
+  const fields = useScenarioFields(contract);
   const [result, setResult] = useState<WhatIf>();
   return (
     <>

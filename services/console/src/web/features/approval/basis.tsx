@@ -5,14 +5,14 @@ import type { ApprovalDetail, UpgradeDetail } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import type { ApprovalSubject } from '@perennial/domain/approval/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { type ComponentType, Suspense } from 'react';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useExplain } from '../../i18n/explain.ts';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
 import { Passage } from '../../parts/passage.tsx';
 import { Section } from '../../parts/section.tsx';
@@ -37,7 +37,7 @@ const Pending = ({ query: { error, refetch } }: { query: Pick<UseQueryResult, 'e
 
 const Superseded = () => (
   <Alert color="orange" role="note">
-    {useDeliveryT()('basis.superseded')}
+    {useMessages(deliveryMessages)('basis.superseded')}
   </Alert>
 );
 
@@ -47,7 +47,8 @@ const OfChange = ({ approval: { subject } }: Props) => {
 };
 
 const PlanOfUpgrade = ({ run }: { run: UpgradeDetail }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const nameOf = useNameOf();
   const [plan, rehearsal] = [useQuery(upgradePlanQuery(run.no)), useQuery(waveQuery(run.no, 0))];
   if (!plan.data) return <Pending query={plan} />;
@@ -83,7 +84,8 @@ const SitesOfUpgrade = ({ run: { no, sites } }: { run: UpgradeDetail }) => {
 };
 
 const OfUpgrade = ({ approval: { no, subject } }: Props) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const query = useQuery(upgradeQuery(subject.id));
   const run = query.data;
   if (!run) return <Pending query={query} />;
@@ -108,7 +110,8 @@ const OfUpgrade = ({ approval: { no, subject } }: Props) => {
 };
 
 const OfMigration = ({ approval: { no, subject, gate } }: Props) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, digits] = [useNameOf(), useNumber()];
   const explain = useExplain();
   const titleOf = useFindingTitle(subject.id);
@@ -165,7 +168,8 @@ const OfMigration = ({ approval: { no, subject, gate } }: Props) => {
 };
 
 const OfTicket = ({ approval: { subject, gate, record } }: Props) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const query = useQuery({
     queryKey: ['approvals', 'ticket', subject.id],
     queryFn: ({ signal }) => api.get('/v1/tickets/{no}', { params: { no: subject.id }, signal }),
@@ -215,7 +219,7 @@ const views: Record<string, View> = {
 } satisfies Partial<Record<ApprovalSubject, View>>;
 
 export const Basis = ({ approval }: Props) => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const { can } = useMe();
   const [needs, Content = ApiBasis] = views[approval.subject.type] ?? [];
   // Its statement lists the whole loss.

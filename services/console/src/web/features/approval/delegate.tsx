@@ -1,8 +1,8 @@
 /** Lets a colleague sign in the user's place for a limited time. */
 import { Text } from '@mantine/core';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { useInstant } from '../../parts/instant.tsx';
@@ -13,7 +13,8 @@ export const Delegate = ({
 }: {
   approval: Approval;
 }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const me = useMe();
   const { give } = useApprovalCommand(no);
   const role = missing.find((seat) => me.roles.includes(seat.role))?.role;
@@ -38,7 +39,9 @@ export const Delegate = ({
 };
 
 export const Delegations = ({ approval: { delegations } }: { approval: Approval }) => {
-  const [t, d, instant] = [useT(), useDeliveryT(), useInstant()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
+  const instant = useInstant();
   return delegations.map(({ from, to, role, since, until, reason }) => (
     <Text key={`${from.id} ${to.id} ${since}`} size="sm" style={{ overflowWrap: 'anywhere' }}>
       {d('delegate.given', {

@@ -2,11 +2,11 @@
 
 import { Alert, Badge, Code, Grid, Stack } from '@mantine/core';
 import { policyIds } from '@perennial/domain/approval/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Instant, useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
@@ -58,7 +58,8 @@ const About = ({ approval }: { approval: Approval }) => {
 };
 
 const Emergency = ({ approval: { breakGlass, policy } }: { approval: Approval }) => {
-  const [d, instant] = [useDeliveryT(), useInstant()];
+  const d = useMessages(deliveryMessages);
+  const instant = useInstant();
   if (breakGlass)
     return (
       <Alert color="red" role="note" title={d('emergency.used')}>

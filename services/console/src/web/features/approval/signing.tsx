@@ -2,12 +2,12 @@
 
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import { useMediaQuery } from '@mantine/hooks';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Section } from '../../parts/section.tsx';
@@ -18,7 +18,8 @@ import { type Approval, askChallenge, type Challenge, passkeysQuery, useApproval
 import { SigningSheet } from './sheet.tsx';
 
 export const Signing = ({ approval }: { approval: Approval }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const me = useMe();
   const isPhone = useMediaQuery('(max-width: 36em)');
   const { refresh } = useApprovalCommand(approval.no);

@@ -1,12 +1,13 @@
 /** The dialogs of an assessment. Each edit names the revision that it saw. */
 import type { SiteAssessment } from '@perennial/client/client';
+import { assessmentMessages, assessmentPages } from '@perennial/features/assessment/messages';
 import { ratings, risks, type Topic } from '@perennial/features/assessment/rules';
 import { postForm } from '../../api/client.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Codec, Field } from '../../parts/form/fields.ts';
-import { useAssessmentT } from './shared.tsx';
 
 type Props = { of: SiteAssessment };
 
@@ -17,7 +18,8 @@ export const edit = ({ no, rev }: SiteAssessment, change: object) =>
   postForm('/v1/assessments/{no}', { params: { no }, body: { rev, ...change } });
 
 export const EditSummary = ({ of }: Props) => {
-  const [s, r] = useAssessmentT();
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
   const form = bind([{ kind: 'text', name: 'summary', label: r('summary') }], { summary: of.summary });
   return (
     <DialogButton
@@ -32,7 +34,8 @@ export const EditSummary = ({ of }: Props) => {
 };
 
 export const RateTopic = ({ of, topic }: Props & { topic: Topic }) => {
-  const [s, r] = useAssessmentT();
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
   const fields: Field[] = [
     {
       kind: 'choice',
@@ -61,7 +64,8 @@ const findingsOf = ({ findings }: SiteAssessment): object[] =>
 
 /** Without `index`, it adds one. */
 export const EditFinding = ({ of, index }: Props & { index?: number }) => {
-  const [s, r] = useAssessmentT();
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
   const { currency } = of;
   const minor =
     10 **
@@ -122,7 +126,7 @@ export const EditFinding = ({ of, index }: Props & { index?: number }) => {
 };
 
 export const Decide = ({ of: { no, findings }, index }: Props & { index: number }) => {
-  const [s] = useAssessmentT();
+  const s = useMessages(assessmentPages);
   const { decision, recommendation = '', withinDays = 0 } = findings[index] ?? {};
   const send = (body: object) =>
     postForm('/v1/assessments/{no}/decisions', { params: { no }, body: { ...body, finding: index + 1 } });

@@ -1,13 +1,13 @@
 import { Alert, Badge, Button, Code, Group, Paper, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { SiteAssessment } from '@perennial/client/client';
+import { assessmentMessages, assessmentPages, figureText } from '@perennial/features/assessment/messages';
 import { type Finding, figuresOf, paybackMonths, siteFigures } from '@perennial/features/assessment/rules';
-import { figureText } from '@perennial/messages/assessment';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';
@@ -21,7 +21,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { changes, Decide, EditFinding, EditSummary, edit, noFields, RateTopic } from './forms.tsx';
-import { StateBadge, useAssessmentT } from './shared.tsx';
+import { StateBadge } from './shared.tsx';
 
 const colors = {
   good: 'teal',
@@ -41,7 +41,9 @@ const written = {
 type Props = { of: SiteAssessment; isDraft: boolean };
 
 const Amounts = ({ of, currency }: { of: Pick<Finding, 'cost' | 'annualBenefit'>; currency: string }) => {
-  const [[, r], money, n] = [useAssessmentT(), useMoney(), paybackMonths(of)];
+  const r = useMessages(assessmentMessages);
+  const money = useMoney();
+  const n = paybackMonths(of);
   const amounts = [
     [r('cost'), money(of.cost, currency)],
     [r('annualBenefit'), money(of.annualBenefit, currency)],
@@ -62,7 +64,11 @@ const Amounts = ({ of, currency }: { of: Pick<Finding, 'cost' | 'annualBenefit'>
 };
 
 const Findings = ({ of, isDraft }: Props) => {
-  const [[s, r], nameOf, instant, { can }] = [useAssessmentT(), useNameOf(), useInstant(), useMe()];
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
+  const nameOf = useNameOf();
+  const instant = useInstant();
+  const { can } = useMe();
   const isDelivered = of.state === 'delivered';
   return (
     <Part title={r('findings')} actions={isDraft ? <EditFinding of={of} /> : null}>
@@ -125,7 +131,8 @@ const Findings = ({ of, isDraft }: Props) => {
 };
 
 const Topics = ({ of, isDraft }: Props) => {
-  const [s, r] = useAssessmentT();
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
   const refresh = (
     <DialogButton
       label={s('refresh')}
@@ -179,7 +186,11 @@ const Topics = ({ of, isDraft }: Props) => {
 };
 
 export const AssessmentPage = () => {
-  const [[s, r], nameOf, instant, { can }] = [useAssessmentT(), useNameOf(), useInstant(), useMe()];
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
+  const nameOf = useNameOf();
+  const instant = useInstant();
+  const { can } = useMe();
   const lang = useLocale() === 'zh-CN' ? 'zh-CN' : 'en';
   const params = getRouteApi('/assessments/$no').useParams();
   const { data: of, error } = useQuery({

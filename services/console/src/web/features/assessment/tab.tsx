@@ -1,10 +1,12 @@
 import { Button, Group } from '@mantine/core';
+import { assessmentMessages, assessmentPages } from '@perennial/features/assessment/messages';
 import { assessmentKinds } from '@perennial/features/assessment/rules';
 import { IconReportAnalytics } from '@tabler/icons-react';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -13,10 +15,12 @@ import { useMoney } from '../../parts/money.ts';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
-import { StateBadge, useAssessmentT } from './shared.tsx';
+import { StateBadge } from './shared.tsx';
 
 const Open = () => {
-  const [[s, r], navigate] = [useAssessmentT(), useNavigate()];
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
+  const navigate = useNavigate();
   const form = bind(
     [
       {
@@ -49,7 +53,10 @@ const Open = () => {
 };
 
 export const AssessmentsTab = () => {
-  const [[s, r], money, { can }] = [useAssessmentT(), useMoney(), useMe()];
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
+  const money = useMoney();
+  const { can } = useMe();
   const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
     queryKey: ['assessments', 'list'],
     queryFn: ({ signal, pageParam }) =>

@@ -1,12 +1,14 @@
 import { Paper } from '@mantine/core';
+import { assessmentMessages, assessmentPages } from '@perennial/features/assessment/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { TextLink } from '../../parts/links.tsx';
-import { useAssessmentT } from './shared.tsx';
 
 /** For the portal: delivered assessments with recommendations that wait for the customer. */
 export const UndecidedAssessments = () => {
-  const [s, r] = useAssessmentT();
+  const s = useMessages(assessmentPages);
+  const r = useMessages(assessmentMessages);
   const { data } = useQuery({
     queryKey: ['assessments', 'delivered'],
     queryFn: ({ signal }) => api.get('/v1/assessments', { query: { state: 'delivered' }, signal }),

@@ -1,6 +1,7 @@
 /** Saving, sharing, scheduling and exporting a dashboard. */
 import { Button, Code, Menu, Stack, Text } from '@mantine/core';
 import type { Dashboard } from '@perennial/client/client';
+import { biMessages, biPages } from '@perennial/features/bi/messages';
 import { type Chart, cadences, sharings, type View } from '@perennial/features/bi/rules';
 import { IconChevronDown, IconDownload } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
@@ -8,14 +9,14 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { download } from '../../parts/download.ts';
 import { choicesOf, weekdayChoices } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
 import { Refusal } from '../../parts/form/form.tsx';
-import { icon, useBiT } from './messages.ts';
+import { icon } from './messages.ts';
 import { dashboardsQuery, searchOf } from './queries.ts';
 
 export type Shown = View & { name: string; charts: Chart[] };
@@ -23,7 +24,9 @@ export type Shown = View & { name: string; charts: Chart[] };
 const changes = dashboardsQuery.queryKey;
 
 const useNameFields = (name: string, sharing: string): Field[] => {
-  const [[s, r], { customer }] = [useBiT(), useMe()];
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const { customer } = useMe();
   return [
     { kind: 'line', name: 'name', label: s('name'), initially: name },
     {
@@ -38,7 +41,9 @@ const useNameFields = (name: string, sharing: string): Field[] => {
 };
 
 export const SaveAs = ({ shown, isPrimary }: { shown: Shown; isPrimary?: boolean }) => {
-  const [[s], navigate, client] = [useBiT(), useNavigate(), useQueryClient()];
+  const s = useMessages(biPages);
+  const navigate = useNavigate();
+  const client = useQueryClient();
   return (
     <DialogButton
       label={s('saveAs')}
@@ -56,7 +61,7 @@ export const SaveAs = ({ shown, isPrimary }: { shown: Shown; isPrimary?: boolean
 };
 
 export const Share = ({ dashboard: { no, name, sharing } }: { dashboard: Dashboard }) => {
-  const [s] = useBiT();
+  const s = useMessages(biPages);
   return (
     <DialogButton
       label={s('share')}
@@ -69,7 +74,8 @@ export const Share = ({ dashboard: { no, name, sharing } }: { dashboard: Dashboa
 };
 
 export const Archive = ({ dashboard: { no } }: { dashboard: Dashboard }) => {
-  const [[s], navigate] = [useBiT(), useNavigate()];
+  const s = useMessages(biPages);
+  const navigate = useNavigate();
   return (
     <DialogButton
       label={s('archive')}
@@ -85,7 +91,8 @@ export const Archive = ({ dashboard: { no } }: { dashboard: Dashboard }) => {
 };
 
 export const Schedule = ({ dashboard: { no, sharing, delivery } }: { dashboard: Dashboard }) => {
-  const [[s], locale] = [useBiT(), useLocale()];
+  const s = useMessages(biPages);
+  const locale = useLocale();
   const { data } = useQuery({
     queryKey: ['dashboards', no, 'viewers', sharing],
     queryFn: ({ signal }) => api.get('/v1/dashboards/{no}/viewers', { params: { no }, signal }),
@@ -173,7 +180,8 @@ export const Schedule = ({ dashboard: { no, sharing, delivery } }: { dashboard: 
 };
 
 export const Export = ({ shown }: { shown: Shown }) => {
-  const [[s], lang] = [useBiT(), useLocale() === 'zh-CN' ? 'zh-CN' : 'en'];
+  const s = useMessages(biPages);
+  const lang = useLocale() === 'zh-CN' ? 'zh-CN' : 'en';
   const [isLinking, setLinking] = useState(false);
   const file = useMutation({
     mutationFn: async (format: 'pdf' | 'xlsx') => {

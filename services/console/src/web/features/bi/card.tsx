@@ -1,7 +1,15 @@
 import { ActionIcon, Center, Group, Skeleton, Stack, Text, Title, Tooltip } from '@mantine/core';
 import type { MetricFigure } from '@perennial/client/client';
+import {
+  biMessages,
+  biPages,
+  chartTitle,
+  figureNotes,
+  filtersText,
+  targetText,
+  valueText,
+} from '@perennial/features/bi/messages';
 import { type Chart, meetsTarget, metricOf } from '@perennial/features/bi/rules';
-import { chartTitle, figureNotes, filtersText, targetText, valueText } from '@perennial/messages/bi';
 import {
   IconAlertTriangle,
   IconArrowDownRight,
@@ -11,13 +19,14 @@ import {
   IconListSearch,
 } from '@tabler/icons-react';
 import type { HTMLAttributes, ReactNode } from 'react';
+import { useMessages } from '../../i18n/hooks.ts';
 import classes from './bi.module.css';
-import { icon, useBiT, useMonth } from './messages.ts';
+import { icon, useMonth } from './messages.ts';
 import { type ChartProps, maxColumns, Plot } from './plot.tsx';
 import { Bars, GroupTable } from './ranking.tsx';
 
 const Target = ({ figure: { metric, value, target } }: Pick<ChartProps, 'figure'>) => {
-  const [, r] = useBiT();
+  const r = useMessages(biMessages);
   const isMet = meetsTarget(metric, value, target);
   if (isMet === undefined) return null;
   const Icon = isMet ? IconCircleCheck : IconAlertTriangle;
@@ -31,7 +40,9 @@ const Target = ({ figure: { metric, value, target } }: Pick<ChartProps, 'figure'
 
 /** The last month against the one before. */
 const Trend = ({ figure: { metric, groups } }: Pick<ChartProps, 'figure'>) => {
-  const [[s, r], month] = [useBiT(), useMonth()];
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const month = useMonth();
   const { unit, better } = metricOf(metric);
   const [before, last] = groups.slice(-2);
   if (!before || !last || before.value === null || last.value === null) return null;
@@ -54,7 +65,7 @@ const Trend = ({ figure: { metric, groups } }: Pick<ChartProps, 'figure'>) => {
 };
 
 const Body = ({ kind, ...props }: ChartProps & Pick<Chart, 'kind'>) => {
-  const [, r] = useBiT();
+  const r = useMessages(biMessages);
   const { figure } = props;
   const { metric, state, value, groups, cause } = figure;
   if (state !== 'ok' && (kind === 'number' || groups.every((group) => group.value === null)))
@@ -106,7 +117,8 @@ type Props = HTMLAttributes<HTMLElement> & {
 };
 
 export const ChartCard = ({ chart, figure, onPick, tools, ...rest }: Props) => {
-  const [s, r] = useBiT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   const { metric, kind, by, width } = chart;
   const { apart } = metricOf(metric);
   const title = chartTitle(r, chart);

@@ -1,14 +1,16 @@
 import { Stack, Text } from '@mantine/core';
+import { biMessages, biPages } from '@perennial/features/bi/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useBiT } from './messages.ts';
 
 export const Catalogue = () => {
-  const [[s, r], lang] = [useBiT(), useLocale() === 'zh-CN' ? ('zh' as const) : ('en' as const)];
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const lang = useLocale() === 'zh-CN' ? ('zh' as const) : ('en' as const);
   const { data, error } = useQuery({
     queryKey: ['metrics'],
     queryFn: ({ signal }) => api.get('/v1/metrics', { signal }),

@@ -10,6 +10,7 @@ import {
   Text,
   TextInput,
 } from '@mantine/core';
+import { biMessages, biPages, chartTitle } from '@perennial/features/bi/messages';
 import {
   type Chart,
   chartKinds,
@@ -18,13 +19,12 @@ import {
   metricOf,
   type View,
 } from '@perennial/features/bi/rules';
-import { chartTitle } from '@perennial/messages/bi';
 import { useState } from 'react';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Failed } from '../../parts/state.tsx';
 import classes from './bi.module.css';
 import { ChartCard } from './card.tsx';
 import { DimensionFilter } from './filter-bar.tsx';
-import { useBiT } from './messages.ts';
 import { useFigures } from './queries.ts';
 
 export const newChart: Chart = { metric: 'customer-otif', kind: 'line', by: 'month', width: 'medium' };
@@ -38,7 +38,8 @@ export const ChartForm = ({
   view: View;
   onDone: (chart: Chart) => void;
 }) => {
-  const [s, r] = useBiT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   const [chart, setChart] = useState(initial);
   const { query, figureOf } = useFigures(view, [chart]);
   const { metric, kind, by, width, filters = {} } = chart;

@@ -1,6 +1,7 @@
 /** One dashboard or template. The site, the period and the filters are in the URL. */
 import { ActionIcon, Alert, Badge, Button, Stack, Text } from '@mantine/core';
 import type { Dashboard, MetricSite } from '@perennial/client/client';
+import { biMessages, biPages } from '@perennial/features/bi/messages';
 import { biLimits, type Chart, defaultPeriod, type View } from '@perennial/features/bi/rules';
 import {
   IconLayoutDashboard,
@@ -14,6 +15,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { type ReactNode, useState } from 'react';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Refusal } from '../../parts/form/form.tsx';
 import { useInstant } from '../../parts/instant.tsx';
@@ -26,13 +28,14 @@ import { ChartForm, newChart } from './chart-form.tsx';
 import { Drill, type Picked } from './drill.tsx';
 import { FilterBar } from './filter-bar.tsx';
 import { ChartGrid, type Tile, tilesOf } from './grid.tsx';
-import { icon, useBiT } from './messages.ts';
+import { icon } from './messages.ts';
 import { dashboardsQuery, filtersIn, searchOf, useFigures } from './queries.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/dashboards');
 
 const NotSetUp = ({ site }: { site: MetricSite }) => {
-  const [[s], { can }] = [useBiT(), useMe()];
+  const s = useMessages(biPages);
+  const { can } = useMe();
   const action = (
     <ButtonLink to="/dashboards" search={{ tab: 'mappings' }} size="xs">
       {s('tab.mappings')}
@@ -62,7 +65,10 @@ type Props = {
 };
 
 export const DashboardView = ({ name, saved, sites, switcher, ...given }: Props) => {
-  const [[s, r], instant, client] = [useBiT(), useInstant(), useQueryClient()];
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const instant = useInstant();
+  const client = useQueryClient();
   const [search, navigate] = [useSearch(), useNavigate()];
   // `rev` is that of the dashboard when the editing began.
   const [draft, setDraft] = useState<{ tiles: Tile[]; rev: number | undefined } | undefined>(

@@ -1,16 +1,16 @@
 /** The ERP rows behind a figure. */
 import { Alert, Button, Drawer, Group, Pagination, Stack, Table, Text } from '@mantine/core';
 import type { MetricFigure } from '@perennial/client/client';
+import { biMessages, biPages, filtersText } from '@perennial/features/bi/messages';
 import { type Days, dimensions, type Filters, metricOf } from '@perennial/features/bi/rules';
 import { monthsOf } from '@perennial/features/bi/rules/period';
-import { filtersText } from '@perennial/messages/bi';
 import { IconDownload, IconFilter } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '../../api/client.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { icon, useBiT } from './messages.ts';
+import { icon } from './messages.ts';
 import { searchOf } from './queries.ts';
 
 export type Picked = { figure: MetricFigure; label?: string | undefined };
@@ -27,7 +27,8 @@ const isNumber = (text: string): boolean => /^-?\d+(\.\d+)?$/.test(text);
 const cellText = (text: string): string => (/^-?\d+\.\d{4,}$/.test(text) ? text.replace(/\.?0+$/, '') : text);
 
 const RowsOf = ({ pick: { figure, label }, of, onFilter }: Props) => {
-  const [s, r] = useBiT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   const [page, setPage] = useState(1);
   const { metric, by } = figure;
   const days = (by === 'month' && monthsOf(of).find(({ month }) => month === label)) || of;
@@ -150,7 +151,9 @@ export const Drill = ({
   onClose,
   ...props
 }: Omit<Props, 'pick'> & { pick: Picked | undefined; onClose: () => void }) => {
-  const [t, [s, r]] = [useT(), useBiT()];
+  const t = useT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   return (
     <Drawer
       opened={pick !== undefined}

@@ -1,5 +1,6 @@
 import { Group, Loader, Select, TextInput } from '@mantine/core';
 import type { MetricSite } from '@perennial/client/client';
+import { biMessages, biPages } from '@perennial/features/bi/messages';
 import {
   type Chart,
   type Days,
@@ -11,7 +12,8 @@ import {
 import { daysOf } from '@perennial/features/bi/rules/period';
 import { IconBuildingFactory2, IconCalendar } from '@tabler/icons-react';
 import { type ReactNode, useState } from 'react';
-import { icon, useBiT } from './messages.ts';
+import { useMessages } from '../../i18n/hooks.ts';
+import { icon } from './messages.ts';
 import { useFigures } from './queries.ts';
 
 type Props = { view: View; onChange: (view: Partial<View>) => void };
@@ -23,7 +25,8 @@ export const DimensionFilter = ({
   by,
   charts,
 }: Props & { by: Dimension; charts: readonly Chart[] }) => {
-  const [s, r] = useBiT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   const [isWanted, setWanted] = useState(false);
   const { query } = useFigures(
     { ...view, filters: {} },
@@ -67,7 +70,8 @@ export const DimensionFilter = ({
 };
 
 const PeriodFilter = ({ view: { period }, onChange, days }: Props & { days: Days | undefined }) => {
-  const [s, r] = useBiT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   const preset = periodPresets.find((one) => one === period);
   const range = (preset ? days : daysOf(period, '')) ?? daysOf('this-month', new Date().toISOString());
   const setRange = (given: Partial<Days>): void => {
@@ -114,7 +118,7 @@ type BarProps = Props & {
 };
 
 export const FilterBar = ({ sites, charts, days, children, ...props }: BarProps) => {
-  const [, r] = useBiT();
+  const r = useMessages(biMessages);
   const { view, onChange } = props;
   const mapped = sites.find(({ id }) => id === view.site)?.metrics ?? [];
   return (

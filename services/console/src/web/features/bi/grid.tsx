@@ -1,8 +1,8 @@
 /** The charts of a dashboard. In edit mode they are moved by dragging, or with their buttons. */
 import { ActionIcon, Group, VisuallyHidden } from '@mantine/core';
 import type { MetricFigure } from '@perennial/client/client';
+import { biMessages, biPages, chartTitle } from '@perennial/features/bi/messages';
 import type { Chart } from '@perennial/features/bi/rules';
-import { chartTitle } from '@perennial/messages/bi';
 import {
   IconArrowLeft,
   IconArrowRight,
@@ -12,10 +12,11 @@ import {
 } from '@tabler/icons-react';
 import { type DragEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { useMessages } from '../../i18n/hooks.ts';
 import classes from './bi.module.css';
 import { ChartCard } from './card.tsx';
 import type { Picked } from './drill.tsx';
-import { icon, useBiT } from './messages.ts';
+import { icon } from './messages.ts';
 
 /** `key` follows a chart when it moves. */
 export type Tile = { key: string; chart: Chart };
@@ -32,7 +33,8 @@ type Props = {
 };
 
 export const ChartGrid = ({ tiles, figureOf, isBusy, onPick, edit }: Props) => {
-  const [s, r] = useBiT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   const [announced, announce] = useState('');
   const [dragged, canvas] = [useRef<Tile>(undefined), useRef<HTMLDivElement>(null)];
   const move = (tile: Tile, to: number): void => {

@@ -1,12 +1,13 @@
 import { Alert, Box, Button, Code, Stack, Text } from '@mantine/core';
 import type { MetricMapping } from '@perennial/client/client';
+import { biMessages, biPages, figureNotes, valueText } from '@perennial/features/bi/messages';
 import { erpMetricIds, metricOf } from '@perennial/features/bi/rules';
-import { figureNotes, valueText } from '@perennial/messages/bi';
 import { IconPlugConnected } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, fetchAllPages, postForm, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { download } from '../../parts/download.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { documentOf } from '../../parts/form/document.ts';
@@ -16,11 +17,11 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Rows } from '../../parts/report-table.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useBiT } from './messages.ts';
 import { sitesQuery } from './queries.ts';
 
 const useSiteField = (): Field => {
-  const [[s], { data: sites = [] }] = [useBiT(), useQuery(sitesQuery)];
+  const s = useMessages(biPages);
+  const { data: sites = [] } = useQuery(sitesQuery);
   const choices = sites
     .filter(({ connected }) => connected)
     .map(({ id, name }) => ({ value: id, label: name }));
@@ -29,7 +30,7 @@ const useSiteField = (): Field => {
 
 /** `id`: of the mapping that gets a new version. */
 const Upload = ({ id }: { id?: string }) => {
-  const [s] = useBiT();
+  const s = useMessages(biPages);
   const [file, onFile] = useState<File | null>(null);
   const fields: Field[] = [
     id === undefined
@@ -59,12 +60,11 @@ const Upload = ({ id }: { id?: string }) => {
 };
 
 const Mapping = ({ mapping: { id, version, file, trial, savedAt } }: { mapping: MetricMapping }) => {
-  const [[s, r], instant, mayWrite, site] = [
-    useBiT(),
-    useInstant(),
-    useMe().can('metric-mapping.write'),
-    useSiteField(),
-  ];
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const instant = useInstant();
+  const mayWrite = useMe().can('metric-mapping.write');
+  const site = useSiteField();
   const { data: sites = [] } = useQuery(sitesQuery);
   const params = { id };
   const actions = (
@@ -161,7 +161,8 @@ const Mapping = ({ mapping: { id, version, file, trial, savedAt } }: { mapping: 
 };
 
 export const Mappings = () => {
-  const [[s], { can }] = [useBiT(), useMe()];
+  const s = useMessages(biPages);
+  const { can } = useMe();
   const { data, error } = useQuery({
     queryKey: ['bi', 'mappings'],
     queryFn: ({ signal }) => fetchAllPages((query) => api.get('/v1/metric-mappings', { query, signal })),

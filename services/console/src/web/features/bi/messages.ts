@@ -1,13 +1,4 @@
-import { biMessages } from '@perennial/messages/bi';
-import { bi as en } from '@perennial/messages/en/pages/bi';
-import { translator } from '@perennial/messages/translate';
-import { bi as zhCN } from '@perennial/messages/zh-CN/pages/bi';
-import { useLocale, useMessages } from '../../i18n/hooks.ts';
-
-const pageMessages = translator(en, zhCN);
-
-/** The texts of the pages, and those that they share with reports. */
-export const useBiT = () => [useMessages(pageMessages), useMessages(biMessages)] as const;
+import { useLocale } from '../../i18n/hooks.ts';
 
 /** Formats `2026-07`, with its year or without. */
 export const useMonth = (): ((month: string, short?: boolean) => string) => {

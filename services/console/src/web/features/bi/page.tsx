@@ -1,15 +1,17 @@
 import { Button, Divider, Group, Select, Stack, Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
+import { biMessages, biPages } from '@perennial/features/bi/messages';
 import { isTemplate, templateIds, templates } from '@perennial/features/bi/rules/templates';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { Catalogue } from './catalogue.tsx';
 import { DashboardView } from './dashboard.tsx';
 import { Mappings } from './mappings.tsx';
-import { icon, useBiT } from './messages.ts';
+import { icon } from './messages.ts';
 import { dashboardsQuery, sitesQuery } from './queries.ts';
 import { Reports } from './reports.tsx';
 
@@ -18,7 +20,8 @@ const { useSearch, useNavigate } = getRouteApi('/dashboards');
 const savedShown = 4;
 
 const Dashboards = () => {
-  const [s, r] = useBiT();
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
   const [{ id = 'management', site }, navigate] = [useSearch(), useNavigate()];
   const [sites, all] = [useQuery(sitesQuery), useQuery(dashboardsQuery)];
   const error = sites.error ?? all.error;
@@ -103,7 +106,8 @@ const tabs = { dashboards: Dashboards, reports: Reports, metrics: Catalogue, map
 const tabNames = ['dashboards', 'reports', 'metrics', 'mappings'] as const;
 
 export const DashboardsPage = () => {
-  const [[s], { can }] = [useBiT(), useMe()];
+  const s = useMessages(biPages);
+  const { can } = useMe();
   const [search, navigate] = [useSearch(), useNavigate()];
   const open = tabNames.filter((name) => name !== 'mappings' || can('metric-mapping.read'));
   const shown = open.find((name) => name === search.tab) ?? 'dashboards';

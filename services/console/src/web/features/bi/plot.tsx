@@ -2,12 +2,13 @@
 import { UnstyledButton } from '@mantine/core';
 import { useElementSize } from '@mantine/hooks';
 import type { MetricFigure } from '@perennial/client/client';
+import { biMessages, sumText, valueText } from '@perennial/features/bi/messages';
 import { meetsTarget, metricOf } from '@perennial/features/bi/rules';
-import { sumText, valueText } from '@perennial/messages/bi';
 import { type KeyboardEvent, useId, useState } from 'react';
+import { useMessages } from '../../i18n/hooks.ts';
 import { linear, niceTicks, pathOf } from '../../parts/chart/scale.ts';
 import classes from './bi.module.css';
-import { useBiT, useMonth } from './messages.ts';
+import { useMonth } from './messages.ts';
 
 export type ChartProps = { figure: MetricFigure; onPick: (label: string) => void };
 
@@ -15,7 +16,8 @@ export const fillOf = ({ metric, target }: MetricFigure, value: number | null): 
   meetsTarget(metric, value, target) === false ? 'var(--series-off)' : 'var(--series)';
 
 export const useLabel = ({ by }: Pick<MetricFigure, 'by'>): ((label: string, short?: boolean) => string) => {
-  const [[, r], month] = [useBiT(), useMonth()];
+  const r = useMessages(biMessages);
+  const month = useMonth();
   return (label, short) => (by === 'month' ? month(label, short) : label || r('noLabel'));
 };
 
@@ -31,7 +33,9 @@ const focusNeighbour = (event: KeyboardEvent<HTMLElement>): void => {
 
 /** `spark` is a small line without axes. */
 export const Plot = ({ figure, kind, onPick }: ChartProps & { kind: 'line' | 'column' | 'spark' }) => {
-  const [[, r], labelOf, gradient] = [useBiT(), useLabel(figure), useId()];
+  const r = useMessages(biMessages);
+  const labelOf = useLabel(figure);
+  const gradient = useId();
   const { ref, width } = useElementSize();
   const [active, setActive] = useState<number>();
   const { metric, target, by } = figure;

@@ -1,14 +1,14 @@
 /** Groups as bars or as a table. */
 import { Anchor, Table, Text, UnstyledButton } from '@mantine/core';
+import { biMessages, biPages, sumText, valueText } from '@perennial/features/bi/messages';
 import { meetsTarget, metricOf } from '@perennial/features/bi/rules';
-import { sumText, valueText } from '@perennial/messages/bi';
 import { useState } from 'react';
+import { useMessages } from '../../i18n/hooks.ts';
 import classes from './bi.module.css';
-import { useBiT } from './messages.ts';
 import { type ChartProps, fillOf, useLabel } from './plot.tsx';
 
 const useFirst = ({ groups, by }: ChartProps['figure']) => {
-  const [s] = useBiT();
+  const s = useMessages(biPages);
   const [count, setCount] = useState(by === 'month' ? 12 : 8);
   const more =
     groups.length > count ? (
@@ -20,7 +20,9 @@ const useFirst = ({ groups, by }: ChartProps['figure']) => {
 };
 
 export const Bars = ({ figure, onPick }: ChartProps) => {
-  const [[, r], labelOf, { shown, more }] = [useBiT(), useLabel(figure), useFirst(figure)];
+  const r = useMessages(biMessages);
+  const labelOf = useLabel(figure);
+  const { shown, more } = useFirst(figure);
   const { metric, target } = figure;
   const { unit, better } = metricOf(metric);
   const max =
@@ -60,7 +62,9 @@ export const Bars = ({ figure, onPick }: ChartProps) => {
 };
 
 export const GroupTable = ({ figure, onPick }: ChartProps) => {
-  const [[, r], labelOf, { shown, more }] = [useBiT(), useLabel(figure), useFirst(figure)];
+  const r = useMessages(biMessages);
+  const labelOf = useLabel(figure);
+  const { shown, more } = useFirst(figure);
   const { metric, by, target } = figure;
   return (
     <Table.ScrollContainer minWidth={360} type="native">

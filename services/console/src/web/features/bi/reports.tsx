@@ -1,13 +1,13 @@
 /** Reports: a dashboard's figures as they were when it was sent or exported. */
 import { Button, Group, Stack, Text } from '@mantine/core';
-import { filtersText } from '@perennial/messages/bi';
+import { biMessages, biPages, filtersText } from '@perennial/features/bi/messages';
 import { IconMailForward } from '@tabler/icons-react';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { useInstant } from '../../parts/instant.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
@@ -16,10 +16,12 @@ import { Rows } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { Drill, type Picked } from './drill.tsx';
 import { ChartGrid, tilesOf } from './grid.tsx';
-import { useBiT } from './messages.ts';
 
 export const Reports = () => {
-  const [[s, r], instant, nameOf] = [useBiT(), useInstant(), useNameOf()];
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const instant = useInstant();
+  const nameOf = useNameOf();
   const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
     queryKey: ['dashboards', 'reports'],
     queryFn: ({ signal, pageParam }) =>
@@ -68,7 +70,10 @@ export const Reports = () => {
 };
 
 export const DashboardReportPage = () => {
-  const [[s, r], instant, lang] = [useBiT(), useInstant(), useLocale() === 'zh-CN' ? 'zh-CN' : 'en'];
+  const s = useMessages(biPages);
+  const r = useMessages(biMessages);
+  const instant = useInstant();
+  const lang = useLocale() === 'zh-CN' ? 'zh-CN' : 'en';
   const { no } = getRouteApi('/dashboards/reports/$no').useParams();
   const [pick, setPick] = useState<Picked>();
   const { data, error } = useQuery({

@@ -1,8 +1,8 @@
 import type { CapacityForecast } from '@perennial/client/client';
+import { capacityMessages, capacityPages } from '@perennial/features/capacity/messages';
 import { kindOf } from '@perennial/features/capacity/rules';
 import { api, postForm, reasonHeader } from '../../api/client.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
@@ -15,7 +15,8 @@ const scaled = (value: unknown, factor: number): number | undefined =>
 
 /** Without a series, it adds one. */
 export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(capacityPages);
+  const r = useMessages(capacityMessages);
   const t = useT();
   const probeFields = useProbeFields();
   const place: Field[] = [
@@ -61,7 +62,7 @@ export const SeriesSettings = ({ series }: { series?: CapacityForecast }) => {
 };
 
 export const AddSample = ({ series: { site: id, resource } }: { series: CapacityForecast }) => {
-  const [s] = useHealthCheckT();
+  const s = useMessages(capacityPages);
   const fields: Field[] = [
     { kind: 'number', name: 'value', label: s('used'), hint: s('capacity.unit') },
     { kind: 'instant', name: 'at', label: s('capacity.at'), optional: true },

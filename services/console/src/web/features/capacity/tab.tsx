@@ -1,5 +1,6 @@
 import { Alert, Badge, Grid, Stack } from '@mantine/core';
 import type { CapacitySummary } from '@perennial/client/client';
+import { capacityMessages, capacityPages } from '@perennial/features/capacity/messages';
 import { formatAmount, kindOf } from '@perennial/features/capacity/rules';
 import { IconChartLine } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -7,7 +8,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api, fetchAllPages } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { TimeChart } from '../../parts/chart/time-chart.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { TextLink } from '../../parts/links.tsx';
@@ -24,7 +25,8 @@ const { useSearch } = getRouteApi('/prevention');
 const timeOf = (date: string): number => Date.parse(`${date}T04:00:00Z`);
 
 const useTexts = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(capacityPages);
+  const r = useMessages(capacityMessages);
   const nameOf = useNameOf();
   return ({
     site,
@@ -57,7 +59,7 @@ const useTexts = () => {
 };
 
 const Series = ({ id }: { id: string }) => {
-  const [s] = useHealthCheckT();
+  const s = useMessages(capacityPages);
   const [textsOf, { can }] = [useTexts(), useMe()];
   const { data: series, error } = useQuery({
     queryKey: ['capacity', id],
@@ -119,7 +121,8 @@ const Series = ({ id }: { id: string }) => {
 const urgencyOf = ({ state, expected = '9' }: CapacitySummary): string => (state === 'full' ? '0' : expected);
 
 export const CapacityTab = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(capacityPages);
+  const r = useMessages(capacityMessages);
   const [textsOf, { can }, { id }] = [useTexts(), useMe(), useSearch()];
   const { data, error } = useQuery({
     queryKey: ['capacity'],

@@ -4,11 +4,11 @@ import type { Change } from '@perennial/client/client';
 import { lastChecks } from '@perennial/domain/change/machine';
 import { rollbackResults } from '@perennial/domain/change/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useNavigate } from '@tanstack/react-router';
 import { postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -29,7 +29,8 @@ const steps = [
 type Step = (typeof steps)[number];
 
 const useForms = ({ sites }: Change): Record<Step, Form> => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const nameOf = useNameOf();
   const form = (...fields: Field[]): Form => bind(fields, undefined);
   const reason: Field = { kind: 'text', name: 'reason', label: t('common.reason') };
@@ -91,7 +92,7 @@ const useForms = ({ sites }: Change): Record<Step, Form> => {
 };
 
 export const ChangeActions = ({ change, isAnnounced }: { change: Change; isAnnounced: boolean }) => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const navigate = useNavigate();
   const forms = useForms(change);
   const { no, next, checks, effectiveness } = change;

@@ -1,17 +1,18 @@
 /** The content of a change, which is what its approval signs. */
 import { Anchor, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import { type Change, pathOf } from '@perennial/client/client';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { explain } from '@perennial/messages/explain';
 import { IconPaperclip } from '@tabler/icons-react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Passage } from '../../parts/passage.tsx';
 import { RiskBadge } from './badges.tsx';
 
 export const ChangeContent = ({ change }: { change: Change }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const nameOf = useNameOf();
   const mayDownload = useMe().can('attachment.read');
   const { no, kind, risk, reason, impact, rollbackPlan, evidence, sites, modules, items, repeatable } =

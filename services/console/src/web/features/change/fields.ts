@@ -1,4 +1,4 @@
-import type { DeliveryTranslate } from '../../i18n/delivery.ts';
+import type { DeliveryTranslate } from '@perennial/messages/delivery';
 import { type Codec, type Field, linesOf } from '../../parts/form/fields.ts';
 
 /** A list of ids, typed with commas or spaces between them. */

@@ -1,13 +1,13 @@
 /** Change management: tabs for changes, notices, freezes and regulations. */
 import { Button, NativeSelect, Stack } from '@mantine/core';
 import { changeStates } from '@perennial/domain/change/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { IconPlus } from '@tabler/icons-react';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { Instant } from '../../parts/instant.tsx';
@@ -23,7 +23,8 @@ import { changesQuery } from './queries.ts';
 const { useSearch, useNavigate } = getRouteApi('/changes');
 
 const Changes = () => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, navigate, search] = [useNameOf(), useNavigate(), useSearch()];
   const { can } = useMe();
   const state = changeStates.find((one) => one === search.state);
@@ -110,7 +111,8 @@ const parts: Record<(typeof tabs)[number], Part> = {
 };
 
 export const ChangesPage = () => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [navigate, search] = [useNavigate(), useSearch()];
   return (
     <Stack>

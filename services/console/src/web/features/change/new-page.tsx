@@ -1,10 +1,10 @@
 import { Stack, Text } from '@mantine/core';
 import { changeKinds, riskClasses } from '@perennial/domain/change/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { postForm } from '../../api/client.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -17,7 +17,8 @@ const optional = true;
 const half = true;
 
 export const NewChangePage = () => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [client, navigate] = [useQueryClient(), useNavigate()];
   const fields: Field[] = [
     { kind: 'line', name: 'title', label: t('common.title') },

@@ -2,14 +2,14 @@
 import { Alert, Badge, Grid, Group, Stack, Text } from '@mantine/core';
 import type { Change } from '@perennial/client/client';
 import { lastChecks } from '@perennial/domain/change/machine';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, fetchAllPages } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useExplain } from '../../i18n/explain.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { useInstant } from '../../parts/instant.tsx';
@@ -27,7 +27,8 @@ import { ChangeContent } from './content.tsx';
 import { changeQuery } from './queries.ts';
 
 const Signatures = ({ no, state }: { no: string; state: string }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const { data, error } = useQuery({ ...approvalQuery(no), refetchInterval: state === 'approving' && 5_000 });
   return (
     <Section
@@ -51,7 +52,8 @@ const Signatures = ({ no, state }: { no: string; state: string }) => {
 
 const Outcome = ({ change: { checks, rollback, effectiveness } }: { change: Change }) => {
   const explain = useExplain();
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, instant] = [useNameOf(), useInstant()];
   if (checks.length === 0 && !rollback && !effectiveness) return null;
   const signed = (by?: string, at?: string): string =>
@@ -96,7 +98,8 @@ const Outcome = ({ change: { checks, rollback, effectiveness } }: { change: Chan
 
 export const ChangePage = () => {
   const { no } = getRouteApi('/changes/$no').useParams();
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, instant] = [useNameOf(), useInstant()];
   const { can } = useMe();
   const { data: change, error, refetch } = useQuery(changeQuery(no));

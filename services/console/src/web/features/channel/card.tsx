@@ -1,10 +1,10 @@
 import { Alert, Badge, Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { inboundMessages } from '@perennial/messages/inbound';
+import { setupMessages } from '@perennial/messages/setup';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
@@ -22,7 +22,9 @@ const stateOf = ({ enabled, health }: Channel): keyof typeof colors => {
 type Props = { channel: Channel; view: KindView | undefined; onEdit: () => void };
 
 export const ChannelCard = ({ channel, view, onEdit }: Props) => {
-  const [t, s, i] = [useT(), useSetupT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
+  const i = useMessages(inboundMessages);
   const client = useQueryClient();
   const { id, name, health } = channel;
   const state = stateOf(channel);

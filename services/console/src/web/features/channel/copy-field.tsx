@@ -1,10 +1,11 @@
 import { ActionIcon, CopyButton, TextInput } from '@mantine/core';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 
 /** A URL or token that must be entered in another system. */
 export const CopyField = ({ label, hint, value }: { label: string; hint?: string; value: string }) => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   return (
     <TextInput
       readOnly

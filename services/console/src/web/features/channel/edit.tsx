@@ -1,10 +1,10 @@
 import { Text } from '@mantine/core';
+import { inboundMessages } from '@perennial/messages/inbound';
+import { setupMessages } from '@perennial/messages/setup';
 import { useMemo } from 'react';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { FormDialog } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
@@ -17,7 +17,9 @@ export type Editing = { kind: Channel['kind']; id: string; channel?: Channel };
 type Props = Editing & { view: KindView; onClose: () => void };
 
 export const EditChannel = ({ kind, id, channel, view, onClose }: Props) => {
-  const [t, s, i] = [useT(), useSetupT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
+  const i = useMessages(inboundMessages);
   const { tenant } = useMe();
   const exists = channel !== undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the fields may hold a random token, which must not change

@@ -1,11 +1,12 @@
 /** The channels on which customers reach the vendor and staff are paged, with their health. */
 import { Button, Group, Menu, Stack, Text } from '@mantine/core';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { IconPlugConnected, IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, background } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { ChannelCard } from './card.tsx';
 import { channelsKey, EditChannel, type Editing } from './edit.tsx';
@@ -17,7 +18,7 @@ const freeId = (kind: string, channels: readonly Channel[]): string => {
 };
 
 export const Channels = () => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   const kinds = useKinds();
   const mayManage = useMe().can('channel.manage');
   const [editing, setEditing] = useState<Editing>();

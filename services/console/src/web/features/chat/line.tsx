@@ -1,7 +1,8 @@
 import { Anchor, Paper, Text } from '@mantine/core';
 import type { ChatLine } from '@perennial/client/client';
+import { selfServiceMessages } from '@perennial/messages/self-service';
 import { Link } from '@tanstack/react-router';
-import { useSelfServiceT } from '../../i18n/self-service.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import classes from './chat.module.css';
 
@@ -19,7 +20,7 @@ const withLinks = (text: string) =>
   );
 
 export const Line = ({ line: { from, name, at, text, articles = [] } }: { line: ChatLine }) => {
-  const s = useSelfServiceT();
+  const s = useMessages(selfServiceMessages);
   return (
     <div className={classes.line} data-from={from}>
       <Text size="xs" c="dimmed">

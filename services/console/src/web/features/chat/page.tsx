@@ -2,11 +2,11 @@
 import { Badge, Button, Group, Text, Textarea } from '@mantine/core';
 import type { Chat } from '@perennial/client/client';
 import { chatLimits } from '@perennial/domain/chat/rules';
+import { selfServiceMessages } from '@perennial/messages/self-service';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { api, background } from '../../api/client.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useSelfServiceT } from '../../i18n/self-service.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Refusal } from '../../parts/form/form.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -38,7 +38,8 @@ const useSend = (onSent: (message: Message) => void) => {
 };
 
 const Conversation = ({ chat: { lines, choices, withPerson, ticket } }: { chat: Chat }) => {
-  const [t, s] = [useT(), useSelfServiceT()];
+  const t = useT();
+  const s = useMessages(selfServiceMessages);
   const [text, setText] = useState('');
   const log = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLTextAreaElement>(null);

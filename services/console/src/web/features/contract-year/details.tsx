@@ -1,22 +1,24 @@
 /** The obligations and evidence of one service, in one month or in the whole year. */
 import { Anchor, Badge, Group, Paper, Stack, Text } from '@mantine/core';
 import type { ContractYear, Obligation, ServiceDelivery, YearEvidence } from '@perennial/client/client';
-import { promisedText, usedText } from '@perennial/messages/contract-year';
+import { contractYearPages } from '@perennial/features/contract-year/messages';
+import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
 import { useRouter } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
-import { useYearT } from '../../i18n/contract-year.ts';
-import { useLocalized } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Section } from '../../parts/report-table.tsx';
 import { lookOf, StateBadge } from './parts.tsx';
 
 export const useOwnerName = ({ owners }: ContractYear): ((obligation: Obligation) => string) => {
-  const [, y] = useYearT();
+  const y = useMessages(yearMessages);
   return ({ owner }) => owners.find(({ id }) => id === owner)?.name ?? owner ?? y('leads');
 };
 
 const Piece = ({ piece: { link, title, at, basis, demo } }: { piece: YearEvidence }) => {
-  const [[, y], localized, router] = [useYearT(), useLocalized(), useRouter()];
+  const y = useMessages(yearMessages);
+  const localized = useLocalized();
+  const router = useRouter();
   return (
     <div>
       <Anchor
@@ -41,7 +43,10 @@ const Piece = ({ piece: { link, title, at, basis, demo } }: { piece: YearEvidenc
 };
 
 const ObligationCard = ({ year, obligation }: { year: ContractYear; obligation: Obligation }) => {
-  const [[s, y], nameOf, ownerName] = [useYearT(), useNameOf(), useOwnerName(year)];
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
+  const nameOf = useNameOf();
+  const ownerName = useOwnerName(year);
   const { kind, site, dueOn, state, evidence, observed, escalatedAt } = obligation;
   const hint = state === 'untracked' ? s('untrackedHint') : s('needs', { what: y(`needs.${kind}`) });
   return (
@@ -72,7 +77,8 @@ const ObligationCard = ({ year, obligation }: { year: ContractYear; obligation: 
 type Props = { year: ContractYear; row: ServiceDelivery; month: number | undefined };
 
 export const Details = ({ year, row, month }: Props) => {
-  const [s, y] = useYearT();
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
   const isShown = (one: { month: number }): boolean => one.month === (month ?? one.month);
   const [obligations, evidence] = [row.obligations.filter(isShown), row.evidence.filter(isShown)];
   const none = (text: string) => (

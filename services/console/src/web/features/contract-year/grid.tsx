@@ -1,9 +1,9 @@
 /** The twelve services by the year's months. A cell opens its obligations and evidence. */
 import { Anchor, Group, Table, Text, UnstyledButton } from '@mantine/core';
 import type { ContractYear, ServiceDelivery } from '@perennial/client/client';
-import { promisedText, usedText } from '@perennial/messages/contract-year';
-import { useYearT } from '../../i18n/contract-year.ts';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { contractYearPages } from '@perennial/features/contract-year/messages';
+import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { todayIn } from '../../parts/today.ts';
 import classes from './grid.module.css';
 import { allLooks, lookOf, Mark } from './parts.tsx';
@@ -27,7 +27,9 @@ export const useMonthName = (): ((month: { from: string }) => string) => {
 type CellProps = { row: ServiceDelivery; month: number; name: string; onOpen: () => void };
 
 const Cell = ({ row, month, name, onOpen }: CellProps) => {
-  const [t, [s, y]] = [useT(), useYearT()];
+  const t = useT();
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
   const obligations = row.obligations.filter((one) => one.month === month);
   const evidence = row.evidence.filter((one) => one.month === month).length;
   if (obligations.length + evidence === 0) return null;
@@ -55,7 +57,8 @@ const Cell = ({ row, month, name, onOpen }: CellProps) => {
 };
 
 export const Legend = ({ year }: { year: ContractYear }) => {
-  const [s, y] = useYearT();
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
   const used = new Set(year.services.flatMap(({ obligations }) => obligations.map(lookOf)));
   return (
     <Group gap="md">
@@ -84,7 +87,10 @@ export const YearGrid = ({
   year: ContractYear;
   onOpen: (selection: Selection) => void;
 }) => {
-  const [t, [s, y], monthName] = [useT(), useYearT(), useMonthName()];
+  const t = useT();
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
+  const monthName = useMonthName();
   const today = todayIn(year.timeZone);
   const current = ({ from, to }: ContractYear['months'][number]) =>
     from <= today && today <= to ? '' : undefined;

@@ -1,14 +1,15 @@
 /** One contract year. The vendor and the customer see the same page. */
 import { Anchor, Button, Drawer, Select, Stack, Text } from '@mantine/core';
 import type { ContractYear } from '@perennial/client/client';
+import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { isPending } from '@perennial/features/contract-year/rules';
+import { yearMessages } from '@perennial/messages/contract-year';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useYearT } from '../../i18n/contract-year.ts';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
@@ -24,7 +25,10 @@ const { useParams, useSearch, useNavigate } = getRouteApi('/contract-years/$id')
 type Props = { year: ContractYear; onOpen: (selection: Selection) => void };
 
 const Pending = ({ year, onOpen }: Props) => {
-  const [[s, y], nameOf, ownerName] = [useYearT(), useNameOf(), useOwnerName(year)];
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
+  const nameOf = useNameOf();
+  const ownerName = useOwnerName(year);
   const pending = year.services
     .flatMap(({ service, obligations }) => obligations.filter(isPending).map((one) => ({ ...one, service })))
     .sort((a, b) => a.dueOn.localeCompare(b.dueOn));
@@ -59,7 +63,8 @@ const Pending = ({ year, onOpen }: Props) => {
 };
 
 const OtherYears = ({ year: { id, contract } }: Pick<Props, 'year'>) => {
-  const [[s], navigate] = [useYearT(), useNavigate()];
+  const s = useMessages(contractYearPages);
+  const navigate = useNavigate();
   const { data } = useQuery({
     queryKey: ['contract-years', 'of', contract],
     queryFn: ({ signal }) => api.get('/v1/contract-years', { query: { contract, state: 'all' }, signal }),
@@ -79,7 +84,12 @@ const OtherYears = ({ year: { id, contract } }: Pick<Props, 'year'>) => {
 };
 
 export const YearPage = () => {
-  const [t, [s, y], locale, nameOf, me] = [useT(), useYearT(), useLocale(), useNameOf(), useMe()];
+  const t = useT();
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
+  const locale = useLocale();
+  const nameOf = useNameOf();
+  const me = useMe();
   const [{ id }, search, navigate] = [useParams(), useSearch(), useNavigate()];
   const { data: year, error } = useQuery({
     queryKey: ['contract-years', id],

@@ -1,6 +1,8 @@
 /** What the portfolio and the year's page share. */
 import { Badge } from '@mantine/core';
 import type { ContractYearSummary, Obligation } from '@perennial/client/client';
+import { contractYearPages } from '@perennial/features/contract-year/messages';
+import { yearMessages } from '@perennial/messages/contract-year';
 import {
   IconAlertCircleFilled,
   IconCircle,
@@ -10,7 +12,7 @@ import {
   IconCircleXFilled,
   IconClockCheck,
 } from '@tabler/icons-react';
-import { useYearT } from '../../i18n/contract-year.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 
 /** Each state has its own shape, so that colour is not the only difference. */
 const looks = {
@@ -41,7 +43,7 @@ export const Mark = ({ look }: { look: Look }) => {
 };
 
 export const StateBadge = ({ look }: { look: Look }) => {
-  const [, y] = useYearT();
+  const y = useMessages(yearMessages);
   return (
     <Badge variant="light" color={looks[look][1]} miw="max-content">
       {y(`state.${look}`)}
@@ -50,7 +52,7 @@ export const StateBadge = ({ look }: { look: Look }) => {
 };
 
 export const YearBadge = ({ year: { closedAt, summary } }: { year: ContractYearSummary }) => {
-  const [s] = useYearT();
+  const s = useMessages(contractYearPages);
   const look = (): [color: string, text: string] => {
     if (closedAt) return ['gray', s('closed')];
     if (summary.overdue > 0) return ['red', s('overdueCount', { count: summary.overdue })];

@@ -2,13 +2,15 @@
 
 import { Button, Group, Progress, SegmentedControl, Select, Stack, Text } from '@mantine/core';
 import type { ContractYearSummary } from '@perennial/client/client';
+import { contractYearPages } from '@perennial/features/contract-year/messages';
+import { yearMessages } from '@perennial/messages/contract-year';
 import { IconCalendarCheck } from '@tabler/icons-react';
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi, Navigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useEntries, useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useYearT } from '../../i18n/contract-year.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
@@ -22,7 +24,7 @@ const { useSearch, useNavigate } = getRouteApi('/contract-years');
 const states = ['open', 'overdue', 'closed', 'all'] as const;
 
 const Done = ({ summary: { done, open, overdue, missed } }: Pick<ContractYearSummary, 'summary'>) => {
-  const [s] = useYearT();
+  const s = useMessages(contractYearPages);
   const total = done + open + overdue + missed;
   return (
     <Group gap="xs" wrap="nowrap">
@@ -64,7 +66,8 @@ const Filter = ({
 };
 
 export const PortfolioPage = () => {
-  const [s, y] = useYearT();
+  const s = useMessages(contractYearPages);
+  const y = useMessages(yearMessages);
   const [nameOf, me, search, navigate] = [useNameOf(), useMe(), useSearch(), useNavigate()];
   const isCustomer = me.customer !== undefined;
   const state =

@@ -1,6 +1,7 @@
 import { Badge } from '@mantine/core';
 import type { Customization } from '@perennial/client/client';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { customizationMessages } from '@perennial/features/customization/messages';
+import { useMessages } from '../../i18n/hooks.ts';
 
 const colors = {
   requested: 'blue',
@@ -12,7 +13,7 @@ const colors = {
 };
 
 export const CustomizationState = ({ state }: Pick<Customization, 'state'>) => {
-  const [, r] = useHealthCheckT();
+  const r = useMessages(customizationMessages);
   return (
     <Badge variant="light" color={colors[state]} miw="max-content">
       {r(`customization.${state}`)}

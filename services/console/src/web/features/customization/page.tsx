@@ -1,12 +1,13 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import type { Customization } from '@perennial/client/client';
+import { customizationMessages, customizationPages } from '@perennial/features/customization/messages';
 import { type CustomizationStep, mayTake } from '@perennial/features/customization/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -22,7 +23,7 @@ import { CustomizationState } from './badge.tsx';
 const { useParams } = getRouteApi('/customizations/$no');
 
 const Steps = ({ record: { no, state } }: { record: Customization }) => {
-  const [s] = useHealthCheckT();
+  const s = useMessages(customizationPages);
   const fields: Record<CustomizationStep, Field[]> = {
     estimate: [
       { kind: 'number', name: 'hours', label: s('hours'), half: true },
@@ -67,7 +68,8 @@ const isWaiting = (record: Customization | undefined): boolean =>
   record?.state === 'estimated' || record?.state === 'delivered';
 
 export const CustomizationPage = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(customizationPages);
+  const r = useMessages(customizationMessages);
   const [nameOf, { can, customer }, { no }] = [useNameOf(), useMe(), useParams()];
   const { data: record, error } = useQuery({
     queryKey: ['customizations', no],

@@ -1,13 +1,13 @@
 import { Group, Stack } from '@mantine/core';
 import { riskClasses } from '@perennial/domain/change/rules';
+import { customizationMessages, customizationPages } from '@perennial/features/customization/messages';
 import { IconPuzzle } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, fetchAllPages, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -18,7 +18,8 @@ import { SubjectLink } from '../../parts/subject-link.tsx';
 import { CustomizationState } from './badge.tsx';
 
 const Request = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(customizationPages);
+  const r = useMessages(customizationMessages);
   const navigate = useNavigate();
   const fields: Field[] = [
     { kind: 'entry', of: 'sites', name: 'site', label: r('site') },
@@ -40,7 +41,8 @@ const Request = () => {
 };
 
 const ProtocolChange = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(customizationPages);
+  const r = useMessages(customizationMessages);
   const [nameOf, t] = [useNameOf(), useT()];
   const kinds = choicesOf(['MES', 'LIMS', 'CRM', 'WMS', 'PLM', 'QMS', 'OA', 'UDI']);
   const fields: Field[] = [
@@ -81,7 +83,8 @@ const ProtocolChange = () => {
 };
 
 export const CustomizationsTab = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(customizationPages);
+  const r = useMessages(customizationMessages);
   const [nameOf, { can }] = [useNameOf(), useMe()];
   const { data, error } = useQuery({
     queryKey: ['customizations'],

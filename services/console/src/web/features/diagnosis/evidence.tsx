@@ -1,14 +1,17 @@
 /** On a ticket that a self-diagnosis opened: what its checks found. */
 import { Stack, Text, Title } from '@mantine/core';
+import { diagnosisMessages } from '@perennial/features/diagnosis/messages';
+import { selfServiceMessages } from '@perennial/messages/self-service';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useDiagnosisT, useSelfServiceT } from '../../i18n/self-service.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Failed } from '../../parts/state.tsx';
 import { Findings } from './findings.tsx';
 
 export const DiagnosisEvidence = ({ no }: { no: string }) => {
-  const [t, s, d] = [useT(), useSelfServiceT(), useDiagnosisT()];
+  const t = useT();
+  const s = useMessages(selfServiceMessages);
+  const d = useMessages(diagnosisMessages);
   const { data, error } = useQuery({
     queryKey: ['ticket', no, 'diagnoses'],
     queryFn: ({ signal }) => api.get('/v1/tickets/{no}/diagnoses', { params: { no }, signal }),

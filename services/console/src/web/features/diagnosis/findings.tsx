@@ -1,8 +1,9 @@
 import { Anchor, Code, Group, Stack, Text } from '@mantine/core';
 import type { Diagnosis } from '@perennial/client/client';
+import { diagnosisMessages } from '@perennial/features/diagnosis/messages';
 import { IconCircleCheck, IconCircleX, IconHelpCircle } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
-import { useDiagnosisT } from '../../i18n/self-service.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 
 export const verdictColors = { 'fault': 'red', 'no-fault': 'teal', 'inconclusive': 'yellow' } as const;
 
@@ -28,7 +29,7 @@ const Evidence = ({ text }: { text: string | undefined }) =>
 
 /** The API gives a check's id and evidence to staff only. */
 export const Findings = ({ diagnosis: { findings, failed } }: { diagnosis: Diagnosis }) => {
-  const d = useDiagnosisT();
+  const d = useMessages(diagnosisMessages);
   return (
     <Stack gap={6}>
       {findings.map(({ kind, result, id, evidence, monitor }, i) => {

@@ -2,12 +2,13 @@
 
 import { Button, Grid, Paper, Stack, Text, Title } from '@mantine/core';
 import { symptoms } from '@perennial/domain/diagnosis/rules';
+import { diagnosisMessages } from '@perennial/features/diagnosis/messages';
+import { selfServiceMessages } from '@perennial/messages/self-service';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useDirectory, useEntries, useNameOf } from '../../api/directory.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useDiagnosisT, useSelfServiceT } from '../../i18n/self-service.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { type Field, given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
 import { Instant } from '../../parts/instant.tsx';
@@ -19,12 +20,10 @@ import { Result, TicketStatus } from './result.tsx';
 const route = getRouteApi('/diagnosis');
 
 const Start = () => {
-  const [s, d, client, navigate] = [
-    useSelfServiceT(),
-    useDiagnosisT(),
-    useQueryClient(),
-    route.useNavigate(),
-  ];
+  const s = useMessages(selfServiceMessages);
+  const d = useMessages(diagnosisMessages);
+  const client = useQueryClient();
+  const navigate = route.useNavigate();
   const { sites } = useDirectory();
   const modules = useEntries('modules');
   const onlySite = sites.length === 1 ? sites[0]?.id : undefined;
@@ -70,7 +69,9 @@ const Start = () => {
 };
 
 const Recent = () => {
-  const [s, d, nameOf] = [useSelfServiceT(), useDiagnosisT(), useNameOf()];
+  const s = useMessages(selfServiceMessages);
+  const d = useMessages(diagnosisMessages);
+  const nameOf = useNameOf();
   const { data, error } = useQuery({
     queryKey: ['diagnoses'],
     queryFn: ({ signal }) => api.get('/v1/diagnoses', { signal }),
@@ -97,7 +98,8 @@ const Recent = () => {
 };
 
 export const DiagnosisPage = () => {
-  const [t, s] = [useT(), useSelfServiceT()];
+  const t = useT();
+  const s = useMessages(selfServiceMessages);
   const { id } = route.useSearch();
   const again = (
     <Button component={Link} to="/diagnosis" variant="default">

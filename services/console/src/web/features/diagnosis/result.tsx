@@ -1,13 +1,14 @@
 import { Alert, Anchor, Badge, Group, Loader, Stack, Text } from '@mantine/core';
 import type { Diagnosis } from '@perennial/client/client';
 import { severityNames } from '@perennial/domain/chat/rules';
+import { diagnosisMessages } from '@perennial/features/diagnosis/messages';
 import { chatMessages } from '@perennial/messages/chat';
+import { selfServiceMessages } from '@perennial/messages/self-service';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { api, background, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useClockName, useMessages, useT } from '../../i18n/hooks.ts';
-import { useDiagnosisT, useSelfServiceT } from '../../i18n/self-service.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { useInstant } from '../../parts/instant.tsx';
@@ -21,7 +22,10 @@ export const TicketStatus = ({
 }: {
   ticket: NonNullable<Diagnosis['ticket']>;
 }) => {
-  const [t, s, instant, clockName] = [useT(), useSelfServiceT(), useInstant(), useClockName()];
+  const t = useT();
+  const s = useMessages(selfServiceMessages);
+  const instant = useInstant();
+  const clockName = useClockName();
   return (
     <Group gap={6}>
       <Anchor component={Link} to={`/tickets/${no}`} size="sm" fw={600}>
@@ -41,7 +45,8 @@ export const TicketStatus = ({
 };
 
 const OpenTicket = ({ diagnosis: { id, verdict } }: { diagnosis: Diagnosis }) => {
-  const [s, c] = [useSelfServiceT(), useMessages(chatMessages)];
+  const s = useMessages(selfServiceMessages);
+  const c = useMessages(chatMessages);
   const choices = severityNames.map((value) => ({ value, label: c(`impact.${value}`) }));
   return (
     <DialogButton
@@ -64,7 +69,10 @@ const OpenTicket = ({ diagnosis: { id, verdict } }: { diagnosis: Diagnosis }) =>
 };
 
 export const Result = ({ id }: { id: string }) => {
-  const [s, d, nameOf, instant] = [useSelfServiceT(), useDiagnosisT(), useNameOf(), useInstant()];
+  const s = useMessages(selfServiceMessages);
+  const d = useMessages(diagnosisMessages);
+  const nameOf = useNameOf();
+  const instant = useInstant();
   const { data, error, refetch } = useQuery({
     queryKey: ['diagnoses', id],
     queryFn: ({ signal }) => api.get('/v1/diagnoses/{id}', { params: { id }, signal, headers: background }),

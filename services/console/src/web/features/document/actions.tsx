@@ -1,11 +1,11 @@
 /** What can be done with a document, and with the revision that is shown. */
 import type { ControlledDocument, DocumentRevision } from '@perennial/client/client';
 import { signerRoles } from '@perennial/features/document/rules';
+import { trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -21,7 +21,8 @@ type Step = 'submit' | 'recall' | 'discard' | 'withdraw' | 'review' | 'destroy';
 const changes = ['training'];
 
 export const ConfirmReading = ({ document: { no }, revision: { number, title } }: Props) => {
-  const [[s], me] = [useTrainingT(), useMe()];
+  const s = useMessages(trainingPages);
+  const me = useMe();
   const { data } = useQuery(standingsQuery({ item: no, person: me.id }));
   const [own] = data?.items ?? [];
   if (own?.state === 'read' && own.record) return s('read.done', { date: own.record.date.slice(0, 10) });
@@ -38,7 +39,9 @@ export const ConfirmReading = ({ document: { no }, revision: { number, title } }
 };
 
 export const Settings = ({ document: { no, type, control, rev } }: Pick<Props, 'document'>) => {
-  const [t, [s], fields] = [useT(), useTrainingT(), useSettingsFields()];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const fields = useSettingsFields();
   if (!useMe().can('document.control') || !control) return null;
   const { owner, audience, dueDays, reviewMonths, keepYears } = control;
   const record = { type, owner, audience, dueDays, reviewMonths, keepYears, rev };
@@ -55,7 +58,9 @@ export const Settings = ({ document: { no, type, control, rev } }: Pick<Props, '
 };
 
 export const Actions = ({ document: { no, rev, revisions }, revision }: Props) => {
-  const [t, [s], { can }] = [useT(), useTrainingT(), useMe()];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const { can } = useMe();
   const { state, number, waitsFor, keepUntil = '9999', destruction } = revision;
   const reason: Field[] = [{ kind: 'text', name: 'reason', label: t('common.reason') }];
   const step = (name: Step, fields = reason, more = {}) => (

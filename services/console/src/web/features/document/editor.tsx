@@ -1,12 +1,12 @@
 /** Writes a new document, its draft, or its next revision. */
 import { Paper, Stack } from '@mantine/core';
 import type { ControlledDocument, DocumentRevision } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { Suspense, useRef } from 'react';
 import { postForm } from '../../api/client.ts';
-import { useLocale } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf, languages } from '../../parts/form/choices.ts';
 import type { Field, Values } from '../../parts/form/fields.ts';
@@ -21,7 +21,10 @@ import { useSettingsFields } from './settings.ts';
 const isText = ({ source }: Values): boolean => source === 'text';
 
 const Editor = ({ document, base }: { document?: ControlledDocument; base?: DocumentRevision }) => {
-  const [[s, r], locale, settings] = [useTrainingT(), useLocale(), useSettingsFields()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const locale = useLocale();
+  const settings = useSettingsFields();
   const [navigate, client] = [useNavigate(), useQueryClient()];
   const chosen = useRef<File | null>(null);
   // A refetch must not hide that somebody else has changed it since it was opened.

@@ -1,9 +1,10 @@
 import { Badge, Group } from '@mantine/core';
 import type { ControlledDocument } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
 import { documentsQuery } from '../../api/training.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useAudienceText } from '../../parts/audience.tsx';
 import type { Column } from '../../parts/data-table.tsx';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
@@ -11,7 +12,10 @@ import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { StateBadge } from './revision.tsx';
 
 export const DocumentList = () => {
-  const [[s, r], { can, customer }, audienceText] = [useTrainingT(), useMe(), useAudienceText()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const { can, customer } = useMe();
+  const audienceText = useAudienceText();
   const query = useQuery(documentsQuery);
   const ofStaff: Column<ControlledDocument>[] = [
     [s('audience'), ({ control }) => control && audienceText(control.audience)],

@@ -1,11 +1,11 @@
 import { Alert, Button, Code, Grid, Group, Paper, Stack, Text } from '@mantine/core';
 import type { ControlledDocument, DocumentRevision } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { useAudienceText } from '../../parts/audience.tsx';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Causes } from '../../parts/causes.tsx';
@@ -25,7 +25,8 @@ const { useParams, useSearch } = getRouteApi('/documents/$no');
 type Props = { document: ControlledDocument; revision: DocumentRevision };
 
 const Notices = ({ document: { no, control, revisions }, revision }: Props) => {
-  const [[s], nameOf] = [useTrainingT(), useNameOf()];
+  const s = useMessages(trainingPages);
+  const nameOf = useNameOf();
   const { state, retiredAt, withdrawal, returned } = revision;
   const effective = revisions.find((one) => one.state === 'effective');
   const toEffective = effective && state !== 'effective' && (
@@ -65,12 +66,11 @@ const Notices = ({ document: { no, control, revisions }, revision }: Props) => {
 };
 
 const Details = ({ document, revision }: Props) => {
-  const [[s, r], nameOf, instant, audienceText] = [
-    useTrainingT(),
-    useNameOf(),
-    useInstant(),
-    useAudienceText(),
-  ];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const nameOf = useNameOf();
+  const instant = useInstant();
+  const audienceText = useAudienceText();
   const { no, type, control, revisions } = document;
   const {
     number,
@@ -140,7 +140,9 @@ const Details = ({ document, revision }: Props) => {
 };
 
 export const DocumentPage = () => {
-  const [[s], lang, { can }] = [useTrainingT(), useLocale(), useMe()];
+  const s = useMessages(trainingPages);
+  const lang = useLocale();
+  const { can } = useMe();
   const [{ no }, search] = [useParams(), useSearch()];
   const { data: document, error } = useQuery(documentQuery(no));
   const numbered = (number: number | undefined) => document?.revisions.find((one) => one.number === number);

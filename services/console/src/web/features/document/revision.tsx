@@ -1,10 +1,11 @@
 /** One revision: its state, its text or file, and what it has changed. */
 import { Alert, Badge, Button, Group, Stack, Switch, Text } from '@mantine/core';
 import type { ControlledDocument, DocumentRevision } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { IconDownload } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Suspense, useState } from 'react';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Causes } from '../../parts/causes.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -24,7 +25,7 @@ const colors = {
 
 export const StateBadge = ({ state }: Pick<DocumentRevision, 'state'>) => (
   <Badge variant="light" color={colors[state]} miw="max-content">
-    {useTrainingT()[1](`state.${state}`)}
+    {useMessages(trainingMessages)(`state.${state}`)}
   </Badge>
 );
 
@@ -35,7 +36,8 @@ export const RevisionText = ({
   document: ControlledDocument;
   number: number;
 }) => {
-  const [s, r] = useTrainingT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
   const [compares, setCompares] = useState(false);
   const earlier = revisions.findLast(
     (one) => one.number < number && one.effectiveAt && !one.file && !one.destruction,
@@ -82,7 +84,8 @@ export const RevisionText = ({
 
 /** What a reviewer or approver signs. */
 export const RevisionBasis = ({ no, number, approval }: { no: string; number: number; approval: string }) => {
-  const [s, r] = useTrainingT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
   const { data: document, error } = useQuery(documentQuery(no));
   const revision = document?.revisions.find((one) => one.number === number);
   if (!document || !revision) return error ? <Failed error={error} /> : <Loading />;

@@ -1,13 +1,16 @@
 import { documentTypes } from '@perennial/features/document/rules';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useMe } from '../../api/me.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useAudienceFields } from '../../parts/audience.tsx';
 import { choicesOf } from '../../parts/form/choices.ts';
 import type { Field } from '../../parts/form/fields.ts';
 
 /** What can change without a new revision. */
 export const useSettingsFields = (): Field[] => {
-  const [[s, r], me] = [useTrainingT(), useMe()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const me = useMe();
   const choices = choicesOf(documentTypes, (type) => r(`type.${type}`));
   return [
     { kind: 'pick', name: 'type', label: s('type'), choices, initially: 'manual', half: true },

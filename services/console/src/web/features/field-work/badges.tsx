@@ -1,6 +1,7 @@
 import { Badge } from '@mantine/core';
 import type { RemoteSession, Visit } from '@perennial/client/client';
-import { useFieldT } from '../../i18n/field-support.ts';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { useNow } from '../../parts/now.ts';
 
@@ -17,18 +18,19 @@ const colors: Partial<Record<Visit['state'] | RemoteSession['state'], string>> =
 
 export const VisitState = ({ state }: Pick<Visit, 'state'>) => (
   <Badge size="sm" variant="light" color={colors[state] ?? 'gray'} flex="none">
-    {useFieldT()(`visitState.${state}`)}
+    {useMessages(fieldSupportMessages)(`visitState.${state}`)}
   </Badge>
 );
 
 export const SessionState = ({ state }: Pick<RemoteSession, 'state'>) => (
   <Badge size="sm" variant="light" color={colors[state] ?? 'gray'} flex="none">
-    {useFieldT()(`sessionState.${state}`)}
+    {useMessages(fieldSupportMessages)(`sessionState.${state}`)}
   </Badge>
 );
 
 export const ArrivalDue = ({ visit: { arrivalDueAt, checkIn } }: { visit: Visit }) => {
-  const [f, now] = [useFieldT(), useNow(30_000)];
+  const f = useMessages(fieldSupportMessages);
+  const now = useNow(30_000);
   if (!arrivalDueAt) return null;
   const isLate = (checkIn ? Date.parse(checkIn.at) : now) > Date.parse(arrivalDueAt);
   return (

@@ -1,14 +1,14 @@
 /** Visits as cards, which an engineer can read on a phone. */
 import { Anchor, Button, Card, Checkbox, Group, Select, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { Visit } from '@perennial/client/client';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { visitStates } from '@perennial/features/field-work/rules';
 import { IconMapPin } from '@tabler/icons-react';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useFieldT } from '../../i18n/field-support.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
@@ -17,7 +17,7 @@ import { ArrivalDue, VisitState } from './badges.tsx';
 const route = getRouteApi('/visits');
 
 const VisitCard = ({ visit }: { visit: Visit }) => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const { id, state, siteName, purpose, engineerName, arrivalDueAt, checkIn, plannedAt, requestedAt } = visit;
   return (
     <Card
@@ -50,7 +50,11 @@ const VisitCard = ({ visit }: { visit: Visit }) => {
 };
 
 export const VisitsPage = () => {
-  const [t, f, me, navigate, search] = [useT(), useFieldT(), useMe(), route.useNavigate(), route.useSearch()];
+  const t = useT();
+  const f = useMessages(fieldSupportMessages);
+  const me = useMe();
+  const navigate = route.useNavigate();
+  const search = route.useSearch();
   const state = visitStates.find((one) => one === search.state);
   const query = { ...(state && { state }), ...(search.engineer && { engineer: search.engineer }) };
   const { data, error, refetch, hasNextPage, fetchNextPage } = useInfiniteQuery({

@@ -1,16 +1,17 @@
 /** What the engineer fills in between check-in and check-out. Each answer is saved at once. */
 import { Group, Radio, Stack, TextInput } from '@mantine/core';
 import type { Visit } from '@perennial/client/client';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { itemResults } from '@perennial/features/field-work/rules';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useFieldT } from '../../i18n/field-support.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { FieldsForm, Refusal } from '../../parts/form/form.tsx';
 import { Section } from '../../parts/section.tsx';
 import { changes, formOf, useStep, visitStep } from './queries.ts';
 
 const Item = ({ id, item, saved }: { id: string; item: number; saved: Visit['checklist'][number] }) => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const { mutate, error } = useStep();
   const [result, setResult] = useState<string | null>(saved.result ?? null);
   const [note, setNote] = useState(saved.note ?? '');
@@ -44,7 +45,8 @@ const Item = ({ id, item, saved }: { id: string; item: number; saved: Visit['che
 };
 
 export const OnSite = ({ visit: { id, checklist } }: { visit: Visit }) => {
-  const [f, client] = [useFieldT(), useQueryClient()];
+  const f = useMessages(fieldSupportMessages);
+  const client = useQueryClient();
   const { mutateAsync } = useStep();
   return (
     <>

@@ -2,12 +2,12 @@
 
 import { Alert, Anchor, Button, Group, Paper, Stack } from '@mantine/core';
 import type { Visit } from '@perennial/client/client';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi, Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useFieldT } from '../../i18n/field-support.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -24,7 +24,7 @@ import { Report, SignButton } from './report.tsx';
 const { useParams } = getRouteApi('/visits/$id');
 
 const Overview = ({ visit }: { visit: Visit }) => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const { ticket, title, contact, requestedAt, plannedAt, arrivalDueAt, checkIn } = visit;
   const phone = contact?.phone && (
     <Anchor href={`tel:${contact.phone.replace(/[^\d+]/g, '')}`} inherit underline="always">
@@ -67,7 +67,9 @@ const Overview = ({ visit }: { visit: Visit }) => {
 };
 
 const Actions = ({ visit }: { visit: Visit }) => {
-  const [t, f, { can }] = [useT(), useFieldT(), useMe()];
+  const t = useT();
+  const f = useMessages(fieldSupportMessages);
+  const { can } = useMe();
   const { mutate, isPending, error } = useStep();
   const { id, state, engineer, report } = visit;
   const [isStaff, isCustomer] = [can('field-work.write'), can('field-work.confirm')];
@@ -141,7 +143,9 @@ const Actions = ({ visit }: { visit: Visit }) => {
 };
 
 export const VisitPage = () => {
-  const [t, f, { can }] = [useT(), useFieldT(), useMe()];
+  const t = useT();
+  const f = useMessages(fieldSupportMessages);
+  const { can } = useMe();
   const { id } = useParams();
   const { data: visit, error, refetch } = useQuery(visitQuery(id));
   // A failed refetch must not unmount what the engineer has typed.

@@ -2,11 +2,12 @@
 import { Anchor, Group, Stack, Text, Title } from '@mantine/core';
 import type { TicketDetail, Visit } from '@perennial/client/client';
 import { isEnded } from '@perennial/domain/ticket/rules';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useFieldT } from '../../i18n/field-support.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { DiagnosisEvidence } from '../diagnosis/index.ts';
@@ -15,7 +16,7 @@ import { changes, formOf, sessionsQuery, visitsQuery } from './queries.ts';
 import { Session } from './session.tsx';
 
 const VisitLine = ({ visit }: { visit: Visit }) => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const { id, state, purpose, engineerName, arrivalDueAt } = visit;
   return (
     <Stack gap={2} style={{ overflowWrap: 'anywhere' }}>
@@ -48,7 +49,7 @@ const AddButtons = ({
   ticket: TicketDetail;
   isDispatched: boolean;
 }) => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const purpose = { kind: 'line', name: 'purpose', label: f('purpose'), initially: title } as const;
   const time = { kind: 'instant', optional: true, half: true } as const;
   return (
@@ -94,7 +95,8 @@ const AddButtons = ({
 };
 
 const FieldWork = ({ ticket }: { ticket: TicketDetail }) => {
-  const [f, { can }] = [useFieldT(), useMe()];
+  const f = useMessages(fieldSupportMessages);
+  const { can } = useMe();
   const query = { ticket: ticket.no };
   const [sessions, visits] = [useQuery(sessionsQuery(query)), useQuery(visitsQuery(query))];
   const error = sessions.error ?? visits.error;

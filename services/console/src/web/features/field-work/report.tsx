@@ -2,9 +2,10 @@
 
 import { Divider, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import type { Visit, VisitReport } from '@perennial/client/client';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useFieldT } from '../../i18n/field-support.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -32,7 +33,10 @@ export const Report = ({
   visit: Visit;
   report: VisitReport;
 }) => {
-  const [f, instant, duration, me] = [useFieldT(), useInstant(), useDuration(), useMe()];
+  const f = useMessages(fieldSupportMessages);
+  const instant = useInstant();
+  const duration = useDuration();
+  const me = useMe();
   const { checkIn, checkOut, checklist, summary, followUp } = report;
   const stamp = ({ at, enteredAt }: VisitReport['checkIn']): string =>
     at === enteredAt ? instant(at) : f('visit.enteredAt', { at: instant(at), entered: instant(enteredAt) });
@@ -109,7 +113,7 @@ const Statement = ({ hash, shown }: { hash: string | undefined; shown: RefObject
   useEffect(() => {
     shown.current = first;
   }, [first, shown]);
-  return <Text size="sm">{useFieldT()('visit.statement')}</Text>;
+  return <Text size="sm">{useMessages(fieldSupportMessages)('visit.statement')}</Text>;
 };
 
 export const SignButton = ({
@@ -119,7 +123,7 @@ export const SignButton = ({
   visit: Visit;
   onSite: boolean;
 }) => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const shown = useRef<string>(undefined);
   const strokes = useRef<number[][]>([]);
   const fields: Field[] = [

@@ -1,9 +1,10 @@
 /** For the portal's home page: the remote sessions and reports that wait for the customer. */
 import { Anchor, Badge, Card, Group, Text } from '@mantine/core';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { useFieldT } from '../../i18n/field-support.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Failed } from '../../parts/state.tsx';
 import { sessionsQuery, visitsQuery } from './queries.ts';
 import { SessionActions } from './session.tsx';
@@ -32,7 +33,7 @@ const Request = ({ to, name, badge, children }: RequestProps) => (
 
 /** One card for each. */
 export const useFieldRequests = (): ReactNode[] => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const sessions = useQuery(sessionsQuery({ state: 'requested' }));
   const visits = useQuery(visitsQuery({ state: 'reported' }));
   const error = sessions.error ?? visits.error;

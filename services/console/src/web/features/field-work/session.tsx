@@ -2,11 +2,11 @@
 
 import { Button, Group, Stack, Text } from '@mantine/core';
 import type { RemoteSession } from '@perennial/client/client';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { consentChannels } from '@perennial/features/field-work/rules';
 import type { ReactNode } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useFieldT } from '../../i18n/field-support.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
@@ -18,7 +18,9 @@ import { changes, formOf, sessionStep, useStep } from './queries.ts';
 type Step = Parameters<typeof sessionStep>[1];
 
 export const SessionActions = ({ session: { id, state } }: { session: RemoteSession }) => {
-  const [t, f, { can }] = [useT(), useFieldT(), useMe()];
+  const t = useT();
+  const f = useMessages(fieldSupportMessages);
+  const { can } = useMe();
   const { mutate, isPending, error } = useStep();
   const button = (step: Step, label: string, variant = 'default') => (
     <Button
@@ -83,7 +85,9 @@ export const SessionActions = ({ session: { id, state } }: { session: RemoteSess
 };
 
 export const Session = ({ session }: { session: RemoteSession }) => {
-  const [f, instant, duration] = [useFieldT(), useInstant(), useDuration()];
+  const f = useMessages(fieldSupportMessages);
+  const instant = useInstant();
+  const duration = useDuration();
   const { id, tool, engineerName, purpose, consent, startedAt, endedAt, summary, cancelled } = session;
   const viaText = ({ via, key }: NonNullable<typeof consent>): string => {
     if (via === 'key') return f('via.key', { key: key?.name ?? '' });

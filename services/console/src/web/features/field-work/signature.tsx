@@ -1,9 +1,10 @@
 /** A drawn signature. It is stored as points, so no image is uploaded or shown. */
 import { Button, Group, Input } from '@mantine/core';
+import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { signatureArea } from '@perennial/features/field-work/rules';
 import { type RefObject, useEffect, useRef } from 'react';
 import SignaturePad from 'signature_pad';
-import { useFieldT } from '../../i18n/field-support.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import classes from './visit.module.css';
 
 const { width, height } = signatureArea;
@@ -13,7 +14,7 @@ const clamp = (value: number, max: number): number => Math.round(Math.min(Math.m
 
 /** Writes the strokes to `strokes` as they are drawn. */
 export const Pad = ({ strokes }: { strokes: RefObject<number[][]> }) => {
-  const f = useFieldT();
+  const f = useMessages(fieldSupportMessages);
   const canvas = useRef<HTMLCanvasElement>(null);
   const clear = useRef(() => {});
   useEffect(() => {
@@ -65,7 +66,7 @@ export const Drawing = ({ strokes }: { strokes: number[][] }) => (
     viewBox={`0 0 ${width} ${height}`}
     className={classes.drawing}
     role="img"
-    aria-label={useFieldT()('visit.pad')}
+    aria-label={useMessages(fieldSupportMessages)('visit.pad')}
   >
     {/* `l0 0` makes a single point visible. */}
     <path d={strokes.map((points) => `M${points.join(' ')}l0 0`).join('')} />

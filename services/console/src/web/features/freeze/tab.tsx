@@ -1,10 +1,10 @@
 /** Change freezes: the periods in which no site is upgraded. */
 import { Stack, Text } from '@mantine/core';
 import type { RegisterRow } from '@perennial/domain/register/schema';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useLocalized } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given, type Values } from '../../parts/form/fields.ts';
@@ -23,7 +23,9 @@ const hasDates = (values: Values): boolean => isSpan(values) && values.timed !==
 
 const useFreezes = (): Description<'freezes'> => {
   const { t, s, nameOf, locale } = useRegisterContext();
-  const [d, localized, instant] = [useDeliveryT(), useLocalized(), useInstant()];
+  const d = useMessages(deliveryMessages);
+  const localized = useLocalized();
+  const instant = useInstant();
   const calendars = (useQuery(calendarsQuery).data?.items ?? []).map(({ id, name, nameZh = name }) => ({
     value: id,
     label: locale === 'en' ? name : nameZh,
@@ -107,7 +109,7 @@ const useFreezes = (): Description<'freezes'> => {
 
 export const Freezes = () => {
   const { t, s } = useRegisterContext();
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const page = useFreezes();
   return (
     <Stack>

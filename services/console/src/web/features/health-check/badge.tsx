@@ -1,11 +1,12 @@
 import { Badge } from '@mantine/core';
 import type { HealthCheck } from '@perennial/client/client';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { healthCheckMessages } from '@perennial/features/health-check/messages';
+import { useMessages } from '../../i18n/hooks.ts';
 
 const colors = { running: 'blue', awaitingSignature: 'orange', sent: 'teal', rejected: 'gray' };
 
 export const CheckState = ({ state }: Pick<HealthCheck, 'state'>) => {
-  const [, r] = useHealthCheckT();
+  const r = useMessages(healthCheckMessages);
   return (
     <Badge variant="light" color={colors[state]}>
       {r(`state.${state}`)}

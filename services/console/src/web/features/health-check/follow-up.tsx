@@ -1,10 +1,11 @@
 /** What is done about one item of a health check. */
 import { Group, Stack, Text } from '@mantine/core';
 import type { HealthCheck } from '@perennial/client/client';
+import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
 import { actionKinds } from '@perennial/features/health-check/rules';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -14,7 +15,8 @@ import { SubjectLink } from '../../parts/subject-link.tsx';
 type Props = { check: HealthCheck; site: string; item: string; name: string; isPassed: boolean };
 
 export const FollowUp = ({ check: { no, actions }, site, item, name, isPassed }: Props) => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(healthCheckPages);
+  const r = useMessages(healthCheckMessages);
   const mayWrite = useMe().can('health-check.write');
   const own = actions.filter((one) => one.site === site && one.item === item);
   const left = actionKinds.filter((kind) => !own.some((one) => one.kind === kind));

@@ -1,12 +1,16 @@
 import { Alert, Badge, Button, Code, Stack, Text } from '@mantine/core';
-import { itemName, resultText } from '@perennial/messages/health-check';
+import {
+  healthCheckMessages,
+  healthCheckPages,
+  itemName,
+  resultText,
+} from '@perennial/features/health-check/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, background } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { useInstant } from '../../parts/instant.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
@@ -24,7 +28,8 @@ const colors = { passed: 'teal', failed: 'red', inconclusive: 'gray' };
 const pollMs: Record<string, number> = { running: 1_500, awaitingSignature: 5_000 };
 
 export const HealthCheckPage = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(healthCheckPages);
+  const r = useMessages(healthCheckMessages);
   const [locale, nameOf, instant, { can, customer }] = [useLocale(), useNameOf(), useInstant(), useMe()];
   const { no } = useParams();
   const { data: check, error } = useQuery({

@@ -1,13 +1,13 @@
 import type { HealthCheckPlan } from '@perennial/client/client';
 import { resourceKinds } from '@perennial/features/capacity/rules';
+import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
 import { intervals, itemKinds } from '@perennial/features/health-check/rules';
 import { defaultPlan } from '@perennial/features/health-check/rules/checklist';
 import { useQuery } from '@tanstack/react-query';
 import { api, fetchAllPages, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -19,7 +19,8 @@ import { contractsQuery } from '../contract/index.ts';
 import { useProbeFields } from './probe-fields.ts';
 
 const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined }) => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(healthCheckPages);
+  const r = useMessages(healthCheckMessages);
   const probeFields = useProbeFields();
   const { enabled, every, day, hour, graceDays, checklist } = plan ?? defaultPlan;
   const isOwn = ({ kind }: Values): boolean => kind === 'probe';
@@ -76,7 +77,8 @@ const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined 
 };
 
 export const Plans = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(healthCheckPages);
+  const r = useMessages(healthCheckMessages);
   const [nameOf, mayWrite] = [useNameOf(), useMe().can('health-check.write')];
   const contracts = useQuery(contractsQuery);
   const plans = useQuery({

@@ -1,10 +1,11 @@
-import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { healthCheckPages } from '@perennial/features/health-check/messages';
+import { useMessages } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import type { Field, Values } from '../../parts/form/fields.ts';
 
 /** The fields of a `probe` that is a query or a script. */
 export const useProbeFields = (): ((hint?: string, when?: (values: Values) => boolean) => Field[]) => {
-  const [s] = useHealthCheckT();
+  const s = useMessages(healthCheckPages);
   const choices = choicesOf(['sql', 'promql', 'command'], (how) => s(`probe.${how}`));
   return (hint, when = () => true) => {
     const uses =

@@ -1,4 +1,5 @@
 import { Button, Group, Stack } from '@mantine/core';
+import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
 import { outcomes } from '@perennial/features/health-check/rules';
 import { IconClipboardCheck } from '@tabler/icons-react';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
@@ -6,7 +7,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useHealthCheckT } from '../../i18n/health-check.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
@@ -18,7 +19,8 @@ import { CheckState } from './badge.tsx';
 import { Plans } from './plans.tsx';
 
 const Run = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(healthCheckPages);
+  const r = useMessages(healthCheckMessages);
   const [nameOf, navigate] = [useNameOf(), useNavigate()];
   const { data: contracts = [] } = useQuery(contractsQuery);
   const choices = contracts.map(({ id, customer }) => ({
@@ -47,7 +49,8 @@ const Run = () => {
 };
 
 export const HealthChecksTab = () => {
-  const [s, r] = useHealthCheckT();
+  const s = useMessages(healthCheckPages);
+  const r = useMessages(healthCheckMessages);
   const [nameOf, { can, customer }] = [useNameOf(), useMe()];
   const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
     queryKey: ['health-checks', 'list'],

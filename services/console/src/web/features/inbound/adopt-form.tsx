@@ -1,10 +1,10 @@
 /** Turns a message or a call into a ticket, or adds it to one. */
 import type { InboundMessage, Sender } from '@perennial/client/client';
 import { impacts, urgencies } from '@perennial/domain/ticket/rules';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { useQueryClient } from '@tanstack/react-query';
 import { useDirectory, useEntries } from '../../api/directory.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { type Field, given, shownOf, type Values } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
@@ -38,7 +38,8 @@ export const AdoptForm = ({
   send,
   onDone,
 }: Props) => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const client = useQueryClient();
   const { sites } = useDirectory();
   const customers = useEntries('customers');

@@ -1,11 +1,11 @@
 /** Who is calling, their open tickets, and the dialog that logs the call. */
 import { Group, Stack, Text } from '@mantine/core';
 import type { Call } from '@perennial/client/client';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { useNavigate } from '@tanstack/react-router';
 import { postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useClockName, useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useClockName, useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { LevelBadge } from '../../parts/level-badge.tsx';
@@ -13,7 +13,7 @@ import { SubjectLink } from '../../parts/subject-link.tsx';
 import { AdoptForm } from './adopt-form.tsx';
 
 export const useCallerName = (): ((call: Call) => string) => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   const nameOf = useNameOf();
   return ({ callers, number }) =>
     callers.map(({ name, customer }) => `${name} · ${nameOf('customers', customer)}`).join(' / ') ||
@@ -22,7 +22,8 @@ export const useCallerName = (): ((call: Call) => string) => {
 };
 
 export const CallerTickets = ({ call, max }: { call: Call; max?: number }) => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const clockName = useClockName();
   const tickets = call.callers.flatMap((caller) => caller.tickets);
   if (tickets.length === 0)
@@ -58,7 +59,7 @@ export const CallerTickets = ({ call, max }: { call: Call; max?: number }) => {
 };
 
 export const LogCall = ({ call, onClose }: { call: Call; onClose: () => void }) => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   const navigate = useNavigate();
   const { id, callers, number } = call;
   return (

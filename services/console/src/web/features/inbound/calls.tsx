@@ -1,9 +1,9 @@
 import { Badge, Button } from '@mantine/core';
 import type { Call } from '@perennial/client/client';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
@@ -13,7 +13,8 @@ import { callsQuery } from './queries.ts';
 const colors = { ringing: 'orange', talking: 'teal', ended: 'gray', missed: 'red' };
 
 export const Calls = () => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const nameOf = useCallerName();
   const [logging, setLogging] = useState<Call>();
   return (

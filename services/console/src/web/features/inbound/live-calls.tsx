@@ -1,19 +1,20 @@
 /** Shows a ringing or answered call on whatever page the agent has open. */
 import { Button, CloseButton, Group, Paper, Stack, Text } from '@mantine/core';
 import type { Call } from '@perennial/client/client';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { IconPhoneCall } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useDirectory } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { CallerTickets, LogCall, useCallerName } from './call.tsx';
 import classes from './inbound.module.css';
 import { callsQuery } from './queries.ts';
 
 export const LiveCalls = () => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const nameOf = useCallerName();
   const { id: me } = useMe();
   const { people } = useDirectory();

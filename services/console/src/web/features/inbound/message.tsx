@@ -1,11 +1,11 @@
 /** One inbound message, with what an agent can do about it. */
 import { Alert, Anchor, Badge, Divider, Group, Image, Paper, Stack, Text, Title } from '@mantine/core';
 import type { InboundMessage } from '@perennial/client/client';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { useQuery } from '@tanstack/react-query';
 import { postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Instant } from '../../parts/instant.tsx';
@@ -39,7 +39,8 @@ const Attachments = ({ attachments }: InboundMessage) => (
 );
 
 const Dismiss = ({ id, triage }: InboundMessage) => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const initially = s(triage?.reason === 'missedCall' ? 'dismiss.calledBack' : 'dismiss.noRequest');
   return (
     <DialogButton
@@ -59,7 +60,7 @@ const Dismiss = ({ id, triage }: InboundMessage) => {
 };
 
 const Review = ({ id }: InboundMessage) => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   return (
     <Group gap="sm">
       <DialogButton
@@ -85,7 +86,7 @@ const isColleagues = ({ triage, forwardedBy }: InboundMessage): boolean =>
   triage?.reason === 'fromStaff' && !forwardedBy;
 
 const Outcome = ({ message }: { message: InboundMessage }) => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   const { outcome, triage, ticket, automatic, bounce, pagedAt } = message;
   if ((outcome === 'triage' || isInReview(message)) && triage)
     return (
@@ -116,7 +117,8 @@ const Outcome = ({ message }: { message: InboundMessage }) => {
 };
 
 export const MessageView = ({ id }: { id: string }) => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const [nameOf, headlineOf] = [useNameOf(), useHeadline()];
   const { data: message, error } = useQuery(messageQuery(id));
   if (!message) return error ? <Failed error={error} /> : <Loading />;

@@ -1,9 +1,9 @@
 import { Button, Stack } from '@mantine/core';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useEffect } from 'react';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import classes from './inbound.module.css';
 import { MessageView } from './message.tsx';
@@ -13,7 +13,8 @@ import { MessageRow } from './row.tsx';
 const { useSearch, useNavigate } = getRouteApi('/triage');
 
 const Messages = ({ list }: { list: 'waiting' | 'log' }) => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const { data, error, refetch, hasNextPage, fetchNextPage } = useInfiniteQuery(
     messagesQuery(list === 'waiting' ? 'triage' : undefined),
   );

@@ -1,8 +1,8 @@
 /** The triage inbox, the calls, and everything that has arrived. */
 import { Stack } from '@mantine/core';
+import { inboundMessages } from '@perennial/messages/inbound';
 import { getRouteApi } from '@tanstack/react-router';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { PageTabs } from '../../parts/page-tabs.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Calls } from './calls.tsx';
@@ -21,7 +21,8 @@ const tabs = ['waiting', 'calls', 'log', 'senders'] as const;
 const { useSearch, useNavigate } = getRouteApi('/triage');
 
 export const TriagePage = () => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const { tab } = useSearch();
   const navigate = useNavigate();
   return (

@@ -1,5 +1,6 @@
 import { Badge, Group, Text } from '@mantine/core';
 import type { InboundMessage } from '@perennial/client/client';
+import { inboundMessages } from '@perennial/messages/inbound';
 import {
   IconBrandWechat,
   IconMail,
@@ -8,8 +9,7 @@ import {
   IconStethoscope,
 } from '@tabler/icons-react';
 import { Link } from '@tanstack/react-router';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { useNow } from '../../parts/now.ts';
@@ -28,7 +28,7 @@ export const isInReview = ({ triage }: InboundMessage): boolean =>
   triage?.reason === 'maybeOutage' && !triage.handled;
 
 export const useHeadline = (): ((message: InboundMessage) => string) => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   return ({ subject, text, triage, attachments }) =>
     subject ||
     text.trim().split('\n')[0]?.slice(0, 80) ||
@@ -37,7 +37,7 @@ export const useHeadline = (): ((message: InboundMessage) => string) => {
 };
 
 const TimeLeft = ({ dueAt }: { dueAt: string }) => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   const left = Date.parse(dueAt) - useNow(15_000);
   const time = useDuration()(Math.ceil(Math.abs(left) / 60_000) * 60_000);
   return (
@@ -48,7 +48,8 @@ const TimeLeft = ({ dueAt }: { dueAt: string }) => {
 };
 
 export const MessageRow = ({ message, isCurrent }: { message: InboundMessage; isCurrent: boolean }) => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const headlineOf = useHeadline();
   const { id, channel, from, sender, outcome, triage, ticket } = message;
   const Icon = icons[channel];

@@ -1,8 +1,8 @@
+import { inboundMessages } from '@perennial/messages/inbound';
 import { useQuery } from '@tanstack/react-query';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useInboundT } from '../../i18n/inbound.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
@@ -10,7 +10,8 @@ import { Instant } from '../../parts/instant.tsx';
 import { sendersQuery } from './queries.ts';
 
 export const Senders = () => {
-  const [t, s] = [useT(), useInboundT()];
+  const t = useT();
+  const s = useMessages(inboundMessages);
   const nameOf = useNameOf();
   return (
     <FilteredTable

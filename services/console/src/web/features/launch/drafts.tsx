@@ -5,12 +5,12 @@ import { riskClasses } from '@perennial/domain/change/rules';
 import { encodings } from '@perennial/domain/migration/plan/rules';
 import { sourceKinds } from '@perennial/domain/migration/plan/source-kind';
 import { releaseId } from '@perennial/domain/release/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf, timeZones } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -53,13 +53,14 @@ const assignments: Codec = {
 const useWarning = (replaces: boolean): Field => ({
   kind: 'note',
   name: 'replaces',
-  label: useDeliveryT()('plan.replaces'),
+  label: useMessages(deliveryMessages)('plan.replaces'),
   warns: true,
   when: () => replaces,
 });
 
 export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const { can, timeZone } = useMe();
   const [mapping, setMapping] = useState<File | null>(null);
   const names = useQuery({ ...secretsQuery, enabled: can('secret.manage') }).data?.items.map(
@@ -163,7 +164,8 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
 };
 
 export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const localized = useLocalized();
   const releases = useQuery(releasesQuery).data?.items.filter(({ state }) => state === 'released');
   const earlier =

@@ -2,10 +2,10 @@
 
 import { Anchor, Badge, Group, Stack, Text } from '@mantine/core';
 import type { MigrationCheck, UpgradeCheck } from '@perennial/client/client';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useNameOf } from '../../api/directory.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useExplain } from '../../i18n/explain.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { useInstant } from '../../parts/instant.tsx';
@@ -30,7 +30,8 @@ export const Findings = ({
   findings: readonly Finding[];
   onLine: (line: number) => void;
 }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const explain = useExplain();
   const rank = ({ level }: Finding): number => Object.keys(colors).indexOf(level);
   return (
@@ -69,7 +70,8 @@ export const Findings = ({
 };
 
 export const Summary = ({ check }: { check: MigrationCheck | UpgradeCheck }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, instant, duration, digits] = [useNameOf(), useInstant(), useDuration(), useNumber()];
   if ('waves' in check)
     return check.waves.map(({ number, name, sites, earliest }) => (

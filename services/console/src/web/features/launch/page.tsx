@@ -2,14 +2,14 @@
 import { Alert, Button, FileButton, Grid, Group, Stack, Text, Textarea } from '@mantine/core';
 import { useSessionStorage } from '@mantine/hooks';
 import { ApiError } from '@perennial/client/client';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { IconDownload, IconUpload, IconWand } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useRef } from 'react';
 import { postForm, problemOf } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { download } from '../../parts/download.ts';
 import { given } from '../../parts/form/fields.ts';
@@ -40,7 +40,8 @@ const checkPlan = async (kind: Kind, plan: string) => {
 };
 
 const Launch = ({ kind }: { kind: Kind }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [me, client, navigate] = [useMe(), useQueryClient(), useNavigate()];
   // A plan names its secrets but never contains them, so it may be kept across a reload.
   const [plan, setPlan, discard] = useSessionStorage({

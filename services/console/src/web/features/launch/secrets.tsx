@@ -1,9 +1,9 @@
 /** The secrets that a plan names, and whether each has a value. */
 import { Badge, Code, Group, Text } from '@mantine/core';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { PutSecret, secretsQuery } from '../secret/index.ts';
@@ -11,7 +11,8 @@ import { PutSecret, secretsQuery } from '../secret/index.ts';
 type Props = { plan: string; isExpected: boolean };
 
 export const PlanSecrets = ({ plan, isExpected }: Props) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const mayManage = useMe().can('secret.manage');
   const { data, error } = useQuery({ ...secretsQuery, enabled: mayManage });
   const names = [...new Set(plan.match(/(?<=\bsecret:)\w[\w.-]*/g))];

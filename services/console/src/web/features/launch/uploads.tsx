@@ -2,11 +2,11 @@
 import { Badge, Button, Code, FileButton, Group, Progress, Stack, Text, TextInput } from '@mantine/core';
 import type { MigrationUpload } from '@perennial/client/client';
 import { sendInParts } from '@perennial/domain/migration/upload/parts';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { queryOptions, useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Refusal } from '../../parts/form/form.tsx';
@@ -25,7 +25,8 @@ export const uploadNames = (files: readonly MigrationUpload[] = []): string[] =>
 ];
 
 const Upload = ({ id, files }: { id: string; files: MigrationUpload[] }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   return (
     <Stack gap={2}>
       <Group gap="xs">
@@ -52,7 +53,7 @@ const Upload = ({ id, files }: { id: string; files: MigrationUpload[] }) => {
 };
 
 export const SourceUploads = () => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const { data, error, refetch } = useQuery(uploadsQuery);
   const [upload, setUpload] = useState('');
   const [percent, setPercent] = useState(0);

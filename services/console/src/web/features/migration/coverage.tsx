@@ -1,9 +1,9 @@
 /** What the proof of a migration covers, what the plan excludes, and the proof's limits. */
 
 import { Alert, List, Stack, Table, Text } from '@mantine/core';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { reportQuery } from './queries.ts';
@@ -19,7 +19,7 @@ const Sentences = ({ items }: { items: readonly { evidence: string }[] }) => (
 );
 
 export const ProofLimits = ({ no }: { no: string }) => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const { data } = useQuery(reportQuery(no));
   const limits = data?.document.report?.scope?.coverage?.limits ?? [];
   return limits.length === 0 ? null : (
@@ -30,7 +30,8 @@ export const ProofLimits = ({ no }: { no: string }) => {
 };
 
 export const Coverage = ({ no }: { no: string }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const digits = useNumber();
   const { data, error, refetch } = useQuery(reportQuery(no));
   if (error) return <Failed error={error} retry={() => void refetch()} />;

@@ -2,14 +2,14 @@
 
 import { Badge, Button, Card, Group, Select, Stack, Table, Text } from '@mantine/core';
 import { heldRowStates } from '@perennial/domain/migration/row/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { explainRejection } from '@perennial/messages/explain';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
@@ -27,7 +27,8 @@ const nameOfRow = ({ table, chunk, ordinal }: QuarantinedRow) => ({ table, chunk
 
 const HeldRow = ({ no, row }: { no: string; row: QuarantinedRow }) => {
   const t = useT();
-  const [d, nameOf] = [useDeliveryT(), useNameOf()];
+  const d = useMessages(deliveryMessages);
+  const nameOf = useNameOf();
   const { can } = useMe();
   const give = useMigrationCommand(no);
   const [open, setOpen] = useState<'fix' | 'waive'>();

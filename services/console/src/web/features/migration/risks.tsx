@@ -1,12 +1,12 @@
 /** The findings that a migration continued with: who accepted each, when and why. */
 
 import { Stack, Text } from '@mantine/core';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useExplain } from '../../i18n/explain.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
@@ -21,7 +21,8 @@ const Risk = ({
   title?: string;
   risk: MigrationDetail['risks'][number];
 }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, instant] = [useNameOf(), useInstant()];
   const explain = useExplain();
   const { data, error } = useQuery({
@@ -58,7 +59,7 @@ const Risk = ({
 };
 
 export const AcceptedRisks = ({ run: { no, risks } }: { run: MigrationDetail }) => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const titleOf = useFindingTitle(no);
   if (risks.length === 0) return null;
   return (

@@ -1,14 +1,15 @@
 /** Availability by site. Each figure links to the intervals behind it. */
 import { Badge, Button, Group, Stack, Text } from '@mantine/core';
 import type { Availability, StateInterval } from '@perennial/client/client';
+import { monitorPages } from '@perennial/features/monitor/messages';
 import { api } from '../../api/client.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { useDuration } from '../../parts/duration.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { useMonitorT } from './messages.ts';
 import {
   AvailabilityText,
   PeriodSelect,
@@ -23,7 +24,7 @@ import { rangeQuery, useLive, useNavigate, useSearch } from './queries.ts';
 const shownIntervals = 300;
 
 const Target = ({ target, met }: Pick<Availability, 'target' | 'met'>) => {
-  const s = useMonitorT();
+  const s = useMessages(monitorPages);
   if (target === undefined) return null;
   return (
     <Group gap="xs" wrap="nowrap">
@@ -38,7 +39,10 @@ const Target = ({ target, met }: Pick<Availability, 'target' | 'met'>) => {
 };
 
 const SiteIntervals = ({ site: id, period }: { site: string; period: string }) => {
-  const [s, duration, { view }, navigate] = [useMonitorT(), useDuration(), useSearch(), useNavigate()];
+  const s = useMessages(monitorPages);
+  const duration = useDuration();
+  const { view } = useSearch();
+  const navigate = useNavigate();
   const { data, error, refetch } = useLive(['availability', id, period], (options) =>
     api.get('/v1/sites/{id}/availability', { ...options, params: { id }, query: rangeQuery(period) }),
   );
@@ -101,7 +105,8 @@ const SiteIntervals = ({ site: id, period }: { site: string; period: string }) =
 };
 
 const SiteFigures = ({ period }: { period: string }) => {
-  const [s, duration] = [useMonitorT(), useDuration()];
+  const s = useMessages(monitorPages);
+  const duration = useDuration();
   const textOf = useAvailabilityText();
   const query = useLive(['availability', period], (options) =>
     api.get('/v1/availability', { ...options, query: rangeQuery(period) }),
@@ -133,7 +138,8 @@ const SiteFigures = ({ period }: { period: string }) => {
 };
 
 export const AvailabilityTab = () => {
-  const [s, { site, period = '720h' }] = [useMonitorT(), useSearch()];
+  const s = useMessages(monitorPages);
+  const { site, period = '720h' } = useSearch();
   return (
     <Stack>
       <Group gap="md">

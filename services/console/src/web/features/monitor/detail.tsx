@@ -1,9 +1,11 @@
 import { Alert, Code, Group, Stack, Text, Title } from '@mantine/core';
 import type { Monitor, MonitorHistory } from '@perennial/client/client';
 import { sourceOf } from '@perennial/domain/probe/rules';
+import { monitorPages } from '@perennial/features/monitor/messages';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { TimeChart } from '../../parts/chart/time-chart.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -13,12 +15,12 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
 import { EditMonitor, RemoveButton, SavedNotes } from './edit.tsx';
-import { measureName, useMonitorT } from './messages.ts';
+import { measureName } from './messages.ts';
 import { PeriodSelect, StateBadge, TicketLink, Timeline, useAvailabilityText } from './parts.tsx';
 import { monitoringKey, rangeQuery, useLive, useNavigate, useSearch } from './queries.ts';
 
 export const MonitorState = ({ monitor: { state, flapping, settings } }: { monitor: Monitor }) => {
-  const s = useMonitorT();
+  const s = useMessages(monitorPages);
   const label = flapping && state === 'degraded' ? s('flapping') : undefined;
   return <StateBadge state={state} label={settings.enabled ? label : s('disabled')} />;
 };
@@ -30,7 +32,7 @@ const Charts = ({
   history: MonitorHistory;
   monitor: Monitor;
 }) => {
-  const s = useMonitorT();
+  const s = useMessages(monitorPages);
   // A null breaks the line, so that none is drawn across silence.
   const gaps = intervals
     .filter(({ state }) => state === 'unknown')
@@ -80,7 +82,7 @@ const Charts = ({
 };
 
 const Settings = ({ monitor: { settings, template, id } }: { monitor: Monitor }) => {
-  const s = useMonitorT();
+  const s = useMessages(monitorPages);
   const { probe, level, interface: watched } = settings;
   const source = probe.how !== 'heartbeat' && sourceOf(probe);
   const thresholds = (['degraded', 'down'] as const).flatMap((state) => {
@@ -117,12 +119,10 @@ const Settings = ({ monitor: { settings, template, id } }: { monitor: Monitor })
 };
 
 export const MonitorDetail = ({ site, id }: { site: string; id: string }) => {
-  const [s, nameOf, { tab, period = '24h' }, navigate] = [
-    useMonitorT(),
-    useNameOf(),
-    useSearch(),
-    useNavigate(),
-  ];
+  const s = useMessages(monitorPages);
+  const nameOf = useNameOf();
+  const { tab, period = '24h' } = useSearch();
+  const navigate = useNavigate();
   const [me, params] = [useMe(), { id: site, monitor: id }];
   const found = useLive([site, id], (options) =>
     api.get('/v1/sites/{id}/monitors/{monitor}', { ...options, params }),

@@ -1,15 +1,15 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import type { Monitor, SavedMonitor } from '@perennial/client/client';
+import { monitorPages } from '@perennial/features/monitor/messages';
 import { useQuery } from '@tanstack/react-query';
 import { Fragment } from 'react';
 import { api, fetchAllPages, reasonHeader } from '../../api/client.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, type Json } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { Secret } from '../../parts/secret.tsx';
 import { type InterfaceChoices, monitorFields } from './fields.ts';
-import { useMonitorT } from './messages.ts';
 import { monitoringKey } from './queries.ts';
 
 export const asJson = (body: Json): Blob => new Blob([JSON.stringify(body)], { type: 'application/json' });
@@ -18,7 +18,7 @@ export const useReasonField = (): Field => ({ kind: 'line', name: 'reason', labe
 
 /** What the user must know after saving: a secret URL, a failed trial, or a missing signature. */
 export const SavedNotes = ({ saved }: { saved: readonly SavedMonitor[] }) => {
-  const s = useMonitorT();
+  const s = useMessages(monitorPages);
   return (
     <Stack gap="xs">
       {saved.some(({ needsSignature }) => needsSignature) ? (
@@ -61,12 +61,10 @@ const useInterfaceChoices = (enabled: boolean) =>
 type Props = { monitor?: Monitor; site?: string | undefined; isInterface: boolean };
 
 export const EditMonitor = ({ monitor, site, isInterface }: Props) => {
-  const [t, s, choices, reasonField] = [
-    useT(),
-    useMonitorT(),
-    useInterfaceChoices(isInterface),
-    useReasonField(),
-  ];
+  const t = useT();
+  const s = useMessages(monitorPages);
+  const choices = useInterfaceChoices(isInterface);
+  const reasonField = useReasonField();
   const siteField: Field = { kind: 'entry', of: 'sites', name: 'site', label: s('site'), initially: site };
   const idField: Field = { kind: 'line', name: 'id', label: s('id'), placeholder: 'erp-login', half: true };
   const form = bind(
@@ -111,7 +109,7 @@ type RemoveProps = { intro: string; remove: (headers: Record<string, string>) =>
 
 export const RemoveButton = ({ intro, remove }: RemoveProps) => (
   <DialogButton
-    label={useMonitorT()('remove')}
+    label={useMessages(monitorPages)('remove')}
     intro={<Text size="sm">{intro}</Text>}
     form={{ fields: [useReasonField()], bodyOf: ({ reason }) => reasonHeader(reason) }}
     send={remove}

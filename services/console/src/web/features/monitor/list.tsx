@@ -1,14 +1,16 @@
 import { Group, Select, Stack, Text } from '@mantine/core';
 import type { Monitor } from '@perennial/client/client';
+import { monitorPages } from '@perennial/features/monitor/messages';
 import { api } from '../../api/client.ts';
 import { useEntries, useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
 import { MonitorDetail, MonitorState } from './detail.tsx';
 import { EditMonitor } from './edit.tsx';
-import { measureName, useMonitorT } from './messages.ts';
+import { measureName } from './messages.ts';
 import { TicketLink, worstFirst } from './parts.tsx';
 import { useLive, useNavigate, useSearch } from './queries.ts';
 import { Templates } from './templates.tsx';
@@ -17,13 +19,11 @@ import { Templates } from './templates.tsx';
 const shown = 200;
 
 const MonitorList = ({ tab }: { tab: 'monitors' | 'interfaces' }) => {
-  const [s, { site }, navigate, nameOf, sites] = [
-    useMonitorT(),
-    useSearch(),
-    useNavigate(),
-    useNameOf(),
-    useEntries('sites'),
-  ];
+  const s = useMessages(monitorPages);
+  const { site } = useSearch();
+  const navigate = useNavigate();
+  const nameOf = useNameOf();
+  const sites = useEntries('sites');
   const [me, isInterface] = [useMe(), tab === 'interfaces'];
   const { data, error, refetch } = useLive(['list', site], (options) =>
     api.get('/v1/monitors', { ...options, query: { site } }),

@@ -1,13 +1,7 @@
-import { monitor as en } from '@perennial/messages/en/pages/monitor';
-import { type Translate, translator } from '@perennial/messages/translate';
-import { monitor as zhCN } from '@perennial/messages/zh-CN/pages/monitor';
-import { useMessages } from '../../i18n/hooks.ts';
-
-const messages = translator(en, zhCN);
+import type { pages as en } from '@perennial/features/monitor/messages/en';
+import type { Translate } from '@perennial/messages/translate';
 
 export type MonitorT = Translate<typeof en>;
-
-export const useMonitorT = (): MonitorT => useMessages(messages);
 
 /** ICU selectors cannot hold a hyphen. */
 const selectors = {

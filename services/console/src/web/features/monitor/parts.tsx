@@ -1,11 +1,11 @@
 import { Badge, Group, NativeSelect, Text } from '@mantine/core';
 import type { StateInterval } from '@perennial/client/client';
+import { monitorPages } from '@perennial/features/monitor/messages';
 import { availabilityText } from '@perennial/i18n/coverage';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { useDuration } from '../../parts/duration.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
-import { useMonitorT } from './messages.ts';
 import { useNavigate } from './queries.ts';
 
 export type State = StateInterval['state'];
@@ -24,7 +24,7 @@ export const fillOf = (state: State): string =>
 export const worstFirst: readonly State[] = ['down', 'degraded', 'unknown', 'maintenance', 'up'];
 
 export const StateBadge = ({ state, label }: { state: State; label?: string | undefined }) => {
-  const s = useMonitorT();
+  const s = useMessages(monitorPages);
   return (
     <Badge variant="dot" color={colors[state]} tt="none" fw={500} miw="max-content">
       {label ?? s('state', { state })}
@@ -49,7 +49,9 @@ export const TicketLink = ({ no }: { no: string | undefined }) =>
 
 /** From the first interval to the last. An outage is drawn on top and stays visible, however short. */
 export const Timeline = ({ intervals }: { intervals: readonly StateInterval[] }) => {
-  const [s, instant, duration] = [useMonitorT(), useInstant(), useDuration()];
+  const s = useMessages(monitorPages);
+  const instant = useInstant();
+  const duration = useDuration();
   const [first, last] = [intervals[0], intervals.at(-1)];
   if (!first || !last) return null;
   const [start, length] = [Date.parse(first.from), Date.parse(last.to) - Date.parse(first.from)];
@@ -108,7 +110,8 @@ const calendarPeriods = (): string[] => {
 };
 
 export const PeriodSelect = ({ period }: { period: string }) => {
-  const [s, navigate] = [useMonitorT(), useNavigate()];
+  const s = useMessages(monitorPages);
+  const navigate = useNavigate();
   const recent = [1, 24, 168, 720].map((n) => ({
     value: `${n}h`,
     label: n > 24 ? s('days', { n: n / 24 }) : s('hours', { n }),

@@ -1,13 +1,14 @@
 /** The status page. Customers see their own sites. */
 import { Box, Group, SimpleGrid, Text } from '@mantine/core';
 import type { SiteStatus } from '@perennial/client/client';
+import { monitorPages } from '@perennial/features/monitor/messages';
 import { IconActivity } from '@tabler/icons-react';
 import { api } from '../../api/client.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { useMonitorT } from './messages.ts';
 import {
   Ends,
   fillOf,
@@ -34,7 +35,8 @@ const stateOfDay = ({
 };
 
 const SiteCard = ({ status }: { status: SiteStatus }) => {
-  const [s, instant] = [useMonitorT(), useInstant()];
+  const s = useMessages(monitorPages);
+  const instant = useInstant();
   const textOf = useAvailabilityText();
   const { site, name, state, days, monitors, outages, nextMaintenance: next } = status;
   return (
@@ -80,7 +82,7 @@ const SiteCard = ({ status }: { status: SiteStatus }) => {
 };
 
 export const StatusTab = () => {
-  const s = useMonitorT();
+  const s = useMessages(monitorPages);
   const { data, error, refetch } = useLive(['status'], (options) => api.get('/v1/status', options));
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;

@@ -1,23 +1,25 @@
 import { Alert, Group, Stack, Text } from '@mantine/core';
 import type { Monitor, MonitorTemplate, SavedMonitor } from '@perennial/client/client';
+import { monitorPages } from '@perennial/features/monitor/messages';
 import { Fragment } from 'react';
 import { api, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { linesOf } from '../../parts/form/fields.ts';
 import { Section } from '../../parts/section.tsx';
 import { errorText } from '../../parts/state.tsx';
 import { asJson, RemoveButton, SavedNotes, useReasonField } from './edit.tsx';
-import { useMonitorT } from './messages.ts';
 import { monitoringKey, useLive } from './queries.ts';
 
 type Applied = { site: string; items?: SavedMonitor[]; error?: unknown };
 
 const Apply = ({ template }: { template: MonitorTemplate }) => {
-  const [t, s, nameOf] = [useT(), useMonitorT(), useNameOf()];
+  const t = useT();
+  const s = useMessages(monitorPages);
+  const nameOf = useNameOf();
   // One site's refusal does not keep the template from the others.
   const send = async (sites: string[]): Promise<Applied[]> => {
     const applied: Applied[] = [];
@@ -72,7 +74,9 @@ const Apply = ({ template }: { template: MonitorTemplate }) => {
 };
 
 const SaveAsTemplate = ({ monitors }: { monitors: readonly Monitor[] }) => {
-  const [t, s, reasonField] = [useT(), useMonitorT(), useReasonField()];
+  const t = useT();
+  const s = useMessages(monitorPages);
+  const reasonField = useReasonField();
   const own = monitors.map(({ id, settings }) => ({ id, ...settings }));
   return (
     <DialogButton
@@ -101,7 +105,8 @@ const SaveAsTemplate = ({ monitors }: { monitors: readonly Monitor[] }) => {
 
 /** `ofSite`: the monitors of the chosen site. */
 export const Templates = ({ ofSite }: { ofSite: readonly Monitor[] }) => {
-  const [s, mayWrite] = [useMonitorT(), useMe().can('monitor.write')];
+  const s = useMessages(monitorPages);
+  const mayWrite = useMe().can('monitor.write');
   const query = useLive(['templates'], (options) => api.get('/v1/monitor-templates', options));
   const actions: Column<MonitorTemplate> = [
     s('actions'),

@@ -1,11 +1,11 @@
 /** The dialogs of the on-call page. */
 import { type ButtonProps, Stack, Text } from '@mantine/core';
 import type { OnCallSchedule, OnCallShift } from '@perennial/client/client';
+import { onCallMessages } from '@perennial/messages/on-call';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useOnCallT } from '../../i18n/on-call.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Choice } from '../../parts/form/fields.ts';
@@ -22,7 +22,8 @@ export const OverrideButton = ({
   label,
   ...button
 }: ButtonProps & { rota: string; period: Period; label: string }) => {
-  const [t, s] = [useT(), useOnCallT()];
+  const t = useT();
+  const s = useMessages(onCallMessages);
   const form = bind(
     [
       { kind: 'entry', of: 'people', name: 'person', label: t('common.person') },
@@ -48,7 +49,11 @@ export const OverrideButton = ({
 
 /** Absent if the user has nothing to swap. */
 export const SwapButton = ({ schedule: { id, shifts } }: { schedule: OnCallSchedule }) => {
-  const [t, s, me, nameOf, time] = [useT(), useOnCallT(), useMe(), useNameOf(), useInstant()];
+  const t = useT();
+  const s = useMessages(onCallMessages);
+  const me = useMe();
+  const nameOf = useNameOf();
+  const time = useInstant();
   const manages = me.can('register.write');
   const choices = (mine: boolean): Choice[] =>
     shifts
@@ -93,7 +98,7 @@ export const CancelButton = ({
   rota: string;
   override: NonNullable<OnCallShift['override']>;
 }) => {
-  const s = useOnCallT();
+  const s = useMessages(onCallMessages);
   return (
     <DialogButton
       label={s('onCall.cancel')}
@@ -108,7 +113,7 @@ export const CancelButton = ({
 };
 
 export const SubscribeButton = () => {
-  const s = useOnCallT();
+  const s = useMessages(onCallMessages);
   return (
     <DialogButton
       label={s('onCall.subscribe')}

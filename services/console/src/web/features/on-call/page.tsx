@@ -1,11 +1,11 @@
 import { Button, SimpleGrid, Stack } from '@mantine/core';
+import { onCallMessages } from '@perennial/messages/on-call';
 import { IconCalendarTime } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import { api, background } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useOnCallT } from '../../i18n/on-call.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { onCallKey, SubscribeButton } from './actions.tsx';
@@ -23,7 +23,8 @@ const EditRotas = ({ label, variant }: { label: string; variant: 'default' | 'fi
   ) : null;
 
 export const OnCallPage = () => {
-  const [t, s] = [useT(), useOnCallT()];
+  const t = useT();
+  const s = useMessages(onCallMessages);
   const { data, error, refetch } = useQuery({
     queryKey: onCallKey,
     queryFn: ({ signal }) => api.get('/v1/on-call', { signal, headers: background }),

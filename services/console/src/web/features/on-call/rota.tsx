@@ -1,11 +1,11 @@
 /** One rota: who is on call now and next, its gaps, and the coming shifts. */
 import { Alert, Badge, Group, SimpleGrid, Stack, Table, Text } from '@mantine/core';
 import type { OnCallSchedule, OnCallShift } from '@perennial/client/client';
+import { onCallMessages } from '@perennial/messages/on-call';
 import { IconAlertTriangle } from '@tabler/icons-react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useOnCallT } from '../../i18n/on-call.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Instant, useInstant } from '../../parts/instant.tsx';
 import { Section } from '../../parts/section.tsx';
 import { CancelButton, OverrideButton, SwapButton } from './actions.tsx';
@@ -13,7 +13,9 @@ import { CancelButton, OverrideButton, SwapButton } from './actions.tsx';
 const maxGaps = 2;
 
 const Who = ({ person, large }: { person: string | undefined; large?: true }) => {
-  const [s, me, nameOf] = [useOnCallT(), useMe(), useNameOf()];
+  const s = useMessages(onCallMessages);
+  const me = useMe();
+  const nameOf = useNameOf();
   return (
     <Group gap={6}>
       <Text span fz={large ? 'lg' : 'sm'} fw={large ? 600 : 400} translate={person ? 'no' : undefined}>
@@ -41,7 +43,11 @@ const Duty = ({ label, shift, when }: { label: string; shift: OnCallShift; when:
 );
 
 export const Rota = ({ schedule }: { schedule: OnCallSchedule }) => {
-  const [t, s, me, nameOf, time] = [useT(), useOnCallT(), useMe(), useNameOf(), useInstant()];
+  const t = useT();
+  const s = useMessages(onCallMessages);
+  const me = useMe();
+  const nameOf = useNameOf();
+  const time = useInstant();
   const { id, name, people, shifts, gaps } = schedule;
   const [current] = shifts;
   if (!current) return null;

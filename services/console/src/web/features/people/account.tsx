@@ -1,10 +1,10 @@
 /** A person's account: invitation, resets, and the confirmation after a reset. */
 import { Alert, Group, Stack, Text } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
+import { setupMessages } from '@perennial/messages/setup';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { useInstant } from '../../parts/instant.tsx';
@@ -13,7 +13,8 @@ import { InvitationLink } from './invitation.tsx';
 import { invite } from './queries.ts';
 
 export const Account = ({ person }: { person: PersonOverview }) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const me = useMe();
   const instant = useInstant();
   const { id, email, accounts, invitation, status } = person;

@@ -3,18 +3,19 @@
 import { Alert, List, Stack, Text } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
 import { allRecordTypes } from '@perennial/features/record-types';
+import { setupMessages } from '@perennial/messages/setup';
 import { useQuery } from '@tanstack/react-query';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale, useT } from '../../i18n/hooks.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { Failed } from '../../parts/state.tsx';
 
 const HandOver = ({ id }: { id: string }) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   if (!useMe().can('person.manage')) return null;
   return (
     <DialogButton
@@ -34,7 +35,7 @@ const HandOver = ({ id }: { id: string }) => {
 
 /** What depends on this person alone. It does not block a deactivation, which may be urgent. */
 export const Duties = ({ id }: { id: string }) => {
-  const s = useSetupT();
+  const s = useMessages(setupMessages);
   const nameOf = useNameOf();
   const locale = useLocale();
   const { data, error } = useQuery({
@@ -62,7 +63,8 @@ export const Duties = ({ id }: { id: string }) => {
 };
 
 export const Activation = ({ person: { id, name, status } }: { person: PersonOverview }) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const action = status === 'deactivated' ? 'reactivate' : 'deactivate';
   return (
     <DialogButton

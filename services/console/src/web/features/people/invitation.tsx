@@ -1,14 +1,15 @@
 /** A new invitation's link, for an administrator who has to pass it on without a mail server. */
 import { Button, CopyButton, Group, Stack, Text, TextInput } from '@mantine/core';
 import type { Invitation } from '@perennial/client/client';
+import { setupMessages } from '@perennial/messages/setup';
 import { IconCheck, IconCopy } from '@tabler/icons-react';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 
 type Props = { invitation: Invitation; onDone: () => void };
 
 export const InvitationLink = ({ invitation: { email, url = '', expiresAt }, onDone }: Props) => {
-  const s = useSetupT();
+  const s = useMessages(setupMessages);
   const instant = useInstant();
   return (
     <Stack>

@@ -2,10 +2,10 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
 import { requiredCourse } from '@perennial/domain/access/training';
+import { setupMessages } from '@perennial/messages/setup';
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { useInstant } from '../../parts/instant.tsx';
@@ -17,7 +17,8 @@ import { grantRole, recordTraining, revokeRole, trainingQuery } from './queries.
 type Props = { person: PersonOverview };
 
 export const Roles = ({ person }: Props) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const me = useMe();
   const instant = useInstant();
   const { id, customer, roles, status } = person;
@@ -100,7 +101,8 @@ export const Roles = ({ person }: Props) => {
 };
 
 export const Training = ({ person: { id } }: Props) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const me = useMe();
   const instant = useInstant();
   const { data, error } = useQuery(trainingQuery(id));

@@ -1,6 +1,7 @@
 import { Badge } from '@mantine/core';
 import type { PersonOverview } from '@perennial/client/client';
-import { useSetupT } from '../../i18n/setup.ts';
+import { setupMessages } from '@perennial/messages/setup';
+import { useMessages } from '../../i18n/hooks.ts';
 
 export const statusColors = {
   active: 'teal',
@@ -12,6 +13,6 @@ export const statusColors = {
 
 export const StatusBadge = ({ status }: Pick<PersonOverview, 'status'>) => (
   <Badge size="sm" variant="light" color={statusColors[status]}>
-    {useSetupT()(`person.status.${status}`)}
+    {useMessages(setupMessages)(`person.status.${status}`)}
   </Badge>
 );

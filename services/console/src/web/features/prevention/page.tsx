@@ -1,7 +1,7 @@
 import { Stack, Tabs } from '@mantine/core';
 import { ApiError } from '@perennial/client/client';
 import { prevention as en } from '@perennial/messages/en/pages/prevention';
-import { translator } from '@perennial/messages/translate';
+import { defineMessages } from '@perennial/messages/translate';
 import { prevention as zhCN } from '@perennial/messages/zh-CN/pages/prevention';
 import { getRouteApi } from '@tanstack/react-router';
 import { Suspense } from 'react';
@@ -11,7 +11,7 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { tabNames, tabs } from './tabs.ts';
 
-const messages = translator(en, zhCN);
+const messages = defineMessages(en, zhCN);
 const { useSearch, useNavigate } = getRouteApi('/prevention');
 
 export const PreventionPage = () => {

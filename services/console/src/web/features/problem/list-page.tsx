@@ -1,5 +1,6 @@
 import { Button, Select, Stack } from '@mantine/core';
 import type { ProblemSummary } from '@perennial/client/client';
+import { problemMessages, problemPages } from '@perennial/features/problem/messages';
 import { problemStates } from '@perennial/features/problem/rules';
 import { IconZoomQuestion } from '@tabler/icons-react';
 import { useInfiniteQuery } from '@tanstack/react-query';
@@ -7,7 +8,7 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useProblemT } from '../../i18n/problem.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -21,7 +22,8 @@ import { ProblemState, ticketNumbers } from './parts.tsx';
 const { useSearch, useNavigate } = getRouteApi('/problems');
 
 const Open = () => {
-  const [[s], navigate] = [useProblemT(), useNavigate()];
+  const s = useMessages(problemPages);
+  const navigate = useNavigate();
   const fields: Field[] = [
     { kind: 'line', name: 'title', label: s('name') },
     {
@@ -49,7 +51,10 @@ const Open = () => {
 };
 
 export const ProblemsPage = () => {
-  const [[s, p], nameOf, { can, customer }] = [useProblemT(), useNameOf(), useMe()];
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
+  const nameOf = useNameOf();
+  const { can, customer } = useMe();
   const [search, navigate] = [useSearch(), useNavigate()];
   const state = problemStates.find((one) => one === search.state);
   const query = useInfiniteQuery({

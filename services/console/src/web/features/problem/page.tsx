@@ -1,10 +1,11 @@
 import { Alert, Badge, Grid, Group, List, Stack, Text, Timeline } from '@mantine/core';
 import type { ProblemRecord } from '@perennial/client/client';
+import { problemMessages, problemPages } from '@perennial/features/problem/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useProblemT } from '../../i18n/problem.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { Instant, useInstant } from '../../parts/instant.tsx';
@@ -35,7 +36,8 @@ const None = ({ children }: { children: string }) => (
 );
 
 const Cause = ({ problem }: Props) => {
-  const [s, p] = useProblemT();
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
   const { category, cause, statement } = problem;
   return (
     <Section title={p('rootCause')} actions={<Step problem={problem} name="cause" />}>
@@ -67,7 +69,9 @@ const Cause = ({ problem }: Props) => {
 };
 
 const Incidents = ({ problem }: Props) => {
-  const [[s, p], nameOf] = [useProblemT(), useNameOf()];
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
+  const nameOf = useNameOf();
   const steps = (['unlink', 'link'] as const).filter(
     (name) => name === 'link' || problem.incidents.length > 0,
   );
@@ -95,7 +99,9 @@ const Incidents = ({ problem }: Props) => {
 };
 
 const Actions = ({ problem }: Props) => {
-  const [[s, p], nameOf] = [useProblemT(), useNameOf()];
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
+  const nameOf = useNameOf();
   return (
     <Section title={p('actions')} actions={<Step problem={problem} name="action" />}>
       <Rows
@@ -119,7 +125,8 @@ const Actions = ({ problem }: Props) => {
 };
 
 const Workaround = ({ problem }: Props) => {
-  const [s, p] = useProblemT();
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
   const { workaround, knownError } = problem;
   return (
     <Section
@@ -142,7 +149,9 @@ const Workaround = ({ problem }: Props) => {
 const resultColors = { effective: 'teal', recurred: 'red', inconclusive: 'gray' };
 
 const Effect = ({ problem: { checks, checkDueAt } }: Props) => {
-  const [[s, p], instant] = [useProblemT(), useInstant()];
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
+  const instant = useInstant();
   return (
     <Section title={p('effect')}>
       {checks.map(({ from, at, result, reason, recurrences }) => (
@@ -163,7 +172,8 @@ const Effect = ({ problem: { checks, checkDueAt } }: Props) => {
 };
 
 const History = ({ problem }: Props) => {
-  const [s, p] = useProblemT();
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
   return (
     <Section title={p('timeline')} actions={<Step problem={problem} name="note" />}>
       {problem.timeline.length === 0 ? <None>{s('noTimeline')}</None> : null}
@@ -182,7 +192,10 @@ const History = ({ problem }: Props) => {
 };
 
 export const ProblemPage = () => {
-  const [[s, p], nameOf, { no }] = [useProblemT(), useNameOf(), useParams()];
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
+  const nameOf = useNameOf();
+  const { no } = useParams();
   const { data: problem, error } = useQuery({
     queryKey: ['problems', no],
     queryFn: ({ signal }) => api.get('/v1/problems/{no}', { params: { no }, signal }),

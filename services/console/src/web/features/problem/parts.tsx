@@ -1,6 +1,6 @@
 import { Badge } from '@mantine/core';
 import type { ProblemSummary } from '@perennial/client/client';
-import { problemMessages } from '@perennial/messages/problem';
+import { problemMessages } from '@perennial/features/problem/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';

@@ -1,10 +1,10 @@
 /** The button and form of each step of a problem. It is absent where the user or the state does not allow the step. */
 import type { ProblemRecord } from '@perennial/client/client';
+import { problemMessages, problemPages } from '@perennial/features/problem/messages';
 import { causeCategories, mayTake, problemActionKinds, stepNeeds } from '@perennial/features/problem/rules';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale } from '../../i18n/hooks.ts';
-import { useProblemT } from '../../i18n/problem.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -29,7 +29,9 @@ const useForms = ({
   cause,
   incidents,
 }: ProblemRecord): Record<Name, StepForm> => {
-  const [[s, p], language] = [useProblemT(), useLocale()];
+  const s = useMessages(problemPages);
+  const p = useMessages(problemMessages);
+  const language = useLocale();
   const reason: Field = { kind: 'text', name: 'reason', label: s('reason') };
   const person: Field = { kind: 'entry', of: 'people', name: 'owner', label: s('owner') };
   const choices = choicesOf(causeCategories, (one) => p(`category.${one}`));
@@ -142,7 +144,8 @@ const useForms = ({
 };
 
 export const Step = ({ problem, name, primary }: { problem: ProblemRecord; name: Name; primary?: true }) => {
-  const [[s], { can }] = [useProblemT(), useMe()];
+  const s = useMessages(problemPages);
+  const { can } = useMe();
   const { fields, from, ...texts } = useForms(problem)[name];
   if (!can('problem.write') || !mayTake(stepNeeds[name], problem.state)) return null;
   return (

@@ -1,5 +1,5 @@
 import { defaultPatchDays } from '@perennial/features/advisory/rules/severity';
-import type { RecoveryT, SecurityT } from '@perennial/messages/protection';
+import type { RecoveryT, SecurityT } from '@perennial/features/protection/messages';
 import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
 
 export const backupFields = (t: RecoveryT): Field[] => {

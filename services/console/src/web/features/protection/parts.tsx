@@ -1,6 +1,11 @@
 /** What the tabs of backups, drills, security reviews and advisories share. */
 import { Badge, Button, Code, Group, Select, Title } from '@mantine/core';
-import { type RecoveryT, recoveryTexts, type SecurityT, securityTexts } from '@perennial/messages/protection';
+import {
+  type RecoveryT,
+  recoveryTexts,
+  type SecurityT,
+  securityTexts,
+} from '@perennial/features/protection/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import type { ReactNode } from 'react';

@@ -1,6 +1,6 @@
 import { Alert, Button, Group, Radio, Stack, Text } from '@mantine/core';
 import type { Result } from '@perennial/client/client';
-import { checkNameOf } from '@perennial/messages/protection';
+import { checkNameOf } from '@perennial/features/protection/messages';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '../../api/client.ts';

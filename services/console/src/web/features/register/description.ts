@@ -1,12 +1,13 @@
 /** What the generic register page needs to know about one register. */
 
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
+import type { SetupTranslate } from '@perennial/messages/setup';
+import { setupMessages } from '@perennial/messages/setup';
 import type { Locale } from '@perennial/messages/translate';
 import type { ComponentType } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { type Translate, useLocale, useT } from '../../i18n/hooks.ts';
-import { type SetupTranslate, useSetupT } from '../../i18n/setup.ts';
+import { type Translate, useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import type { Column } from '../../parts/data-table.tsx';
 import type { Json } from '../../parts/form/bind.ts';
 import type { Field } from '../../parts/form/fields.ts';
@@ -21,7 +22,7 @@ export type Context = {
 
 export const useRegisterContext = (): Context => ({
   t: useT(),
-  s: useSetupT(),
+  s: useMessages(setupMessages),
   locale: useLocale(),
   timeZone: useMe().timeZone,
   nameOf: useNameOf(),

@@ -1,11 +1,12 @@
 /** The buttons that add and edit a row of any register. */
 import { Button, type ButtonProps } from '@mantine/core';
 import type { RegisterName } from '@perennial/domain/register/schema';
+import type { SetupTranslate } from '@perennial/messages/setup';
+import { setupMessages } from '@perennial/messages/setup';
 import { IconPlus } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { useT } from '../../i18n/hooks.ts';
-import { type SetupTranslate, useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind, valueAt } from '../../parts/form/bind.ts';
 import { DialogButton, FormDialog } from '../../parts/form/dialog-button.tsx';
 import type { Field, Values } from '../../parts/form/fields.ts';
@@ -27,7 +28,7 @@ export const AddRow = ({
   editor: { register, singular, fields, tidy = (row) => row },
   ...button
 }: AddProps) => {
-  const s = useSetupT();
+  const s = useMessages(setupMessages);
   const client = useQueryClient();
   return (
     <DialogButton
@@ -55,7 +56,8 @@ export const EditRow = ({
   name,
   ...button
 }: EditProps) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const [opened, setOpened] = useState(false);
   // Changes are computed against the row as it was when the dialog opened, even if it is refetched meanwhile.
   const [original, setOriginal] = useState(row);

@@ -2,11 +2,11 @@
 import { Button, Menu } from '@mantine/core';
 import { useDisclosure } from '@mantine/hooks';
 import type { RegisterName } from '@perennial/domain/register/schema';
+import { setupMessages } from '@perennial/messages/setup';
 import { IconDownload, IconUpload } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { download } from '../../parts/download.ts';
 import { csvOf } from './export.ts';
@@ -14,7 +14,8 @@ import { rowsQuery } from './rows.ts';
 import { RegisterImport } from './tab.tsx';
 
 export const Transfer = ({ register }: { register: RegisterName }) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const { can } = useMe();
   const [opened, { open, close }] = useDisclosure();
   const rows = useQuery(rowsQuery(register)).data?.items;

@@ -2,14 +2,14 @@
 
 import { Badge, Grid, Group, Progress, Stack, Text } from '@mantine/core';
 import type { RegulationDetail } from '@perennial/client/client';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { Suspense } from 'react';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { useDuration } from '../../parts/duration.ts';
@@ -28,12 +28,13 @@ type Props = { regulation: RegulationDetail };
 
 const Done = ({ isDone }: { isDone: boolean }) => (
   <Badge variant="light" color={isDone ? 'teal' : 'gray'} miw="max-content">
-    {useDeliveryT()(isDone ? 'regulation.done' : 'regulation.open')}
+    {useMessages(deliveryMessages)(isDone ? 'regulation.done' : 'regulation.open')}
   </Badge>
 );
 
 const Documents = ({ regulation: { id, documents } }: Props) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, instant] = [useNameOf(), useInstant()];
   const { can } = useMe();
   return (
@@ -76,7 +77,7 @@ const Documents = ({ regulation: { id, documents } }: Props) => {
 };
 
 const Readers = ({ regulation: { readers, reading } }: Props) => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const nameOf = useNameOf();
   const me = useMe();
   const record = (person: string) => {
@@ -117,7 +118,8 @@ const Readers = ({ regulation: { readers, reading } }: Props) => {
 
 export const RegulationPage = () => {
   const { id } = getRouteApi('/regulations/$id').useParams();
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [nameOf, localized, duration] = [useNameOf(), useLocalized(), useDuration()];
   const {
     data: regulation,

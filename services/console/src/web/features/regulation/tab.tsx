@@ -2,13 +2,13 @@
 
 import { Badge, Text } from '@mantine/core';
 import { riskClasses } from '@perennial/domain/change/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { IconPlus } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { useAffectsFields } from '../../parts/affects.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
@@ -23,7 +23,8 @@ const half = true;
 const hasRelease = (values: Values): boolean => values['release.product'] !== '';
 
 const AddRegulation = ({ taken }: { taken: readonly { id: string }[] }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const navigate = useNavigate();
   const fields: Field[] = [
     { kind: 'line', name: 'title.zh', label: d('title.zh'), half },
@@ -101,7 +102,8 @@ const AddRegulation = ({ taken }: { taken: readonly { id: string }[] }) => {
 };
 
 export const Regulations = () => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const localized = useLocalized();
   const { can } = useMe();
   const query = useQuery({

@@ -3,12 +3,12 @@
 import { Stack, Text } from '@mantine/core';
 import type { Release } from '@perennial/client/client';
 import { releaseId, releaseKinds } from '@perennial/domain/release/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useAffectsFields } from '../../parts/affects.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { bind } from '../../parts/form/bind.ts';
@@ -25,7 +25,8 @@ const optional = true;
 const half = true;
 
 const Editor = ({ release: given }: { release?: Release }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [client, navigate, { can }] = [useQueryClient(), useNavigate(), useMe()];
   // The form's changes are relative to the release as it was when the page opened.
   const [release] = useState(given);

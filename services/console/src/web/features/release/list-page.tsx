@@ -1,12 +1,12 @@
 import { Stack } from '@mantine/core';
 import { releaseId } from '@perennial/domain/release/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { IconPlus, IconUpload } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { documentOf } from '../../parts/form/document.ts';
@@ -18,7 +18,8 @@ import { putRelease, releasesQuery } from './queries.ts';
 import { ReleaseState } from './state.tsx';
 
 const Upload = () => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const [navigate, { can }] = [useNavigate(), useMe()];
   const [file, setFile] = useState<File | null>(null);
   const [sbom, setSbom] = useState<File | null>(null);
@@ -70,7 +71,8 @@ const Upload = () => {
 };
 
 export const ReleasesPage = () => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const localized = useLocalized();
   const { can } = useMe();
   return (

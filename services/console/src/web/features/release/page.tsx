@@ -1,13 +1,13 @@
 /** The page of one release. */
 import { Badge, Grid, Stack, Text } from '@mantine/core';
 import type { ReleaseDetail } from '@perennial/client/client';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useLocalized, useT } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -25,7 +25,8 @@ import { ReleaseState } from './state.tsx';
 type Props = { id: string; release: ReleaseDetail };
 
 const Actions = ({ id, release }: Props) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const { can } = useMe();
   const step = (name: 'publish' | 'withdraw', send: (reason?: string) => Promise<unknown>) =>
     can('release.write') && (
@@ -63,7 +64,8 @@ const Actions = ({ id, release }: Props) => {
 };
 
 const Compatibility = ({ id }: { id: string }) => {
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const nameOf = useNameOf();
   const query = useQuery({
     queryKey: ['releases', 'compatibility', id],
@@ -107,7 +109,7 @@ const Compatibility = ({ id }: { id: string }) => {
 const Contents = ({
   release: { artefacts, migrations, knownIssues, components },
 }: Pick<Props, 'release'>) => {
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   const lists = [
     [
       d('release.knownIssues'),
@@ -148,7 +150,8 @@ const Contents = ({
 
 export const ReleasePage = () => {
   const { id } = getRouteApi('/releases/$id').useParams();
-  const [t, d] = [useT(), useDeliveryT()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
   const localized = useLocalized();
   const [nameOf, { can }] = [useNameOf(), useMe()];
   const { data: release, error, refetch } = useQuery(releaseQuery(id));

@@ -1,11 +1,11 @@
 /** The named secrets that sites and plans refer to. Their values can be written but never read. */
 import { type ButtonProps, Code, Group, Text } from '@mantine/core';
+import { setupMessages } from '@perennial/messages/setup';
 import { IconPlus } from '@tabler/icons-react';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { api, postForm, reasonHeader } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useSetupT } from '../../i18n/setup.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
@@ -19,7 +19,8 @@ export const secretsQuery = queryOptions({
 type Props = ButtonProps & { name?: string; exists?: boolean };
 
 export const PutSecret = ({ name, exists = false, ...button }: Props) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const label = s(exists ? 'secrets.replace' : name === undefined ? 'secrets.add' : 'secrets.set');
   const title = name === undefined ? label : `${label}: ${name}`;
   return (
@@ -59,7 +60,8 @@ export const PutSecret = ({ name, exists = false, ...button }: Props) => {
 };
 
 export const Secrets = () => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const nameOf = useNameOf();
   return (
     <FilteredTable

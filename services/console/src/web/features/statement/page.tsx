@@ -2,7 +2,7 @@
 import { Badge, Button, Group, Select, Stack, Text } from '@mantine/core';
 import { currencyOf } from '@perennial/domain/contract/currency';
 import { later } from '@perennial/domain/time/dates';
-import { accountMessages } from '@perennial/messages/account';
+import { accountMessages } from '@perennial/features/statement/messages';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';

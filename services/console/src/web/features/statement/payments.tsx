@@ -1,4 +1,4 @@
-import { accountMessages } from '@perennial/messages/account';
+import { accountMessages } from '@perennial/features/statement/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';

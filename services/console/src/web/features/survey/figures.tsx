@@ -1,6 +1,7 @@
 import { Paper, SimpleGrid, Text } from '@mantine/core';
 import type { Survey } from '@perennial/client/client';
-import { useTrainingT } from '../../i18n/training.ts';
+import { surveyMessages } from '@perennial/features/survey/messages';
+import { useMessages } from '../../i18n/hooks.ts';
 
 export const percent = (value: number | null | undefined): string =>
   typeof value === 'number' ? `${value}%` : '–';
@@ -13,7 +14,7 @@ export const Figures = ({
   figures: NonNullable<Survey['figures']>;
   change?: number | null;
 }) => {
-  const [, , v] = useTrainingT();
+  const v = useMessages(surveyMessages);
   const tiles = [
     [
       v('mean'),

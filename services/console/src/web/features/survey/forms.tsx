@@ -1,10 +1,11 @@
 /** Sends a survey now, and plans the later ones. */
 import type { SurveyPlan } from '@perennial/client/client';
+import { surveyMessages, surveyPages } from '@perennial/features/survey/messages';
 import { surveyIntervals, surveyKinds } from '@perennial/features/survey/rules';
+import { trainingMessages } from '@perennial/features/training/messages';
 import { api, postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { usePeople } from '../../parts/audience.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
@@ -14,7 +15,12 @@ import type { Field } from '../../parts/form/fields.ts';
 type Props = { contract: { id: string; customer: string }; plan: SurveyPlan | undefined };
 
 export const SurveyActions = ({ contract: { id, customer }, plan }: Props) => {
-  const [t, [s, r, v], me, peopleOf] = [useT(), useTrainingT(), useMe(), usePeople()];
+  const t = useT();
+  const s = useMessages(surveyPages);
+  const r = useMessages(trainingMessages);
+  const v = useMessages(surveyMessages);
+  const me = useMe();
+  const peopleOf = usePeople();
   const half = true;
   const {
     every = 'quarter',

@@ -1,11 +1,13 @@
 import { Stack, Text } from '@mantine/core';
 import type { Survey } from '@perennial/client/client';
+import { surveyMessages, surveyPages } from '@perennial/features/survey/messages';
 import { questionsOf, scores } from '@perennial/features/survey/rules';
+import { trainingMessages } from '@perennial/features/training/messages';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -23,7 +25,9 @@ import { SurveyBadge } from './tab.tsx';
 const { useParams } = getRouteApi('/surveys/$no');
 
 const AnswerForm = ({ survey: { no, kind } }: { survey: Survey }) => {
-  const [[s, , v], client] = [useTrainingT(), useQueryClient()];
+  const s = useMessages(surveyPages);
+  const v = useMessages(surveyMessages);
+  const client = useQueryClient();
   const choices = scores.toReversed().map((n) => ({ value: `${n}`, label: s(`score.${n}`) }));
   const questions = questionsOf(kind).map(
     (name): Field => ({
@@ -59,7 +63,11 @@ const AnswerForm = ({ survey: { no, kind } }: { survey: Survey }) => {
 };
 
 export const SurveyPage = () => {
-  const [[s, r, v], nameOf, instant] = [useTrainingT(), useNameOf(), useInstant()];
+  const s = useMessages(surveyPages);
+  const r = useMessages(trainingMessages);
+  const v = useMessages(surveyMessages);
+  const nameOf = useNameOf();
+  const instant = useInstant();
   const { no } = useParams();
   const { data: survey, error } = useQuery({
     queryKey: ['surveys', no],

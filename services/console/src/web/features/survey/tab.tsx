@@ -1,12 +1,14 @@
 /** A contract's surveys, with their response rate and trend. */
 import { Badge, Group, Select, Stack, Text } from '@mantine/core';
 import type { Survey } from '@perennial/client/client';
+import { surveyMessages, surveyPages } from '@perennial/features/survey/messages';
+import { trainingMessages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, fetchAllPages } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { TimeChart } from '../../parts/chart/time-chart.tsx';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
 import { TextLink } from '../../parts/links.tsx';
@@ -18,12 +20,13 @@ import { SurveyActions } from './forms.tsx';
 
 export const SurveyBadge = ({ state }: Pick<Survey, 'state'>) => (
   <Badge variant="light" color={state === 'open' ? 'blue' : 'gray'} miw="max-content">
-    {useTrainingT()[2](`state.${state}`)}
+    {useMessages(surveyMessages)(`state.${state}`)}
   </Badge>
 );
 
 const Trend = ({ contract }: { contract: string }) => {
-  const [s, , v] = useTrainingT();
+  const s = useMessages(surveyPages);
+  const v = useMessages(surveyMessages);
   const { data, error } = useQuery({
     queryKey: ['surveys', 'satisfaction', contract],
     queryFn: ({ signal }) => api.get('/v1/satisfaction', { query: { contract }, signal }),
@@ -53,7 +56,10 @@ const Trend = ({ contract }: { contract: string }) => {
 };
 
 const List = ({ contract }: { contract: string }) => {
-  const [[s, r, v], { can }] = [useTrainingT(), useMe()];
+  const s = useMessages(surveyPages);
+  const r = useMessages(trainingMessages);
+  const v = useMessages(surveyMessages);
+  const { can } = useMe();
   const query = useQuery({
     queryKey: ['surveys', 'list', contract],
     queryFn: async ({ signal }) => ({
@@ -93,7 +99,10 @@ const List = ({ contract }: { contract: string }) => {
 };
 
 export const SurveysTab = () => {
-  const [[s, , v], { can }, nameOf] = [useTrainingT(), useMe(), useNameOf()];
+  const s = useMessages(surveyPages);
+  const v = useMessages(surveyMessages);
+  const { can } = useMe();
+  const nameOf = useNameOf();
   const [chosen, choose] = useState<string | null>(null);
   const { data: contracts, error } = useQuery(contractsQuery);
   const { data: plans } = useQuery({

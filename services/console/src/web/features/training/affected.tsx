@@ -1,12 +1,14 @@
 /** On a regulation's page: its controlled documents and courses, down to each reader and trainee. */
 import { Badge, Group, Stack, Text } from '@mantine/core';
 import type { AffectedItem } from '@perennial/client/client';
-import { useTrainingT } from '../../i18n/training.ts';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
+import { useMessages } from '../../i18n/hooks.ts';
 import { Section } from '../../parts/section.tsx';
 import { ItemLink } from './item-link.tsx';
 
 export const Affected = ({ items }: { items: readonly AffectedItem[] }) => {
-  const [s, r] = useTrainingT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
   return (
     <Section title={s('affected')}>
       {items.map(({ kind: type, id, title, state, people }) => {

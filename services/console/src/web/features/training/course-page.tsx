@@ -1,10 +1,11 @@
 import { Alert, Grid, Stack, Text } from '@mantine/core';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useAudienceText } from '../../parts/audience.tsx';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Causes } from '../../parts/causes.tsx';
@@ -21,7 +22,11 @@ import { PlanSession, SessionTable } from './sessions.tsx';
 const { useParams } = getRouteApi('/training/courses/$id');
 
 export const CoursePage = () => {
-  const [[s, r], { can }, nameOf, audienceText] = [useTrainingT(), useMe(), useNameOf(), useAudienceText()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const { can } = useMe();
+  const nameOf = useNameOf();
+  const audienceText = useAudienceText();
   const { id } = useParams();
   const { data: course, error } = useQuery({
     queryKey: ['training', 'courses', id],

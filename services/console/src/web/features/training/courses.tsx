@@ -2,13 +2,13 @@
 
 import { Badge, Group } from '@mantine/core';
 import type { Course } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { postForm } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { coursesQuery, documentsQuery } from '../../api/training.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useAudienceFields, useAudienceText } from '../../parts/audience.tsx';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
@@ -17,7 +17,9 @@ import type { Field } from '../../parts/form/fields.ts';
 import { ItemLink } from './item-link.tsx';
 
 const useCourseFields = (): Field[] => {
-  const [[s, r], me] = [useTrainingT(), useMe()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const me = useMe();
   const { data } = useQuery(documentsQuery);
   const choices = data?.items.map(({ no, title }) => ({ value: no, label: `${no} ${title}` })) ?? [];
   const number = (name: string, label: string, initially: string): Field => ({
@@ -52,7 +54,9 @@ export const EditCourse = ({
 }: {
   course: Course;
 }) => {
-  const [t, [s], fields] = [useT(), useTrainingT(), useCourseFields()];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const fields = useCourseFields();
   const more: Field[] = [
     { kind: 'flag', name: 'retired', label: s('course.retire'), optional: true },
     { kind: 'line', name: 'reason', label: t('common.reason') },
@@ -71,7 +75,10 @@ export const EditCourse = ({
 };
 
 const AddCourse = () => {
-  const [t, [s], fields, navigate] = [useT(), useTrainingT(), useCourseFields(), useNavigate()];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const fields = useCourseFields();
+  const navigate = useNavigate();
   return (
     <DialogButton
       variant="filled"
@@ -93,7 +100,8 @@ const AddCourse = () => {
 };
 
 export const CourseBadges = ({ course: { retired, control } }: { course: Course }) => {
-  const [s, r] = useTrainingT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
   return retired || control?.openCauses.length ? (
     <Badge variant="light" color={retired ? 'gray' : 'orange'} miw="max-content">
       {retired ? s('course.retired') : r('affected.open')}
@@ -102,7 +110,10 @@ export const CourseBadges = ({ course: { retired, control } }: { course: Course 
 };
 
 export const Courses = () => {
-  const [[s, r], { can, customer }, audienceText] = [useTrainingT(), useMe(), useAudienceText()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const { can, customer } = useMe();
+  const audienceText = useAudienceText();
   return (
     <FilteredTable
       query={useQuery(coursesQuery)}

@@ -1,16 +1,21 @@
 /** On the portal's home page: what the user has to read, learn or answer. Empty if there is nothing. */
 import { Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { surveyMessages } from '@perennial/features/survey/messages';
+import { trainingPages } from '@perennial/features/training/messages';
 import { isOwed } from '@perennial/features/training/rules';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { TextLink } from '../../parts/links.tsx';
 import { dayOf, StandingBadge, standingsQuery, useStandingText } from '../../parts/standings.tsx';
 import { ItemLink } from './item-link.tsx';
 
 export const Duties = () => {
-  const [[s, , v], { id }, textOf] = [useTrainingT(), useMe(), useStandingText()];
+  const s = useMessages(trainingPages);
+  const v = useMessages(surveyMessages);
+  const { id } = useMe();
+  const textOf = useStandingText();
   const owed =
     useQuery(standingsQuery({ person: id })).data?.items.filter(({ state }) => isOwed(state)) ?? [];
   const { data } = useQuery({

@@ -1,11 +1,11 @@
 /** Reads a session's results from a file, and records them after a preview. */
 import { Table, Text } from '@mantine/core';
 import type { TrainingResultsImport } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api } from '../../api/client.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm } from '../../parts/form/form.tsx';
@@ -13,7 +13,8 @@ import { FieldsForm } from '../../parts/form/form.tsx';
 type PreviewProps = { no: string; read: TrainingResultsImport; close: () => void };
 
 const Preview = ({ no, read: { results, ignored }, close }: PreviewProps) => {
-  const [s, r] = useTrainingT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
   const client = useQueryClient();
   const body = results.map(({ name, score }) => [name, score ?? s('result.absent')]);
   return (
@@ -45,7 +46,8 @@ const Preview = ({ no, read: { results, ignored }, close }: PreviewProps) => {
 };
 
 export const ImportResults = ({ no }: { no: string }) => {
-  const [t, [s]] = [useT(), useTrainingT()];
+  const t = useT();
+  const s = useMessages(trainingPages);
   const [file, setFile] = useState<File | null>(null);
   return (
     <DialogButton

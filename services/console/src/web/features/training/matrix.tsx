@@ -1,14 +1,14 @@
 /** The competence matrix of one customer: people by courses and documents, today or on a past date. */
 import { Button, Group, Select, Stack, Table, Text, TextInput } from '@mantine/core';
 import type { Standing } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { isMet } from '@perennial/features/training/rules';
 import { IconTable } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useEntries } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { StandingBadge, standingsQuery, useStandingText } from '../../parts/standings.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { todayIn } from '../../parts/today.ts';
@@ -20,7 +20,9 @@ const { useSearch, useNavigate } = getRouteApi('/training');
 const staff = '_staff';
 
 const Grid = ({ standings }: { standings: readonly Standing[] }) => {
-  const [[s, r], textOf] = [useTrainingT(), useStandingText()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const textOf = useStandingText();
   const items = [...new Map(standings.map((one) => [one.item, one])).values()].sort(
     (a, b) => a.kind.localeCompare(b.kind) || a.item.localeCompare(b.item),
   );
@@ -87,7 +89,11 @@ const Grid = ({ standings }: { standings: readonly Standing[] }) => {
 };
 
 export const Matrix = () => {
-  const [[s, r], me, lang, customers] = [useTrainingT(), useMe(), useLocale(), useEntries('customers')];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const me = useMe();
+  const lang = useLocale();
+  const customers = useEntries('customers');
   const [search, navigate] = [useSearch(), useNavigate()];
   const today = todayIn('Asia/Shanghai');
   const { date = today, customer = me.customer ?? customers[0]?.id ?? staff } = search;

@@ -1,11 +1,12 @@
 /** The user's own reading and courses. */
 import { Group } from '@mantine/core';
 import type { Standing } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { isOwed } from '@perennial/features/training/rules';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import {
@@ -18,7 +19,7 @@ import {
 import { ItemLink } from './item-link.tsx';
 
 const Record = ({ standing: { kind, title, record } }: { standing: Standing }) => {
-  const [s] = useTrainingT();
+  const s = useMessages(trainingPages);
   if (kind === 'reading' || !record) return null;
   return (
     <Group gap="sm">
@@ -39,7 +40,10 @@ const Record = ({ standing: { kind, title, record } }: { standing: Standing }) =
 };
 
 export const Mine = () => {
-  const [[s, r], { id }, textOf] = [useTrainingT(), useMe(), useStandingText()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const { id } = useMe();
+  const textOf = useStandingText();
   const query = useQuery({
     ...standingsQuery({ person: id }),
     select: ({ items }) => ({

@@ -1,9 +1,9 @@
 import { Stack } from '@mantine/core';
+import { trainingPages } from '@perennial/features/training/messages';
 import { getRouteApi } from '@tanstack/react-router';
 import { Suspense } from 'react';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { PageTabs } from '../../parts/page-tabs.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Loading } from '../../parts/state.tsx';
@@ -28,7 +28,9 @@ const parts = {
 const shared = ['documents', 'courses', 'sessions', 'matrix', 'surveys'] as const;
 
 export const TrainingPage = () => {
-  const [t, [s], { customer }] = [useT(), useTrainingT(), useMe()];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const { customer } = useMe();
   const [{ tab }, navigate] = [useSearch(), useNavigate()];
   const all = customer === undefined ? ([...shared, 'mine'] as const) : (['mine', ...shared] as const);
   return (

@@ -1,12 +1,12 @@
 import { Badge, Stack } from '@mantine/core';
 import type { TrainingSession } from '@perennial/client/client';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -25,7 +25,9 @@ import { SessionBadge, useSessionFields } from './sessions.tsx';
 const { useParams } = getRouteApi('/training/sessions/$no');
 
 const Actions = ({ session }: { session: TrainingSession }) => {
-  const [t, [s], fields] = [useT(), useTrainingT(), useSessionFields(session)];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const fields = useSessionFields(session);
   const { no, startsAt, minutes, method, location, trainer, upcoming, attendees } = session;
   const [params, changes] = [{ no }, ['training']];
   const reason: Field = { kind: 'line', name: 'reason', label: t('common.reason') };
@@ -82,7 +84,12 @@ const Actions = ({ session }: { session: TrainingSession }) => {
 };
 
 export const SessionPage = () => {
-  const [t, [s, r], { can }, nameOf, instant] = [useT(), useTrainingT(), useMe(), useNameOf(), useInstant()];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const { can } = useMe();
+  const nameOf = useNameOf();
+  const instant = useInstant();
   const { no } = useParams();
   const { data: session, error } = useQuery({
     queryKey: ['training', 'sessions', no],

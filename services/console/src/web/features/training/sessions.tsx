@@ -2,14 +2,14 @@
 import { Badge, Button, Group, Stack } from '@mantine/core';
 import type { TrainingSession } from '@perennial/client/client';
 import { trainingMethods } from '@perennial/domain/people/training/rules';
+import { trainingMessages, trainingPages } from '@perennial/features/training/messages';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { coursesQuery } from '../../api/training.ts';
-import { useT } from '../../i18n/hooks.ts';
-import { useTrainingT } from '../../i18n/training.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { usePeople } from '../../parts/audience.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { bind } from '../../parts/form/bind.ts';
@@ -27,12 +27,15 @@ export const SessionBadge = ({ state }: Pick<TrainingSession, 'state'>) => (
     color={{ planned: 'blue', held: 'teal', cancelled: 'gray' }[state]}
     miw="max-content"
   >
-    {useTrainingT()[1](`session.${state}`)}
+    {useMessages(trainingMessages)(`session.${state}`)}
   </Badge>
 );
 
 export const useSessionFields = (session?: TrainingSession): Field[] => {
-  const [[s, r], me, peopleOf] = [useTrainingT(), useMe(), usePeople()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const me = useMe();
+  const peopleOf = usePeople();
   const methods = choicesOf(trainingMethods, (method) => r(`method.${method}`));
   return [
     { kind: 'instant', name: 'startsAt', label: s('startsAt'), half },
@@ -60,7 +63,10 @@ export const useSessionFields = (session?: TrainingSession): Field[] => {
 };
 
 export const PlanSession = ({ course }: { course?: string }) => {
-  const [[s, r], fields, navigate] = [useTrainingT(), useSessionFields(), useNavigate()];
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const fields = useSessionFields();
+  const navigate = useNavigate();
   const courses = useQuery(coursesQuery).data?.items.filter(({ retired }) => !retired) ?? [];
   const choices = courses.map(({ id, title }) => ({ value: id, label: title }));
   return (
@@ -96,7 +102,10 @@ export const PlanSession = ({ course }: { course?: string }) => {
 };
 
 export const SessionTable = ({ course }: { course?: string }) => {
-  const [t, [s, r], nameOf] = [useT(), useTrainingT(), useNameOf()];
+  const t = useT();
+  const s = useMessages(trainingPages);
+  const r = useMessages(trainingMessages);
+  const nameOf = useNameOf();
   const { data, error, hasNextPage, fetchNextPage } = useInfiniteQuery({
     queryKey: ['training', 'sessions', { course }],
     queryFn: ({ signal, pageParam }) =>

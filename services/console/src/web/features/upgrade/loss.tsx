@@ -1,12 +1,14 @@
 /** What a site's rollback would discard, or has discarded. */
 import { Alert, Code, List, Stack, Text } from '@mantine/core';
-import { useDeliveryT } from '../../i18n/delivery.ts';
+import { deliveryMessages } from '@perennial/messages/delivery';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import type { SiteUpgrade } from './queries.ts';
 
 export const Loss = ({ site: { heldRollback, rollback } }: { site: SiteUpgrade }) => {
-  const [d, instant] = [useDeliveryT(), useInstant()];
+  const d = useMessages(deliveryMessages);
+  const instant = useInstant();
   const { loss, approval } = heldRollback ?? rollback ?? {};
   if (heldRollback && !loss) return <Alert role="status">{d('loss.counting')}</Alert>;
   if (!loss || (!heldRollback && !loss.backup)) return null;

@@ -1,12 +1,14 @@
 import { Accordion, Code } from '@mantine/core';
 import type { SiteUpgradeDetail } from '@perennial/client/client';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useState } from 'react';
-import { useDeliveryT } from '../../i18n/delivery.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 
 /** The whole output of a site's steps and checks. */
 export const Output = ({ evidence }: Pick<SiteUpgradeDetail, 'evidence'>) => {
-  const [d, instant] = [useDeliveryT(), useInstant()];
+  const d = useMessages(deliveryMessages);
+  const instant = useInstant();
   const [open, setOpen] = useState<string | null>(null);
   if (evidence.length === 0) return null;
   const blocks = evidence.flatMap(({ at, what, results }) =>

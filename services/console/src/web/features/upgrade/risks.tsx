@@ -1,17 +1,21 @@
 /** The findings that an upgrade continued with: who accepted each, when and why. */
 import { Stack, Text } from '@mantine/core';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useExplain } from '../../i18n/explain.ts';
+import { useMessages } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed } from '../../parts/state.tsx';
 import { useTitles } from './titles.ts';
 
 export const UpgradeRisks = ({ no }: { no: string }) => {
-  const [d, nameOf, instant, titles] = [useDeliveryT(), useNameOf(), useInstant(), useTitles(no)];
+  const d = useMessages(deliveryMessages);
+  const nameOf = useNameOf();
+  const instant = useInstant();
+  const titles = useTitles(no);
   const explain = useExplain(titles);
   // Not under the upgrade's own key: that is refetched on every event, and this reads all sites.
   const { data, error } = useQuery({

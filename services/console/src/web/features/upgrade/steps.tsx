@@ -1,9 +1,9 @@
 /** The steps and checks of one site, with their results in words. */
 import { Badge, Table, Text } from '@mantine/core';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useNameOf } from '../../api/directory.ts';
-import { useDeliveryT } from '../../i18n/delivery.ts';
 import { useExplain } from '../../i18n/explain.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useInstant } from '../../parts/instant.tsx';
 import type { SiteUpgrade } from './queries.ts';
 import { useTitles } from './titles.ts';
@@ -11,7 +11,10 @@ import { useTitles } from './titles.ts';
 const colors = { passed: 'teal', failed: 'red', inconclusive: 'orange', skipped: 'gray' };
 
 export const Steps = ({ site: { upgrade, steps } }: { site: SiteUpgrade }) => {
-  const [t, d, nameOf, instant] = [useT(), useDeliveryT(), useNameOf(), useInstant()];
+  const t = useT();
+  const d = useMessages(deliveryMessages);
+  const nameOf = useNameOf();
+  const instant = useInstant();
   const titles = useTitles(upgrade);
   const explain = useExplain(titles);
   if (steps.length === 0) return <Text size="sm">{t('upgradeSite.notStarted')}</Text>;

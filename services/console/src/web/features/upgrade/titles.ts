@@ -1,7 +1,7 @@
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
 import { useQuery } from '@tanstack/react-query';
-import { useDeliveryT } from '../../i18n/delivery.ts';
-import { useLocalized } from '../../i18n/hooks.ts';
+import { useLocalized, useMessages } from '../../i18n/hooks.ts';
 import { upgradePlanQuery } from './queries.ts';
 
 const builtInChecks = [
@@ -20,7 +20,7 @@ const builtInChecks = [
 /** The titles that an upgrade's plan gives its steps and checks, by id. */
 export const useTitles = (no: string): ReadonlyMap<string, string> => {
   const localized = useLocalized();
-  const d = useDeliveryT();
+  const d = useMessages(deliveryMessages);
   // The API types a stored plan as plain JSON. It was validated when it was stored.
   const {
     recipe,

@@ -1,8 +1,8 @@
 import { Group, Stack, Text } from '@mantine/core';
 import { mailProviders } from '@perennial/domain/channel/mail-providers';
+import { emailMessages } from '@perennial/messages/email';
 import { api } from '../../../api/client.ts';
-import { useEmailT } from '../../../i18n/email.ts';
-import { useT } from '../../../i18n/hooks.ts';
+import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { DialogButton } from '../../../parts/form/dialog-button.tsx';
 import type { Codec, Field, Values } from '../../../parts/form/fields.ts';
 import { Secret } from '../../../parts/secret.tsx';
@@ -30,7 +30,7 @@ const withoutPreset =
 const summary = ({ settings }: Channel): string => `${settings.address}`;
 
 const useMailFields = (plusAddressing: boolean): [address: Field, ...options: Field[]] => {
-  const s = useEmailT();
+  const s = useMessages(emailMessages);
   return [
     { kind: 'email', name: 'settings.address', label: s('mailbox.address'), hint: s('mailbox.addressHint') },
     {
@@ -53,7 +53,7 @@ const useMailFields = (plusAddressing: boolean): [address: Field, ...options: Fi
 };
 
 export const useImapKind = (): KindView => {
-  const s = useEmailT();
+  const s = useMessages(emailMessages);
   const [address, ...options] = useMailFields(false);
   const security = [
     { value: 'tls', label: 'TLS' },
@@ -164,7 +164,8 @@ export const useImapKind = (): KindView => {
 };
 
 const GatewayAccess = ({ channel: { id, name } }: { channel: Channel }) => {
-  const [t, s] = [useT(), useEmailT()];
+  const t = useT();
+  const s = useMessages(emailMessages);
   return (
     <Stack gap="xs">
       <CopyField
@@ -190,7 +191,7 @@ const GatewayAccess = ({ channel: { id, name } }: { channel: Channel }) => {
 };
 
 export const useEmailGatewayKind = (): KindView => {
-  const s = useEmailT();
+  const s = useMessages(emailMessages);
   const fields = useMailFields(true);
   return {
     label: s('mailbox.gateway.kind'),

@@ -1,9 +1,10 @@
-import { useInboundT } from '../../../i18n/inbound.ts';
+import { inboundMessages } from '@perennial/messages/inbound';
+import { useMessages } from '../../../i18n/hooks.ts';
 import { CopyField, randomToken } from '../copy-field.tsx';
 import type { KindView } from '../kind.ts';
 
 export const usePhoneKind = (): KindView => {
-  const s = useInboundT();
+  const s = useMessages(inboundMessages);
   return {
     label: s('phone.kind'),
     about: s('phone.about'),

@@ -1,7 +1,7 @@
+import { selfServiceMessages } from '@perennial/messages/self-service';
 import { useNameOf } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
-import { useT } from '../../../i18n/hooks.ts';
-import { useSelfServiceT } from '../../../i18n/self-service.ts';
+import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { valueAt } from '../../../parts/form/bind.ts';
 import { CopyField, randomToken } from '../copy-field.tsx';
 import type { KindView } from '../kind.ts';
@@ -12,7 +12,10 @@ const lines = {
 };
 
 export const useWidgetKind = (): KindView => {
-  const [t, s, nameOf, { tenant }] = [useT(), useSelfServiceT(), useNameOf(), useMe()];
+  const t = useT();
+  const s = useMessages(selfServiceMessages);
+  const nameOf = useNameOf();
+  const { tenant } = useMe();
   return {
     label: s('widget.kind'),
     about: s('widget.about'),

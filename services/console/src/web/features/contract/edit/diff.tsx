@@ -3,8 +3,8 @@ import { Table } from '@mantine/core';
 import type { FieldChange } from '@perennial/client/client';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
 import { impacts, urgencies } from '@perennial/domain/ticket/rules';
-import { useClockName, useT } from '../../../i18n/hooks.ts';
-import { useSetupT } from '../../../i18n/setup.ts';
+import { setupMessages } from '@perennial/messages/setup';
+import { useClockName, useMessages, useT } from '../../../i18n/hooks.ts';
 import { useMoney } from '../../../parts/money.ts';
 
 const clauses = [
@@ -67,7 +67,8 @@ const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
 };
 
 export const ContractDiff = ({ diff, currency }: { diff: readonly FieldChange[]; currency: string }) => {
-  const [t, s] = [useT(), useSetupT()];
+  const t = useT();
+  const s = useMessages(setupMessages);
   const clockName = useClockName();
   const money = useMoney();
   const nameOf = (key: string, top: string | undefined): string => {

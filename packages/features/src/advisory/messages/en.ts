@@ -1,0 +1,24 @@
+export const labels = {
+  'advisory.singular': 'Advisory',
+  'advisory.plural': 'Advisories',
+  'patchStatus.singular': 'Patch status',
+  'patchStatus.plural': 'Patch statuses',
+} as const;
+
+export const errors = {
+  'advisory.id': 'Use an OSV id, such as GHSA-xxxx-xxxx-xxxx.',
+  'advisory.event': 'An event has exactly one of introduced, fixed, last_affected and limit.',
+  'advisory.introduced': 'A range needs an introduced event.',
+  'advisory.tooMany':
+    'A vendor can have at most {max} advisories. Import only those of the packages that you ship.',
+} as const;
+
+export const help = {
+  'advisory': 'match security advisories against installed releases',
+  'advisory import': 'import advisories',
+  'advisory import <files>': 'files in OSV format',
+  'advisory list': 'list advisories, most urgent first',
+  'advisory list --site': 'count only this site',
+  'advisory show': 'show the verdict and patch deadline for each site',
+  'advisory show <id>': 'advisory ID or alias',
+} as const;

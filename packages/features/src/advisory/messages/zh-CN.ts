@@ -1,0 +1,26 @@
+import type { Translation } from '@perennial/messages/translate';
+import type * as en from './en.ts';
+
+export const labels = {
+  'advisory.singular': '安全公告',
+  'advisory.plural': '安全公告',
+  'patchStatus.singular': '补丁状态',
+  'patchStatus.plural': '补丁状态',
+} satisfies Translation<typeof en.labels>;
+
+export const errors = {
+  'advisory.id': '请填写 OSV 编号，例如 GHSA-xxxx-xxxx-xxxx。',
+  'advisory.event': '每个事件只能包含 introduced、fixed、last_affected、limit 中的一项。',
+  'advisory.introduced': '版本范围必须包含 introduced 事件。',
+  'advisory.tooMany': '每个厂商最多保存 {max} 条安全公告，请只导入所用软件包的公告。',
+} satisfies Translation<typeof en.errors>;
+
+export const help = {
+  'advisory': '比对安全公告与已安装版本',
+  'advisory import': '导入安全公告',
+  'advisory import <files>': 'OSV 格式的文件',
+  'advisory list': '列出安全公告，最紧急的在前',
+  'advisory list --site': '仅统计该站点',
+  'advisory show': '查看各站点的比对结果和修补期限',
+  'advisory show <id>': '公告编号或别名',
+} satisfies Translation<typeof en.help>;

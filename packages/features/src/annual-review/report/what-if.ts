@@ -1,0 +1,62 @@
+/** A what-if as table rows, shared by the printed review, the console and the CLI. */
+import { percentText } from '@perennial/domain/metrics/percent';
+import { formatDuration } from '@perennial/i18n/duration';
+import { labelOrId } from '@perennial/messages/labels';
+import { moneyText } from '@perennial/messages/money';
+import type { Locale } from '@perennial/messages/translate';
+import { annualMessages } from '../messages.ts';
+
+type Line = {
+  target: { ms?: number | undefined; workingDays?: number | undefined };
+  hours: { kind: string };
+};
+type Counts = { due: number; met: number; pct: number | null };
+type Replay = Counts & { credits: number; attainment: (Counts & { level: string; clock: string })[] };
+type Result = {
+  currency: string;
+  actual: Replay;
+  whatIf: Replay & { targets: (Line & { level: string; clock: string })[] };
+};
+
+export const targetText = (line: Line | undefined, locale: Locale): string => {
+  if (!line) return '–';
+  const [t, { ms, workingDays: count = 0 }] = [annualMessages(locale), line.target];
+  if (ms === undefined) return t('workingDays', { count });
+  const target = formatDuration(ms, locale);
+  return line.hours.kind === '24x7' ? target : t('businessHours', { target });
+};
+
+const countsText = (counts: Counts | undefined): string =>
+  counts && counts.pct !== null ? `${percentText(counts.pct)} (${counts.met}/${counts.due})` : '–';
+
+/** Each row: what is measured, its target in the scenario, the actual result and the scenario's. */
+export const whatIfRows = (
+  { currency, actual, whatIf }: Result,
+  locale: Locale,
+): [string, string, string, string][] => {
+  const t = annualMessages(locale);
+  const nameOf = ({ level, clock }: { level: string; clock: string }): string =>
+    `${level} ${labelOrId(locale, 'clock', clock)}`;
+  const names = [...new Set([...whatIf.targets, ...actual.attainment].map(nameOf))];
+  const rows = names
+    .toSorted((a, b) => a.slice(0, 2).localeCompare(b.slice(0, 2)))
+    .map((name): [string, string, string, string] => {
+      const targets = whatIf.targets
+        .filter((line) => nameOf(line) === name)
+        .map((line) => targetText(line, locale));
+      const [before, after] = [actual, whatIf].map(({ attainment }) =>
+        attainment.find((row) => nameOf(row) === name),
+      );
+      return [name, [...new Set(targets)].join(' / ') || '–', countsText(before), countsText(after)];
+    });
+  return [
+    ...rows,
+    [t('attainment'), '', countsText(actual), countsText(whatIf)],
+    [
+      t('ticketCredits'),
+      '',
+      moneyText(actual.credits, currency, locale),
+      moneyText(whatIf.credits, currency, locale),
+    ],
+  ];
+};

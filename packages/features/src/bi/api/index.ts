@@ -1,1 +1,0 @@
-export { requestKey } from './deps.ts';

@@ -1,0 +1,6 @@
+import { defineMessages } from '@perennial/messages/translate';
+import * as en from './messages/en.ts';
+import * as zhCN from './messages/zh-CN.ts';
+
+export const capacityPages = defineMessages(en.pages, zhCN.pages);
+export const capacityMessages = defineMessages(en.texts, zhCN.texts);

@@ -1,0 +1,101 @@
+import type { Translation } from '@perennial/messages/translate';
+import type * as en from './en.ts';
+
+export const labels = {
+  'customization.singular': '定制开发',
+  'customization.plural': '定制开发',
+} satisfies Translation<typeof en.labels>;
+
+export const errors = {
+  'customization.cannot.estimate': '{no} 正在等待客户签署或已结束，不能评估工时。',
+  'customization.cannot.deliver': '{no} 须在客户批准工时评估后才能交付，且不能重复交付。',
+  'customization.cannot.withdraw': '{no} 正在等待客户签署或已结束，不能撤回。',
+  'customization.hours': '客户批准的工时为 {max} 小时。如需增加，请重新提交评估。',
+  'customization.product': '站点 {site} 仅安装了以下产品：{products}。',
+  'customization.kindOrInterfaces': '请指定接口类型或接口列表，二者选其一。',
+  'customization.noInterfaces': '没有受影响的接口：无匹配项，或均已是 {version} 版本。',
+  'customization.ownGate': '该审批由巡检或定制开发自动发起。',
+} satisfies Translation<typeof en.errors>;
+
+export const help = {
+  'customization': '申请、评估和交付定制开发',
+  'customization <no>': '定制开发编号',
+  'customization --site': '站点 ID',
+  'customization request': '申请定制开发',
+  'customization --title': '标题',
+  'customization --description': '需求说明',
+  'customization --ticket': '发起本次定制的服务请求，由其扣减额度',
+  'customization list': '列出定制开发',
+  'customization --state': '仅限此状态',
+  'customization show': '查看定制开发',
+  'customization estimate': '提交工时评估，请客户批准',
+  'customization --hours': '工时，以 0.25 小时为单位',
+  'customization --product': '涉及的产品',
+  'customization --due': '交付日期，YYYY-MM-DD',
+  'customization --note': '交付内容',
+  'customization deliver': '交付并请客户验收',
+  'customization --works-with': '兼容的产品版本范围',
+  'customization withdraw': '撤回并释放工时',
+  'customization --reason': '原因',
+  'customization protocol-change': '为接口协议升级创建变更',
+  'customization --kind': '此类型的全部接口，例如 MES',
+  'customization --interface': '接口 ID，可重复指定',
+  'customization --to': '新的协议版本',
+  'customization --risk': '风险等级',
+  'customization --impact': '影响',
+  'customization --rollback-plan': '回退方案',
+} satisfies Translation<typeof en.help>;
+
+export const pages = {
+  'no': '编号',
+  'state': '状态',
+  'sign': '审核并签署',
+  'approval': '审批',
+  'rejectedBecause': '驳回原因：{reason}',
+  'ticket': '工单',
+  'request': '申请定制开发',
+  'titleField': '标题',
+  'description': '需求说明',
+  'hours': '工时',
+  'product': '产品',
+  'deliverBy': '交付日期',
+  'scope': '范围与验收标准',
+  'delivered': '交付内容',
+  'worksWith': '兼容版本',
+  'by': '提交人',
+  'reason': '原因',
+  'hoursHint': '留空则按已批准的工时。',
+  'step.estimate': '提交评估',
+  'step.deliver': '交付',
+  'step.withdraw': '撤回',
+  'estimate': '工时评估',
+  'delivery': '交付',
+  'acceptedAt': '验收时间',
+  'customizations.empty': '暂无定制开发',
+  'customizations.emptyHint': '提交申请后先评估工时，客户批准后开始开发。',
+  'protocol': '接口协议变更',
+  'protocol.about': '为使用该类接口的每个客户各创建一项变更，并列出受影响的站点。',
+  'protocol.kind': '接口类型',
+  'protocol.version': '新版本',
+  'protocol.risk': '风险等级',
+  'protocol.impact': '影响',
+  'protocol.rollback': '回退方案',
+} satisfies Translation<typeof en.pages>;
+
+export const texts = {
+  'unit.h': '{value} 小时',
+  'sites': '站点',
+  'site': '站点',
+  'requested': '{site} 的定制开发 {no} 待评估：{title}',
+  'statement.estimate':
+    '本人批准站点 {site} 的定制开发 {no}（{title}）的工时评估：{hours} 小时，{dueOn} 前交付。范围：{note}',
+  'statement.delivery':
+    '本人验收站点 {site} 的定制开发 {no}（{title}），确认工时 {hours} 小时。交付内容：{note}',
+  'customization.requested': '待评估',
+  'customization.estimated': '待客户批准',
+  'customization.approved': '开发中',
+  'customization.delivered': '待客户验收',
+  'customization.accepted': '已验收',
+  'customization.withdrawn': '已撤回',
+  'protocolChange': '{kinds} 接口协议变更至 {version}',
+} satisfies Translation<typeof en.texts>;

@@ -1,0 +1,43 @@
+export const labels = {
+  'drill.singular': 'Drill',
+  'drill.plural': 'Drills',
+} as const;
+
+export const errors = {
+  'drill.noSettings': 'The backup policy of site {site} has no drill settings.',
+  'drill.notSigned':
+    'The customer has not signed the drill scripts of site {site}. Ask them to sign its check set first.',
+  'drill.endsBeforeStart': 'The drill must end after it starts.',
+  'drill.recoveredTo':
+    'Enter the time of the newest data in the copy. It cannot be after the start of the drill.',
+  'drill.future': 'A drill can be recorded only after it has ended.',
+  'drill.anotherOpen': 'Site {site} has the open drill {no}. Finish or cancel it first.',
+  'drill.needsSettings': 'A pgBackRest drill needs {names}. To restore a dump instead, set drill.restore.',
+  'drill.ended': 'Drill {no} has already ended.',
+  'drill.noReport': 'Drill {no} has no report: it has not ended, or was cancelled.',
+} as const;
+
+export const help = {
+  'drill': "prove that a site's backup restores",
+  'drill <no>': 'drill number, e.g. DR-1001',
+  'drill request': 'request a drill, which starts when the customer approves it',
+  'drill request <site>': 'site ID',
+  'drill request --ticket': 'drill request that has already drawn on the contract',
+  'drill record': 'record a manual drill, which counts when the customer confirms it',
+  'drill record <site>': 'site ID',
+  'drill record --outcome': 'whether the backup restored and its data was right',
+  'drill record --backup': 'the backup that was restored',
+  'drill record --evidence': 'what was done and checked',
+  'drill record --started-at': 'start, e.g. 2026-03-01T09:00:00+08:00',
+  'drill record --ended-at': 'end of the last check',
+  'drill record --recovered-to': 'time of the newest data in the copy',
+  'drill record --ticket': 'drill request that has already drawn on the contract',
+  'drill list': 'list drills, newest first',
+  'drill list --site': 'only this site',
+  'drill show': "show a drill's steps, RPO and RTO",
+  'drill cancel': 'cancel a drill and delete its copy',
+  'drill cancel --reason': 'why it is cancelled',
+  'drill report': "save a drill's report",
+  'drill report --format': 'file format',
+  'drill report --out': 'file to write',
+} as const;

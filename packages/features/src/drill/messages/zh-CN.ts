@@ -1,0 +1,44 @@
+import type { Translation } from '@perennial/messages/translate';
+import type * as en from './en.ts';
+
+export const labels = {
+  'drill.singular': '灾备演练',
+  'drill.plural': '灾备演练',
+} satisfies Translation<typeof en.labels>;
+
+export const errors = {
+  'drill.noSettings': '站点 {site} 的备份策略中没有演练设置。',
+  'drill.notSigned': '客户尚未签署站点 {site} 的演练脚本，请先提请客户签署检查集。',
+  'drill.endsBeforeStart': '结束时间须晚于开始时间。',
+  'drill.recoveredTo': '请填写副本中最新数据的时间，且不得晚于演练开始时间。',
+  'drill.future': '演练结束后才能登记。',
+  'drill.anotherOpen': '站点 {site} 的演练 {no} 尚未结束，请先完成或取消。',
+  'drill.needsSettings': 'pgBackRest 演练需要填写 {names}。如需恢复转储文件，请设置 drill.restore。',
+  'drill.ended': '演练 {no} 已结束。',
+  'drill.noReport': '演练 {no} 尚未结束或已取消，没有报告。',
+} satisfies Translation<typeof en.errors>;
+
+export const help = {
+  'drill': '通过灾备演练验证备份可恢复',
+  'drill <no>': '演练编号，如 DR-1001',
+  'drill request': '发起演练，客户批准后开始',
+  'drill request <site>': '站点 ID',
+  'drill request --ticket': '已占用合同额度的演练服务请求',
+  'drill record': '登记人工演练，客户确认后生效',
+  'drill record <site>': '站点 ID',
+  'drill record --outcome': '备份是否恢复成功且数据正确',
+  'drill record --backup': '所恢复的备份',
+  'drill record --evidence': '实施与校验情况',
+  'drill record --started-at': '开始时间，如 2026-03-01T09:00:00+08:00',
+  'drill record --ended-at': '最后一项校验的结束时间',
+  'drill record --recovered-to': '副本中最新数据的时间',
+  'drill record --ticket': '已占用合同额度的演练申请工单',
+  'drill list': '列出演练，最新的在前',
+  'drill list --site': '仅限该站点',
+  'drill show': '查看演练步骤及 RPO、RTO',
+  'drill cancel': '取消演练并删除副本',
+  'drill cancel --reason': '取消原因',
+  'drill report': '保存演练报告',
+  'drill report --format': '文件格式',
+  'drill report --out': '输出文件',
+} satisfies Translation<typeof en.help>;

@@ -1,4 +1,0 @@
-export const annualReview = {
-  'singular': 'Annual review',
-  'plural': 'Annual reviews',
-} as const;

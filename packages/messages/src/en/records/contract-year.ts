@@ -1,4 +1,0 @@
-export const contractYear = {
-  'singular': 'Contract year',
-  'plural': 'Contract years',
-} as const;

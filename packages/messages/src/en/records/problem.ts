@@ -1,4 +1,0 @@
-export const problem = {
-  'singular': 'Problem',
-  'plural': 'Problems',
-} as const;
