@@ -1,9 +1,17 @@
+import type { JobDeclaration } from '@perennial/domain/background/rules';
+import type { Timing } from '@perennial/domain/periodic/rules';
 import type { Role } from '@perennial/domain/scope/rules';
 
 /** Plain data. `npm run generate` copies it into the tables that the platform's packages read. */
 export type FeatureMeta = {
   /** The other modules that this one may import. */
   uses?: readonly string[];
+  /** The kinds of job that the module queues. `jobs.ts` handles them. */
+  jobs?: Record<string, JobDeclaration>;
+  /** When the tasks of each group are due. */
+  periodicGroups?: Record<string, Timing>;
+  /** The group of each task, which may be the platform's or another module's. `jobs.ts` handles them. */
+  periodicTasks?: Record<string, string>;
   /** The roles that have each permission. */
   permissions?: Record<string, readonly Role[]>;
   /** The HTTP status of each error code. */

@@ -3,13 +3,14 @@ import { openPlatformStore } from '@perennial/store/open';
 import type { StoreOptions } from '@perennial/store/ports';
 import { annualReports } from './annual-review/queries/repository.ts';
 import { yearReads } from './contract-year/queries/reads.ts';
+import { drillRuns } from './drill/queries/runs.ts';
 import { preventionFigures } from './evidence/prevention.ts';
 import { monitorRepository } from './monitor/queries/repository.ts';
 import { outageRepository } from './monitor/queries/reviews.ts';
 import { problemReads } from './problem/queries/reads.ts';
-import { protectionRepository } from './protection/queries/repository.ts';
 import { recordTypes } from './record-types.ts';
 import { drawForRegulation } from './regulation/queries/draw.ts';
+import { reviewRuns } from './security-review/queries/runs.ts';
 import { accounts } from './statement/queries/read.ts';
 import type { Store } from './store.ts';
 
@@ -27,7 +28,8 @@ export const openStore = (options: StoreOptions): Store => {
     annualReports: guarded(annualReports(context, () => store)),
     problemReads: guarded(problemReads(context)),
     ...guarded({ drawForRegulation: drawForRegulation(context, meter) }),
-    protection: guarded(protectionRepository(context, records, meter)),
+    drillRuns: guarded(drillRuns(context, records.drills, meter)),
+    reviewRuns: guarded(reviewRuns(context, records.securityReviews, meter)),
     monitors: guarded(monitorRepository(context, contractOf)),
     outages: guarded(outageRepository(context)),
   };

@@ -3,12 +3,13 @@ import type { PlatformStore } from '@perennial/store/ports';
 import type { RecordRepository, RepositoriesOf } from '@perennial/store/record/repository';
 import type { AnnualReports } from './annual-review/queries/port.ts';
 import type { YearReads } from './contract-year/queries/reads.ts';
+import type { DrillRuns } from './drill/queries/runs.ts';
 import type { MonitorRepository } from './monitor/queries/repository.ts';
 import type { OutageRepository } from './monitor/queries/reviews.ts';
 import type { ProblemReads } from './problem/queries/reads.ts';
-import type { ProtectionRepository } from './protection/queries/port.ts';
 import type { RecordTypes } from './record-types.ts';
 import type { DrawForRegulation } from './regulation/queries/port.ts';
+import type { ReviewRuns } from './security-review/queries/runs.ts';
 import type { Accounts } from './statement/queries/port.ts';
 
 export type RecordRepositories = RepositoriesOf<RecordTypes>;
@@ -20,7 +21,8 @@ export interface Store extends PlatformStore, RecordRepositories {
   annualReports: AnnualReports;
   problemReads: ProblemReads;
   drawForRegulation: DrawForRegulation;
-  protection: ProtectionRepository;
+  drillRuns: DrillRuns;
+  reviewRuns: ReviewRuns;
   monitors: MonitorRepository;
   outages: OutageRepository;
 }

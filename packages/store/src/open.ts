@@ -44,6 +44,7 @@ import { holidayRepository } from './holiday/repository.ts';
 import { identityStore } from './identity/open.ts';
 import { inboundRepository } from './inbound/repository.ts';
 import { senderRepository } from './inbound/senders.ts';
+import { jobOutbox } from './job/repository.ts';
 import { keyRepository } from './key/repository.ts';
 import { migrationRepository } from './migration/repository.ts';
 import { migrationIssueRepository } from './migration-issue/repository.ts';
@@ -57,7 +58,6 @@ import { periodicRepository } from './periodic/repository.ts';
 import type { PlatformStore, StoreOptions } from './ports.ts';
 import { quarterlyReportRepository } from './quarterly-report/repository.ts';
 import { recalculationRepository } from './recalculation/repository.ts';
-import { recordJobs } from './record/jobs.ts';
 import type { AnyRecordTypes, RepositoriesOf } from './record/repository.ts';
 import { recordRepositories } from './record/repository.ts';
 import { registerRepository } from './register/repository.ts';
@@ -204,7 +204,7 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     kfChats: guarded(kfChatRepository(context)),
     wecomCallbacks: guarded(wecomCallbackRepository(context)),
     drifts: guarded(driftRepository(context)),
-    recordJobs: guarded(recordJobs(context)),
+    jobs: guarded(jobOutbox(context)),
     draws: drawsOf(meter),
     oversight: guarded(oversight),
     agents: guarded(agentRepository(context, wrapping)),

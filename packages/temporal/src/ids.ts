@@ -1,4 +1,4 @@
-import type { Job, JobKind } from '@perennial/domain/background/rules';
+import { type Job, type JobKind, jobKinds } from '@perennial/domain/background/rules';
 
 /** Workflow ids are business keys, made here and nowhere else. */
 export const ticketWorkflowId = (tenant: string, no: string): string => `ticket/${tenant}/${no}`;
@@ -16,11 +16,14 @@ export const jobWorkflowId = (kind: JobKind, { tenant, id }: Job): string => `${
  * sites of an upgrade (`wave/{tenant}/{no}/{number}`).
  */
 const known =
-  /^(?:(ticket|approval|migration|migration-job|diagnosis|quarterly-report|upgrade|erasure|sla-recalculation|change-notice|health-check|due-health-check|customization|contract-year|annual-review|assessment|dashboard-delivery|drill|security-review|paging)\/([^/]+)\/([^/]+)|(wave|site-upgrade)\/([^/]+)\/([^/]+)\/[^/]+|(copy-table|migration-issue)\/([^/]+)\/([^/]+)\/[^/]+\/.+)$/;
+  /^(?:(ticket|approval|migration|migration-job|diagnosis|quarterly-report|upgrade)\/([^/]+)\/([^/]+)|(wave|site-upgrade)\/([^/]+)\/([^/]+)\/[^/]+|(copy-table)\/([^/]+)\/([^/]+)\/[^/]+\/.+)$/;
+
+/** A Schedule that opens a job's record has the prefix `due-`. A job's id may have several parts. */
+const ofJob = new RegExp(`^((?:due-)?(?:${jobKinds.join('|')}))/([^/]+)/([^/]+)(?:/.+)?$`);
 
 /** The parts of an id, or undefined when it is none of ours. */
 export const parseWorkflowId = (id: string): { kind: string; tenant: string; no: string } | undefined => {
-  const [, ...parts] = known.exec(id) ?? [];
+  const [, ...parts] = known.exec(id) ?? ofJob.exec(id) ?? [];
   const [kind, tenant, no] = parts.filter((part) => part !== undefined);
   return kind && tenant && no ? { kind, tenant, no } : undefined;
 };

@@ -1,4 +1,11 @@
-import { type Job, type JobKind, wakeSignal } from '@perennial/domain/background/rules';
+import {
+  genericJobWorkflow,
+  hasOwnWorkflow,
+  type Job,
+  type JobKind,
+  jobPriority,
+  wakeSignal,
+} from '@perennial/domain/background/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
 import type { Client } from '@temporalio/client';
 import { TypedSearchAttributes } from '@temporalio/common';
@@ -15,11 +22,12 @@ export const startJob = async (
   job: Job,
   taskQueue: string = taskQueues.flow,
 ): Promise<void> => {
+  const [type, args] = hasOwnWorkflow(kind) ? [kind, [job]] : [genericJobWorkflow, [job, kind]];
   await client.withDeadline(Date.now() + timeoutMs, () =>
-    client.workflow.signalWithStart(kind, {
+    client.workflow.signalWithStart(type, {
       workflowId: jobWorkflowId(kind, job),
       taskQueue,
-      args: [job],
+      args,
       signal: wakeSignal,
       signalArgs: [],
       workflowIdReusePolicy: 'ALLOW_DUPLICATE',
@@ -28,7 +36,7 @@ export const startJob = async (
         { key: searchAttributes.kind, value: kind },
       ]),
       staticSummary: summaryLine(kind, job.id),
-      priority: { priorityKey: kind === 'paging' ? 1 : 3, fairnessKey: job.tenant.slice(0, 64) },
+      priority: { priorityKey: jobPriority(kind), fairnessKey: job.tenant.slice(0, 64) },
     }),
   );
 };

@@ -10,12 +10,10 @@ import type { IntakeDeps } from '@perennial/features/api-deps';
 import { openAnchors } from '@perennial/features/audit/actions/open-anchors';
 import { runSealer } from '@perennial/features/audit/actions/sealer';
 import { converse } from '@perennial/features/chat/actions/converse';
-import { resendFieldWork } from '@perennial/features/field-work/api/send-commands';
 import { createIdentity } from '@perennial/features/identity/api/identity';
 import { drainInbound } from '@perennial/features/inbound/actions/drain';
-import { recordAgentResults } from '@perennial/features/monitor/actions/results';
-import { listeningEveryMs } from '@perennial/features/monitor/queries/runs';
 import { openStore } from '@perennial/features/open-store';
+import { intakeWork } from '@perennial/features/registry/intake';
 import { kfSyncWork } from '@perennial/features/wecom/actions/kf-sync';
 import { createLogger } from '@perennial/service-kit/logger';
 import { poll } from '@perennial/service-kit/poll';
@@ -132,7 +130,9 @@ const deps: IntakeOptions = {
   },
   runDiagnosis: (run, waitMs) => runDiagnosis(client, run, waitMs),
   converse: (message, sender) => converse(deps, message, sender),
-  onCheckResults: (of, results) => recordAgentResults(store, of, results),
+  onCheckResults: async (of, results) => {
+    for (const work of intakeWork) await work.onCheckResults?.(store, of, results);
+  },
   runQueries: (batch) => runErpQueries(client, batch),
   testSite: (request) => testSite(client, request),
   tryCheck: (request) => tryCheck(client, request),
@@ -157,21 +157,16 @@ const deps: IntakeOptions = {
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };
 const app = createIntake(deps);
-const fieldWorkRelay = poll({
-  work: () => resendFieldWork(deps),
-  intervalMs: 30_000,
-  onError: (err) => logger.warn({ err }, 'failed to read queued field work; will retry'),
-});
+const moduleLoops = intakeWork.flatMap((work) => work.startLoop?.(deps) ?? []);
 const inbound = poll({
   work: () => drainInbound(deps),
   intervalMs: 250,
   onError: (err) => logger.warn({ err }, 'failed to read the inbound queue; will retry'),
 });
-const listening = poll({
-  work: () =>
-    Promise.all([store.monitors.noteListening(), store.health.markActive('intake')]).then(() => false),
-  intervalMs: listeningEveryMs,
-  onError: (err) => logger.warn({ err }, 'failed to record that heartbeats can be received; will retry'),
+const liveness = poll({
+  work: () => store.health.markActive('intake').then(() => false),
+  intervalMs: 4_000,
+  onError: (err) => logger.warn({ err }, 'failed to record that intake is active; will retry'),
 });
 const kfSync = poll({
   work: kfSyncWork({ ...deps, api: wecomApi(env.PERENNIAL_WEBHOOK_ALLOW), holder: randomUUID() }),
@@ -192,13 +187,13 @@ serve({
   upgrades: agentLinkRelay({ store, now: Date.now, logger }),
   onStopping: () => stopping.abort(),
   closers: [
-    listening.stop,
+    liveness.stop,
+    ...moduleLoops.map((loop) => loop.stop),
     kfSync.stop,
     inbound.stop,
     relay.stop,
     jobRelay.stop,
     indexer.stop,
-    fieldWorkRelay.stop,
     async () => sealer?.stop(),
     () => connection.close(),
     database.close,

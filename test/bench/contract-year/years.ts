@@ -81,7 +81,7 @@ export const portfolio: Part<{ years: number }> = ({ years }, reps, say) =>
     for (const at of [Date.UTC(thisYear, 0, 1), Date.UTC(thisYear, 1, 2)])
       for (const job of jobs) await stepYear({ store, now: () => at, consoleUrl: '' }, job);
     // Without a worker, nothing but the requests below should load the machine.
-    for (const job of jobs) await store.recordJobs.postpone('contractYears', job, Date.now() + dayMs);
+    for (const job of jobs) await store.jobs.setDue('contract-year', job, Date.now() + dayMs);
     const timed = async (path: string): Promise<number> => {
       const began = performance.now();
       const response = await fetch(`${ready.intake}/v1/contract-years${path}`, {

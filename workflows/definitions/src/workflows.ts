@@ -6,6 +6,7 @@ export {
   customization,
   dashboardDelivery as 'dashboard-delivery',
   erasure,
+  genericJob as job,
   healthCheck as 'health-check',
   migrationIssue as 'migration-issue',
   paging,

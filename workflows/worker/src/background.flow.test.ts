@@ -1,4 +1,5 @@
 /** Background jobs, from the store through the relay and Temporal to the worker. */
+
 import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { customerRow, personRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';

@@ -1,5 +1,4 @@
-/** The process that runs the flows, and whatever they ask for but bulk copies. */
-import { runMonitoring } from '@perennial/activities/monitor/scheduler';
+import { jobs } from '@perennial/features/registry/jobs';
 import { ensureSchedules } from '@perennial/temporal/schedules';
 import { taskQueues } from '@perennial/temporal/task-queues';
 import { bundleWorkflows } from './bundle.ts';
@@ -22,5 +21,5 @@ await runProcess(
       );
     return createWorkers({ ...deps, queues: taskQueues, workflowBundle: await bundleWorkflows() });
   },
-  runMonitoring,
+  jobs,
 );

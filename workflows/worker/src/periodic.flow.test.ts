@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { withHeartbeat } from '@perennial/activities/migration/heartbeat';
 import { type PeriodicHandlers, periodicActivities } from '@perennial/activities/periodic/create';
-import { periodicGroups, periodicTasks, periodicWorkflow } from '@perennial/domain/periodic/rules';
+import { periodicTasks, periodicWorkflow } from '@perennial/domain/periodic/rules';
 import { personRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { openStore } from '@perennial/features/open-store';
@@ -117,7 +117,7 @@ test('every task runs on the real worker, and so does the workflow of each group
   expect(new Set((await store.periodic.dueTimes()).keys())).toEqual(new Set(names));
   const { items } = await store.deliveries.list(scope, { limit: 100 });
   expect(items.filter(({ event }) => event === 'digest')).toMatchObject([{ recipient: 'lei' }]);
-  await Promise.all(Object.keys(periodicGroups).map(run));
+  await Promise.all(Object.keys(released).map(run));
 }, 120_000);
 
 test('a failing task stops no other, and the run fails with its name', async () => {

@@ -3,12 +3,13 @@
  * a server with time skipping enabled, as the local stack's is.
  */
 import { randomUUID } from 'node:crypto';
-import { yearActivities } from '@perennial/activities/contract-year/create';
+import { withHeartbeat } from '@perennial/activities/migration/heartbeat';
 import type { YearProgress } from '@perennial/definitions/contract-year/contract';
 import type { Job } from '@perennial/domain/background/rules';
 import { summaryLine } from '@perennial/domain/text/rules';
+import { progressOfYear } from '@perennial/features/contract-year/actions/progress';
 import type { Store } from '@perennial/features/store';
-import { createLogger } from '@perennial/service-kit/logger';
+import { vendorDisplays } from '@perennial/store/vendor-display';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { jobWorkflowId } from '@perennial/temporal/ids';
 import { skippingClient } from '@perennial/temporal/skipping-client';
@@ -49,7 +50,6 @@ export const playYears = async ({
   Runtime.install({ logger: new DefaultLogger('ERROR') });
   const { address, namespace } = temporal;
   const queue = `year-${randomUUID()}`;
-  const logger = createLogger('worker', 'error');
   const shifts = new Map<string, number>();
   const advanceContractYear = async (job: Job, workflowTime: number): Promise<YearProgress | null> => {
     const shift = shifts.get(job.id) ?? workflowTime - from;
@@ -57,10 +57,12 @@ export const playYears = async ({
     const at = workflowTime - shift;
     const progress = await around(job, at, (store) => {
       // The relay goes by the real clock, and would take the workflow for lost.
-      const postpone: Store['recordJobs']['postpone'] = (collection, of) =>
-        store.recordJobs.postpone(collection, of, Date.now() + 3_600_000);
-      const deps = { store: { ...store, recordJobs: { ...store.recordJobs, postpone } }, now: () => at };
-      return yearActivities({ ...deps, logger, consoleUrl }).advanceContractYear(job, at);
+      const setDue: Store['jobs']['setDue'] = (kind, of) =>
+        store.jobs.setDue(kind, of, Date.now() + 3_600_000);
+      const deps = { store: { ...store, jobs: { ...store.jobs, setDue } }, now: () => at, consoleUrl };
+      return withHeartbeat(async () =>
+        progressOfYear(deps, job, (await vendorDisplays(store)(job.tenant)).locale),
+      );
     });
     if (!progress?.wait) return progress;
     const until = Math.min(progress.wait.until, wakeAt.find((one) => one > at) ?? Infinity);

@@ -1,10 +1,10 @@
 /** What every process with workers is made of: store, Temporal, keys of payloads, health, and an end without haste. */
 
-import type { runMonitoring } from '@perennial/activities/monitor/scheduler';
 import { setOutboundProxy } from '@perennial/channels/outbound-proxy';
 import type { ConnectorHost } from '@perennial/connectors/ports';
 import { openAnchors } from '@perennial/features/audit/actions/open-anchors';
 import { runSealer } from '@perennial/features/audit/actions/sealer';
+import type { BackgroundWork, LoopDeps } from '@perennial/features/background';
 import { openStore } from '@perennial/features/open-store';
 import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
@@ -28,7 +28,7 @@ import { installRuntime } from './telemetry/sdk-metrics.ts';
 export const runProcess = async (
   name: 'worker' | 'copy-worker',
   create: (deps: WorkerDeps & { logger: Logger }) => Promise<Worker[]>,
-  monitor?: typeof runMonitoring,
+  modules: readonly BackgroundWork[] = [],
 ): Promise<void> => {
   const env = readSettings();
   setOutboundProxy(env);
@@ -98,7 +98,7 @@ export const runProcess = async (
     resolveConnection: connections.resolve,
     activityInterceptors: name === 'worker' ? [markActive(store.health, logger)] : [],
   });
-  const monitoring = monitor?.({
+  const loopDeps: LoopDeps = {
     store,
     connectors,
     logger,
@@ -106,7 +106,8 @@ export const runProcess = async (
     command: (workflowId, envelope) => commandTicket(client, workflowId, envelope),
     // The relay runs in intake and finds new starts at its next poll.
     wake: () => {},
-  });
+  };
+  const loops = modules.flatMap((work) => work.startLoop?.(loopDeps) ?? []);
   const running = Promise.all(workers.map((worker) => worker.run()));
   running.catch((err: unknown) => {
     logger.fatal({ err }, 'the worker failed and is stopping');
@@ -139,7 +140,7 @@ export const runProcess = async (
     logger,
     upgrades: connections.upgrades,
     closers: [
-      async () => monitoring?.stop(),
+      ...loops.map((loop) => loop.stop),
       async () => {
         for (const worker of workers) if (worker.getState() === 'RUNNING') worker.shutdown();
         await running;

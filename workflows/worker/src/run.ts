@@ -2,30 +2,26 @@
 
 import { approvalActivities } from '@perennial/activities/approval/create';
 import { backgroundActivities } from '@perennial/activities/background/create';
-import { biActivities, queryRunner } from '@perennial/activities/bi/create';
 import { queryActivities } from '@perennial/activities/bi/queries';
-import { yearActivities } from '@perennial/activities/contract-year/create';
-import { preventiveActivities } from '@perennial/activities/health-check/create';
 import { migrationSteps } from '@perennial/activities/migration/create';
 import { recordActivities } from '@perennial/activities/migration/record';
 import { sealReport } from '@perennial/activities/migration/seal-report';
 import { answerMigrationJob } from '@perennial/activities/migration-job/answer';
 import { jobHandlers } from '@perennial/activities/migration-job/handlers';
 import { origin } from '@perennial/activities/origin';
-import { periodicActivities } from '@perennial/activities/periodic/create';
 import { runCheckAt } from '@perennial/activities/probe/run-check';
-import { protectionActivities } from '@perennial/activities/protection/create';
 import { reportActivities } from '@perennial/activities/quarterly-report/create';
 import { restoreHoldActivities, unlessHeld } from '@perennial/activities/recovery/restore-hold';
 import { selfHealing } from '@perennial/activities/recovery/self-healing';
-import { testForPlan, testSite } from '@perennial/activities/site-test/test-site';
 import { siteSteps } from '@perennial/activities/site-upgrade/create';
 import { siteRecords } from '@perennial/activities/site-upgrade/record';
 import { ticketActivities } from '@perennial/activities/ticket/create';
 import { upgradeSteps } from '@perennial/activities/upgrade/create';
 import { upgradeRecords } from '@perennial/activities/upgrade/record';
 import type { CheckRequest } from '@perennial/domain/probe/rules';
-import type { SiteTestRequest } from '@perennial/domain/site-test/rules';
+import type { TestForPlan } from '@perennial/features/background';
+import { queryRunner } from '@perennial/features/check-set/actions/run-queries';
+import { jobs } from '@perennial/features/registry/jobs';
 import type { Logger } from '@perennial/service-kit/logger';
 import { Worker, type WorkflowBundleOption } from '@temporalio/worker';
 import { baseOf, stepDepsOf, type WorkerDeps } from './options.ts';
@@ -58,17 +54,13 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
   const steps = stepDepsOf(deps);
   const records = recordActivities({ ...store, ...steps, origin, now: Date.now });
   const testing = { store: deps.store, connectors, now: Date.now };
-  const upgrading = { store, connectors, origin, now: Date.now, testSite: testForPlan(testing) };
+  const siteTests = jobs.flatMap((work) => work.testForPlan?.(testing) ?? []);
+  const testSite: TestForPlan = async (...args) =>
+    (await Promise.all(siteTests.map((test) => test(...args)))).flat();
+  const upgrading = { store, connectors, origin, now: Date.now, testSite };
   const answerJob = answerMigrationJob({ jobs: store.migrationJobs, handlers: jobHandlers(steps) });
   const { startQueries, runQueries } = queryActivities(queryRunner(deps));
-  const useCases = { store: deps.store, now: Date.now, logger: deps.logger };
-  const consoleUrl = deps.paging?.consoleUrl ?? '';
-  const background = {
-    ...protectionActivities(useCases, connectors),
-    ...backgroundActivities(useCases, deps.paging),
-    ...preventiveActivities({ ...useCases, connectors, consoleUrl }),
-    ...yearActivities({ ...useCases, consoleUrl }),
-  };
+  const useCases = { store: deps.store, connectors, now: Date.now, logger: deps.logger };
   return Promise.all([
     Worker.create({
       ...base,
@@ -96,18 +88,10 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       taskQueue: queues.io,
       activities: {
         ...io,
-        ...background,
-        ...periodicActivities(useCases, background),
+        ...backgroundActivities(useCases, deps.paging),
         ...unlessHeld(store, 'migration', migrationSteps(steps)),
-        testSite: (request: SiteTestRequest) => testSite(testing, request),
         tryCheck: (request: CheckRequest) => runCheckAt({ store, connectors }, request),
         runQueries,
-        ...biActivities({
-          store: deps.store,
-          connectors,
-          now: Date.now,
-          consoleUrl,
-        }),
         sealReport: sealReport(steps),
         answerMigrationJob: answerJob,
         ...unlessHeld(store, 'upgrade', { ...siteSteps(upgrading), ...upgradeSteps(upgrading) }),

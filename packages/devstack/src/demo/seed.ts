@@ -144,7 +144,7 @@ export const seedDemo = async (target: DemoTarget): Promise<Demo> => {
             await seed(past);
             remember({ seeded: [...(begun.seeded ?? []), name] });
           }
-          await store.recordJobs.postpone('contractYears', firstYearOf(past), 0);
+          await store.jobs.setDue('contract-year', firstYearOf(past), 0);
         });
       remember({ played: true });
     }

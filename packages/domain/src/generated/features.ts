@@ -1,4 +1,39 @@
 // Generated from the features by `npm run generate`. Do not edit.
+export const moduleJobs = {
+  "annual-review": {"follows":[{"record":"annual-review","subject":"annualreview"}],"activities":["followAnnualReview"]},
+  "assessment": {"follows":[{"record":"assessment","subject":"assessment"}],"activities":["followAssessment"]},
+  "dashboard-delivery": {"follows":[{"record":"dashboard"}],"activities":["deliverDashboard"]},
+  "contract-year": {"follows":[{"record":"contract-year"}],"activities":["advanceContractYear"]},
+  "customization": {"follows":[{"record":"customization","subject":"customization"}],"activities":["followCustomization"]},
+  "drill": {"activities":["loadDrill","runDrillStep","endDrill"]},
+  "health-check": {"follows":[{"record":"health-check","subject":"healthcheck"}],"activities":["stepHealthCheck"]},
+  "security-review": {"activities":["runSecurityReview"]},
+} as const;
+
+export const modulePeriodicGroups = {
+  "capacity": {"everyMs":3600000,"offsetMs":1200000},
+  "contract-years": {"everyMs":60000,"offsetMs":15000,"atStart":true},
+  "health-check-plans": {"everyMs":60000},
+  "problems": {"everyMs":60000,"offsetMs":45000},
+  "protection": {"everyMs":60000,"offsetMs":30000},
+} as const;
+
+export const modulePeriodicTasks = {
+  "sweepAdvisories": "protection",
+  "sweepBackups": "protection",
+  "collectCapacity": "capacity",
+  "sweepContractYears": "contract-years",
+  "requestDueDrills": "protection",
+  "syncHealthCheckSchedules": "health-check-plans",
+  "escalateMissedChecks": "health-check-plans",
+  "sweepSilentAgents": "protection",
+  "sweepProblems": "problems",
+  "remindOfRegulations": "reminders",
+  "sweepSecurityReviews": "protection",
+  "sweepSurveys": "reminders",
+  "sweepTraining": "reminders",
+} as const;
+
 export const permissions = {
   "renewal.decide": ["customer-owner","lead","project-manager"],
   "assessment.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],

@@ -1,4 +1,5 @@
 /** The periodic tasks, and when they are due. Each task covers all tenants and is safe to repeat. */
+import { modulePeriodicGroups, modulePeriodicTasks } from '../generated/features.ts';
 
 export const periodicWorkflow = 'periodic-work';
 
@@ -16,42 +17,38 @@ export const maxAttempts = 3;
 
 const minute = 60_000;
 
-/** Each name is also the id and the workflow type of the Schedule that ran the group in earlier releases. */
 const groups = {
-  'drift-check': { everyMs: minute, tasks: ['checkDrift'] },
-  'digests': { everyMs: minute, tasks: ['queueDigests'] },
-  'health-check-plans': { everyMs: minute, tasks: ['syncHealthCheckSchedules', 'escalateMissedChecks'] },
-  'contract-years': { everyMs: minute, offsetMs: 15_000, atStart: true, tasks: ['sweepContractYears'] },
-  'protection': { everyMs: minute, offsetMs: 30_000, tasks: ['sweepProtection'] },
-  'problems': { everyMs: minute, offsetMs: 45_000, tasks: ['sweepProblems'] },
-  'reminders': {
-    everyMs: 5 * minute,
-    atStart: true,
-    tasks: [
-      'remindOfAssessments',
-      'remindOfRegulations',
-      'remindOfOverdueRecords',
-      'remindOfTriage',
-      'remindOfArticles',
-      'sweepTraining',
-      'sweepSurveys',
-      'warnOfRotaGaps',
-      'checkHolidayData',
-      'reportStoppedRuns',
-    ],
-  },
-  'shipped-holidays': { everyMs: 15 * minute, atStart: true, tasks: ['addShippedHolidays'] },
-  'capacity': { everyMs: 60 * minute, offsetMs: 20 * minute, tasks: ['collectCapacity'] },
+  'drift-check': { everyMs: minute },
+  'digests': { everyMs: minute },
+  'reminders': { everyMs: 5 * minute, atStart: true },
+  'shipped-holidays': { everyMs: 15 * minute, atStart: true },
+  ...modulePeriodicGroups,
 } as const;
 
-export type PeriodicTaskName = (typeof groups)[keyof typeof groups]['tasks'][number];
+/** The group of each task. */
+export const platformTasks = {
+  checkDrift: 'drift-check',
+  queueDigests: 'digests',
+  remindOfAssessments: 'reminders',
+  remindOfOverdueRecords: 'reminders',
+  remindOfTriage: 'reminders',
+  remindOfArticles: 'reminders',
+  warnOfRotaGaps: 'reminders',
+  checkHolidayData: 'reminders',
+  reportStoppedRuns: 'reminders',
+  addShippedHolidays: 'shipped-holidays',
+} as const;
+
+export type PeriodicTaskName = keyof typeof platformTasks | keyof typeof modulePeriodicTasks;
 export type PeriodicTask = Timing & { name: PeriodicTaskName; group: string };
 
-export const periodicGroups: Record<string, Timing & { tasks: readonly PeriodicTaskName[] }> = groups;
+/** Earlier releases ran each of their groups by a Schedule whose id and workflow type were the group's name. */
+export const periodicGroups: Record<string, Timing> = groups;
 
-export const periodicTasks: readonly PeriodicTask[] = Object.entries(periodicGroups).flatMap(
-  ([group, { tasks, ...timing }]) => tasks.map((name) => ({ ...timing, name, group })),
-);
+export const periodicTasks: readonly PeriodicTask[] = Object.entries({
+  ...platformTasks,
+  ...modulePeriodicTasks,
+}).map(([name, group]) => ({ ...groups[group], name: name as PeriodicTaskName, group }));
 
 /** The first due time after `at`. Intervals count from the epoch, like those of a Temporal Schedule. */
 export const nextDueAt = ({ everyMs, offsetMs = 0 }: Timing, at: number): number =>

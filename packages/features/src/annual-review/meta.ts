@@ -7,4 +7,10 @@ export const meta = defineFeature({
     'renewal.decide': ['customer-owner', 'lead', 'project-manager'],
   },
   subjects: { annualreview: '/annual-reviews/' },
+  jobs: {
+    'annual-review': {
+      follows: [{ record: 'annual-review', subject: 'annualreview' }],
+      activities: ['followAnnualReview'],
+    },
+  },
 });

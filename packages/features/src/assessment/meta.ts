@@ -9,4 +9,10 @@ export const meta = defineFeature({
     'assessment.decide': ['customer-owner'],
   },
   subjects: { assessment: '/assessments/' },
+  jobs: {
+    'assessment': {
+      follows: [{ record: 'assessment', subject: 'assessment' }],
+      activities: ['followAssessment'],
+    },
+  },
 });

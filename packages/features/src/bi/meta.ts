@@ -11,4 +11,7 @@ export const meta = defineFeature({
     'metric-mapping.read': [...authors, 'auditor'],
     'metric-mapping.write': ['engineer', 'lead'],
   },
+  jobs: {
+    'dashboard-delivery': { follows: [{ record: 'dashboard' }], activities: ['deliverDashboard'] },
+  },
 });

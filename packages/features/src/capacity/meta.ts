@@ -5,4 +5,6 @@ export const meta = defineFeature({
   permissions: {
     'capacity.write': staff,
   },
+  periodicGroups: { 'capacity': { everyMs: 60 * 60_000, offsetMs: 20 * 60_000 } },
+  periodicTasks: { collectCapacity: 'capacity' },
 });

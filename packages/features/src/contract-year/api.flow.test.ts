@@ -19,7 +19,7 @@ const service = async (key, as = 'owen') =>
   (await t.say(as, 'GET', path)).json.services.find((one) => one.service === key);
 const sweep = (isRunning = true) => sweepYears({ ...t.deps, isRunning: async () => isRunning });
 const woken = async () =>
-  (await t.store.recordJobs.lease('contractYears', t.clock.now, dayMs, 9))
+  (await t.store.jobs.lease(t.clock.now, dayMs, 9, 'contract-year'))
     .filter(({ tenant }) => tenant === 'north')
     .map(({ id }) => id);
 const apply = (obligations) =>

@@ -8,4 +8,10 @@ export const meta = defineFeature({
     'customization.write': ['engineer', 'lead', 'project-manager'],
   },
   subjects: { customization: '/customizations/' },
+  jobs: {
+    'customization': {
+      follows: [{ record: 'customization', subject: 'customization' }],
+      activities: ['followCustomization'],
+    },
+  },
 });

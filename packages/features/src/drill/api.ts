@@ -173,7 +173,7 @@ export const routes: Routes = (app, deps) => {
           throw new DomainError('record.illegalTransition', msg('drill.ended', { no: old.no }));
         return { record: { ...old, cancelling: true }, action: 'cancelled', reason };
       });
-      await store.protection.wakeAt('drill', { tenant: scope.tenant, id: found.no }, now());
+      await store.jobs.setDue('drill', { tenant: scope.tenant, id: found.no }, now());
       const asked = await approvalFor(store, planApproval(found));
       if (asked?.state === 'pending') {
         const command = { key: found.no, receivedAt: c.var.receivedAt };

@@ -45,10 +45,10 @@ test('a check survives a crash, is signed by its hash, reaches the customer and 
   expect((await get(no, 'owen')).status).toBe(404);
   expect((await t.sign('owen', approval)).status).toBeGreaterThanOrEqual(400);
 
-  await t.store.recordJobs.postpone('healthChecks', { tenant: 'north', id: no }, Infinity);
+  await t.store.jobs.setDue('health-check', { tenant: 'north', id: no }, Infinity);
   const signed = (await t.sign('ann', approval)).json;
-  expect(await t.store.recordJobs.lease('healthChecks', t.clock.now, 1, 9)).toEqual([
-    { tenant: 'north', id: no },
+  expect(await t.store.jobs.lease(t.clock.now, 1, 9, 'health-check')).toEqual([
+    { kind: 'health-check', tenant: 'north', id: no },
   ]);
   await Promise.all([step(no), step(no)]);
   expect((await get(no, 'owen')).json).toMatchObject({ state: 'sent', signature: { name: 'Printed ann' } });

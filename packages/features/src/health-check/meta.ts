@@ -9,4 +9,15 @@ export const meta = defineFeature({
     'health-check.write': ['engineer', 'lead'],
   },
   subjects: { healthcheck: '/health-checks/' },
+  jobs: {
+    'health-check': {
+      follows: [{ record: 'health-check', subject: 'healthcheck' }],
+      activities: ['stepHealthCheck'],
+    },
+  },
+  periodicGroups: { 'health-check-plans': { everyMs: 60_000 } },
+  periodicTasks: {
+    syncHealthCheckSchedules: 'health-check-plans',
+    escalateMissedChecks: 'health-check-plans',
+  },
 });

@@ -9,4 +9,5 @@ export const meta = defineFeature({
     // And the status of sites.
     'availability.read': [...readers, 'administrator', 'auditor'],
   },
+  periodicTasks: { sweepSilentAgents: 'protection' },
 });

@@ -8,4 +8,6 @@ export const meta = defineFeature({
     'problem.read': [...readers, 'administrator', 'auditor'],
     'problem.write': [...staff, 'qa', 'project-manager'],
   },
+  periodicGroups: { 'problems': { everyMs: 60_000, offsetMs: 45_000 } },
+  periodicTasks: { sweepProblems: 'problems' },
 });

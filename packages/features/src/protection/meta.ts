@@ -2,7 +2,7 @@ import { anyone, readers, signers, staff } from '@perennial/domain/access/rules'
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['advisory', 'backup-policy', 'drill', 'monitor', 'security-review'],
+  periodicGroups: { protection: { everyMs: 60_000, offsetMs: 30_000 } },
   permissions: {
     // Backup policies and drills of sites.
     'recovery.read': [...readers, 'administrator', 'auditor'],

@@ -2,4 +2,5 @@ import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
   uses: ['training'],
+  periodicTasks: { remindOfRegulations: 'reminders' },
 });

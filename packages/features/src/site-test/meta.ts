@@ -1,7 +1,7 @@
 import { defineFeature } from '@perennial/feature-kit/define';
 
 export const meta = defineFeature({
-  uses: ['monitor'],
+  uses: ['bi', 'health-check', 'monitor', 'security-review'],
   permissions: {
     'site.test': ['engineer', 'lead', 'administrator'],
   },

@@ -10,4 +10,5 @@ export const meta = defineFeature({
     'survey.answer': ['customer', 'customer-owner'],
   },
   errors: { 'survey.answered': 409, 'survey.closed': 409 },
+  periodicTasks: { sweepSurveys: 'reminders' },
 });

@@ -14,4 +14,5 @@ export const meta = defineFeature({
     // Other people's standing.
     'competence.read': [...authors, 'customer-owner', 'auditor'],
   },
+  periodicTasks: { sweepTraining: 'reminders' },
 });

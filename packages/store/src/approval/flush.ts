@@ -7,7 +7,7 @@ import { settleConcession } from '../concession/settle.ts';
 import type { StoreContext } from '../core/context.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
 import { requireContiguous, requireSameRecord } from '../flow/conflicts.ts';
-import { wakeSubject } from '../record/jobs.ts';
+import { wakeSubject } from '../job/write.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import type { ApprovalRepository } from './port.ts';
 import { entriesOf, rowOf, streamOf } from './row.ts';

@@ -7,6 +7,7 @@ import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import type { ErasureJob } from '../erasure/port.ts';
+import { leaseErasure } from '../erasure/testing/lease.ts';
 import { foundIn, now, person, scopeOf, seedPerson, tenant } from '../erasure/testing/person.ts';
 import { storeFormat } from '../set-up/format.ts';
 import { dumpStore, type StoreManifest } from './dump.ts';
@@ -162,7 +163,7 @@ test('a restore reapplies later revocations and erasures, ends sessions and hold
   ).toBe(3);
   expect(await store.migrations.restoreHold(tenant, 'M-1001')).toEqual({ backupAt: manifest.takenAt });
 
-  let job: ErasureJob | undefined = (await store.erasures.lease(Date.now(), 30_000, 1))[0];
+  let job: ErasureJob | undefined = await leaseErasure(store, Date.now(), 30_000);
   while (job) job = await store.erasures.page(job, 30_000);
   expect((await store.erasures.get(adm, person))?.state).toBe('done');
   // Nobody relays starts here, and what was signed or sealed is retained.

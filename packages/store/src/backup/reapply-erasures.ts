@@ -3,6 +3,8 @@ import { gather } from '../erasure/gather.ts';
 import { note } from '../erasure/note.ts';
 import type { ErasureRow } from '../erasure/row.ts';
 import { firstStep } from '../erasure/steps.ts';
+import { jobOfRow } from '../job/row.ts';
+import { syncJob } from '../job/write.ts';
 import { registerKey } from '../register/references.ts';
 import type { Reapplied, Sides } from './reapply-access.ts';
 
@@ -50,6 +52,7 @@ export const reapplyErasures = async (
         accounts: [],
       };
       await rows.erasures.replaceOne({ _id }, row, { session, upsert: true });
+      await syncJob(rows, session, 'erasure', jobOfRow(row), row);
       await note(rows, session, row, scope, {
         action: 'confirmed',
         at: now(),

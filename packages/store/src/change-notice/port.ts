@@ -25,8 +25,6 @@ export interface ChangeNoticeRepository {
   ): Promise<ChangeNotice | undefined>;
   /** What the notice is about will not be done: whoever was told of it is told of that, and nobody waits for an answer. */
   callOff(notice: ChangeNotice): Promise<void>;
-  /** Notices whose letters, or word of whose silence, are due. */
-  lease(now: number, leaseMs: number, limit: number): Promise<ChangeNotice[]>;
   /** The notice if a notification about it is due at `now`, whether or not it is leased. */
   due(tenant: string, no: string, now: number): Promise<ChangeNotice | undefined>;
   /** The letters and what they mean for the notice in one transaction; nothing where that was done before. */

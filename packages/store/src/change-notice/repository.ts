@@ -4,10 +4,11 @@ import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor } from '../core/cursor.ts';
-import { failRow, leaseRows } from '../core/queue.ts';
+import { failRow } from '../core/queue.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Session } from '../core/transaction.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
+import { setJobDue, syncJob } from '../job/write.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import type { ChangeNoticeRepository } from './port.ts';
 import { nextOf, noticeKey, numberOf, rowOfNotice, subjectKey } from './row.ts';
@@ -26,6 +27,7 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
     if (notice.rev === 1) await rows.changeNotices.insertOne(row, { session });
     else await rows.changeNotices.replaceOne({ _id: row._id }, row, { session });
     const { no: id, customer, rev } = notice;
+    await syncJob(rows, session, 'change-notice', { tenant: notice.tenant, id }, row);
     const noted = { type: 'notice', id, customer, action: `notice.${action}`, at: now(), rev, reason };
     await appendAudit(rows, session, [entryOf(cause, { ...noted, record: notice })]);
   };
@@ -99,9 +101,6 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         const notice = { ...row.notice, calledOff: { at: now() }, rev: row.notice.rev + 1 };
         await save(session, cause, notice, 'withdrawn');
       }),
-    async lease(at, leaseMs, limit) {
-      return (await leaseRows(rows.changeNotices, transact, at, leaseMs, limit)).map(({ notice }) => notice);
-    },
     async due(tenant, no, at) {
       const row = await rows.changeNotices.findOne({ tenant, number: numberOf(no) });
       const dueAt = row ? nextOf(row.notice) : undefined;
@@ -122,7 +121,9 @@ export const changeNoticeRepository = (store: StoreContext): ChangeNoticeReposit
         const cause = { tenant: of.tenant, actor: systemActor, requestId: of.no };
         await save(session, cause, { ...row.notice, ...done, rev: of.rev + 1 }, what);
       }),
-    failed: (notice, error, retryAt) =>
-      failRow(rows.changeNotices, noticeKey(notice), { error, retryAt, park: false }),
+    async failed(notice, error, retryAt) {
+      await failRow(rows.changeNotices, noticeKey(notice), { error, retryAt, park: false });
+      await setJobDue(rows, 'change-notice', { tenant: notice.tenant, id: notice.no }, retryAt);
+    },
   };
 };

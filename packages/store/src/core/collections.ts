@@ -48,6 +48,7 @@ import type {
   UsedAnswerRow,
 } from '../identity/rows.ts';
 import type { InboundRow, SenderLinkRow } from '../inbound/row.ts';
+import type { ProtectionJobRow, QueuedJobRow } from '../job/row.ts';
 import type { ApiKey } from '../key/port.ts';
 import type { MigrationRow } from '../migration/row.ts';
 import type { IssueRow } from '../migration-issue/row.ts';
@@ -55,7 +56,6 @@ import type { JobRow } from '../migration-job/row.ts';
 import type { MeasuredRow, ReportRow } from '../migration-report/row.ts';
 import type { OversightRow } from '../oversight/row.ts';
 import type { PagingRow } from '../paging/row.ts';
-import type { ProtectionJobRow } from '../protection/row.ts';
 import type { QuarterlyRow } from '../quarterly-report/row.ts';
 import type { RecordRow } from '../record/row.ts';
 import type { ArtefactUpload } from '../release/port.ts';
@@ -86,7 +86,13 @@ export type Rows = Record<RecordCollection, RecordRow> &
   MonitorRows &
   ArticleRows & {
     /** One row. `keyCheck`: an empty value wrapped with the master key, to recognise that key. */
-    storeInfo: { _id: 'store'; format: number; oldestCompatible?: number; keyCheck?: string };
+    storeInfo: {
+      _id: 'store';
+      format: number;
+      oldestCompatible?: number;
+      keyCheck?: string;
+      jobBackfills?: string[];
+    };
     counters: { _id: string; value: number };
     /** `{tenant}/{no}`. */
     tickets: TicketRow;
@@ -238,6 +244,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     /** `{tenant}/{name}`; the value is wrapped by the master key. */
     calls: CallRow;
     checkSets: CheckSetRow;
+    jobs: QueuedJobRow;
     protectionJobs: ProtectionJobRow;
     channels: ChannelRow;
     inbound: InboundRow;
@@ -434,6 +441,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   passkeys: db.collection('passkeys'),
   ceremonies: db.collection('ceremonies'),
   erasures: db.collection('erasures'),
+  jobs: db.collection('jobs'),
   protectionJobs: db.collection('protectionJobs'),
   checkSets: db.collection('checkSets'),
   ...monitorCollections(db),

@@ -140,6 +140,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   monitorStates: [[{ tenant: 1, site: 1, monitor: 1, to: 1 }]],
   monitoredSites: [[{ 'review.dueAt': 1 }, { sparse: true }]],
   outages: [[{ 'tenant': 1, 'outage.site': 1, 'outage.to': 1 }]],
+  jobs: [[{ state: 1, dueAt: 1 }], [{ state: 1, tenant: 1, priority: 1, dueAt: 1, _id: 1 }]],
   protectionJobs: [[{ kind: 1, dueAt: 1 }]],
   checkSets: [[{ 'tenant': 1, 'set.site': 1, 'set.version': -1 }]],
   calls: [[{ 'tenant': 1, 'call.startedAt': -1 }], [{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],

@@ -14,8 +14,13 @@ const oldest = <Row extends QueueRow>(
   session: Session,
   filter: mongo.Filter<Row>,
   limit: number,
+  firstBy: Record<string, 1> = {},
 ): Promise<mongo.WithId<Row>[]> =>
-  collection.find(filter, { session }).sort({ dueAt: 1, _id: 1 }).limit(limit).toArray();
+  collection
+    .find(filter, { session })
+    .sort({ ...firstBy, dueAt: 1, _id: 1 })
+    .limit(limit)
+    .toArray();
 
 const postpone = async <Row extends QueueRow>(
   collection: AnyCollection<Row>,
@@ -48,7 +53,7 @@ export const leaseRows = async <Row extends QueueRow>(
 
 /**
  * As `leaseRows`, but the tenants take turns, so that one tenant's backlog does not delay another's row. The collection
- * needs an index on state, tenant, dueAt and _id.
+ * needs an index on state, tenant, the fields of `firstBy`, dueAt and _id, which is the order of a tenant's rows.
  */
 export const leaseRowsFairly = async <Row extends QueueRow & { tenant: string }>(
   collection: AnyCollection<Row>,
@@ -56,8 +61,9 @@ export const leaseRowsFairly = async <Row extends QueueRow & { tenant: string }>
   now: number,
   leaseMs: number,
   limit: number,
+  { only, firstBy }: { only?: mongo.Filter<Row>; firstBy?: Record<string, 1> } = {},
 ): Promise<mongo.WithId<Row>[]> => {
-  const due = { state: 'queued', dueAt: { $lte: now } } as mongo.Filter<Row>;
+  const due = { ...only, state: 'queued', dueAt: { $lte: now } } as mongo.Filter<Row>;
   const waiting: unknown[] = await collection.distinct('tenant', due);
   if (waiting.length === 0) return [];
   // With more tenants than rows in a lease, none of them may always be left out.
@@ -67,7 +73,9 @@ export const leaseRowsFairly = async <Row extends QueueRow & { tenant: string }>
   return transact(async (session) => {
     const turns: mongo.WithId<Row>[][] = Array.from({ length: share }, () => []);
     for (const tenant of tenants)
-      for (const [turn, row] of (await oldest(collection, session, { ...due, tenant }, share)).entries())
+      for (const [turn, row] of (
+        await oldest(collection, session, { ...due, tenant }, share, firstBy)
+      ).entries())
         turns[turn]?.push(row);
     return postpone(collection, session, turns.flat(), now + leaseMs);
   });

@@ -11,6 +11,8 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
+import { jobOfRow } from '../job/row.ts';
+import { syncJob } from '../job/write.ts';
 import { registerKey } from '../register/references.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
 import { gather } from './gather.ts';
@@ -59,6 +61,7 @@ export const erasureCommands = (
   };
   const write = async (session: Session, scope: Scope, row: ErasureRow, action: string, reason?: string) => {
     await rows.erasures.replaceOne({ _id: row._id }, row, { session, upsert: true });
+    await syncJob(rows, session, 'erasure', jobOfRow(row), row);
     const noted = { action, at: now(), ...(reason === undefined ? {} : { reason }) };
     await note(rows, session, row, scope, noted);
     const detail = { action: `erasure.${action}` };

@@ -6,8 +6,9 @@ import mongoose from 'mongoose';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { collectionsOf } from '../core/collections.ts';
 import { transactor } from '../core/transaction.ts';
-import { takePage } from './page.ts';
 import type { ErasureJob } from './port.ts';
+import { erasureRepository } from './repository.ts';
+import { leaseErasure } from './testing/lease.ts';
 import { mortal } from './testing/mortal.ts';
 import {
   foundIn,
@@ -54,7 +55,7 @@ const confirmed = async () => {
   return store.erasures.confirm(sec, person, 'as Quirina Zwick wrote');
 };
 const take = async (pages = Number.POSITIVE_INFINITY): Promise<number> => {
-  const [job] = await store.erasures.lease(clock.now, leaseMs, 10);
+  const job = await leaseErasure(store, clock.now, leaseMs);
   let next: ErasureJob | undefined = job;
   let taken = 0;
   for (; next && taken < pages; taken += 1) next = await store.erasures.page(next, leaseMs);
@@ -214,16 +215,18 @@ test('ended before any write of a page, nothing of that page stands, and the end
   for (let turn = 0; (await erasure()).state === 'running'; turn += 1) {
     expect(turn).toBeLessThan(400);
     clock.now += leaseMs + 1;
-    const [job] = await store.erasures.lease(clock.now, leaseMs, 1);
+    const job = await leaseErasure(store, clock.now, leaseMs);
     if (!job) throw new Error('nobody goes on');
     // First before its first write, then before its second: until a page is short enough to come through.
     for (let writes = 1; ; writes += 1) {
       const context = { rows: mortal(rows, writes), transact: transactor(client), now: () => clock.now };
       const before = await erasure();
-      const outcome = await takePage(context)(job, leaseMs).then(
-        () => 'through',
-        () => 'dead',
-      );
+      const outcome = await erasureRepository(context, recordTypes)
+        .page(job, leaseMs)
+        .then(
+          () => 'through',
+          () => 'dead',
+        );
       if (outcome === 'through') break;
       deaths += 1;
       expect(await erasure()).toEqual(before);
@@ -253,7 +256,7 @@ test('collections longer than a page are swept to their end, and no other vendor
 
 test('of two that hold the same place one takes the page', async () => {
   await confirmed();
-  const [job] = await store.erasures.lease(clock.now, leaseMs, 1);
+  const job = await leaseErasure(store, clock.now, leaseMs);
   if (!job) throw new Error('nothing to carry out');
   const next = await Promise.all([store.erasures.page(job, leaseMs), store.erasures.page(job, leaseMs)]);
   expect(next.filter((one) => one !== undefined)).toHaveLength(1);

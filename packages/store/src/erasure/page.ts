@@ -4,6 +4,8 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import { personalValues } from '../audit/personal-values.ts';
 import type { StoreContext } from '../core/context.ts';
+import { jobOfRow } from '../job/row.ts';
+import { syncJob } from '../job/write.ts';
 import { keptIds } from './ids.ts';
 import { entryOf } from './note.ts';
 import type { ErasureRepository, Place } from './port.ts';
@@ -68,6 +70,7 @@ export const takePage = (store: StoreContext, steps: Step[]): ErasureRepository[
       const change = counted ? { ...moved, counts: sum(row.counts, taken) } : moved;
       const next: ErasureRow = { ...row, ...change };
       await rows.erasures.updateOne({ _id }, { $set: change }, { session });
+      await syncJob(rows, session, 'erasure', jobOfRow(next), next);
       const noted = noteOf(row, next, taken);
       const by = { actor: systemActor, requestId: `erasure/${person}` };
       await appendAudit(rows, session, [...entries, ...(noted ? [entryOf(next, by, { ...noted, at })] : [])]);

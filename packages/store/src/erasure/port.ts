@@ -27,7 +27,6 @@ export interface ErasureRepository {
   /** Whether any erasure of the tenant has finished. */
   anyDone(tenant: string): Promise<boolean>;
   obstacles(scope: Scope, person: string): Promise<Obstacle[]>;
-  lease(now: number, leaseMs: number, limit: number): Promise<ErasureJob[]>;
   /** Undefined unless the erasure is confirmed and unfinished. `dueAt` is when it should go on at the latest. */
   pending(tenant: string, person: string): Promise<(ErasureJob & { dueAt: number }) | undefined>;
   /**

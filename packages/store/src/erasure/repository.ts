@@ -1,5 +1,5 @@
 import type { StoreContext } from '../core/context.ts';
-import { leaseRows } from '../core/queue.ts';
+import { setJobDue } from '../job/write.ts';
 import type { AnyRecordTypes } from '../record/repository.ts';
 import { erasureCommands } from './ask.ts';
 import { takePage } from './page.ts';
@@ -9,7 +9,7 @@ import { stepsOf } from './steps.ts';
 import { treatmentsOf } from './treatments.ts';
 
 export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTypes): ErasureRepository => {
-  const { rows, transact } = store;
+  const { rows } = store;
   return {
     ...erasureCommands(store),
     async get({ tenant }, person) {
@@ -17,9 +17,6 @@ export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTyp
       return row ? viewOf(row) : undefined;
     },
     anyDone: async (tenant) => (await rows.erasures.findOne({ state: 'done', tenant })) !== null,
-    async lease(at, leaseMs, limit) {
-      return (await leaseRows(rows.erasures, transact, at, leaseMs, limit)).map(jobOf);
-    },
     async pending(tenant, person) {
       const row = await rows.erasures.findOne({ _id: erasureKey(tenant, person), state: 'queued' });
       return row ? { ...jobOf(row), dueAt: row.dueAt } : undefined;
@@ -28,6 +25,7 @@ export const erasureRepository = (store: StoreContext, recordTypes: AnyRecordTyp
     async failed({ tenant, person, attempts }, error, retryAt) {
       const set = { error: error.slice(0, 500), attempts: attempts + 1, dueAt: retryAt };
       await rows.erasures.updateOne({ _id: erasureKey(tenant, person) }, { $set: set });
+      await setJobDue(rows, 'erasure', { tenant, id: person }, retryAt);
     },
   };
 };

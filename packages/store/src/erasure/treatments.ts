@@ -241,6 +241,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   monitorStates: ids,
   monitoredSites: ids,
   outages: ids,
+  jobs: ids,
   protectionJobs: ids,
   checkSets: { none: 'queries and scripts, which must keep their signed hash' },
   calls: { sweep: (row, { terms }) => (holds(row, terms) ? undefined : row) },

@@ -18,12 +18,11 @@ export type IssueTask = {
 };
 
 export interface MigrationIssueRepository {
-  lease(now: number, leaseMs: number, limit: number): Promise<IssueTask[]>;
   /** Undefined if the issue is absent or its ticket is up to date. */
   pending(id: string): Promise<IssueTask | undefined>;
   /** Marks the ticket as up to date with this task. Later changes form a new task. */
   done(task: IssueTask, ticket: string | undefined): Promise<void>;
-  failed(id: string, error: string, retryAt: number): Promise<void>;
+  failed(task: IssueTask, error: string, retryAt: number): Promise<void>;
   /**
    * A run's issues, including manually linked tickets. If a ticket is not open yet, `state` has the error.
    */

@@ -1,7 +1,9 @@
 import type { ReportIssue } from '@perennial/domain/migration/report/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
-import { failRow, leaseRows } from '../core/queue.ts';
+import { failRow } from '../core/queue.ts';
+import { jobOfRow } from '../job/row.ts';
+import { setJobDue, syncJob } from '../job/write.ts';
 import type { MigrationRepository, TicketRepository } from '../ports.ts';
 import type { IssueTask, MigrationIssueRepository } from './port.ts';
 import type { IssueRow } from './row.ts';
@@ -22,9 +24,6 @@ export const migrationIssueRepository = (
     return { title: found?.record.title ?? '', state: found?.record.state ?? '' };
   };
   return {
-    async lease(now, leaseMs, limit) {
-      return (await leaseRows(rows.migrationIssues, transact, now, leaseMs, limit)).map(taskOf);
-    },
     async pending(id) {
       const row = await rows.migrationIssues.findOne({ _id: id, state: 'queued' });
       return row ? taskOf(row) : undefined;
@@ -42,8 +41,12 @@ export const migrationIssueRepository = (
           state: row.gone === task.gone ? ('settled' as const) : ('queued' as const),
         };
         await rows.migrationIssues.replaceOne({ _id }, next, { session });
+        await syncJob(rows, session, 'migration-issue', jobOfRow(row), next);
       }),
-    failed: (id, error, retryAt) => failRow(rows.migrationIssues, id, { error, retryAt, park: false }),
+    async failed({ id, tenant }, error, retryAt) {
+      await failRow(rows.migrationIssues, id, { error, retryAt, park: false });
+      await setJobDue(rows, 'migration-issue', jobOfRow({ _id: id, tenant }), retryAt);
+    },
     async list(scope, no) {
       const run = await migrations.get(scope, no);
       if (!run) return [];

@@ -8,6 +8,8 @@ import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
+import { jobOfRow } from '../job/row.ts';
+import { scheduleJob } from '../job/write.ts';
 import type { IssueRow } from './row.ts';
 
 const idOf = ({ tenant, no }: MigrationRecord, { kind, about }: RunIssue): string =>
@@ -58,7 +60,9 @@ export const syncIssues = async (
   const gone = found
     .filter((row) => !row.gone && !ids.has(row._id) && looked.includes(row.issue.kind))
     .map((row): IssueRow => ({ ...row, gone: true, state: 'queued', dueAt: at, attempts: 0 }));
-  for (const { _id, ...row } of [...fresh, ...gone])
+  for (const { _id, ...row } of [...fresh, ...gone]) {
     if (known.has(_id)) await rows.migrationIssues.replaceOne({ _id }, row, { session });
     else await rows.migrationIssues.insertOne({ _id, ...row }, { session });
+    await scheduleJob(rows, session, 'migration-issue', jobOfRow({ _id, tenant }), at);
+  }
 };

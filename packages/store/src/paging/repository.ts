@@ -9,9 +9,9 @@ import {
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { StoreContext } from '../core/context.ts';
-import { leaseRows } from '../core/queue.ts';
 import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
+import { removeJob, syncJob } from '../job/write.ts';
 import { isOutagePaged } from './paged-outage.ts';
 import type { PagingRow } from './row.ts';
 import { endPaging, ofSubject, savePaging, startPaging } from './write.ts';
@@ -37,7 +37,6 @@ export interface PagingRepository {
   get(job: Job): Promise<Paging | undefined>;
   /** Oldest first. A customer has none. */
   list(scope: Scope, subject: PageSubject): Promise<Paging[]>;
-  lease(now: number, leaseMs: number, limit: number): Promise<Job[]>;
   /** Records a step that was taken from the state `before`, unless another process has recorded it. */
   advance(before: Paging, progress: PagingProgress): Promise<void>;
   /** Its workflow has finished. */
@@ -85,8 +84,6 @@ export const pagingRepository = (store: StoreContext): PagingRepository => {
         pagingOf,
       );
     },
-    lease: async (at, leaseMs, limit) =>
-      (await leaseRows(rows.pagings, transact, at, leaseMs, limit)).map(({ tenant, id }) => ({ tenant, id })),
     advance: (before, { attempt, deliveries = [], ...progress }) =>
       transact(async (session) => {
         const _id = keyOf(before);
@@ -97,10 +94,15 @@ export const pagingRepository = (store: StoreContext): PagingRepository => {
         await queueDeliveries(rows, session, deliveries);
         if (attempt)
           await savePaging(store, session, { ...row, attempts: [...row.attempts, attempt] }, 'attempted');
-        else await rows.pagings.replaceOne({ _id }, row, { session });
+        else {
+          await rows.pagings.replaceOne({ _id }, row, { session });
+          await syncJob(rows, session, 'paging', row, row);
+        }
       }),
-    async settle(job) {
-      await rows.pagings.updateOne({ _id: keyOf(job) }, { $set: { state: 'settled' } });
-    },
+    settle: (job) =>
+      transact(async (session) => {
+        await rows.pagings.updateOne({ _id: keyOf(job) }, { $set: { state: 'settled' } }, { session });
+        await removeJob(rows, session, 'paging', job);
+      }),
   };
 };

@@ -5,6 +5,7 @@ import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
+import { syncJob } from '../job/write.ts';
 import type { PagingRow } from './row.ts';
 
 export const ofSubject = (tenant: string, { kind, id }: PageSubject) => ({
@@ -23,6 +24,7 @@ export const savePaging = async (
   const row = { ...paging, rev: paging.rev + 1 };
   const { tenant, id, rev, attempts, ended } = row;
   await rows.pagings.replaceOne({ _id }, row, { session, upsert: true });
+  await syncJob(rows, session, 'paging', row, row);
   const { person = '', channel = '', result = '' } = attempts.at(-1) ?? {};
   const facts = {
     started: row.subject,

@@ -24,6 +24,7 @@ import { reach } from '../core/reach.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Delivery } from '../delivery/port.ts';
 import { queueDeliveries } from '../delivery/queue.ts';
+import { syncRecordJobs } from '../job/write.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { modelsOn } from './model.ts';
 import { type RecordRow, sortPathOf } from './row.ts';
@@ -110,6 +111,7 @@ const recordRepository = <R extends StoredRecord>(
     };
     if (rev === 1) await (await model()).create([row], { session });
     else await (await model()).replaceOne({ _id: row._id }, row, { session });
+    await syncRecordJobs(rows, session, name, { tenant, id, isOpen: row.isOpen });
     const event = { ...noted, type: name, id, customer, action: `${name}.${action}`, at: now(), rev, record };
     await appendAudit(rows, session, [entryOf(scope, event)]);
     return record;

@@ -9,6 +9,7 @@ import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import { holidayKey, writeHolidays } from '../holiday/write.ts';
+import { scheduleJob } from '../job/write.ts';
 import type { Amendment, NewRun, RunHead } from './port.ts';
 import { itemRows, runKey } from './row.ts';
 
@@ -57,6 +58,7 @@ const writeRun = async (
     },
     { session },
   );
+  await scheduleJob(rows, session, 'sla-recalculation', head, effectiveFrom);
   const planned = itemRows(tenant, id, items, { round: 0, state: 'planned', at: effectiveFrom });
   if (planned.length > 0) await rows.runItems.insertMany(planned, { session });
   await appendAudit(rows, session, [

@@ -131,7 +131,6 @@ export interface RunRepository {
   items(scope: Scope, run: string, page?: { limit: number; cursor?: string }): Promise<Page<RunItem>>;
   /** The open tickets under these contracts, whatever the version. */
   openTickets(tenant: string, contracts: { id: string; customer: string }[]): Promise<OpenTicket[]>;
-  leaseRuns(now: number, leaseMs: number, limit: number): Promise<RunHead[]>;
   /** The tenant's runs that have taken effect and have not listed their tickets yet. */
   notBegun(tenant: string, now: number): Promise<RunJob[]>;
   /** Undefined if the run is absent or done. */

@@ -45,7 +45,7 @@ const plan = async (id = 'run-1', effectiveFrom = start) => {
   });
 };
 const leaseRuns = async () => {
-  const leased = await store.runs.leaseRuns(clock.now, 1_000, 10);
+  const leased = await store.jobs.lease(clock.now, 1_000, 10, 'sla-recalculation');
   return (await Promise.all(leased.map(({ tenant, id }) => store.runs.pending(tenant, id)))).flatMap(
     (job) => job ?? [],
   );

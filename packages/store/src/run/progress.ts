@@ -4,20 +4,13 @@ import { appendAudit } from '../audit/append.ts';
 import type { StoreContext } from '../core/context.ts';
 import { hashOf } from '../core/hash.ts';
 import { failRow, leaseRows } from '../core/queue.ts';
+import { removeJob, setJobDue } from '../job/write.ts';
 import type { RunHead, RunRepository } from './port.ts';
 import { headOf, itemRows, type RunItemRow, type RunRow, runKey } from './row.ts';
 
 type Progress = Pick<
   RunRepository,
-  | 'leaseRuns'
-  | 'notBegun'
-  | 'pending'
-  | 'addRound'
-  | 'lookAgain'
-  | 'end'
-  | 'leaseItems'
-  | 'itemDone'
-  | 'itemFailed'
+  'notBegun' | 'pending' | 'addRound' | 'lookAgain' | 'end' | 'leaseItems' | 'itemDone' | 'itemFailed'
 >;
 
 export const runProgress = (store: StoreContext): Progress => {
@@ -42,9 +35,6 @@ export const runProgress = (store: StoreContext): Progress => {
     await rows.runs.updateOne({ _id: runKey(tenant, id) }, { $set: set });
   };
   return {
-    async leaseRuns(at, leaseMs, limit) {
-      return (await leaseRows(rows.runs, transact, at, leaseMs, limit)).map(headOf);
-    },
     async notBegun(tenant, at) {
       const found = await rows.runs
         .find({ state: 'queued', tenant, round: 0, effectiveFrom: { $lte: at } })
@@ -66,10 +56,12 @@ export const runProgress = (store: StoreContext): Progress => {
         const items = itemRows(tenant, id, targets, { round, state: 'queued', at: now() });
         if (items.length > 0) await rows.runItems.insertMany(items, { session });
         const set = { round, dueAt: lookAgainAt, attempts: 0, startedAt: row.startedAt ?? now() };
+        await setJobDue(rows, 'sla-recalculation', run, lookAgainAt, session);
         await rows.runs.updateOne({ _id }, { $set: set }, { session });
       }),
     async lookAgain(run, at, error) {
       await updateRun(run, { dueAt: at, ...(error === undefined ? {} : { error }) });
+      await setJobDue(rows, 'sla-recalculation', run, at);
     },
     end: (run) =>
       transact(async (session) => {
@@ -80,6 +72,7 @@ export const runProgress = (store: StoreContext): Progress => {
         const at = now();
         const set = { state: 'done', endedAt: at } as const;
         await rows.runs.updateOne({ _id }, { $set: set }, { session });
+        await removeJob(rows, session, 'sla-recalculation', run);
         const { id: actor, kind } = systemActor;
         await appendAudit(rows, session, [
           {

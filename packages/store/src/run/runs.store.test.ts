@@ -71,7 +71,7 @@ const amendment = (items: RunTarget[], over: Partial<Amendment> = {}): Amendment
 });
 /** Leases are taken across tenants: those of other tests have been given back by nobody. */
 const lease = async () => {
-  const leased = (await store.runs.leaseRuns(clock.now, 1_000, 100)).filter(
+  const leased = (await store.jobs.lease(clock.now, 1_000, 100, 'sla-recalculation')).filter(
     (job) => job.tenant === scope.tenant,
   );
   return (await Promise.all(leased.map(({ tenant, id }) => store.runs.pending(tenant, id)))).flatMap(

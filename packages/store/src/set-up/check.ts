@@ -3,6 +3,7 @@ import type { mongo } from 'mongoose';
 import { sealKeyBinding } from '../audit/seal-key.ts';
 import type { StoreContext } from '../core/context.ts';
 import { missingIndexes } from '../core/indexes.ts';
+import { needsJobBackfill } from '../job/backfill.ts';
 import { dataKeyBinding } from '../secret/key-ring.ts';
 import type { Binding, Wrapper } from '../secret/wrap.ts';
 import { formatOf, setUp, storeFormat } from './format.ts';
@@ -71,6 +72,8 @@ export const checkSetUp = async (
       'run `perennial setup`, or correct the database name in MONGODB_URI',
     );
   // A new record type needs no new format: older builds ignore its collection.
-  if (format < storeFormat || (await missingIndexes(db, recordLayouts)).length > 0) await setUp(uri, context);
+  const missing = await missingIndexes(db, { ...recordLayouts, jobs: true });
+  if (format < storeFormat || missing.length > 0 || (await needsJobBackfill(context)))
+    await setUp(uri, context);
   if (wrapper) await checkMasterKey(context, wrapper);
 };

@@ -5,6 +5,7 @@ import { withClient } from '../core/bulk-client.ts';
 import type { StoreContext } from '../core/context.ts';
 import { ensureCollections } from '../core/indexes.ts';
 import { restartSweeps } from '../erasure/restart-sweeps.ts';
+import { backfillJobs } from '../job/backfill.ts';
 import { recountAll } from '../recalculation/recount.ts';
 import { StoreNotUsable } from './not-usable.ts';
 
@@ -13,7 +14,7 @@ import { StoreNotUsable } from './not-usable.ts';
  * 1: has no row in `storeInfo`. 2: has one. 3: has the search index, articles and imported tickets.
  * 4: has channels, inbound messages, field support and prevention. 5: has the records of the contract year.
  * 6: has the indexes by which tenants share the queues. 7: has product files and the data that upgrades compare,
- * and counts allowances and caps by each contract's own periods.
+ * queues all jobs in one outbox, and counts allowances and caps by each contract's own periods.
  */
 export const storeFormat = 7;
 
@@ -47,9 +48,13 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
     await recountAll(context);
     await restartSweeps(context);
   }
+  const backfilled = await backfillJobs(context);
   await context.rows.storeInfo.updateOne(
     { _id: 'store' },
-    { $max: { format: storeFormat, oldestCompatible: oldestCompatibleFormat } },
+    {
+      $max: { format: storeFormat, oldestCompatible: oldestCompatibleFormat },
+      $addToSet: { jobBackfills: { $each: backfilled } },
+    },
     { upsert: true },
   );
 };

@@ -18,6 +18,8 @@ const registries: Record<string, Registry> = {
   evidence: { name: 'evidence', shape: 'list' },
   gates: { name: 'gates', shape: 'table' },
   hooks: { name: 'hooks', shape: 'list' },
+  intake: { name: 'intakeWork', shape: 'list' },
+  jobs: { name: 'jobs', shape: 'list' },
   records: { name: 'records', shape: 'table' },
   report: { name: 'reports', shape: 'flat' },
 };

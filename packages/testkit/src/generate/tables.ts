@@ -59,7 +59,23 @@ const layoutOf = ({ name, prefix, indexes, sortBy, customerPath }: RecordType): 
 export const tableFiles = async (root: string): Promise<[string, string][]> => {
   const metas = await loadAll<FeatureMeta>(root, 'meta');
   const records = merged(await loadAll<Record<string, RecordType>>(root, 'records'), (types) => types);
+  const handled = featuresWith(root, 'jobs');
+  for (const [feature, { jobs, periodicTasks }] of metas)
+    if ((jobs || periodicTasks) && !handled.includes(feature))
+      throw new Error(`${feature}/meta.ts declares background work; handle it in ${feature}/jobs.ts`);
   const tables = [
+    tableOf(
+      'moduleJobs',
+      merged(metas, (meta) => meta.jobs),
+    ),
+    tableOf(
+      'modulePeriodicGroups',
+      merged(metas, (meta) => meta.periodicGroups),
+    ),
+    tableOf(
+      'modulePeriodicTasks',
+      merged(metas, (meta) => meta.periodicTasks),
+    ),
     tableOf(
       'permissions',
       merged(metas, (meta) => meta.permissions),

@@ -34,6 +34,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   outages: 'derived from monitorStates; its ticket has its own trail',
   alerts: 'remembers the ticket of each alert, which has its own trail',
   drifts: 'remembers that a ticket was opened, which has its own trail',
+  jobs: 'outbox, as starts: a job is queued with its subject, which has its own trail',
   protectionJobs: 'outbox, as starts: it is queued with its drill or review, which has its own trail',
   agentTasks: 'a mailbox: what is run at a site is audited with its upgrade',
   invariantRows: 'explains a difference; the fingerprint that decides is in the audited record',

@@ -5,10 +5,10 @@ import { type ReadingCheck, readingChecks } from '@perennial/domain/site-test/ch
 import type { TestItem } from '@perennial/domain/site-test/rules';
 import { needsCurrentAgent } from '@perennial/domain/upgrade/agent/compatibility';
 import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
+import { trySyntax } from '@perennial/features/site-test/worker/syntax';
+import { tryTables } from '@perennial/features/site-test/worker/tables';
+import { failed, passed, runTrials, warned } from '@perennial/features/site-test/worker/trial';
 import { english } from '@perennial/messages/message';
-import { trySyntax } from '../site-test/syntax.ts';
-import { tryTables } from '../site-test/tables.ts';
-import { failed, passed, runTrials, warned } from '../site-test/trial.ts';
 import type { OpenSite } from './at-site.ts';
 import type { Observation } from './observations.ts';
 

@@ -1,5 +1,5 @@
+import type { TestForPlan } from '@perennial/features/background';
 import type { Store } from '@perennial/features/store';
-import type { TestForPlan } from '../site-test/test-site.ts';
 
 export type UpgradeDeps = {
   store: Pick<

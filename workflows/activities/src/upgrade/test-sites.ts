@@ -3,11 +3,11 @@ import type { UpgradeFinding } from '@perennial/definitions/upgrade/activities';
 import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
+import type { TestForPlan } from '@perennial/features/background';
+import { inParallel } from '@perennial/features/site-test/worker/trial';
 import { msg } from '@perennial/messages/message';
 import { clip } from '../flow/capped.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
-import type { TestForPlan } from '../site-test/test-site.ts';
-import { inParallel } from '../site-test/trial.ts';
 
 const sitesAtOnce = 10;
 

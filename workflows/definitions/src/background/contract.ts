@@ -1,7 +1,9 @@
-import type { Job, JobProgress } from '@perennial/domain/background/rules';
+import type { Job, JobKind, JobProgress } from '@perennial/domain/background/rules';
 
 /** Does the next part of a job, as the store describes it. Safe to repeat. */
 export type JobStep = (job: Job) => Promise<JobProgress>;
+
+export type GenericJobActivities = { stepJob: (job: Job, kind: JobKind) => Promise<JobProgress> };
 
 export type JobActivities = Record<
   'erasePerson' | 'recalculateSlas' | 'trackMigrationIssue' | 'sendChangeNotice' | 'pageNext',
@@ -22,14 +24,6 @@ export type ScheduledActivities = Record<
   | 'addShippedHolidays'
   | 'remindOfAssessments'
   | 'remindOfRegulations'
-  | 'remindOfOverdueRecords'
-  | 'remindOfTriage'
-  | 'remindOfArticles'
-  | 'sweepTraining'
-  | 'sweepSurveys'
-  | 'warnOfRotaGaps'
-  | 'checkHolidayData'
-  | 'reportStoppedRuns'
   | 'remindOfImprovements'
   | 'warnOfHolidayData',
   () => Promise<void>

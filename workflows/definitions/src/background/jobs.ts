@@ -1,5 +1,5 @@
 /** The workflows of queued jobs. Their state is in the store, so a new run continues where a lost one ended. */
-import { type Job, wakeSignal } from '@perennial/domain/background/rules';
+import { type Job, type JobKind, type JobProgress, wakeSignal } from '@perennial/domain/background/rules';
 import {
   condition,
   continueAsNew,
@@ -9,29 +9,44 @@ import {
   setHandler,
   workflowInfo,
 } from '@temporalio/workflow';
-import type { JobActivities, RecordJobActivities, ReportJobActivities } from './contract.ts';
+import type {
+  GenericJobActivities,
+  JobActivities,
+  RecordJobActivities,
+  ReportJobActivities,
+} from './contract.ts';
 import { activityOptions } from './options.ts';
 
 const wake = defineSignal(wakeSignal);
 
 type Steps = JobActivities & RecordJobActivities & ReportJobActivities;
 
-const runJob = async (job: Job, activity: keyof Steps, summary: string): Promise<void> => {
-  const step = proxyActivities<Steps>(activityOptions(summary))[activity];
+/** `args` are the arguments of both the workflow and its activity. */
+const runSteps = async <Args extends unknown[]>(
+  step: (...args: Args) => Promise<JobProgress>,
+  ...args: Args
+): Promise<void> => {
   let woken = false;
   setHandler(wake, () => {
     woken = true;
   });
   for (;;) {
     woken = false;
-    const { status, waitMs } = await step(job);
+    const { status, waitMs } = await step(...args);
     setCurrentDetails(status);
     // A wake-up during the last step may mean that the row was queued again.
     if (waitMs === undefined && !woken) return;
     if (waitMs) await condition(() => woken, waitMs, { summary: status });
-    if (workflowInfo().continueAsNewSuggested) await continueAsNew(job);
+    if (workflowInfo().continueAsNewSuggested) await continueAsNew(...args);
   }
 };
+
+const runJob = (job: Job, activity: keyof Steps, summary: string): Promise<void> =>
+  runSteps(proxyActivities<Steps>(activityOptions(summary))[activity], job);
+
+/** Runs every kind of job that has no workflow type of its own. */
+export const genericJob = (job: Job, kind: JobKind): Promise<void> =>
+  runSteps(proxyActivities<GenericJobActivities>(activityOptions(kind)).stepJob, job, kind);
 
 export const erasure = (job: Job): Promise<void> => runJob(job, 'erasePerson', 'Erase personal data');
 

@@ -150,7 +150,7 @@ export const applyOutcome = async (
 export const followAnnualReview = async (deps: Deps, job: Job): Promise<JobProgress> => {
   const { store, now } = deps;
   const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
-  await store.recordJobs.postpone('annualReviews', job, now() + 6 * 3_600_000);
+  await store.jobs.setDue('annual-review', job, now() + 6 * 3_600_000);
   const review = await store.annualReviews.get(scope, job.id);
   if (review?.state !== 'awaitingSignature' && review?.state !== 'accepting') return jobDone;
   const choice = review.state === 'accepting' ? review.choice : undefined;

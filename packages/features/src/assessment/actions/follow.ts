@@ -103,7 +103,7 @@ const applyDecision = async (
 export const followAssessment = async (deps: Deps, job: Job): Promise<JobProgress> => {
   const { store, now } = deps;
   const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
-  await store.recordJobs.postpone('assessments', job, now() + 3_600_000);
+  await store.jobs.setDue('assessment', job, now() + 3_600_000);
   const assessment = await store.assessments.get(scope, job.id);
   if (assessment?.state === 'delivered') await openActions(deps, scope, assessment);
   if (assessment?.state !== 'awaitingSignature') return jobDone;

@@ -147,7 +147,7 @@ const never = Number.MAX_SAFE_INTEGER;
 export const deliverIfDue = async (deps: DeliveryDeps, job: Job): Promise<JobProgress> => {
   const { store, now } = deps;
   const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
-  const sleepUntil = (at: number) => store.recordJobs.postpone('dashboards', job, at);
+  const sleepUntil = (at: number) => store.jobs.setDue('dashboard-delivery', job, at);
   await sleepUntil(now() + retryMs);
   const dashboard = await store.dashboards.get(scope, job.id);
   if (!dashboard) return jobDone;

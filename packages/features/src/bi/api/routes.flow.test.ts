@@ -1,8 +1,8 @@
-import { queryRunner } from '@perennial/activities/bi/create';
 import { openSession } from '@perennial/connectors/database/postgres/session';
 import { agentChecks } from '@perennial/connectors/probe/agent-checks';
 import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { queryRunner } from '../../check-set/actions/run-queries.ts';
 import { openPreventive } from '../../testing/preventive.ts';
 import { aSiteAgent } from '../../testing/site-agents.ts';
 import { deliverIfDue } from '../actions/deliver.ts';

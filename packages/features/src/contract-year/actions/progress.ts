@@ -52,7 +52,7 @@ export const progressOfYear = async (
   const { next, overdue } = year.summary;
   const described = { customer: year.customer, details: detailsOf(year, locale) };
   if (nextAt === undefined) return { ...described, phase: 'closed' };
-  await deps.store.recordJobs.postpone('contractYears', job, nextAt + graceMs);
+  await deps.store.jobs.setDue('contract-year', job, nextAt + graceMs);
   const t = yearMessages(locale);
   return {
     ...described,

@@ -38,7 +38,7 @@ export const sweepYears = async (deps: Deps): Promise<void> => {
     const job = { tenant, id };
     await attempt(job, async () => {
       if ((await isYearStale(deps, job)) || !(await isRunning(job)))
-        await store.recordJobs.postpone('contractYears', job, 0);
+        await store.jobs.setDue('contract-year', job, 0);
     });
   }
 };

@@ -135,7 +135,7 @@ const followPart = async (
 export const followCustomization = async (deps: Deps, job: Job): Promise<JobProgress> => {
   const { store, now } = deps;
   const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
-  await store.recordJobs.postpone('customizations', job, now() + 6 * 3_600_000);
+  await store.jobs.setDue('customization', job, now() + 6 * 3_600_000);
   const record = await store.customizations.get(scope, job.id);
   if (record?.state !== 'estimated' && record?.state !== 'delivered') return jobDone;
   await followPart(deps, scope, record, record.state === 'estimated' ? 'estimate' : 'delivery');

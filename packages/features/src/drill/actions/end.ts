@@ -41,7 +41,7 @@ const ended = (old: Drill, now: number): Drill => {
 export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> => {
   const { store, now } = deps;
   const scope = systemScope(job.tenant);
-  const drill = await store.protection.endDrill(scope, job.id, (old) => {
+  const drill = await store.drillRuns.end(scope, job.id, (old) => {
     if (!type.isOpen(old)) return undefined;
     const record = ended(old, now());
     return { record, action: 'ended', changes: [{ path: '/state', old: old.state, new: record.state }] };
@@ -80,6 +80,6 @@ export const endDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillEnd> =
       }));
     }
   }
-  await store.protection.settle('drill', job);
+  await store.jobs.finish('drill', job);
   return { state: drill?.state ?? 'cancelled', rpoMs: drill?.result?.rpoMs, rtoMs: drill?.result?.rtoMs };
 };

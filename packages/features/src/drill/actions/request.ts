@@ -47,7 +47,7 @@ const openDrill = async (
   if (!policy) throw invalidField('/site', 'noPolicy', msg('recovery.noPolicy', { site: id }));
   if (!(await store.contracts.inForce(scope, customer, now())))
     throw invalidField('/site', 'noContract', msg('contract.noneInForce', { customer }));
-  return store.protection.openDrill(scope, {
+  return store.drillRuns.open(scope, {
     ...metering,
     customer,
     site: id,

@@ -46,7 +46,7 @@ export const loadDrill = async (deps: UseCaseDeps, job: Job): Promise<DrillProgr
   const { store } = deps;
   const scope = systemScope(job.tenant);
   // Before the read, so that the wake-up of a later cancellation is not overwritten.
-  await store.protection.wakeAt('drill', job, deps.now() + restartMs);
+  await store.jobs.setDue('drill', job, deps.now() + restartMs);
   const found = await store.drills.get(scope, job.id);
   if (!found) return undefined;
   const decision = (await approvalFor(store, planApproval(found)))?.state ?? 'pending';

@@ -44,6 +44,6 @@ export const erasePerson = async (deps: EraseDeps, { tenant, id: person }: Job):
   if (!waiting) return jobDone;
   return {
     status: 'Waiting for open work that names the person to be archived',
-    waitMs: Math.max(0, waiting.dueAt - deps.now()),
+    waitMs: Math.max(1_000, waiting.dueAt - deps.now()),
   };
 };

@@ -94,7 +94,7 @@ const followSignature = (deps: HealthCheckDeps, scope: Scope, check: HealthCheck
 export const stepHealthCheck = async (deps: HealthCheckDeps, job: Job): Promise<JobProgress> => {
   const { store, now } = deps;
   const scope: Scope = { tenant: job.tenant, actor: systemActor, requestId: job.id };
-  await store.recordJobs.postpone('healthChecks', job, now() + 600_000);
+  await store.jobs.setDue('health-check', job, now() + 600_000);
   const check = await store.healthChecks.get(scope, job.id);
   if (!check) return jobDone;
   if (check.state === 'awaitingSignature') await followSignature(deps, scope, check);

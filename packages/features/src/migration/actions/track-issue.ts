@@ -21,7 +21,7 @@ export const trackMigrationIssue = async (deps: UseCaseDeps, job: Job): Promise<
     const error = e instanceof Error ? e.message : String(e);
     const waitMs = Math.min(maxBackOffMs, 1_000 * 2 ** attempts);
     logger.warn({ issue: id, attempts, error }, "failed to open or end the migration's ticket; will retry");
-    await store.migrationIssues.failed(id, error, now() + waitMs);
+    await store.migrationIssues.failed(task, error, now() + waitMs);
     return { status: "Failed and will be retried; the migration's page shows the error", waitMs };
   }
 };

@@ -99,7 +99,7 @@ test("the card's button stops the paging, and acknowledges the ticket as that pe
   expect((await w.as('agent', 'GET', `/v1/tickets/${no}/pagings`)).json.items).toMatchObject([
     { attempts: [{ person: 'ann', channel: 'wecom' }], ended: { how: 'acknowledged', by: 'ann' } },
   ]);
-  expect(await w.store.pagings.lease(w.clock.now, 1, 9)).toEqual([]);
+  expect(await w.store.jobs.lease(w.clock.now, 1, 9, 'paging')).toEqual([]);
   expect(await w.store.audit.verify('north', `paging/${no}-1`)).toEqual({ events: 3 });
 });
 

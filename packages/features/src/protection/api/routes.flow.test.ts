@@ -1,18 +1,19 @@
 import { createLogger } from '@perennial/service-kit/logger';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readBasis } from '../../approval/api/basis/read.ts';
+import type { UseCaseDeps } from '../../deps.ts';
 import { requestDrill } from '../../drill/actions/request.ts';
 import { runReview } from '../../security-review/actions/run.ts';
 import { someDrillSettings } from '../../testing/protection-rows.ts';
+import { runTasks } from '../../testing/run-tasks.ts';
 import { aContract } from '../../testing/tenant.ts';
 import { openWorld, type World } from '../../testing/world.ts';
-import { sweepProtection } from '../actions/sweep.ts';
 import { recoveryFigures } from '../queries/figures.ts';
 
 const hour = 3_600_000;
 const site = '/v1/sites/acme-shanghai';
 let world: World;
-let deps: Parameters<typeof sweepProtection>[0];
+let deps: UseCaseDeps;
 beforeAll(async () => {
   world = await openWorld();
   const command = async (workflowId, envelope) => void world.given.push({ workflowId, envelope });
@@ -48,7 +49,7 @@ test('silence, a failure and a late backup make one ticket, which the next good 
   );
   expect((await send(`${site}/backup-policy`, { rpo: '1h', rto: '4h' }, 'PUT')).state).toBe('noEvidence');
   world.clock.now += 2 * hour;
-  await sweepProtection(deps);
+  await runTasks('protection', deps);
   const { ticket } = await get(`${site}/backups`);
   expect(ticket).toMatch(/^T-/);
   expect(await send(`${site}/backups`, { status: 'failed', finishedAt: ago(1_000) })).toMatchObject({
@@ -78,7 +79,7 @@ test('silence, a failure and a late backup make one ticket, which the next good 
   ]);
   expect((await send(`${site}/backups`, [{ ...stanza, cipher: 'aes-256-cbc' }])).state).toBe('ok');
   world.clock.now += 2 * hour;
-  await sweepProtection(deps);
+  await runTasks('protection', deps);
   expect(await get(`${site}/backups`)).toMatchObject({
     state: 'late',
     ticket: expect.not.stringMatching(ticket),
@@ -113,7 +114,7 @@ test('a due drill is requested once, and an overdue one has a ticket until a dri
   await send(`${other}/backup-policy`, policy, 'PUT');
   const onDay = async (day) => {
     clock.now = start + day * 24 * hour;
-    await sweepProtection(deps);
+    await runTasks('protection', deps);
     const { items } = await store.drills.list(scope, { site: 'bohai-tianjin' });
     return {
       drills: items,
@@ -121,7 +122,7 @@ test('a due drill is requested once, and an overdue one has a ticket until a dri
     };
   };
   const end = (no, state) =>
-    store.protection.endDrill(scope, no, (old) => ({
+    store.drillRuns.end(scope, no, (old) => ({
       record: { ...old, state, endedAt: clock.now },
       action: 'ended',
     }));
@@ -228,12 +229,12 @@ test('accounts are revoked only by the owner’s signature, and the next review 
   expect((await choose('app', 'confirm')).approval).toBeUndefined();
   await decide((await choose('zhang', 'confirm')).approval, 'rejected');
   expect((await choose('zhang', 'revoke')).code).toBe('record.illegalTransition');
-  await sweepProtection(deps);
+  await runTasks('protection', deps);
   const { approval } = await choose('zhang', 'revoke');
-  await sweepProtection(deps);
+  await runTasks('protection', deps);
   expect((await get(path)).revocationTicket).toBeUndefined();
   await decide(approval, 'approved');
-  await sweepProtection(deps);
+  await runTasks('protection', deps);
   expect((await get(`/v1/tickets/${(await get(path)).revocationTicket}`)).description).toMatch(/\nzhang$/);
   world.clock.now += 1_000;
   expect((await review()).checks.at(-1)).toMatchObject({
@@ -310,7 +311,7 @@ test('an upgrade closes a patch deadline, but not one to a release without an SB
       ],
       'upgrade',
     );
-    await sweepProtection(deps);
+    await runTasks('protection', deps);
   };
   const affected = [
     {

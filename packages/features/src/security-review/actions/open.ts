@@ -12,7 +12,7 @@ export const openReview = async (
 ): Promise<SecurityReview> => {
   const [newest] = (await store.securityReviews.list(scope, { site, limit: 1 })).items;
   if (newest?.state === 'awaitingSignature') return newest;
-  const opened = await store.protection.openReview(scope, {
+  const opened = await store.reviewRuns.open(scope, {
     site,
     customer,
     openedAt: now(),

@@ -35,14 +35,14 @@ const examine = async ({ store }: UseCaseDeps, run: RunCheck, { tenant, site }: 
 
 /** Runs a review's checks, and opens one ticket for all that did not pass. Safe to repeat. */
 export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Promise<JobProgress> => {
-  const { securityReviews, protection } = deps.store;
+  const { securityReviews, reviewRuns, jobs } = deps.store;
   const scope = systemScope(job.tenant);
-  await protection.wakeAt('security-review', job, deps.now() + 3_600_000);
+  await jobs.setDue('security-review', job, deps.now() + 3_600_000);
   let review = await securityReviews.get(scope, job.id);
   if (review?.state === 'running') {
     const found = await examine(deps, run, review);
     const state = found.accounts.length > 0 ? 'awaitingDecisions' : 'incomplete';
-    review = await protection.endReview(scope, job.id, (old) =>
+    review = await reviewRuns.end(scope, job.id, (old) =>
       old.state === 'running' ? { record: { ...old, ...found, state }, action: 'checked' } : undefined,
     );
   }
@@ -64,6 +64,6 @@ export const runReview = async (deps: UseCaseDeps, run: RunCheck, job: Job): Pro
       action: 'ticket-opened',
     }));
   }
-  await protection.settle('security-review', job);
+  await jobs.finish('security-review', job);
   return jobDone;
 };

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
-import { jobKinds } from '@perennial/domain/background/rules';
+import { hasOwnWorkflow, jobKinds } from '@perennial/domain/background/rules';
 import { testReplays } from '../testing/flow-replays.ts';
 
 const names = [
-  ...jobKinds,
+  ...jobKinds.filter(hasOwnWorkflow),
+  'job',
   'drift-check',
   'digests',
   'reminders',

@@ -1,7 +1,13 @@
 /** Records the background workflows with scripted activities: `node workflows/worker/src/replay/background/testing/record.ts [NAME...]`. */
 import { join } from 'node:path';
 import { outcomeSignal } from '@perennial/definitions/approval/contract';
-import { type JobProgress, jobDone, jobKinds } from '@perennial/domain/background/rules';
+import {
+  hasOwnWorkflow,
+  type JobKind,
+  type JobProgress,
+  jobDone,
+  jobKinds,
+} from '@perennial/domain/background/rules';
 import { periodicGroups, periodicWorkflow } from '@perennial/domain/periodic/rules';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { jobWorkflowId } from '@perennial/temporal/ids';
@@ -19,6 +25,7 @@ const isWanted = (name: string): boolean =>
   !recorded.has(name) && (named.length === 0 || named.includes(name));
 
 const job = { tenant: 'north', id: '1' };
+const genericKind = 'example' as JobKind;
 const site = { tenant: 'north', site: 'acme-shanghai' };
 const report = { tenant: 'north', contract: 'acme-2026', period: '2026-Q3' };
 /** Only the fields that the parent reads. The approval's own run is not recorded here. */
@@ -60,6 +67,7 @@ try {
   const done = async (): Promise<void> => {};
   const dueTasks = [['checkDrift', 'queueDigests'], [], ['sweepProtection']];
   const activities = {
+    stepJob: scripted(genericKind),
     pageNext: scripted('paging'),
     erasePerson: scripted('erasure'),
     recalculateSlas: scripted('sla-recalculation'),
@@ -112,9 +120,13 @@ try {
     texts.set(name, textOf(await handle.fetchHistory()));
   };
   const play = async (): Promise<void> => {
-    for (const kind of jobKinds.filter(isWanted)) {
+    for (const kind of jobKinds.filter(hasOwnWorkflow).filter(isWanted)) {
       await startJob(client, kind, job, taskQueue);
       await record(kind, jobWorkflowId(kind, job));
+    }
+    if (isWanted('job')) {
+      await startJob(client, genericKind, job, taskQueue);
+      await record('job', jobWorkflowId(genericKind, job));
     }
     for (const [name, args] of Object.entries(inputs).filter(([one]) => isWanted(one))) {
       await client.workflow.start(name.replace(/-local$/, ''), { workflowId: name, taskQueue, args });

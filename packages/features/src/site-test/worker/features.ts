@@ -1,0 +1,88 @@
+/** Tries the probes and queries of a site's monitors, health checks, security reviews and dashboards. */
+import { notSigned } from '@perennial/connectors/probe/at-site';
+import type { ProbeResult } from '@perennial/domain/probe/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import type { TestResult } from '@perennial/domain/site-test/rules';
+import { english } from '@perennial/messages/message';
+import { mappingsOf } from '../../bi/actions/query.ts';
+import { tryMapping } from '../../bi/actions/try-mapping.ts';
+import { boundMetrics, mappingAt } from '../../bi/rules/mapping.ts';
+import { queryRunner } from '../../check-set/actions/run-queries.ts';
+import { checksAt as healthChecksOf } from '../../health-check/checks.ts';
+import { defaultChecklist, probeOf } from '../../health-check/rules/checklist.ts';
+import { checkIdOf, hoursOf } from '../../monitor/actions/results.ts';
+import { judge } from '../../monitor/rules/judge.ts';
+import { checksAt as securityChecks } from '../../security-review/checks.ts';
+import { failed, passed, type Tested, type Trial, tryCheck, unsigned, warned } from './trial.ts';
+
+/** A query's rows may name people, so only its success is reported. */
+const ran = ({ outcome, rows, evidence }: ProbeResult): TestResult =>
+  outcome === 'ok' ? passed(rows ? english('siteTest.queryRan') : evidence) : failed(evidence);
+
+const monitorTrials = async (tested: Tested): Promise<Trial[]> => {
+  const { store, scope, site } = tested;
+  return (await store.monitors.list(scope.tenant, [site.id])).flatMap((monitor) => {
+    const { probe, enabled } = monitor.settings;
+    if (probe.how === 'heartbeat' || !enabled) return [];
+    const id = checkIdOf(monitor.id);
+    const run = async (): Promise<TestResult> => {
+      const hours = await hoursOf(store, monitor);
+      return tryCheck(tested, { id, probe }, (result) => {
+        const { verdict, evidence } = judge(monitor.settings, result, hours);
+        if (result.outcome !== 'ok' || verdict === 'unknown') return failed(evidence);
+        return verdict === 'up' ? passed(evidence) : warned(evidence);
+      });
+    };
+    return { id, run };
+  });
+};
+
+/** Built-in items need extensions that a site may do without. */
+const healthTrials = async (tested: Tested): Promise<Trial[]> => {
+  const { store, scope, site } = tested;
+  const builtIn = defaultChecklist.map((item) => canonicalText(probeOf(item, site.url) ?? {}));
+  return (await healthChecksOf(store, scope, site)).map((check) => {
+    const isOptional = builtIn.includes(canonicalText(check.probe));
+    const judgeItem = (result: ProbeResult) =>
+      isOptional && result.outcome !== 'ok' ? warned(result.evidence) : ran(result);
+    return { id: check.id, run: () => tryCheck(tested, check, judgeItem) };
+  });
+};
+
+/** A security query returns a row without a subject for what it cannot judge. */
+const judged = (result: ProbeResult): TestResult =>
+  result.rows?.some(([subject]) => subject === null) ? warned(english('siteTest.inconclusive')) : ran(result);
+
+const securityTrials = async (tested: Tested): Promise<Trial[]> =>
+  (await securityChecks(tested.store, tested.scope, tested.site)).map((check) => ({
+    id: check.id,
+    run: () => tryCheck(tested, check, judged),
+  }));
+
+const metricTrials = async (tested: Tested): Promise<Trial[]> => {
+  const { store, scope, site } = tested;
+  const file = mappingAt(await mappingsOf(store, scope), site)?.file;
+  if (!file) return [];
+  return boundMetrics(file).map((metric) => ({
+    id: `metric/${metric}`,
+    run: async () => {
+      const deps = { ...tested, runQueries: queryRunner(tested) };
+      const { faults } = await tryMapping(
+        deps,
+        scope.tenant,
+        { ...file, metrics: { [metric]: file.metrics[metric] } },
+        site,
+      );
+      const [fault] = faults;
+      if (!fault) return passed(english('siteTest.queryRan'));
+      return fault.message.includes(notSigned) ? unsigned(site) : failed(fault.message);
+    },
+  }));
+};
+
+export const featureTrials = async (tested: Tested): Promise<Trial[]> =>
+  (
+    await Promise.all(
+      [monitorTrials, healthTrials, securityTrials, metricTrials].map((trialsOf) => trialsOf(tested)),
+    )
+  ).flat();

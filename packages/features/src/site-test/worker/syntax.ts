@@ -1,0 +1,16 @@
+import type { TestResult } from '@perennial/domain/site-test/rules';
+import type { Script } from '@perennial/domain/upgrade/plan/scripts';
+import { english } from '@perennial/messages/message';
+import { checkSyntax } from '../../product/actions/syntax.ts';
+import { failed, notTried, passed } from './trial.ts';
+
+/** Reports the first script that bash cannot parse. */
+export const trySyntax = async (scripts: readonly Script[]): Promise<TestResult> => {
+  for (const { path, text } of scripts) {
+    const syntax = await checkSyntax(text);
+    if (syntax.state === 'invalid')
+      return failed(english('siteTest.syntaxError', { path, detail: syntax.detail }));
+    if (syntax.state === 'unchecked') return notTried(syntax.detail);
+  }
+  return passed(english('siteTest.syntaxValid', { count: scripts.length }));
+};

@@ -1,0 +1,68 @@
+import { systemActor } from '@perennial/domain/scope/rules';
+import { type SiteTestRequest, siteTestMs, type TestItem } from '@perennial/domain/site-test/rules';
+import { scriptsIn } from '@perennial/domain/upgrade/plan/scripts';
+import { english } from '@perennial/messages/message';
+import type { TestForPlan } from '../../background.ts';
+import { wantedChecks } from '../../check-set/actions/propose.ts';
+import { productOfSite } from '../../product/queries/of-site.ts';
+import { withDatabaseUrl } from '../../product/rules/site.ts';
+import { upgradePartsOf } from '../../product/rules/upgrade.ts';
+import { addressTrials, databaseTrials, targetTrials } from './connections.ts';
+import { featureTrials } from './features.ts';
+import { trySyntax } from './syntax.ts';
+import { failed, runTrials, type TestDeps, type Tested, type Trial } from './trial.ts';
+import { upgradeTrials } from './upgrade.ts';
+
+const test = async (
+  deps: TestDeps,
+  { tenant, site: id }: SiteTestRequest,
+  signal: AbortSignal,
+  trialsOf: (tested: Tested) => Promise<Trial[]> | Trial[],
+): Promise<TestItem[]> => {
+  const scope = { tenant, actor: systemActor, requestId: `site-test/${id}` };
+  const site = await deps.store.registers.get(scope, 'sites', id);
+  if (!site) return [{ id: 'site', ...failed(english('site.removed', { site: id })) }];
+  return runTrials(await trialsOf({ ...deps, scope, site, signal }), signal);
+};
+
+const withDatabase = (tested: Tested): Tested => ({ ...tested, site: withDatabaseUrl(tested.site) });
+
+/** Tries everything that is configured for a site. Changes nothing. */
+export const testSite = (deps: TestDeps, request: SiteTestRequest): Promise<TestItem[]> =>
+  test(deps, request, AbortSignal.timeout(siteTestMs), async (registered) => {
+    const { store, scope, site } = registered;
+    const file = (await productOfSite(store, scope, site))?.file;
+    const tested = file ? withDatabase(registered) : registered;
+    const parts = file && upgradePartsOf(file);
+    const { checks } = await wantedChecks(store, scope, site);
+    const facts = site.target?.kind === 'agent' ? undefined : site.target?.facts;
+    const scripts = [
+      ...scriptsIn(parts),
+      ...checks.flatMap(({ id, probe }) =>
+        probe.how === 'command' && !id.startsWith('product/') ? { path: id, text: probe.script } : [],
+      ),
+      ...(facts ? [{ path: '/target/facts', text: facts }] : []),
+    ];
+    return [
+      ...targetTrials(tested, file?.commands !== undefined),
+      ...databaseTrials(tested, parts?.data?.engine),
+      ...addressTrials(tested),
+      ...(scripts.length > 0 ? [{ id: 'syntax', run: () => trySyntax(scripts) }] : []),
+      ...(file && parts ? upgradeTrials(tested, { ...parts, version: 2, product: file.product }) : []),
+      ...(await featureTrials(tested)),
+    ];
+  });
+
+/** Tries only what the plan needs at a site. */
+export const testForPlan =
+  (deps: TestDeps): TestForPlan =>
+  (request, plan, signal) =>
+    test(deps, request, AbortSignal.any([signal, AbortSignal.timeout(siteTestMs)]), (registered) => {
+      const { version, data, release } = plan;
+      const tested = version === 2 ? withDatabase(registered) : registered;
+      return [
+        ...targetTrials(tested, version === 2),
+        ...(data?.engine && tested.site.target?.kind !== 'agent' ? databaseTrials(tested, data.engine) : []),
+        ...upgradeTrials(tested, { ...plan, product: release.product }),
+      ];
+    });

@@ -1,0 +1,73 @@
+import { reasonOf } from '@perennial/connectors/errors';
+import type { ConnectorHost } from '@perennial/connectors/ports';
+import { notSigned, runSiteCheck } from '@perennial/connectors/probe/at-site';
+import type { ProbeResult, SiteCheck } from '@perennial/domain/probe/rules';
+import type { Site } from '@perennial/domain/register/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { TestItem, TestResult } from '@perennial/domain/site-test/rules';
+import { shorten } from '@perennial/domain/text/rules';
+import { english } from '@perennial/messages/message';
+import type { Store } from '../../store.ts';
+
+export type TestDeps = { store: Store; connectors: ConnectorHost; now: () => number };
+
+/** `signal` aborts when the test's time is up. */
+export type Tested = TestDeps & { scope: Scope; site: Site; signal: AbortSignal };
+
+/** One item of a site test, not yet run. */
+export type Trial = { id: string; run: () => Promise<TestResult> | TestResult };
+
+export const passed = (evidence: string): TestResult => ({ outcome: 'passed', evidence });
+export const warned = (evidence: string): TestResult => ({ outcome: 'warning', evidence });
+export const failed = (evidence: string): TestResult => ({ outcome: 'failed', evidence });
+export const notTried = (evidence: string): TestResult => ({ outcome: 'notTried', evidence });
+
+export const byOutcome = ({ outcome, evidence }: ProbeResult): TestResult =>
+  outcome === 'ok' ? passed(evidence) : failed(evidence);
+
+export const unsigned = ({ id }: Site): TestResult => notTried(english('siteTest.unsigned', { site: id }));
+
+/** Runs a check under the same rules as its feature does: a script, or anything through an agent, only if it is signed. */
+export const tryCheck = async (
+  { store, connectors, scope: { tenant }, site, signal }: Tested,
+  check: Pick<SiteCheck, 'id' | 'probe'>,
+  judge: (result: ProbeResult) => TestResult = byOutcome,
+  inputs: readonly string[] = [],
+): Promise<TestResult> => {
+  const signed = () => store.checkSets.signed(tenant, site.id);
+  const result = await runSiteCheck(connectors, { tenant, site, signed }, check, { signal, inputs });
+  return result.evidence === notSigned ? unsigned(site) : judge(result);
+};
+
+/** Returns the results in the order of the items. */
+export const inParallel = async <T, R>(
+  items: readonly T[],
+  max: number,
+  work: (item: T) => Promise<R>,
+): Promise<R[]> => {
+  const results: R[] = [];
+  const queue = items.entries();
+  const drain = async (): Promise<void> => {
+    for (const [i, item] of queue) results[i] = await work(item);
+  };
+  await Promise.all(Array.from({ length: max }, drain));
+  return results;
+};
+
+/** Few enough for a production database. */
+const trialsAtOnce = 4;
+
+export const runTrials = (trials: readonly Trial[], signal: AbortSignal): Promise<TestItem[]> => {
+  const late = notTried(english('siteTest.noTime'));
+  const timeUp = new Promise<TestResult>((resolve) =>
+    signal.addEventListener('abort', () => resolve(late), { once: true }),
+  );
+  return inParallel(trials, trialsAtOnce, async ({ id, run }) => {
+    try {
+      const { outcome, evidence } = signal.aborted ? late : await Promise.race([timeUp, run()]);
+      return { id, outcome, evidence: shorten(evidence, 1_000) };
+    } catch (error) {
+      return { id, ...(signal.aborted ? late : failed(shorten(reasonOf(error), 1_000))) };
+    }
+  });
+};

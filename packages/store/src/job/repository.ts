@@ -1,0 +1,29 @@
+import type { Job, JobKind } from '@perennial/domain/background/rules';
+import type { StoreContext } from '../core/context.ts';
+import { leaseRowsFairly } from '../core/queue.ts';
+import type { Session } from '../core/transaction.ts';
+import { removeJob, scheduleJob, setJobDue } from './write.ts';
+
+export interface JobOutbox {
+  /** Tenants take turns, and each tenant's urgent jobs come first. */
+  lease(now: number, leaseMs: number, limit: number, only?: JobKind): Promise<(Job & { kind: JobKind })[]>;
+  /** Does nothing if the job has finished. Postpone a job before reading its record, so that no change in between is missed. */
+  setDue(kind: JobKind, job: Job, at: number): Promise<void>;
+  /** Queues a one-off job in the caller's transaction. Each job needs a new id: `finish` would drop a second request. */
+  queue(session: Session, kind: JobKind, job: Job): Promise<void>;
+  /** Removes a one-off job. A job that follows a record ends when the record is closed. */
+  finish(kind: JobKind, job: Job): Promise<void>;
+}
+
+export const jobOutbox = ({ rows, transact, now }: StoreContext): JobOutbox => ({
+  async lease(at, leaseMs, limit, only) {
+    const leased = await leaseRowsFairly(rows.jobs, transact, at, leaseMs, limit, {
+      only: only ? { kind: only } : {},
+      firstBy: { priority: 1 },
+    });
+    return leased.map(({ kind, tenant, id }) => ({ kind, tenant, id }));
+  },
+  setDue: (kind, job, at) => setJobDue(rows, kind, job, at),
+  queue: (session, kind, job) => scheduleJob(rows, session, kind, job, now()),
+  finish: (kind, job) => transact((session) => removeJob(rows, session, kind, job)),
+});
