@@ -316,6 +316,29 @@ tests:
         eval_time: 5m
         exp_alerts: []
 
+  - name: PerennialPeriodicTaskFailing fires
+    interval: 1m
+    input_series:
+      - series: 'periodic_tasks_failing{job="perennial-notification"}'
+        values: "1x60"
+    alert_rule_test:
+      - alertname: PerennialPeriodicTaskFailing
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: "A periodic task has failed and has not recovered for 10 minutes."
+              runbook: docs/operate/observability.md#perennialperiodictaskfailing
+  - name: PerennialPeriodicTaskFailing stays quiet
+    interval: 1m
+    input_series:
+      - series: 'periodic_tasks_failing{job="perennial-notification"}'
+        values: "0x60"
+    alert_rule_test:
+      - alertname: PerennialPeriodicTaskFailing
+        eval_time: 15m
+        exp_alerts: []
+
   - name: PerennialNotificationBacklog fires
     interval: 1m
     input_series:

@@ -106,6 +106,16 @@ groups:
           summary: "A workflow start was given up after 10 attempts."
           runbook: docs/operate/observability.md#perennialstartsparked
 
+      - alert: PerennialPeriodicTaskFailing
+        expr: |
+          max(periodic_tasks_failing{job=~"perennial-.+"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A periodic task has failed and has not recovered for 10 minutes."
+          runbook: docs/operate/observability.md#perennialperiodictaskfailing
+
       - alert: PerennialNotificationBacklog
         expr: |
           max by (queue) (notification_backlog_age_seconds{job=~"perennial-.+"}) > 120

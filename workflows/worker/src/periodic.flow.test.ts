@@ -121,9 +121,16 @@ test('every task runs on the real worker, and so does the workflow of each group
 }, 120_000);
 
 test('a failing task stops no other, and the run fails with its name', async () => {
-  const { run, notRun } = await scripted({ remindOfTriage: () => Promise.reject(new Error('broken')) });
+  const script: Partial<PeriodicHandlers> = { remindOfTriage: () => Promise.reject(new Error('broken')) };
+  const { store, run, notRun } = await scripted(script);
   await expect(run()).rejects.toMatchObject({ cause: { message: 'Periodic tasks failed: remindOfTriage' } });
   expect(notRun()).toEqual([]);
+  expect(await store.health.failingTasks()).toBe(1);
+
+  script.remindOfTriage = async () => {};
+  await store.periodic.setDue('remindOfTriage', 0);
+  await run();
+  expect(await store.health.failingTasks()).toBe(0);
 });
 
 test('a hanging task stops no other, is not started twice, and is released when its run is terminated', async () => {

@@ -1,5 +1,8 @@
 /** What operators monitor, across all tenants: the queues of notifications, and when each process last did its work. */
+
+import { periodicTasks } from '@perennial/domain/periodic/rules';
 import type { StoreContext } from '../core/context.ts';
+import { failingKey } from '../periodic/repository.ts';
 
 export type Component = 'intake' | 'worker';
 export type NotificationQueue = 'notices' | 'deliveries';
@@ -10,6 +13,8 @@ export interface HealthRepository {
   idleMs(component: Component): Promise<number>;
   /** Ms for which the oldest due row has waited; 0 if none is due. A row that awaits its retry is not due. */
   overdueMs(queue: NotificationQueue): Promise<number>;
+  /** Periodic tasks whose last run has failed all its attempts. */
+  failingTasks(): Promise<number>;
   /** Dead-lettered rows, counted up to 10,000. */
   parked(queue: NotificationQueue): Promise<number>;
 }
@@ -33,5 +38,10 @@ export const healthRepository = ({ rows, now }: StoreContext): HealthRepository 
       .toArray();
     return oldest ? Math.max(0, now() - oldest.dueAt) : 0;
   },
+  failingTasks: () =>
+    rows.counters.countDocuments({
+      _id: { $in: periodicTasks.map(({ name }) => failingKey(name)) },
+      value: 1,
+    }),
   parked: (queue) => rows[queue].countDocuments({ state: 'parked' }, { limit: 10_000 }),
 });

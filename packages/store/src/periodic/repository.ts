@@ -9,6 +9,8 @@ export interface PeriodicRepository {
   initialize(): Promise<void>;
   dueTimes(): Promise<Map<string, number>>;
   setDue(task: PeriodicTaskName, at: number): Promise<void>;
+  /** Records whether the task's last run has failed all its attempts. */
+  setFailing(task: PeriodicTaskName, isFailing: boolean): Promise<void>;
   /** Returns false if the task is already leased. */
   acquire(task: PeriodicTaskName): Promise<boolean>;
   renew(task: PeriodicTaskName): Promise<void>;
@@ -16,6 +18,7 @@ export interface PeriodicRepository {
 }
 
 const duePrefix = 'periodic-due-';
+export const failingKey = (task: PeriodicTaskName): string => `periodic-failing-${task}`;
 const leaseKey = (task: PeriodicTaskName): string => `periodic-lease-${task}`;
 
 export const periodicRepository = ({ rows, now }: StoreContext): PeriodicRepository => ({
@@ -37,6 +40,13 @@ export const periodicRepository = ({ rows, now }: StoreContext): PeriodicReposit
   },
   async setDue(task, at) {
     await rows.counters.updateOne({ _id: duePrefix + task }, { $set: { value: at } }, { upsert: true });
+  },
+  async setFailing(task, isFailing) {
+    await rows.counters.updateOne(
+      { _id: failingKey(task) },
+      { $set: { value: Number(isFailing) } },
+      { upsert: true },
+    );
   },
   async acquire(task) {
     const _id = leaseKey(task);

@@ -20,7 +20,12 @@ const aDesk = async () => {
       throw new DomainError('store.unavailable', msg('service.unreachable', { service: 'store' }));
     return value;
   };
-  const health = { idleMs: (name) => read(state[name]), overdueMs: () => read(0), parked: () => read(0) };
+  const health = {
+    idleMs: (name) => read(state[name]),
+    overdueMs: () => read(0),
+    parked: () => read(0),
+    failingTasks: () => read(0),
+  };
   const metrics = createMetrics('notification');
   const { hooks, idleMs } = watchDesk(metrics, health, () => state.now);
   hooks.onProgress('notices');

@@ -1,6 +1,6 @@
 /** The metrics of the dispatcher, and the idle times that the dead-man's switch judges. */
 import { noticeChannels } from '@perennial/domain/notice/rules';
-import { createCounter, createGauges, type Metrics } from '@perennial/service-kit/metrics';
+import { createCounter, createGauge, createGauges, type Metrics } from '@perennial/service-kit/metrics';
 import type { HealthRepository } from '@perennial/store/health/repository';
 import type { DispatchDeps } from '../dispatch/dispatch.ts';
 import type { IdleTimes } from './dead-mans-switch.ts';
@@ -17,6 +17,9 @@ export const watchDesk = (metrics: Metrics, health: HealthRepository, now: () =>
     worker: () => health.idleMs('worker'),
     dispatcher: async () => now() - Math.min(progressAt.notices, progressAt.deliveries),
   };
+  createGauge(metrics, 'periodic_tasks_failing', 'Periodic tasks whose last run failed or timed out', () =>
+    health.failingTasks(),
+  );
   createGauges(
     metrics,
     {

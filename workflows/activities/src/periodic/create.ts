@@ -27,8 +27,11 @@ export const periodicActivities = (
   const runIfDue = async (name: PeriodicTaskName, at: number): Promise<void> => {
     const task = (await dueTasks(at)).find((one) => one.name === name);
     if (!task) return;
-    const { client, info, cancelled } = Context.current();
-    const reschedule = () => periodic.setDue(name, nextDueAt(task, Math.max(at, now())));
+    const { client, info, cancelled, cancellationSignal } = Context.current();
+    const reschedule = async (outcome: 'done' | 'failed'): Promise<void> => {
+      await periodic.setFailing(name, outcome === 'failed');
+      await periodic.setDue(name, nextDueAt(task, Math.max(at, now())));
+    };
     try {
       // A Schedule with the group's name is the operator's choice, and decides when the group runs.
       const isOverridden = (await describeSchedule(client, task.group)) !== undefined;
@@ -36,10 +39,12 @@ export const periodicActivities = (
       if (!isOverridden) await Promise.race([handlers[name](), cancelled]);
     } catch (err) {
       logger.warn({ err, task: name }, 'the periodic task failed; will retry');
-      if (info.attempt >= maxAttempts) await reschedule();
+      if (info.attempt >= maxAttempts) await reschedule('failed');
+      // A task that has used up its time limit gets no further attempt.
+      else if (cancellationSignal.aborted) await periodic.setFailing(name, true);
       throw err;
     }
-    await reschedule();
+    await reschedule('done');
   };
 
   return {
