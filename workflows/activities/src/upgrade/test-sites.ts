@@ -4,8 +4,8 @@ import type { PlanFinding } from '@perennial/domain/upgrade/check/facts';
 import { warning } from '@perennial/domain/upgrade/check/find';
 import type { UpgradePlan } from '@perennial/domain/upgrade/plan/rules';
 import type { TestForPlan } from '@perennial/features/background';
-import { inParallel } from '@perennial/features/site-test/worker/trial';
 import { msg } from '@perennial/messages/message';
+import { inParallel } from '@perennial/service-kit/in-parallel';
 import { clip } from '../flow/capped.ts';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 

@@ -7,6 +7,7 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { TestItem, TestResult } from '@perennial/domain/site-test/rules';
 import { shorten } from '@perennial/domain/text/rules';
 import { english } from '@perennial/messages/message';
+import { inParallel } from '@perennial/service-kit/in-parallel';
 import type { Store } from '../../store.ts';
 
 export type TestDeps = { store: Store; connectors: ConnectorHost; now: () => number };
@@ -37,21 +38,6 @@ export const tryCheck = async (
   const signed = () => store.checkSets.signed(tenant, site.id);
   const result = await runSiteCheck(connectors, { tenant, site, signed }, check, { signal, inputs });
   return result.evidence === notSigned ? unsigned(site) : judge(result);
-};
-
-/** Returns the results in the order of the items. */
-export const inParallel = async <T, R>(
-  items: readonly T[],
-  max: number,
-  work: (item: T) => Promise<R>,
-): Promise<R[]> => {
-  const results: R[] = [];
-  const queue = items.entries();
-  const drain = async (): Promise<void> => {
-    for (const [i, item] of queue) results[i] = await work(item);
-  };
-  await Promise.all(Array.from({ length: max }, drain));
-  return results;
 };
 
 /** Few enough for a production database. */
