@@ -31,17 +31,25 @@ test('from plan to closed, with a rehearsal and two approvals; Temporal shows wh
 });
 
 const steps: Step[] = [
-  ...(['probe', 'profile', 'prepareRehearsal', 'verifyTable', 'verifyInvariants', 'endRehearsal'] as const),
-  ...([
-    'startDelta',
-    'applyDelta',
-    'freeze',
-    'barrier',
-    'lastDelta',
-    'verifyTouched',
-    'setSequences',
-  ] as const),
-  ...(['startReverse', 'flip', 'smoke', 'stopDelta', 'closeReverse', 'stopReverse'] as const),
+  'probe',
+  'profile',
+  'prepareRehearsal',
+  'verifyTable',
+  'verifyInvariants',
+  'endRehearsal',
+  'startDelta',
+  'applyDelta',
+  'freeze',
+  'barrier',
+  'lastDelta',
+  'verifyTouched',
+  'setSequences',
+  'startReverse',
+  'flip',
+  'smoke',
+  'stopDelta',
+  'closeReverse',
+  'stopReverse',
 ];
 const inHypercare: readonly Step[] = ['stopDelta', 'closeReverse', 'stopReverse'];
 /** Called in a rehearsal only. */

@@ -10,17 +10,20 @@ export type TicketHappening = Pick<TicketEvent, 'kind' | 'at' | 'data'>;
 
 /** The events, and the fields of their data, that this file reads. The store fetches no others. */
 export const factKinds: TicketEvent['kind'][] = [
-  ...([
-    'opened',
-    'triaged',
-    'releveled',
-    'responded',
-    'message-received',
-    'held',
-    'resumed',
-    'resolved',
-  ] as const),
-  ...(['accepted', 'reopened', 'cancelled', 'closed', 'clock-breached', 'breach-withdrawn'] as const),
+  'opened',
+  'triaged',
+  'releveled',
+  'responded',
+  'message-received',
+  'held',
+  'resumed',
+  'resolved',
+  'accepted',
+  'reopened',
+  'cancelled',
+  'closed',
+  'clock-breached',
+  'breach-withdrawn',
 ];
 export const factData = [
   'channel',

@@ -76,15 +76,18 @@ export const passagesOfRecord = ({
 
 /** Events that change neither a ticket's text nor whether it is solved. */
 const textless: ReadonlySet<string> = new Set<TicketEvent['kind']>([
-  ...(['acknowledged', 'assigned', 'started', 'message-read', 'clock-warning', 'clock-breached'] as const),
-  ...([
-    'breach-withdrawn',
-    'escalated',
-    'escalation-skipped',
-    'terms-changed',
-    'update-due',
-    'archived',
-  ] as const),
+  'acknowledged',
+  'assigned',
+  'started',
+  'message-read',
+  'clock-warning',
+  'clock-breached',
+  'breach-withdrawn',
+  'escalated',
+  'escalation-skipped',
+  'terms-changed',
+  'update-due',
+  'archived',
 ]);
 
 export const changesSearch = ({ kind }: Pick<TicketEvent, 'kind'>): boolean => !textless.has(kind);

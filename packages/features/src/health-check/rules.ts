@@ -5,8 +5,14 @@ import type { Probe } from '@perennial/domain/probe/rules';
 import type { ResourceKind } from '../capacity/rules.ts';
 
 export const itemKinds = [
-  ...(['availability', 'response-time', 'probe', 'table-growth'] as const),
-  ...(['capacity', 'backup-age', 'certificate', 'version-drift'] as const),
+  'availability',
+  'response-time',
+  'probe',
+  'table-growth',
+  'capacity',
+  'backup-age',
+  'certificate',
+  'version-drift',
 ] as const;
 
 export type ChecklistItem = {
@@ -55,8 +61,21 @@ export const outcomes = ['passed', 'failed', 'inconclusive'] as const;
 export type Outcome = (typeof outcomes)[number];
 
 export const itemNotes = [
-  ...(['noMonitoring', 'mostlyUnknown', 'noValue', 'probeFailed', 'baseline', 'noSamples', 'stale'] as const),
-  ...(['collecting', 'noLimit', 'noTrend', 'growing', 'reaches', 'full', 'noBackup', 'noHttps'] as const),
+  'noMonitoring',
+  'mostlyUnknown',
+  'noValue',
+  'probeFailed',
+  'baseline',
+  'noSamples',
+  'stale',
+  'collecting',
+  'noLimit',
+  'noTrend',
+  'growing',
+  'reaches',
+  'full',
+  'noBackup',
+  'noHttps',
   'noVersionPlan',
   'nearlyFull',
   'sinceReset',

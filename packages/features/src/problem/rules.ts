@@ -109,16 +109,19 @@ export type ProblemStep = keyof typeof problemSteps;
 
 /** Each route of a problem, and the kind of step that it is. */
 export const stepNeeds = {
-  ...({
-    accept: 'accept',
-    dismiss: 'dismiss',
-    resolve: 'resolve',
-    close: 'close',
-    reopen: 'reopen',
-  } as const),
-  ...({ 'edit': 'edit', 'link': 'edit', 'note': 'edit', 'known-error': 'edit' } as const),
-  ...({ unlink: 'analyse', cause: 'analyse', action: 'analyse' } as const),
-} satisfies Record<string, ProblemStep>;
+  accept: 'accept',
+  dismiss: 'dismiss',
+  resolve: 'resolve',
+  close: 'close',
+  reopen: 'reopen',
+  'edit': 'edit',
+  'link': 'edit',
+  'note': 'edit',
+  'known-error': 'edit',
+  unlink: 'analyse',
+  cause: 'analyse',
+  action: 'analyse',
+} as const satisfies Record<string, ProblemStep>;
 
 export const mayTake = (step: ProblemStep, state: ProblemState): boolean =>
   problemSteps[step].some((one) => one === state);

@@ -11,7 +11,14 @@ export const pageSize = 500;
 export const pageOf = (number: number): number => Math.floor(number / pageSize);
 
 const columns = [
-  ...(['customer', 'site', 'module', 'group', 'assignee', 'state', 'level', 'sla'] as const),
+  'customer',
+  'site',
+  'module',
+  'group',
+  'assignee',
+  'state',
+  'level',
+  'sla',
   'promises',
   'tags',
   'majorIncident',

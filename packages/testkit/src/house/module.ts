@@ -53,10 +53,14 @@ const namesEnvironment = (node: Node): boolean =>
   /^(node:)?process$/.test(text(node.source) ?? '') &&
   JSON.stringify(node.specifiers).includes('"env"');
 
+const isLiteral = (node: unknown): boolean =>
+  isNode(node) &&
+  (node.type === 'TSAsExpression'
+    ? isLiteral(node.expression)
+    : ['ObjectExpression', 'ArrayExpression'].includes(node.type));
+
 const isLiteralSpread = ({ type, argument }: Node): boolean =>
-  ['SpreadElement', 'JSXSpreadAttribute'].includes(type) &&
-  isNode(argument) &&
-  ['ObjectExpression', 'ArrayExpression'].includes(argument.type);
+  ['SpreadElement', 'JSXSpreadAttribute'].includes(type) && isLiteral(argument);
 
 export const readModule = (source: string, lang: 'ts' | 'tsx'): Module => {
   const found: Module = { imports: [], readsEnvironment: false, spreadsLiteral: false };

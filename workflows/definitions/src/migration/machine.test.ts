@@ -80,10 +80,26 @@ test('tables are copied wave by wave, four at a time', () => {
 
 /** The steps of the happy path, in order of first call. */
 const steps: StepName[] = [
-  ...(['probe', 'profile', 'prepareRehearsal', 'verifyTable', 'verifyInvariants', 'endRehearsal'] as const),
-  ...(['startDelta', 'applyDelta', 'freeze', 'barrier', 'lastDelta', 'verifyTouched'] as const),
-  ...(['setSequences', 'startReverse', 'flip', 'smoke', 'stopDelta', 'applyReverse'] as const),
-  ...(['closeReverse', 'stopReverse'] as const),
+  'probe',
+  'profile',
+  'prepareRehearsal',
+  'verifyTable',
+  'verifyInvariants',
+  'endRehearsal',
+  'startDelta',
+  'applyDelta',
+  'freeze',
+  'barrier',
+  'lastDelta',
+  'verifyTouched',
+  'setSequences',
+  'startReverse',
+  'flip',
+  'smoke',
+  'stopDelta',
+  'applyReverse',
+  'closeReverse',
+  'stopReverse',
 ];
 const bad: Record<string, StepResult | Error> = {
   'failed': {
@@ -143,8 +159,15 @@ test('invariants are looked at anew once later changes are there; what stays bro
 
 const inCutover = cutoverSteps.map((step, index) => [step, index] as const);
 const stepNames: StepName[] = [
-  ...(['freeze', 'barrier', 'lastDelta', 'verifyTouched', 'verifyInvariants'] as const),
-  ...(['setSequences', 'startReverse', 'flip', 'smoke'] as const),
+  'freeze',
+  'barrier',
+  'lastDelta',
+  'verifyTouched',
+  'verifyInvariants',
+  'setSequences',
+  'startReverse',
+  'flip',
+  'smoke',
 ];
 
 test.each(inCutover)(

@@ -6,8 +6,15 @@ import type { StepName } from './keys.ts';
 import { play, type Script } from './testing/play.ts';
 
 const steps: StepName[] = [
-  ...(['applyReverse', 'checkReverse', 'freezeTarget', 'applyReverse', 'verifyReverse'] as const),
-  ...(['unflip', 'unfreeze', 'stopReverse', 'stopDelta'] as const),
+  'applyReverse',
+  'checkReverse',
+  'freezeTarget',
+  'applyReverse',
+  'verifyReverse',
+  'unflip',
+  'unfreeze',
+  'stopReverse',
+  'stopDelta',
 ];
 const called = () => {
   const game = play().through('hypercare');

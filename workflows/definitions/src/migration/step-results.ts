@@ -24,7 +24,10 @@ const rollbackChecks: readonly StepName[] = ['checkReverse', 'verifyReverse'];
  */
 const waivable: readonly StepName[] = [
   'compareAll',
-  ...(['profile', 'verifyTable', 'verifyInvariants', 'verifyTouched'] as const),
+  'profile',
+  'verifyTable',
+  'verifyInvariants',
+  'verifyTouched',
   ...rollbackChecks,
 ];
 

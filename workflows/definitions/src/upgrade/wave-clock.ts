@@ -52,7 +52,9 @@ export const waveDeadlines = (record: UpgradeRecord): WaveDeadline[] => {
     ...(next
       ? [
           {
-            ...({ at: next.at + toleranceMs, kind: 'wave-late-start', wave: next.wave.number } as const),
+            at: next.at + toleranceMs,
+            kind: 'wave-late-start',
+            wave: next.wave.number,
             label: `${next.wave.name} should have begun`,
           },
         ]

@@ -168,7 +168,10 @@ describe('episodes', () => {
   test('a ticket from before episodes were stored is recognised', async () => {
     const { startsAt } = anAlert('');
     const request = {
-      ...({ type: 'alert', channel: 'alert', impact: 'site', urgency: 'critical' } as const),
+      type: 'alert',
+      channel: 'alert',
+      impact: 'site',
+      urgency: 'critical',
       title: 'old',
       description: 'old',
       site: labels.site,

@@ -11,9 +11,23 @@ export type ResultRow = Pick<Figure, 'metric' | 'version' | 'state' | 'skipped'>
   };
 
 const columns = [
-  ...(['site', 'from', 'to', 'metric', 'version', 'unit', 'filters', 'by', 'group', 'state'] as const),
-  ...(['value', 'numerator', 'denominator', 'apart', 'target', 'skipped'] as const),
-] satisfies (keyof ResultRow)[];
+  'site',
+  'from',
+  'to',
+  'metric',
+  'version',
+  'unit',
+  'filters',
+  'by',
+  'group',
+  'state',
+  'value',
+  'numerator',
+  'denominator',
+  'apart',
+  'target',
+  'skipped',
+] as const satisfies (keyof ResultRow)[];
 
 /** One row for each group, or for the total. A figure without groups still gets a row, which says why. */
 export const resultRows = ({ site, from, to, figures }: Results, part: 'total' | 'groups'): ResultRow[] =>

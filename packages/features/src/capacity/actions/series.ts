@@ -74,7 +74,10 @@ const openAlarm = async (
   const request = {
     title: inBothLanguages(capacityMessages, ' / ', (t) => t(`alarm.${state}.title`, words)).slice(0, 200),
     description: inBothLanguages(capacityMessages, '\n\n', (t) => t(`alarm.${state}.text`, words)),
-    ...({ type: 'alert', channel: 'alert', impact: 'user', urgency: 'normal' } as const),
+    type: 'alert' as const,
+    channel: 'alert' as const,
+    impact: 'user' as const,
+    urgency: 'normal' as const,
     ...(state === 'full' &&
       ({
         level: 'P2',

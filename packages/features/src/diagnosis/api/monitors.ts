@@ -19,7 +19,9 @@ export const failingMonitors = async (
   return (await monitorViews(deps, scope, [...sites.values()], relevant))
     .filter(({ state }) => state === 'down' || state === 'degraded')
     .map(({ id, settings, ticket, last }) => ({
-      ...({ source: 'monitor', kind: 'function', result: 'fail' } as const),
+      source: 'monitor',
+      kind: 'function',
+      result: 'fail',
       id,
       evidence: last?.evidence ?? '',
       monitor: {

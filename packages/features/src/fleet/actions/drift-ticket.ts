@@ -45,7 +45,10 @@ export const openDriftTicket = async (
   const { site, planned } = drift;
   const request = {
     ...words(drift),
-    ...({ type: 'alert', impact: 'user', urgency: 'normal', channel: 'alert' } as const),
+    type: 'alert' as const,
+    impact: 'user' as const,
+    urgency: 'normal' as const,
+    channel: 'alert' as const,
     module: await moduleOf(deps.store, scope, site),
     site,
     requester: { name: planned.plan },

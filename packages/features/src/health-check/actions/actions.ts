@@ -60,7 +60,10 @@ export const actOnFinding = async (
     const known = await store.tickets.findByFingerprint(scope, fingerprint);
     if (known) return known.no;
     const ticket = {
-      ...({ type: 'alert', channel: 'alert', impact: 'user', urgency: 'normal' } as const),
+      type: 'alert' as const,
+      channel: 'alert' as const,
+      impact: 'user' as const,
+      urgency: 'normal' as const,
       title: title.slice(0, 200),
       description: finding,
       site,

@@ -52,7 +52,10 @@ export const openFindingTicket = async (
     (await deps.store.tickets.findRequest(scope, key));
   if (known) return known.no;
   const request = {
-    ...({ type: 'alert', impact: 'user', urgency: 'normal', channel: 'alert' } as const),
+    type: 'alert' as const,
+    impact: 'user' as const,
+    urgency: 'normal' as const,
+    channel: 'alert' as const,
     site,
     level,
     levelReason: bilingual((t) => t('level.reason')),

@@ -107,12 +107,10 @@ export const addRegulationRoute: Routes = (app, deps) => {
       const changes: { customer: string; no: string }[] = [];
       for (const [customer, sites] of concerned) {
         const content = {
-          ...({
-            customer,
-            kind: 'configuration',
-            ...change,
-            title: `${title.zh} / ${title.en}`.slice(0, 200),
-          } as const),
+          customer,
+          kind: 'configuration' as const,
+          ...change,
+          title: `${title.zh} / ${title.en}`.slice(0, 200),
           reason: `${id}: ${source}`,
           sites: sites.map((site) => site.id),
           modules: [],

@@ -37,7 +37,10 @@ export const reportIncident = async (
 
   const reason = bilingual((t) => t('incident.reason'));
   const request = {
-    ...({ type: 'incident', impact: 'user', urgency: 'normal', channel: 'api' } as const),
+    type: 'incident' as const,
+    impact: 'user' as const,
+    urgency: 'normal' as const,
+    channel: 'api' as const,
     title,
     description,
     module,

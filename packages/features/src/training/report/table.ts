@@ -50,20 +50,38 @@ export const linesOf = (date: string, standings: Standing[], inEffect: (no: stri
 type Line = ReturnType<typeof linesOf>[number];
 
 const columns = [
-  ...(['date', 'customer', 'person', 'name', 'roles', 'kind', 'title', 'course', 'courseVersion'] as const),
-  ...([
-    'document',
-    'revisionInEffect',
-    'revision',
-    'required',
-    'state',
-    'reason',
-    'dueOn',
-    'doneOn',
-  ] as const),
-  ...(['expiresOn', 'method', 'minutes', 'session', 'trainer', 'score', 'passMark', 'recordedOn'] as const),
-  ...(['confirmedAt', 'effect', 'effectBy', 'effectOn', 'hash', 'record'] as const),
-] satisfies (keyof Line)[];
+  'date',
+  'customer',
+  'person',
+  'name',
+  'roles',
+  'kind',
+  'title',
+  'course',
+  'courseVersion',
+  'document',
+  'revisionInEffect',
+  'revision',
+  'required',
+  'state',
+  'reason',
+  'dueOn',
+  'doneOn',
+  'expiresOn',
+  'method',
+  'minutes',
+  'session',
+  'trainer',
+  'score',
+  'passMark',
+  'recordedOn',
+  'confirmedAt',
+  'effect',
+  'effectBy',
+  'effectOn',
+  'hash',
+  'record',
+] as const satisfies (keyof Line)[];
 
 /** The headings, then the lines, in the reader's language. */
 export const tableOf = (lines: Line[], lang: Locale): (string | number)[][] => {

@@ -26,8 +26,13 @@ export const passed: StepResult = { verdict: 'passed', findings: [] };
 const caughtUp: StepResult = { ...passed, counts: { applied: 1, lagMs: 5, caughtUp: 1 } };
 
 const rounds: readonly Step[] = [
-  ...(['startDelta', 'applyDelta', 'lastDelta', 'stopDelta'] as const),
-  ...(['applyReverse', 'closeReverse', 'returnWrites'] as const),
+  'startDelta',
+  'applyDelta',
+  'lastDelta',
+  'stopDelta',
+  'applyReverse',
+  'closeReverse',
+  'returnWrites',
 ];
 
 export const twoTables: Tables = [

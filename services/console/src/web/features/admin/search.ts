@@ -2,19 +2,24 @@
 import { textIn } from '../../parts/search.ts';
 
 export const adminTabs = [
-  ...(['people', 'groups', 'rotas', 'calendars', 'customers', 'sites', 'modules', 'interfaces'] as const),
-  ...([
-    'channels',
-    'import',
-    'keys',
-    'secrets',
-    'webhooks',
-    'deliveries',
-    'synonyms',
-    'audit',
-    'system',
-    'start',
-  ] as const),
+  'people',
+  'groups',
+  'rotas',
+  'calendars',
+  'customers',
+  'sites',
+  'modules',
+  'interfaces',
+  'channels',
+  'import',
+  'keys',
+  'secrets',
+  'webhooks',
+  'deliveries',
+  'synonyms',
+  'audit',
+  'system',
+  'start',
 ] as const;
 export type AdminTab = (typeof adminTabs)[number];
 

@@ -6,8 +6,18 @@ import type { ComponentType } from 'react';
 
 /** In the order in which they are shown. */
 export const tabNames = [
-  ...(['status', 'monitors', 'availability', 'interfaces', 'healthChecks', 'capacity'] as const),
-  ...(['backups', 'drills', 'reviews', 'advisories', 'customizations', 'assessments'] as const),
+  'status',
+  'monitors',
+  'availability',
+  'interfaces',
+  'healthChecks',
+  'capacity',
+  'backups',
+  'drills',
+  'reviews',
+  'advisories',
+  'customizations',
+  'assessments',
 ] as const;
 export type TabName = (typeof tabNames)[number];
 

@@ -11,7 +11,8 @@ test('of sites that have moved, or are held up, their waves are read again; of a
     attempt: 1,
     blockers: [],
     done: 0,
-    ...({ state: 'running', stage: 'pre-flight' } as const),
+    state: 'running',
+    stage: 'pre-flight',
   });
   const before = { atWork: [at('a', 1), at('b', 1), at('c', 2)] };
   expect(movedSince(before, before)).toEqual([]);

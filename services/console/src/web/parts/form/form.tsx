@@ -74,13 +74,11 @@ export const Refusal = ({ error, elsewhere = problemOf(error)?.errors ?? [] }: R
 };
 
 const stuck = {
-  ...({
-    pos: 'sticky',
-    bottom: 0,
-    py: 'sm',
-    bg: 'var(--mantine-color-body)',
-    'data-sticky-footer': true,
-  } as const),
+  pos: 'sticky' as const,
+  bottom: 0,
+  py: 'sm' as const,
+  bg: 'var(--mantine-color-body)' as const,
+  'data-sticky-footer': true,
   style: { zIndex: 3, borderTop: '1px solid var(--hairline)' },
 };
 
