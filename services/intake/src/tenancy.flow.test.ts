@@ -2,30 +2,14 @@
 
 import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
-import { accountTenancyRows } from '@perennial/features/testing/account-rows';
+import { widgetRoutes } from '@perennial/features/field-work/testing/access-cases';
+import { featureTenancyRows } from '@perennial/features/testing/access-cases';
 import { type Acme, seedAcme } from '@perennial/features/testing/acme';
-import { annualReviewTenancyRows } from '@perennial/features/testing/annual-review-rows';
-import { articleTenancyRows } from '@perennial/features/testing/article-rows';
-import { assistTenancyRows, widgetRoutes } from '@perennial/features/testing/assist-rows';
-import { biTenancyRows } from '@perennial/features/testing/bi-rows';
-import { checkSetTenancyRows } from '@perennial/features/testing/check-set-rows';
-import { contractYearTenancyRows } from '@perennial/features/testing/contract-year-rows';
 import { notice2027, officeYaml } from '@perennial/features/testing/files';
-import { fleetRows } from '@perennial/features/testing/fleet-rows';
-import { healthCheckTenancyRows } from '@perennial/features/testing/health-check-rows';
-import { inboundTenancyRows } from '@perennial/features/testing/inbound-rows';
-import { mailTenancyRows } from '@perennial/features/testing/mail-rows';
-import { migrationRows, type TenancyRow as Row } from '@perennial/features/testing/migration-rows';
-import { monitorTenancyRows } from '@perennial/features/testing/monitor-rows';
-import { productTenancyRows } from '@perennial/features/testing/product-rows';
-import { protectionTenancyRows } from '@perennial/features/testing/protection-rows';
-import { recordTenancyRows } from '@perennial/features/testing/record-rows';
-import { searchRows } from '@perennial/features/testing/search-rows';
+import type { TenancyRow as Row } from '@perennial/features/testing/tenancy-row';
 import { aBody } from '@perennial/features/testing/tenant';
-import { surveyLinkRoutes, trainingTenancyRows } from '@perennial/features/testing/training-rows';
-import { upgradeRows } from '@perennial/features/testing/upgrade-rows';
-import { workspaceRows } from '@perennial/features/testing/workspace-rows';
 import { type Caller, openWorld, type World } from '@perennial/features/testing/world';
+import { surveyLinkRoutes } from '@perennial/features/training/testing/access-cases';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const secretWord = 'only-for-acme';
@@ -111,27 +95,8 @@ const approvalRows: Row[] = ['challenge', 'sign', 'break-glass', 'review', 'dele
 
 const table: Row[] = [
   ...commandRows,
-  ...workspaceRows,
   ...approvalRows,
-  ...migrationRows,
-  ...fleetRows,
-  ...articleTenancyRows,
-  ...contractYearTenancyRows,
-  ...annualReviewTenancyRows,
-  ...accountTenancyRows,
-  ...healthCheckTenancyRows,
-  ...biTenancyRows,
-  ...searchRows,
-  ...checkSetTenancyRows,
-  ...protectionTenancyRows,
-  ...trainingTenancyRows,
-  ...monitorTenancyRows,
-  ...productTenancyRows,
-  ...mailTenancyRows,
-  ...inboundTenancyRows,
-  ...assistTenancyRows,
-  ...recordTenancyRows,
-  ...upgradeRows,
+  ...featureTenancyRows,
   ...staffRows,
   {
     route: 'POST /v1/approvals',

@@ -40,3 +40,8 @@ export const decimal = (text: string): number => {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
   throw new InvalidArgumentError(t('option.number'));
 };
+
+export const yesNo = (text: string): boolean => {
+  if (text === 'yes' || text === 'no') return text === 'yes';
+  throw new InvalidArgumentError(t('option.yesOrNo'));
+};

@@ -195,6 +195,10 @@ const platform = {
 
 export type Procedure = keyof typeof platform | keyof typeof permissions;
 
-export const mayCall: Record<Procedure, readonly Role[]> = { ...platform, ...permissions };
+/** A module that declares a permission of the platform is a compile error. */
+export const mayCall: Record<Procedure, readonly Role[]> = {
+  ...platform,
+  ...(permissions satisfies object & { [Taken in keyof typeof platform]?: never }),
+};
 
 export const procedures = Object.keys(mayCall) as Procedure[];

@@ -139,3 +139,6 @@ export const recordLayouts = {
   "trainingSessions": {"name":"training-session","prefix":"TS-","indexes":["course","state","customer"],"sortBy":"startsAt"},
   "assignments": {"name":"assignment","indexes":["person","item","customer"]},
 } as const;
+
+export const recordSubjects = {
+} as const;

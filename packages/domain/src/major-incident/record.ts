@@ -16,5 +16,6 @@ export const majorIncident = defineRecord({
   closedStates: ['resolved'],
   permissions: { read: 'major-incident.read', write: 'major-incident.write' },
   unique: ['title'],
+  listed: false,
   labels: { en, 'zh-CN': zhCN },
 });

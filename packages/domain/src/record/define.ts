@@ -4,6 +4,8 @@
  */
 import type { Locale } from '@perennial/messages/translate';
 import type { Procedure } from '../access/rules.ts';
+import type { PolicyId } from '../approval/rules.ts';
+import type { Task } from './task.ts';
 
 export type Field = {
   optional?: true;
@@ -14,7 +16,8 @@ export type Field = {
 } /** `bilingual` is `{ zh, en }`. The generated forms and CLI options cannot enter one. */ & (
   | { kind: 'text' | 'bilingual'; max: number }
   | { kind: 'choice'; values: readonly string[] }
-  | { kind: 'date' | 'person' }
+  | { kind: 'number'; min: number; max: number; whole?: true }
+  | { kind: 'date' | 'person' | 'boolean' }
   /** Decides which customer may see the record. */
   | { kind: 'customer' | 'contract'; editable?: never }
 );
@@ -45,6 +48,8 @@ export type RecordType<R extends StoredRecord = StoredRecord> = {
   newestFirst?: true;
   /** A list without `limit` returns every record, not the first 50. Only for routes that were released that way. */
   unpaged?: true;
+  /** Whether the console's Records page lists it. `defineRecord` makes this true by default. */
+  listed?: boolean;
   /** Where a record that belongs to several customers names them. Default: `customer`. */
   customerPath?: string;
   /** Creating a record that equals an open one in these fields returns that one, which makes a retry safe. */
@@ -53,6 +58,8 @@ export type RecordType<R extends StoredRecord = StoredRecord> = {
   isOpen(record: R): boolean;
   /** The time that it is about. An auditor reads it only if that overlaps their grant. */
   spanOf?(record: R): { from: number; to: number };
+  /** What the record is waiting for. */
+  tasks?(record: R): Task[];
   /** Puts its open records on a leaver's handover list. */
   ownership?: Ownership<R>;
   /** By default, an erasure replaces the person's details in every text of the record. */
@@ -69,7 +76,8 @@ export type Erasure<R> = {
 };
 
 export type Ownership<R> = {
-  owners(record: R): (string | undefined)[];
+  /** Default: the owners of its tasks. */
+  owners?(record: R): (string | undefined)[];
   /** Absent if the owners follow from other data, as those of obligations follow from the contract. */
   reassigned?(record: R, to: string, from: string): R;
 };
@@ -88,6 +96,17 @@ export type StandardRecord<State extends string = string> = StoredRecord & {
   closedAt?: number;
   outcome?: string;
   remindedAt?: number;
+  /** The last request for a signature. `rev` tells repeated submissions of the same content apart. */
+  submission?: { by: { id: string; name: string }; rev: number; approval?: string };
+};
+
+/** A record in the state `waitsIn` is locked, and its fields are put up for signature. Only the decision moves it on. */
+export type RecordSignature<State extends string = string> = {
+  policy: PolicyId;
+  waitsIn: State;
+  /** Final, and one of `closedStates`. */
+  approved: State;
+  rejected: State;
 };
 
 type Lifecycle<State extends string, Name extends string> = {
@@ -97,16 +116,19 @@ type Lifecycle<State extends string, Name extends string> = {
   closedStates: readonly NoInfer<State>[];
   /** While the record is open after its `due` date, its `owner` gets a weekly reminder. */
   reminder?: { due: Name; owner: Name };
+  signature?: RecordSignature<NoInfer<State>>;
 };
 
 /** A numbered record with states. It also gets the routes, commands and forms that create and update it. */
 export type StandardType<R extends StandardRecord = StandardRecord> = RecordType<R> &
   Lifecycle<string, string>;
 
+type NotText = { bilingual: { zh: string; en: string }; number: number; boolean: boolean };
+
 type ValueOf<F extends Field> = F extends { values: readonly (infer Value)[] }
   ? Value
-  : F['kind'] extends 'bilingual'
-    ? { zh: string; en: string }
+  : F['kind'] extends keyof NotText
+    ? NotText[F['kind']]
     : string;
 
 type Values<F extends Fields> = {
@@ -125,11 +147,14 @@ type Definition<
   F extends Fields,
   State extends string,
   Name extends string = NoInfer<keyof F & string>,
-> = Pick<RecordType, 'name' | 'path' | 'permissions' | 'unpaged'> &
+> = Pick<RecordType, 'name' | 'path' | 'permissions' | 'unpaged' | 'listed'> &
   Lifecycle<State, Name> & {
     fields: F;
     title: Name;
-    indexes?: readonly Name[];
+    /** Lists are filtered by text, so no number or boolean. */
+    indexes?: readonly NoInfer<
+      { [K in keyof F & string]: F[K]['kind'] extends keyof NotText ? never : K }[keyof F & string]
+    >[];
     sortBy?: Name;
     /** Default: all fields. */
     unique?: readonly Name[];
@@ -153,12 +178,25 @@ const byPersonFields = <R extends object>(fields: Fields): Ownership<R> => {
 export const defineRecord = <const F extends Fields, const State extends string>(
   definition: Definition<F, State>,
 ): StandardType<StandardRecord<State> & Values<F>> => ({
+  listed: true,
   unique: Object.keys(definition.fields),
   ownership: byPersonFields(definition.fields),
+  erasure: definition.signature && { signedIn: [definition.signature.approved] },
   ...definition,
   idField: 'no',
   isOpen: ({ state }) => !definition.closedStates.includes(state),
+  tasks(record) {
+    const { reminder, closedStates, signature } = definition;
+    if (!reminder || closedStates.includes(record.state) || record.state === signature?.waitsIn) return [];
+    const [owner, dueOn] = [reminder.owner, reminder.due].map((name) => fieldValue(record, name)?.toString());
+    return [{ action: 'complete', owner, dueOn }];
+  },
 });
+
+export const ownersOf = <R extends StoredRecord>(
+  { ownership, tasks }: RecordType<R>,
+  record: R,
+): (string | undefined)[] => ownership?.owners?.(record) ?? tasks?.(record).map(({ owner }) => owner) ?? [];
 
 export const isStandard = (type: RecordType): type is StandardType => 'transitions' in type;
 
@@ -176,6 +214,7 @@ export const labelOf = ({ labels }: RecordType, locale: Locale, key: string): st
 export const textOf = (type: RecordType, record: object, field: string, locale: Locale): string => {
   const value = fieldValue(record, field);
   if (value === undefined) return '';
+  if (typeof value === 'boolean') return value ? '✓' : '✗';
   if (typeof value === 'object' && value !== null)
     return String(fieldValue(value, locale === 'en' ? 'en' : 'zh'));
   return field === 'state' || type.fields[field]?.kind === 'choice'

@@ -19,6 +19,10 @@ const schemaOf = (field: Field): z.ZodType => {
       return closed({ zh: text(field.max), en: text(field.max) });
     case 'choice':
       return z.enum(field.values);
+    case 'number':
+      return (field.whole ? z.int() : z.number()).min(field.min).max(field.max);
+    case 'boolean':
+      return z.boolean();
     case 'date':
       return date;
     default:

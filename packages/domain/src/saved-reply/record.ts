@@ -16,5 +16,6 @@ export const savedReply = defineRecord({
   closedStates: ['retired'],
   permissions: { read: 'saved-reply.read', write: 'saved-reply.write' },
   sortBy: 'title',
+  listed: false,
   labels: { en, 'zh-CN': zhCN },
 });

@@ -51,6 +51,10 @@ export const patchStatus: RecordType<PatchStatus> = {
   name: 'patch-status',
   path: 'patch-statuses',
   labels: labelsOf('patchStatus', en, zhCN),
+  tasks: ({ exposures }) =>
+    exposures
+      .filter(({ closedAt }) => closedAt === undefined)
+      .map(({ dueAt }) => ({ action: 'patch', dueAt })),
 };
 
 export const records = { advisories: advisory, patchStatuses: patchStatus };

@@ -1,10 +1,10 @@
 import { personRow } from '@perennial/domain/register/schema';
 import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { png } from '../testing/article-rows.ts';
 import { aBody } from '../testing/tenant.ts';
 import { morning, openWorld, type World } from '../testing/world.ts';
 import { remindOfArticles } from './actions/notify.ts';
+import { png } from './testing/access-cases.ts';
 
 let world: World;
 beforeAll(async () => {

@@ -2,7 +2,7 @@ import type { RecordType } from '@perennial/domain/record/define';
 import { labelsOf } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
-import { type Assessment, assessmentStates } from './rules.ts';
+import { type Assessment, assessmentStates, decisionOn } from './rules.ts';
 
 export const assessment: RecordType<Assessment> = {
   name: 'assessment',
@@ -23,6 +23,11 @@ export const assessment: RecordType<Assessment> = {
     state === 'awaitingSignature' ||
     decisions.some(({ verdict, action }) => verdict === 'accepted' && action === undefined),
   erasure: { signedIn: ['delivered'] },
+  tasks({ state, assessor, findings, decisions }) {
+    if (state === 'draft') return [{ action: 'write', owner: assessor }];
+    const isUndecided = state === 'delivered' && findings.some((_, i) => !decisionOn(decisions, i + 1));
+    return isUndecided ? [{ action: 'decide', permission: 'assessment.decide' }] : [];
+  },
 };
 
 export const records = { assessments: assessment };

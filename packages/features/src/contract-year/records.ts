@@ -14,8 +14,14 @@ export const contractYear: RecordType<ContractYear> = {
   indexes: ['contract'],
   sortBy: 'id',
   labels: { en, 'zh-CN': zhCN },
-  ownership: { owners: ({ obligations }) => obligations.filter(isPending).map(({ owner }) => owner) },
+  ownership: {},
   isOpen: ({ closedAt }) => closedAt === undefined,
+  tasks: ({ obligations }) =>
+    obligations.filter(isPending).map(({ kind, owner, dueOn }) => ({
+      action: kind,
+      owner,
+      dueOn,
+    })),
 };
 
 export const records = { contractYears: contractYear };

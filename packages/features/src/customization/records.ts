@@ -17,6 +17,11 @@ export const customization: RecordType<Customization> = {
   unique: ['site', 'title', 'description'],
   newestFirst: true,
   isOpen: ({ state }) => state !== 'accepted' && state !== 'withdrawn',
+  tasks({ state, estimate }) {
+    if (state === 'requested') return [{ action: 'estimate' }];
+    if (state !== 'approved' || !estimate) return [];
+    return [{ action: 'deliver', owner: estimate.by.id, dueOn: estimate.dueOn }];
+  },
 };
 
 export const records = { customizations: customization };

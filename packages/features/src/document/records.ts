@@ -2,7 +2,7 @@ import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/recor
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { ControlledDocument } from './rules.ts';
-import { latestOf } from './rules.ts';
+import { effectiveOf, latestOf } from './rules.ts';
 
 export const controlledDocument: RecordType<ControlledDocument> = {
   name: 'document',
@@ -17,6 +17,11 @@ export const controlledDocument: RecordType<ControlledDocument> = {
   // Also when it is withdrawn: the background job still has to end its assignments.
   ownership: byOwnerField,
   isOpen: (document) => document.revisions.length > 1 || latestOf(document).state !== 'discarded',
+  tasks(document) {
+    const { owner, reviewOn } = document;
+    if (latestOf(document).state === 'draft') return [{ action: 'submit', owner }];
+    return reviewOn && effectiveOf(document) ? [{ action: 'review', owner, dueOn: reviewOn }] : [];
+  },
 };
 
 export const records = { documents: controlledDocument };

@@ -30,6 +30,11 @@ export const visit: RecordType<Visit> = {
     reassigned: (old, engineer) => ({ ...old, engineer }),
   },
   erasure: { signedIn: ['signed'] },
+  tasks({ state, engineer: owner, plannedAt }) {
+    if (state === 'dispatched') return [{ action: 'check-in', owner, dueAt: plannedAt }];
+    if (state === 'on-site' || state === 'disputed') return [{ action: 'report', owner }];
+    return state === 'reported' ? [{ action: 'sign', permission: 'field-work.confirm' }] : [];
+  },
 };
 
 export const remoteSession: RecordType<RemoteSession> = {
@@ -38,6 +43,11 @@ export const remoteSession: RecordType<RemoteSession> = {
     owners: ({ state, engineer }) => (state === 'requested' || state === 'consented' ? [engineer] : []),
     // The consent was for another engineer.
     reassigned: ({ consent: _, ...old }, engineer) => ({ ...old, engineer, state: 'requested' }),
+  },
+  tasks({ state, engineer: owner }) {
+    if (state === 'requested') return [{ action: 'consent', permission: 'field-work.confirm' }];
+    if (state === 'consented') return [{ action: 'start', owner }];
+    return state === 'active' || state === 'stopped' ? [{ action: 'end', owner }] : [];
   },
 };
 

@@ -20,6 +20,10 @@ export const problem: RecordType<Problem> = {
   ownership: byOwnerField,
   spanOf: ({ openedAt }) => ({ from: openedAt, to: openedAt + 1 }),
   isOpen: ({ state }) => state !== 'closed' && state !== 'dismissed',
+  tasks({ state, owner }) {
+    if (state === 'proposed') return [{ action: 'accept', owner }];
+    return state === 'investigating' ? [{ action: 'resolve', owner }] : [];
+  },
 };
 
 export const records = { problems: problem };

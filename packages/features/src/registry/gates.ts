@@ -5,6 +5,7 @@ import { gates as customizationGates } from '../customization/gates.ts';
 import { gates as documentGates } from '../document/gates.ts';
 import { gates as drillGates } from '../drill/gates.ts';
 import { gates as healthCheckGates } from '../health-check/gates.ts';
+import { gates as recordGates } from '../record/gates.ts';
 import { gates as securityReviewGates } from '../security-review/gates.ts';
 import { gates as statementGates } from '../statement/gates.ts';
 
@@ -15,6 +16,7 @@ export const gates = {
   ...documentGates,
   ...drillGates,
   ...healthCheckGates,
+  ...recordGates,
   ...securityReviewGates,
   ...statementGates,
 };

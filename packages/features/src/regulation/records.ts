@@ -1,4 +1,5 @@
 import type { RecordType } from '@perennial/domain/record/define';
+import { startOfDay } from '@perennial/domain/time/china';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Regulation } from './rules.ts';
@@ -17,16 +18,20 @@ export const regulation: RecordType<Regulation> = {
   permissions: { read: 'change.read', write: 'change.write' },
   sortBy: 'effectiveOn',
   unpaged: true,
+  listed: true,
   customerPath: 'changes.customer',
   labels: { en, 'zh-CN': zhCN },
   ownership: {
-    owners: ({ documents }) => documents.filter(({ done }) => !done).map(({ owner }) => owner),
     reassigned: (old, owner, from) => ({
       ...old,
       documents: old.documents.map((one) => (one.owner === from && !one.done ? { ...one, owner } : one)),
     }),
   },
   isOpen: ({ completedAt }) => completedAt === undefined,
+  tasks: ({ documents, effectiveOn }) =>
+    documents
+      .filter(({ done }) => !done)
+      .map(({ owner }) => ({ action: 'update-document', owner, dueAt: startOfDay(effectiveOn) })),
 };
 
 export const records = { regulations: regulation };

@@ -81,6 +81,8 @@ export const securityReview: RecordType<SecurityReview> = {
   isOpen: ({ state }) =>
     state === 'running' || state === 'awaitingDecisions' || state === 'awaitingSignature',
   erasure: { signedIn: ['signed'] },
+  tasks: ({ state }) =>
+    state === 'awaitingDecisions' ? [{ action: 'decide', permission: 'site-security.decide' }] : [],
 };
 
 export const records = { securityPolicies: securityPolicy, securityReviews: securityReview };

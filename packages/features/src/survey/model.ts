@@ -1,24 +1,21 @@
-/** What the API accepts for surveys. */
+/** Surveys and their plans, and what the API accepts for them. */
 
 import { distinct } from '@perennial/domain/distribution/schema';
 import { closed } from '@perennial/domain/input/closed';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
+import type { SurveyInvitation, SurveyKind } from './rules.ts';
 import { maxComment, maxRecipients, surveyIntervals, surveyKinds } from './rules.ts';
 
-const settings = z
-  .object({
-    people: distinct(registerId, maxRecipients).describe('Default: all of the customer’s people'),
-    openDays: z.int().min(2).max(60).describe('Default: 14'),
-    lowScore: z
-      .int()
-      .min(1)
-      .max(4)
-      .describe('An overall score of this or less opens a follow-up. Default: 2'),
-    owner: registerId.describe('Who follows up. Default: the caller'),
-  })
-  .partial().shape;
+export const surveySettings = z.object({
+  people: distinct(registerId, maxRecipients).describe('Default: all of the customer’s people'),
+  openDays: z.int().min(2).max(60).describe('Default: 14'),
+  lowScore: z.int().min(1).max(4).describe('An overall score of this or less opens a follow-up. Default: 2'),
+  owner: registerId.describe('Who follows up. Default: the caller'),
+});
+
+const settings = surveySettings.partial().shape;
 
 export const newSurvey = closed({
   contract: z.string().min(1).max(100),
@@ -42,3 +39,40 @@ export const answerBody = closed({
   }),
   comment: z.string().trim().max(maxComment).optional(),
 });
+
+export type SurveySettings = z.output<typeof surveySettings>;
+
+export const surveyDefaults = { people: [], openDays: 14, lowScore: 2 } satisfies Partial<SurveySettings>;
+
+export type SurveyPlan = SurveySettings & {
+  tenant: string;
+  /** The contract's. */
+  id: string;
+  customer: string;
+  every: (typeof surveyIntervals)[number];
+  annual: boolean;
+  /** Surveys that were due before this instant are not sent. */
+  since: number;
+  openedAt: number;
+  rev: number;
+};
+
+export type Survey = Pick<SurveySettings, 'lowScore' | 'owner'> & {
+  tenant: string;
+  /** Such as `SV-1001`. */
+  no: string;
+  customer: string;
+  contract: string;
+  kind: SurveyKind;
+  invitations: SurveyInvitation[];
+  closesAt: number;
+  sentAt?: number | undefined;
+  remindedAt?: number | undefined;
+  /** Set once it has expired and its follow-ups are open. */
+  closed?: true;
+  openedAt: number;
+  rev: number;
+};
+
+export const needsFollowUp = ({ lowScore }: Survey, { answer, followUp }: SurveyInvitation): boolean =>
+  answer !== undefined && answer.scores.overall <= lowScore && followUp === undefined;

@@ -1,7 +1,7 @@
 import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
-import type { Survey, SurveyPlan } from './rules.ts';
+import type { Survey, SurveyPlan } from './model.ts';
 
 const permissions = { read: 'survey.read', write: 'survey.write' } as const;
 
@@ -29,6 +29,10 @@ export const survey: RecordType<Survey> = {
   ownership: byOwnerField,
   isOpen: ({ closed }) => !closed,
   erasure: { without: withoutPerson },
+  tasks: ({ closed, invitations, closesAt }) =>
+    invitations
+      .filter(({ answer }) => !closed && !answer)
+      .map(({ person }) => ({ action: 'answer', owner: person, dueAt: closesAt })),
 };
 
 export const surveyPlan: RecordType<SurveyPlan> = {

@@ -5,23 +5,16 @@ import { aNotice } from '@perennial/domain/change-notice/testing/a-notice';
 import { aRelease } from '@perennial/domain/release/testing/a-release';
 import { aMigration, aPlan } from '@perennial/testkit/flow/a-migration';
 import { anApproval } from '@perennial/testkit/flow/an-approval';
-import { anAnnualReview } from './annual-review-rows.ts';
-import { seedArticle } from './article-rows.ts';
-import { seedAssist } from './assist-rows.ts';
-import { seedDashboards } from './bi-rows.ts';
+import { seedArticle } from '../article/testing/access-cases.ts';
+import { seedCheckSet } from '../check-set/testing/access-cases.ts';
+import { seedInbound } from '../inbound/testing/access-cases.ts';
+import { seedMonitor } from '../monitor/testing/access-cases.ts';
+import { seedProduct } from '../product/testing/access-cases.ts';
+import { seedFeatures } from './access-cases.ts';
 import { noteBreach } from './breach.ts';
-import { seedCheckSet } from './check-set-rows.ts';
-import { seedContractYear } from './contract-year-rows.ts';
 import { contractYaml, officeYaml } from './files.ts';
-import { seedHealthChecks } from './health-check-rows.ts';
-import { seedInbound } from './inbound-rows.ts';
-import { seedMonitor } from './monitor-rows.ts';
 import { openUpgrade } from './open-upgrade.ts';
-import { seedProduct } from './product-rows.ts';
-import { seedProtection } from './protection-rows.ts';
-import { seedRecords } from './record-rows.ts';
 import { aBody, aContract } from './tenant.ts';
-import { seedTraining } from './training-rows.ts';
 import { morning, type World } from './world.ts';
 
 export type Acme = {
@@ -170,15 +163,6 @@ export const seedAcme = async (world: World, word: string): Promise<Acme> => {
     checkSet: await seedCheckSet(world, word),
     inbound: await seedInbound(world, word),
     article: await seedArticle(world, word),
-    records: {
-      ...(await seedProtection(world, word)),
-      ...(await seedTraining(world, word)),
-      ...(await seedRecords(world, word)),
-      '/v1/annual-reviews/:no': (await anAnnualReview(world, 'acme-secret', { remark: word })).no,
-      ...(await seedContractYear(world, ticket.json.no, word)),
-      ...(await seedHealthChecks(world, word)),
-      ...(await seedDashboards(world, word)),
-      ...(await seedAssist(world, ticket.json.no, word)),
-    },
+    records: await seedFeatures(world, word, ticket.json.no),
   };
 };

@@ -33,7 +33,6 @@ export const trainingSession: RecordType<TrainingSession> = {
   unique: ['request'],
   labels: labelsOf('training-session', en, zhCN),
   ownership: {
-    owners: ({ state, trainer }) => (state === 'planned' ? [trainer] : []),
     // The next sequence number sends the invitations again. Nobody assesses themselves.
     reassigned: (old, trainer) => ({
       ...old,
@@ -44,6 +43,8 @@ export const trainingSession: RecordType<TrainingSession> = {
   },
   isOpen: ({ state, sequence, invited }) =>
     state === 'planned' || (state === 'cancelled' && invited?.sequence !== sequence),
+  tasks: ({ state, trainer, startsAt }) =>
+    state === 'planned' ? [{ action: 'teach', owner: trainer, dueAt: startsAt }] : [],
 };
 
 export const assignment: RecordType<Assignment> = {

@@ -208,6 +208,23 @@ test('ended between any two pages it goes on and ends the same', async () => {
   await verified();
 });
 
+test('an erasure that format 6 left among the record types skips none of them', async () => {
+  await confirmed();
+  await take(3);
+  await client
+    .db()
+    .collection('erasures')
+    .updateMany({}, { $set: { step: 'surveys' } });
+  await client
+    .db()
+    .collection('storeInfo')
+    .updateMany({}, { $set: { format: 6 } });
+  await store.ensureIndexes();
+  clock.now += leaseMs + 1;
+  await take();
+  expect(await left()).toEqual(['challenges', 'migrationReports', 'signatures']);
+});
+
 test('ended before any write of a page, nothing of that page stands, and the end is the same', async () => {
   await confirmed();
   const rows = collectionsOf(client.db());

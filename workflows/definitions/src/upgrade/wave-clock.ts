@@ -53,7 +53,7 @@ export const waveDeadlines = (record: UpgradeRecord): WaveDeadline[] => {
       ? [
           {
             at: next.at + toleranceMs,
-            kind: 'wave-late-start',
+            kind: 'wave-late-start' as const,
             wave: next.wave.number,
             label: `${next.wave.name} should have begun`,
           },

@@ -4,6 +4,7 @@ import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
 import { type Page, request } from '@perennial/cli-kit/http/api';
 import { locale, t } from '@perennial/cli-kit/language';
 import { choice, pagedCommand } from '@perennial/cli-kit/options/common';
+import { decimal, yesNo } from '@perennial/cli-kit/options/parse';
 import { fit } from '@perennial/cli-kit/output/fit';
 import { formatTime } from '@perennial/cli-kit/output/format';
 import { grid, heading } from '@perennial/cli-kit/output/table';
@@ -11,7 +12,14 @@ import { labelOf, type StandardType, statesOf, textOf } from '@perennial/domain/
 import { oneLine } from '@perennial/domain/text/rules';
 import { standardTypes } from '@perennial/features/record-types';
 
-type Shown = { no: string; state: string; overdue?: boolean; openedAt: string; outcome?: string };
+type Shown = {
+  no: string;
+  state: string;
+  overdue?: boolean;
+  openedAt: string;
+  outcome?: string;
+  approval?: string;
+};
 
 const fieldLabel = (type: StandardType, name: string): string => labelOf(type, locale(), `field.${name}`);
 
@@ -42,6 +50,7 @@ const sheetOf = (type: StandardType, record: Shown): string => {
     [heading('state'), stateOf(type, record)],
     ...Object.keys(type.fields).map((name) => [fieldLabel(type, name), textOf(type, record, name, locale())]),
     [heading('opened'), formatTime(record.openedAt)],
+    [heading('approval'), record.approval ?? ''],
     [heading('result'), record.outcome ?? ''],
   ];
   return grid(
@@ -50,11 +59,18 @@ const sheetOf = (type: StandardType, record: Shown): string => {
   );
 };
 
+type Value = string | number | boolean;
+
+const signedDecimal = (text: string): number =>
+  text.startsWith('-') ? -decimal(text.slice(1)) : decimal(text);
+
 const placeholders = {
   date: 'YYYY-MM-DD',
   text: 'text',
   bilingual: 'text',
   choice: 'value',
+  number: 'n',
+  boolean: 'yes|no',
   person: 'person',
   customer: 'id',
   contract: 'id',
@@ -66,7 +82,7 @@ const addFieldOptions = (
   type: StandardType,
   names: readonly string[],
   isNew = false,
-): (() => Record<string, string>) => {
+): (() => Record<string, Value>) => {
   const fieldOf = new Map<string, string>();
   for (const [name, field] of Object.entries(type.fields)) {
     if (!names.includes(name)) continue;
@@ -76,12 +92,14 @@ const addFieldOptions = (
       fieldLabel(type, name).toLowerCase(),
     );
     if (field.kind === 'choice') option.choices(field.values);
+    if (field.kind === 'number') option.argParser(signedDecimal);
+    if (field.kind === 'boolean') option.argParser(yesNo);
     command.addOption(option.makeOptionMandatory(isNew && !field.optional));
     fieldOf.set(option.attributeName(), name);
   }
   return () =>
     Object.fromEntries(
-      Object.entries(command.opts()).map(([key, value]) => [fieldOf.get(key) ?? key, String(value)]),
+      Object.entries(command.opts()).map(([key, value]) => [fieldOf.get(key) ?? key, value as Value]),
     );
 };
 

@@ -6,7 +6,7 @@ import { answerSurvey } from '@perennial/features/survey/actions/answer';
 import { openSurvey } from '@perennial/features/survey/actions/open';
 import { closeSurvey } from '@perennial/features/survey/actions/sweep';
 import { surveyMessages } from '@perennial/features/survey/messages';
-import { type Survey, surveyDefaults } from '@perennial/features/survey/rules';
+import { type Survey, surveyDefaults } from '@perennial/features/survey/model';
 import type { YearSeed } from './past.ts';
 import { actingAs } from './training.ts';
 

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { inboundContract } from '@perennial/testkit/channels/inbound-contract';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Inbox, openInbox } from '../../inbound/api/testing/inbox.ts';
-import { ctiToken } from '../../testing/inbound-rows.ts';
+import { ctiToken } from '../../inbound/testing/access-cases.ts';
 
 let box: Inbox;
 let foreignTicket = '';

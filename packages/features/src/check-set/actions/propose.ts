@@ -11,7 +11,7 @@ import { statementOf } from '@perennial/messages/statement';
 import { checkSetSubject } from '@perennial/store/check-set/repository';
 import { approvalWorkflowId } from '@perennial/temporal/ids';
 import type { UseCaseDeps } from '../../deps.ts';
-import { nameOf } from '../../people/actions/name-of.ts';
+import { authorOf } from '../../people/actions/name-of.ts';
 import { checksAt as checkSources } from '../../registry/checks.ts';
 import type { Store } from '../../store.ts';
 
@@ -59,7 +59,7 @@ export const proposeCheckSet = async (
       statement: statementOf((t) => t('checkSet', { no, version, n, site: site.name })),
       record: { type: 'check-set', id: no, version, hash },
       policy: policies.customer,
-      author: { id: scope.actor.id, name: await nameOf(store, scope, scope.actor.id) },
+      author: await authorOf(store, scope),
       openedAt: now(),
     },
     { workflowIdOf: (approval) => approvalWorkflowId(tenant, approval) },

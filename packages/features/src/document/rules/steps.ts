@@ -5,7 +5,8 @@ import { textHash } from '@perennial/domain/hash/text';
 import type { RevisionStep, Stamp } from '@perennial/domain/revision/rules';
 import { edit, takeStep } from '@perennial/domain/revision/steps';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
-import { dateAfter, dayAt, startOfDay } from '@perennial/domain/time/china';
+import { dayAt, startOfDay } from '@perennial/domain/time/china';
+import { dateAfter } from '@perennial/domain/time/duration';
 import { msg } from '@perennial/messages/message';
 import {
   type ControlledDocument,

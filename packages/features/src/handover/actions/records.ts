@@ -1,5 +1,5 @@
 /** The open records that a person owns. */
-import { idOf, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
+import { idOf, ownersOf, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import type { RecordCollection } from '@perennial/domain/record/layout';
 import { msg } from '@perennial/messages/message';
 import { everyItem } from '@perennial/store/every-item';
@@ -23,7 +23,7 @@ const ofType = async (
   if (!ownership) return [];
   const records = store[collection] as RecordRepository<StoredRecord>;
   const isOwned = (record: StoredRecord): boolean =>
-    type.isOpen(record) && ownership.owners(record).includes(person);
+    type.isOpen(record) && ownersOf(type, record).includes(person);
   return (await records.list(scope)).items.filter(isOwned).map((found) => {
     const id = idOf(type, found);
     const duty = owned(name, id, person);

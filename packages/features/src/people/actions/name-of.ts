@@ -14,3 +14,9 @@ export const nameOf = async (store: Store, scope: Scope, id: string): Promise<st
   const person = await findPerson(store, scope, id);
   return person?.name ?? (scope.actor.id === id ? (scope.actor.name ?? id) : id);
 };
+
+/** The caller, as an approval names its author. */
+export const authorOf = async (store: Store, scope: Scope): Promise<{ id: string; name: string }> => ({
+  id: scope.actor.id,
+  name: await nameOf(store, scope, scope.actor.id),
+});

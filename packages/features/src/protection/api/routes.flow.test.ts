@@ -4,11 +4,11 @@ import { readBasis } from '../../approval/api/basis/read.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { requestDrill } from '../../drill/actions/request.ts';
 import { runReview } from '../../security-review/actions/run.ts';
-import { someDrillSettings } from '../../testing/protection-rows.ts';
 import { runTasks } from '../../testing/run-tasks.ts';
 import { aContract } from '../../testing/tenant.ts';
 import { openWorld, type World } from '../../testing/world.ts';
 import { recoveryFigures } from '../queries/figures.ts';
+import { someDrillSettings } from '../testing/access-cases.ts';
 
 const hour = 3_600_000;
 const site = '/v1/sites/acme-shanghai';

@@ -12,7 +12,7 @@ import { everyItem } from '@perennial/store/every-item';
 import type { Routes } from '../../api-deps.ts';
 import { requirePerson } from '../../approval/api/index.ts';
 import { runEntitlements, withinContracts } from '../../entitlement/api/index.ts';
-import { nameOf } from '../../people/actions/name-of.ts';
+import { authorOf } from '../../people/actions/name-of.ts';
 import type { Store } from '../../store.ts';
 import { requireKnown } from '../../training/actions/references.ts';
 import { type RegulationBody, regulationBody } from '../model.ts';
@@ -96,7 +96,7 @@ export const addRegulationRoute: Routes = (app, deps) => {
       const { id, title, source, effectiveOn, change, release, documents, readers, affects } = body;
       await requireKnown(store, scope, { affects });
       const concerned = await concernedBy(store, scope, body);
-      const author = { id: scope.actor.id, name: await nameOf(store, scope, scope.actor.id) };
+      const author = await authorOf(store, scope);
       await withinContracts(
         deps,
         scope,

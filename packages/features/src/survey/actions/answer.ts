@@ -10,7 +10,8 @@ import { notify } from '@perennial/store/delivery/notify';
 import { staffOrLeads } from '@perennial/store/delivery/recipients';
 import type { TrainingDeps } from '../../training/actions/deps.ts';
 import { surveyMessages } from '../messages.ts';
-import { type Answer, needsFollowUp, type Survey, type SurveyInvitation } from '../rules.ts';
+import { needsFollowUp, type Survey } from '../model.ts';
+import type { Answer, SurveyInvitation } from '../rules.ts';
 
 /** Why this person cannot answer now. */
 export const refusalOf = (survey: Survey, person: string, now: number): DomainError | undefined => {

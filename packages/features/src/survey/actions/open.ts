@@ -9,7 +9,8 @@ import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';
 import type { TrainingDeps } from '../../training/actions/deps.ts';
 import { membersOf } from '../../training/queries/facts.ts';
-import { maxRecipients, type Survey, type SurveySettings } from '../rules.ts';
+import type { Survey, SurveySettings } from '../model.ts';
+import { maxRecipients } from '../rules.ts';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now'>;
 

@@ -6,8 +6,8 @@ import { vendorOf } from '@perennial/domain/scope/rules';
 import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { TrainingDeps } from '../../training/actions/deps.ts';
+import { needsFollowUp, type Survey, type SurveyPlan } from '../model.ts';
 import { surveyDates } from '../rules/schedule.ts';
-import { needsFollowUp, type Survey, type SurveyPlan } from '../rules.ts';
 import { openFollowUps } from './answer.ts';
 import { openSurvey, sendLinks } from './open.ts';
 

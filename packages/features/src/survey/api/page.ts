@@ -4,7 +4,8 @@ import { type Markup, page } from '@perennial/feature-kit/http/link-page';
 import type { Locale } from '@perennial/messages/translate';
 import { html } from 'hono/html';
 import { surveyMessages } from '../messages.ts';
-import { maxComment, type Question, questionsOf, type Survey, scores } from '../rules.ts';
+import type { Survey } from '../model.ts';
+import { maxComment, type Question, questionsOf, scores } from '../rules.ts';
 
 type Form = {
   locale: Locale;

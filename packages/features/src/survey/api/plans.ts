@@ -12,9 +12,8 @@ import { changesOf } from '@perennial/store/register/changes-of';
 import type { IntakeDeps, Routes } from '../../api-deps.ts';
 import { requireKnown } from '../../training/actions/references.ts';
 import { activePeopleOf, requireOfCustomer } from '../actions/open.ts';
-import { planBody } from '../model.ts';
+import { planBody, type SurveyPlan, type SurveySettings, surveyDefaults, surveySettings } from '../model.ts';
 import { surveyDates } from '../rules/schedule.ts';
-import { type SurveyPlan, type SurveySettings, surveyDefaults } from '../rules.ts';
 import { planSchema, tag } from './responses.ts';
 
 export const findContract = async ({ store }: IntakeDeps, scope: Scope, id: string): Promise<Contract> => {
@@ -31,15 +30,10 @@ export const settingsOf = async (
   given: { [K in keyof SurveySettings]?: SurveySettings[K] | undefined },
 ): Promise<SurveySettings> => {
   const base = (await deps.store.surveyPlans.get(scope, id)) ?? { ...surveyDefaults, owner: scope.actor.id };
-  const {
-    people = base.people,
-    openDays = base.openDays,
-    lowScore = base.lowScore,
-    owner = base.owner,
-  } = given;
-  await requireKnown(deps.store, scope, { owner });
+  const settings = surveySettings.keyof().options.map((name) => [name, given[name] ?? base[name]]);
+  await requireKnown(deps.store, scope, { owner: given.owner ?? base.owner });
   requireOfCustomer(given.people ?? [], await activePeopleOf(deps, scope, customer), customer);
-  return { people, openDays, lowScore, owner };
+  return Object.fromEntries(settings);
 };
 
 export const planRoutes: Routes = (app, deps) => {

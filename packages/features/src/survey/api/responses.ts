@@ -4,8 +4,9 @@ import { usedKeySchema } from '@perennial/feature-kit/http/schemas';
 import { instant, model } from '@perennial/service-kit/response';
 import { toResponse } from '@perennial/service-kit/to-response';
 import { z } from 'zod';
+import type { Survey } from '../model.ts';
 import { figuresOf } from '../rules/summary.ts';
-import { type Survey, surveyIntervals, surveyKinds } from '../rules.ts';
+import { surveyIntervals, surveyKinds } from '../rules.ts';
 
 export const tag = 'Surveys';
 

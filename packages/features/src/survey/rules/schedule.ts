@@ -1,6 +1,7 @@
 /** When a plan's surveys are sent. */
-import { dateAfter } from '@perennial/domain/time/china';
-import type { SurveyKind, SurveyPlan } from '../rules.ts';
+import { dateAfter } from '@perennial/domain/time/duration';
+import type { SurveyPlan } from '../model.ts';
+import type { SurveyKind } from '../rules.ts';
 
 const monthsOf = { 'month': 1, 'quarter': 3, 'half-year': 6 };
 

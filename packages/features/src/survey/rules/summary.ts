@@ -1,5 +1,7 @@
 /** Response rate, scores and trend. A figure without answers is null, never zero. */
-import { type Question, questions, type Survey, type SurveyKind } from '../rules.ts';
+
+import type { Survey } from '../model.ts';
+import { type Question, questions, type SurveyKind } from '../rules.ts';
 
 export type SurveyFigures = {
   invited: number;

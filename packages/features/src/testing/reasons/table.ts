@@ -3,23 +3,9 @@
 import { creditCommands } from '@perennial/domain/credit/rules';
 import { postedCommands } from '@perennial/domain/ticket/rules';
 import { freshName } from '@perennial/testkit/stack/fresh';
-import { accountReasons } from '../account-rows.ts';
-import { annualReviewReasons } from '../annual-review-rows.ts';
-import { articleReasons } from '../article-rows.ts';
-import { assistReasons } from '../assist-rows.ts';
-import { biReasons } from '../bi-rows.ts';
-import { checkSetReasons } from '../check-set-rows.ts';
-import { contractYearReasons } from '../contract-year-rows.ts';
+import { featureReasons } from '../access-cases.ts';
 import { contractYaml, notice2027, officeYaml } from '../files.ts';
-import { healthCheckReasons } from '../health-check-rows.ts';
-import { inboundReasons } from '../inbound-rows.ts';
-import { mailReasons } from '../mail-rows.ts';
-import { monitorReasons } from '../monitor-rows.ts';
-import { productReasons } from '../product-rows.ts';
-import { protectionReasons } from '../protection-rows.ts';
-import { recordReasonRows } from '../record-rows.ts';
 import { aContract } from '../tenant.ts';
-import { trainingReasons } from '../training-rows.ts';
 import { fleetReasons } from './fleet.ts';
 import { migrationReasons } from './migrations.ts';
 import type { Change, Row } from './row.ts';
@@ -136,8 +122,7 @@ export const reasonTable: Record<string, Row> = {
   'POST /v1/major-incidents/:no/updates': { none: makes },
   'POST /v1/reports/quarterly': { none: 'it freezes what is there, and changes nothing of it' },
   'POST /v1/oversight': { none: 'what was found stands in `note`' },
-  ...recordReasonRows(freshName),
-  ...mailReasons,
+  ...featureReasons,
   'POST /v1/ticket-imports/withdraw': {
     change: async ({ world }) => {
       const importId = crypto.randomUUID();
@@ -459,18 +444,5 @@ export const reasonTable: Record<string, Row> = {
       return { path, by: { secret: secretOf('qiu') }, fields, stream: `approval/${no}` };
     },
   },
-  ...contractYearReasons,
-  ...annualReviewReasons,
-  ...accountReasons,
-  ...healthCheckReasons,
-  ...biReasons,
   ...fleetReasons,
-  ...articleReasons,
-  ...checkSetReasons,
-  ...protectionReasons,
-  ...trainingReasons,
-  ...monitorReasons,
-  ...productReasons,
-  ...inboundReasons,
-  ...assistReasons,
 };

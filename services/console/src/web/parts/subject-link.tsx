@@ -1,7 +1,7 @@
 /** Links to a record if its type has a page. */
 import { Anchor } from '@mantine/core';
 import type { ApprovalSubject } from '@perennial/domain/approval/rules';
-import { subjectLinks } from '@perennial/domain/generated/features';
+import { recordSubjects, subjectLinks } from '@perennial/domain/generated/features';
 import { Link } from '@tanstack/react-router';
 
 /** A `document` is stored outside Perennial. */
@@ -23,6 +23,7 @@ const pages: Record<string, string> & Record<WithPage, string> = {
   survey: '/surveys/',
   checkset: '/check-sets/',
   ...subjectLinks,
+  ...recordSubjects,
 };
 
 export const SubjectLink = ({ type, id }: { type: string; id: string }) => {

@@ -3,8 +3,9 @@ import type { ButtonProps } from '@mantine/core';
 import { fieldValue, idOf, type StandardType } from '@perennial/domain/record/define';
 import { useQuery } from '@tanstack/react-query';
 import { useT } from '../../i18n/hooks.ts';
+import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { type Field, type Form, given } from '../../parts/form/fields.ts';
+import type { Field, Form } from '../../parts/form/fields.ts';
 import { contractsQuery } from '../contract/index.ts';
 import { type Shown, saveRecord } from './queries.ts';
 import { useLabel } from './values.tsx';
@@ -30,6 +31,15 @@ const useInputs = (type: StandardType, names: string[], record?: Shown): Field[]
             kind: 'choice',
             choices: field.values.map((value) => ({ value, label: labelOf(type, `${name}.${value}`) })),
           };
+        case 'number':
+          return { ...common, kind: 'number' };
+        case 'boolean':
+          return {
+            ...common,
+            kind: 'flag',
+            optional: true,
+            initially: initially === 'true' ? initially : '',
+          };
         default:
           return { ...common, kind: field.kind === 'date' ? 'date' : 'text' };
       }
@@ -38,7 +48,7 @@ const useInputs = (type: StandardType, names: string[], record?: Shown): Field[]
 
 const formOf = (fields: Field[], preset: object = {}): Form => ({
   fields,
-  bodyOf: (values) => ({ ...preset, ...given(values, ...fields.map(({ name }) => name)) }),
+  bodyOf: (values) => ({ ...preset, ...bind(fields, undefined).bodyOf(values) }),
 });
 
 /** `preset`: values that the page already knows, which the form does not ask for. */

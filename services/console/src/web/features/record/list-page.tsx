@@ -16,39 +16,6 @@ import { StateBadge, useLabel, useText } from './values.tsx';
 
 const route = getRouteApi('/records');
 
-const withOwnPages = [
-  'annual-reviews',
-  'contract-years',
-  'problems',
-  'health-checks',
-  'health-check-plans',
-  'capacity-forecasts',
-  'customizations',
-  'backup-policies',
-  'drills',
-  'security-policies',
-  'security-reviews',
-  'advisories',
-  'patch-statuses',
-  'metric-mappings',
-  'metric-mapping-versions',
-  'dashboards',
-  'dashboard-reports',
-  'assessments',
-  'products',
-  'product-versions',
-  'major-incidents',
-  'saved-replies',
-  'visits',
-  'remote-sessions',
-  'documents',
-  'courses',
-  'training-sessions',
-  'assignments',
-  'surveys',
-  'survey-plans',
-];
-
 const RecordList = ({ type }: { type: RecordType }) => {
   const t = useT();
   const label = useLabel();
@@ -126,7 +93,7 @@ export const RecordsPage = () => {
   const search = route.useSearch();
   const types = allRecordTypes
     .map(([, type]) => type)
-    .filter(({ path, permissions }) => can(permissions.read) && !withOwnPages.includes(path));
+    .filter(({ listed, permissions }) => listed && can(permissions.read));
   const shown = types.find(({ path }) => path === search.type) ?? types[0];
   if (!shown) return <Failed error={new ApiError(403, undefined)} />;
   return (

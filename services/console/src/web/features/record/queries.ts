@@ -8,6 +8,7 @@ export type Shown = {
   customer?: string;
   overdue?: boolean;
   outcome?: string;
+  approval?: string;
   openedAt: string;
   closedAt?: string;
 };

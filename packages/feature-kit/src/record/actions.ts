@@ -1,0 +1,86 @@
+/** Named actions on a record, each served as `POST /v1/{path}/{no}/{name}`. */
+import type { Procedure } from '@perennial/domain/access/rules';
+import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+import type { Edit } from '@perennial/domain/record/lifecycle';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { canonicalText } from '@perennial/domain/signature/canonicalize';
+import type { App } from '@perennial/service-kit/app';
+import { route } from '@perennial/service-kit/route';
+import type { Session } from '@perennial/store/core/transaction';
+import type { RecordRepository } from '@perennial/store/record/repository';
+import type { z } from 'zod';
+import { findRecord, show, tagOf, type View } from './read-routes.ts';
+
+export type RecordAction<R, Body> = {
+  name: string;
+  summary: string;
+  description?: string;
+  /** Default: the record type's write permission. */
+  permission?: Procedure;
+  body: z.ZodType<Body>;
+  reason?: 'always';
+  /** Checks the request and the record's state, and returns the edit. It runs again if the record changed meanwhile. */
+  apply: (old: R, body: Body, scope: Scope) => Edit<R> | Promise<Edit<R>>;
+  /** More work for the transaction that saves the record. */
+  also?: (session: Session, change: { scope: Scope; old: R; record: R }) => Promise<void>;
+};
+
+type Target<R extends StoredRecord> = {
+  type: RecordType<R>;
+  records: RecordRepository<R>;
+  view: View<R>;
+  /** Runs around every action, and returns the record to respond with. */
+  around?: (scope: Scope, run: () => Promise<R>) => Promise<R>;
+};
+
+/** An action that would change nothing writes nothing, so a repeat leaves no second audit event. */
+const runAction = async <R extends StoredRecord, Body>(
+  records: RecordRepository<R>,
+  { apply, also }: RecordAction<R, Body>,
+  { scope, id, body }: { scope: Scope; id: string; body: Body },
+): Promise<R> => {
+  for (;;) {
+    const old = await findRecord(records, scope, id);
+    const edit = await apply(old, body, scope);
+    if (canonicalText(edit.record) === canonicalText(old)) return old;
+    let isCurrent = true;
+    const stored = await records.update(
+      scope,
+      id,
+      ({ rev }) => {
+        isCurrent = rev === old.rev;
+        return isCurrent ? edit : undefined;
+      },
+      async (session, record) => also?.(session, { scope, old, record }),
+    );
+    if (stored && isCurrent) return stored;
+  }
+};
+
+export const addAction = <R extends StoredRecord, Body>(
+  app: App,
+  { type, records, view, around = (_, run) => run() }: Target<R>,
+  action: RecordAction<R, Body>,
+): void => {
+  const { name, summary, description, reason, permission = type.permissions.write } = action;
+  route(app, {
+    method: 'post',
+    path: `/v1/${type.path}/:${type.idField}/${name}`,
+    permission,
+    tag: tagOf(type),
+    summary,
+    description,
+    reason,
+    body: action.body,
+    response: view.schema,
+    handle: async (c, { readBody }) => {
+      const { scope } = c.var;
+      const id = c.req.param(type.idField) ?? '';
+      // A 404 precedes a 422.
+      await findRecord(records, scope, id);
+      const body = await readBody();
+      const record = await around(scope, () => runAction(records, action, { scope, id, body }));
+      return c.json(await show(view, record, scope));
+    },
+  });
+};

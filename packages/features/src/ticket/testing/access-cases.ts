@@ -1,0 +1,20 @@
+/** Routes over many tickets, called by those whom the tickets do not belong to. */
+import type { TenancyRow } from '../../testing/tenancy-row.ts';
+
+export const tenancyRows: TenancyRow[] = [
+  { route: 'GET /v1/ticket-tags', path: () => '/v1/ticket-tags', bohai: [200], other: [200] },
+  {
+    route: 'POST /v1/tickets/bulk',
+    path: () => '/v1/tickets/bulk',
+    call: { body: { tickets: ['T-1001'], action: 'tag', body: { add: ['ours'] } } },
+    bohai: [403],
+    other: [200],
+  },
+  {
+    route: 'POST /v1/major-incidents/:no/updates',
+    path: () => '/v1/major-incidents/MI-1001/updates',
+    call: { body: { text: 'from us' } },
+    bohai: [403],
+    other: [404],
+  },
+];
