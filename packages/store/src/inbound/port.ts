@@ -51,6 +51,8 @@ export interface InboundRepository {
   countRecent(message: InboundMessage, outcome: InboundOutcome, withinMs: number): Promise<number>;
   /** Reserves one of the hour's pages for unverified emergencies. Returns false if none is left. */
   claimPage(message: InboundMessage): Promise<boolean>;
+  /** The messages on a ticket about which somebody was paged. */
+  pagedOn(tenant: string, ticket: string): Promise<InboundMessage[]>;
   /** The stored message of which this one would be a repeat. */
   find(tenant: string, draft: InboundDraft): Promise<InboundMessage | undefined>;
   get(scope: Scope, id: string): Promise<InboundMessage | undefined>;

@@ -104,6 +104,10 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
         'message.outcome': outcome,
         'message.receivedAt': { $gt: message.receivedAt - withinMs, $lte: message.receivedAt },
       }),
+    async pagedOn(tenant, ticket) {
+      const filter = { tenant, 'message.ticket': ticket, 'message.pagedAt': { $exists: true } };
+      return (await rows.inbound.find(filter).toArray()).map(({ message }) => message);
+    },
     claimPage: (message) =>
       transact(async (session) => {
         const { tenant } = message;

@@ -89,6 +89,18 @@ export const escalate = async (deps: UseCaseDeps, message: InboundMessage): Prom
   return escalation;
 };
 
+/** The messages whose paging ends with this dismissal. A ticket has one paging at a time, which later reports share. */
+const noLongerUrgent = async (store: Store, dismissed: InboundMessage): Promise<InboundMessage[]> => {
+  const ticket = dismissed.triage?.reason === 'maybeOutage' ? await ticketOf(store, dismissed) : undefined;
+  if (!ticket) return [dismissed];
+  if (ticket.level === 'P1') return [];
+  const paged = await store.inbound.pagedOn(ticket.tenant, ticket.no);
+  const lastOpenAt = Math.max(
+    ...paged.filter(({ triage }) => !triage?.handled).map(({ pagedAt = 0 }) => pagedAt),
+  );
+  return paged.filter(({ pagedAt = 0 }) => pagedAt > lastOpenAt);
+};
+
 /** Takes messages out of the triage inbox, and ends the paging about them. Returns how many. */
 export const dismissInbound = async (
   store: Store,
@@ -97,11 +109,9 @@ export const dismissInbound = async (
   how: { reason: string; sameSender: boolean },
 ): Promise<number> => {
   const dismissed = await store.inbound.dismiss(scope, id, how);
-  for (const one of dismissed.filter(({ pagedAt }) => pagedAt)) {
-    // A ticket that has become a P1 meanwhile has no other paging.
-    const isP1 = one.triage?.reason === 'maybeOutage' && (await ticketOf(store, one))?.level === 'P1';
-    if (!isP1) await store.pagings.end(scope, messagePagingId(one.id));
-  }
+  for (const one of dismissed.filter(({ pagedAt }) => pagedAt))
+    for (const paged of await noLongerUrgent(store, one))
+      await store.pagings.end(scope, messagePagingId(paged.id));
   return dismissed.length;
 };
 

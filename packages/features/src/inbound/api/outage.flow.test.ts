@@ -131,6 +131,25 @@ test('dismissing a review does not silence the P1 that its sender has confirmed 
   expect((await pagings(no)).filter(({ ended }) => !ended)).toHaveLength(1);
 });
 
+test.each([
+  ['an outage report', '系统挂了'],
+  ['another doubt', doubtful.subject],
+])('dismissing a review does not silence %s on the same ticket', async (_, text) => {
+  const { id, ticket: thread } = await box.receive(doubtful);
+  clock.now += 11 * minute;
+  await remindOfTriage(box.deps);
+  clock.now += hour;
+  const second = await box.receive({ thread, text });
+  clock.now += 11 * minute;
+  await remindOfTriage(box.deps);
+  const running = async () => (await pagings(thread)).filter(({ ended }) => !ended);
+  await box.li.post(`/inbound/${id}/dismiss`, { reason: 'one printer' });
+  expect(await running()).toHaveLength(1);
+  if (second.unsure) await box.li.post(`/inbound/${second.id}/dismiss`, { reason: 'the same printer' });
+  else await box.li.post(`/tickets/${thread}/acknowledge`);
+  expect(await running()).toEqual([]);
+});
+
 test('a reply that repeats an outage’s subject reports no new one', async () => {
   const { ticket: thread } = await box.receive({ subject: '系统挂了', text: '' });
   const reply = { thread, subject: `【已扫描】回复：[${thread}] 系统挂了`, text: '收到\n\n> 系统挂了' };
