@@ -1,5 +1,5 @@
 /** Jobs: work that a change queues in the store's outbox. The relay starts a job's workflow when its row is due. */
-import { moduleJobs } from '../generated/features.ts';
+import { moduleJobs, signedRecords } from '../generated/features.ts';
 
 /** Each open record of this type has a job, which is due whenever the record is saved. */
 export type FollowedRecord = {
@@ -25,6 +25,13 @@ export const platformJobs = {
   'sla-recalculation': { activities: ['recalculateSlas'] },
   'migration-issue': { activities: ['trackMigrationIssue'] },
   'change-notice': { activities: ['sendChangeNotice'] },
+  'record-signature': {
+    follows: Object.entries<string>(signedRecords).map(([record, subject]) => ({
+      record,
+      subject,
+      idPrefix: `${record}.`,
+    })),
+  },
 } as const satisfies Record<string, JobDeclaration>;
 
 export type JobKind = keyof typeof platformJobs | keyof typeof moduleJobs;

@@ -142,3 +142,6 @@ export const recordLayouts = {
 
 export const recordSubjects = {
 } as const;
+
+export const signedRecords = {
+} as const;

@@ -105,6 +105,10 @@ export const tableFiles = async (root: string): Promise<[string, string][]> => {
       'recordSubjects',
       records.flatMap(([, type]) => signedSubjectOf(type)),
     ),
+    tableOf(
+      'signedRecords',
+      records.filter(([, type]) => isSigned(type)).map(([, type]) => [type.name, subjectOf(type)]),
+    ),
   ];
   return [['packages/domain/src/generated/features.ts', tables.join('\n')]];
 };
