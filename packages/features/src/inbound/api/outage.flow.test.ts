@@ -139,7 +139,8 @@ test.each([
   clock.now += 11 * minute;
   await remindOfTriage(box.deps);
   clock.now += hour;
-  const second = await box.receive({ thread, text });
+  const second = await box.receive({ thread, subject: '', text });
+  expect(second.emergency ?? second.unsure).toBe(true);
   clock.now += 11 * minute;
   await remindOfTriage(box.deps);
   const running = async () => (await pagings(thread)).filter(({ ended }) => !ended);
