@@ -9,7 +9,7 @@ export const Figures = ({ figures }: { figures: readonly (readonly [name: string
         <Text size="xs" c="dimmed">
           {name}
         </Text>
-        <Text fz={22} fw={600}>
+        <Text fz={{ base: 16, sm: 22 }} fw={600} style={{ overflowWrap: 'anywhere' }}>
           {value}
         </Text>
       </Paper>

@@ -86,7 +86,7 @@ export const HealthCheckPage = () => {
         ]}
       />
       {results.map(({ site, name, items }) => (
-        <Section key={site} title={name}>
+        <Section key={site} title={name} isName>
           {customer === undefined ? <CheckSetStatus site={site} /> : null}
           <Rows
             headings={[r('item'), r('outcome'), r('observed'), r('actions')]}

@@ -89,6 +89,7 @@ export const SourceUploads = () => {
           label={d('upload.name')}
           description={d('upload.hint')}
           placeholder="old-erp"
+          translate="no"
           value={upload}
           onChange={({ currentTarget }) => setUpload(currentTarget.value.trim())}
         />

@@ -43,30 +43,32 @@ export const Coverage = ({ no }: { no: string }) => {
     <Stack>
       <ProofLimits no={no} />
       {coverage ? (
-        <Table fz="sm" verticalSpacing={6} aria-label={t('migration.proofScope')}>
-          <Table.Thead>
-            <Table.Tr>
-              <Table.Th>{t('migrationCheck.object')}</Table.Th>
-              {figures.map((name) => (
-                <Table.Th key={name} ta="end">
-                  {d(`proofScope.${name}`)}
-                </Table.Th>
-              ))}
-            </Table.Tr>
-          </Table.Thead>
-          <Table.Tbody>
-            {coverage.counts.map((count) => (
-              <Table.Tr key={count.kind}>
-                <Table.Td>{t(`databaseObject.${count.kind}`)}</Table.Td>
+        <Table.ScrollContainer minWidth={560} scrollAreaProps={{ viewportProps: { tabIndex: 0 } }}>
+          <Table fz="sm" verticalSpacing={6} aria-label={t('migration.proofScope')}>
+            <Table.Thead>
+              <Table.Tr>
+                <Table.Th>{t('migrationCheck.object')}</Table.Th>
                 {figures.map((name) => (
-                  <Table.Td key={name} ta="end">
-                    {digits(count[name])}
-                  </Table.Td>
+                  <Table.Th key={name} ta="end">
+                    {d(`proofScope.${name}`)}
+                  </Table.Th>
                 ))}
               </Table.Tr>
-            ))}
-          </Table.Tbody>
-        </Table>
+            </Table.Thead>
+            <Table.Tbody>
+              {coverage.counts.map((count) => (
+                <Table.Tr key={count.kind}>
+                  <Table.Td>{t(`databaseObject.${count.kind}`)}</Table.Td>
+                  {figures.map((name) => (
+                    <Table.Td key={name} ta="end">
+                      {digits(count[name])}
+                    </Table.Td>
+                  ))}
+                </Table.Tr>
+              ))}
+            </Table.Tbody>
+          </Table>
+        </Table.ScrollContainer>
       ) : null}
       {coverage?.notices.length ? <Sentences items={coverage.notices} /> : null}
       {left.map(({ kind, names, reason }) => (

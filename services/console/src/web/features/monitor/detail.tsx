@@ -146,7 +146,7 @@ export const MonitorDetail = ({ site, id }: { site: string; id: string }) => {
       </TextLink>
       <Group justify="space-between">
         <Group gap="sm">
-          <Title order={2} size="h4" style={{ overflowWrap: 'anywhere' }}>
+          <Title order={2} size="h4" translate="no" style={{ overflowWrap: 'anywhere' }}>
             {settings.name}
           </Title>
           <MonitorState monitor={monitor} />

@@ -40,7 +40,7 @@ const SiteCard = ({ status }: { status: SiteStatus }) => {
   const textOf = useAvailabilityText();
   const { site, name, state, days, monitors, outages, nextMaintenance: next } = status;
   return (
-    <Section title={name} actions={<StateBadge state={state} />}>
+    <Section title={name} isName actions={<StateBadge state={state} />}>
       {outages.map(({ from, monitors, ticket }) => (
         <Text key={`${from} ${monitors}`} size="sm">
           {s('outageSince', { at: instant(from), monitors: monitors.join(', ') })} <TicketLink no={ticket} />

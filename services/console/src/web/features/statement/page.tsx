@@ -8,7 +8,7 @@ import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { type Answers, queries } from '../../api/reporting.ts';
-import { useLocale } from '../../i18n/hooks.ts';
+import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { Figures } from '../../parts/figures.tsx';
 import { ButtonLink } from '../../parts/links.tsx';
@@ -25,7 +25,7 @@ const colors = { good: 'teal', bad: 'red', open: 'gray' };
 const formats = { pdf: 'PDF', xlsx: 'Excel' };
 
 const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement']; query: string }) => {
-  const [a, { can }, navigate] = [accountMessages(useLocale()), useMe(), useNavigate()];
+  const [a, { can }, navigate] = [useMessages(accountMessages), useMe(), useNavigate()];
   const { contract: id, period, state, approval, document } = loaded;
   const { status, title, figures, sections, proof, facts } = document;
   const { data: contract, error } = useQuery(contractQuery(id));

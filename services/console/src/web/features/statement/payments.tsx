@@ -2,14 +2,14 @@ import { accountMessages } from '@perennial/features/statement/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
-import { useLocale, useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { minorUnits, useMoney } from '../../parts/money.ts';
 import { Section } from '../../parts/section.tsx';
 
 export const Payments = ({ id, currency }: { id: string; currency: string }) => {
-  const [t, a, money] = [useT(), accountMessages(useLocale()), useMoney()];
+  const [t, a, money] = [useT(), useMessages(accountMessages), useMoney()];
   const mayWrite = useMe().can('credit.write');
   const params = { id };
   const query = useQuery({
