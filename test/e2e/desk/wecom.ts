@@ -1,5 +1,6 @@
 /** WeCom and paging with the real services, against a local WeCom and Aliyun. */
 import { demoTenant } from '@perennial/devstack/demo/seed';
+import { wakeSignal } from '@perennial/domain/background/rules';
 import { personRow, rotaRow } from '@perennial/domain/register/schema';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type FakeAliyun, fakeAliyun } from '@perennial/testkit/channels/fake-aliyun';
@@ -131,8 +132,8 @@ test('a P1 at 03:00 escalates from WeCom to voice to the second person, across a
   for (const channel of [
     waiting(wecom.channels.app, 1),
     waiting(aliyun.channels.sms, 1),
-    // The worker must be killed within this wait, most of which passes while it restarts.
-    waiting(aliyun.channels.voice, 15),
+    // The test ends this wait itself, once it has killed the worker.
+    waiting(aliyun.channels.voice, 3600),
     wecom.channels.robot,
   ])
     await store.channels.put(scope, channel);
@@ -151,11 +152,23 @@ test('a P1 at 03:00 escalates from WeCom to voice to the second person, across a
       (one) => `${one.person} ${one.channel} ${one.result}`,
     );
   await vi.waitFor(async () => expect(await attempts()).toContain('night-1 voice sent'), patiently);
+  const job = { tenant: demoTenant, id: `${no}-1` };
+  const workflow = temporal.client.workflow.getHandle(`paging/${job.tenant}/${job.id}`);
+  // The attempt is stored before its activity completes, and a killed activity is retried only after its timeout.
+  await vi.waitFor(async () => {
+    const { pendingActivities, pendingWorkflowTask } = (await workflow.describe()).raw;
+    expect(pendingActivities).toEqual([]);
+    expect(pendingWorkflowTask).toBeFalsy();
+  }, patiently);
   const { worker } = stack.pids();
   if (worker === undefined) throw new Error('the worker has no process id');
   process.kill(worker, 'SIGKILL');
   // So that the second person has time to acknowledge on a slow machine.
   await store.channels.put(scope, wecom.channels.app, 'slower');
+  const paging = await store.pagings.get(job);
+  if (!paging) throw new Error(`ticket ${no} has no paging`);
+  await store.pagings.advance(paging, { round: paging.round, people: paging.people, nextAt: Date.now() });
+  await workflow.signal(wakeSignal);
 
   const cards = () => wecom.messages.filter(({ text }) => text.includes(no));
   await vi.waitFor(async () => expect(await attempts()).toContain('night-2 wecom sent'), patiently);
@@ -163,7 +176,7 @@ test('a P1 at 03:00 escalates from WeCom to voice to the second person, across a
   expect(
     fieldOfReply(await post(clickOf('night-2', cards().at(-1)?.key ?? '', Date.now()), 'app'), 'ReplaceName'),
   ).toBe('已确认');
-  await temporal.client.workflow.getHandle(`paging/${demoTenant}/${no}-1`).result();
+  await workflow.result();
 
   expect(await attempts()).toEqual([
     'night-1 wecom sent',
