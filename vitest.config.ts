@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { join, matchesGlob } from 'node:path';
+import { join, matchesGlob, relative } from 'node:path';
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
-import { parseCLI } from 'vitest/node';
+import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 
 const sources = '{packages,services,workflows,deploy}/*/src/**';
 const testkit = './packages/testkit/src';
@@ -14,6 +14,22 @@ const slowFiles = [...listed, `${sources}/*.slow.test.ts`, 'test/{e2e,faults}/**
 
 /** Files that the command line names run whether or not they are slow. */
 const hasFilter = (): boolean => parseCLI(['vitest', ...process.argv.slice(2)]).filter.length > 0;
+
+/** These files take minutes. Vitest orders a first run by file size, which would start most of them last. */
+const longestFiles = [
+  'test/e2e/journeys/console-screens.test.ts',
+  'test/e2e/journeys/{console-*,desk}.test.ts',
+  'test/faults/*.test.ts',
+];
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const longest = longestFiles.flatMap((pattern) =>
+      files.filter(({ moduleId }) => matchesGlob(relative(import.meta.dirname, moduleId), pattern)),
+    );
+    return [...new Set([...longest, ...(await super.sort(files))])];
+  }
+}
 
 /**
  * The modes `quick` and `slow` divide the files between them. `soak` runs every test at its full size, and the
@@ -53,6 +69,7 @@ export default defineConfig(({ mode }) => {
   return {
     test: {
       reporters: ['default', `${testkit}/house/count-reporter.ts`],
+      sequence: { sequencer: LongestFirst },
       projects: [
         project({
           name: 'unit',
@@ -80,6 +97,7 @@ export default defineConfig(({ mode }) => {
         project({
           name: 'journey',
           include: ['test/{e2e,faults}/**/*.test.ts', 'test/bench/**/*.soak.test.ts'],
+          globalSetup: ['./test/e2e/global-setup.ts'],
           testTimeout: soak ? 600_000 : 120_000,
           hookTimeout: 180_000,
           maxWorkers: 2,

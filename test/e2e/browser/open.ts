@@ -26,14 +26,17 @@ const addAuthenticator = async (session: CDPSession): Promise<string> => {
   return authenticatorId;
 };
 
-export const openDesk = async (locale: string): Promise<Desk> => {
-  const browser: Browser = await browsers.launch({
+export const openBrowser = async (flags: readonly string[] = []): Promise<Browser> =>
+  browsers.launch({
     executablePath: await chromium.executablePath(),
-    // Not the package's own: they switch off what keeps sites apart, and with it the header Origin.
+    // The package's own flags disable web security, and with it the Origin header.
     // Without a GPU, emulating one costs more than drawing in software.
-    args: ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer'],
+    args: ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer', ...flags],
     headless: true,
   });
+
+export const openDesk = async (locale: string): Promise<Desk> => {
+  const browser = await openBrowser();
   const context = await browser.newContext({ locale, reducedMotion: 'reduce' });
   const page = await context.newPage();
   page.setDefaultTimeout(60_000);

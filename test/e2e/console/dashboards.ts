@@ -30,7 +30,7 @@ const cliOf =
     return out;
   };
 
-const connect = async (world: World): Promise<void> => {
+export const connectErp = async (world: World): Promise<void> => {
   const {
     aside: { store },
     scope,
@@ -61,7 +61,7 @@ const connect = async (world: World): Promise<void> => {
 
 export const dashboardJourneys = (its: Its): void => {
   let connected: Promise<void> | undefined;
-  const withErp = () => (connected ??= connect(its()));
+  const withErp = () => (connected ??= connectErp(its()));
 
   test('a customer drills down, arranges a dashboard by keyboard, saves it and exports it', async () => {
     await withErp();

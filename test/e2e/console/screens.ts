@@ -1,7 +1,6 @@
 /** Every screen of the console, by somebody who may see all of it; those that open above a page, too. */
 import { demoStart } from '@perennial/devstack/demo/contracts';
 import type { Role } from '@perennial/domain/scope/rules';
-import type { Page } from 'playwright-core';
 
 export type Screen = {
   at: string;
@@ -19,7 +18,10 @@ const adding = (at: string): Screen => above(at, '#content button[data-variant=f
 const adminScreens: Screen[] = [
   ...pages('/admin?tab=sites', '/contracts/acme-service/amend', '/changes/C-1001', '/upgrades/new'),
   ...pages('/admin?tab=people&person=li-wei', '/changes', '/releases/scales@1.1.0', '/changes/new'),
-  ...pages('/releases', '/releases/new', '/migrations/new'),
+  ...pages('/releases', '/releases/new', '/migrations/new', '/contracts/new'),
+  ...['groups', 'rotas', 'customers', 'modules', 'interfaces', 'secrets', 'synonyms'].map((tab) => ({
+    at: `/admin?tab=${tab}`,
+  })),
   ...['/admin?tab=sites', '/admin?tab=people', '/changes?tab=freezes', '/changes?tab=regulations'].map(
     adding,
   ),
@@ -35,7 +37,10 @@ export type Records = {
   approval: string;
   improvement: string;
   problem: string;
+  /** The pages of records that have a single screen. */
+  detailPaths: string[];
 };
+
 const trainingScreens: Screen[] = [
   ...pages(
     '/training',
@@ -44,7 +49,8 @@ const trainingScreens: Screen[] = [
     '/documents/new',
     '/documents/DOC-1001',
   ),
-  ...pages('/training/courses/warehouse', '/training/sessions/TS-1001'),
+  ...pages('/training/courses/warehouse', '/training/sessions/TS-1001', '/training?tab=mine'),
+  ...pages('/documents/DOC-1002/edit', '/surveys/SV-1001'),
   ...['courses', 'sessions'].map((tab) => adding(`/training?tab=${tab}`)),
 ];
 
@@ -55,6 +61,7 @@ export const screensOf = ({
   approval,
   improvement,
   problem,
+  detailPaths,
 }: Records): (readonly [Role, readonly Screen[]])[] => [
   [
     'lead',
@@ -64,11 +71,16 @@ export const screensOf = ({
       ...['healthChecks', 'capacity', 'customizations', 'backups', 'drills', 'reviews', 'advisories'].map(
         (tab) => ({ at: `/prevention?tab=${tab}` }),
       ),
-      ...pages('/prevention?tab=status', '/prevention?tab=availability&site=acme-shanghai'),
+      ...pages(
+        '/prevention?tab=status',
+        '/prevention?tab=interfaces',
+        '/prevention?tab=availability&site=acme-shanghai',
+      ),
       adding('/prevention?tab=monitors'),
       { at: '/prevention?tab=monitors&site=acme-shanghai&id=server' },
       ...pages('/migrations', `/migrations/${migration}`, `/migrations/${migration}?tab=held`),
-      ...pages(`/migrations/${migration}?tab=checks`, '/contracts', '/contracts/acme-service'),
+      ...pages(`/migrations/${migration}?tab=checks`, `/migrations/${migration}?tab=coverage`),
+      ...pages('/changes?tab=notices', '/contracts', '/contracts/acme-service'),
       ...pages('/reports', '/reports?figure=sla-attainment', `/approvals/${approval}`),
       ...pages('/upgrades', `/upgrades/${upgrade}`, '/upgrades?tab=versions', '/upgrades?tab=windows'),
       ...pages('/upgrades?tab=notices', '/admin?tab=calendars', '/admin?tab=import'),
@@ -82,6 +94,7 @@ export const screensOf = ({
         '/triage',
         '/triage?tab=calls',
         '/triage?tab=log',
+        '/triage?tab=senders',
       ),
       above(`/upgrades/${upgrade}`, '#content [data-row]'),
       above('/admin?tab=calendars', '#content td button:last-of-type'),
@@ -98,6 +111,7 @@ export const screensOf = ({
       adding(review),
       above(`/problems/${problem}`, '#content section:nth-of-type(2) button'),
       ...trainingScreens,
+      ...pages(...detailPaths, '/statements/acme-service', '/knowledge/new'),
       ...pages('/search?q=inventory', '/records', `/records/improvements/${improvement}`),
     ],
   ],
@@ -117,15 +131,3 @@ export const screensOf = ({
 
 export const nameOf = ({ at, open }: Screen): string =>
   open === undefined ? at : `${at} + ${'keys' in open ? open.keys : open.button}`;
-
-/** Nothing moves any more, and nothing is still to come. */
-export const settle = async (page: Page, { open }: Screen): Promise<void> => {
-  const isLoading = page.locator('.mantine-Loader-root').first();
-  await page.locator('h1').waitFor();
-  await isLoading.waitFor({ state: 'detached' });
-  if (open === undefined) return;
-  if ('keys' in open) await page.keyboard.press(open.keys);
-  else await page.locator(open.button).first().click();
-  await page.locator('[role=dialog], [aria-expanded=true]').first().waitFor();
-  await isLoading.waitFor({ state: 'detached' });
-};

@@ -8,7 +8,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type Aside, openAside } from '@perennial/testkit/stack/aside';
 import { startStack, type TestStack } from '@perennial/testkit/stack/start';
-import { vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, vi } from 'vitest';
 import { type Desk, openDesk } from '../browser/open.ts';
 import { type Visits, visitsTo } from '../browser/visits.ts';
 
@@ -42,7 +42,7 @@ export type Its = () => World;
 export const eventually = (look: () => Promise<void>): Promise<void> =>
   vi.waitFor(look, { timeout: 60_000, interval: 200 });
 
-export const openWorld = async (): Promise<World> => {
+const openWorld = async (): Promise<World> => {
   const [databases, folder] = await Promise.all([
     startPostgres(),
     mkdtemp(join(tmpdir(), 'perennial-site-')),
@@ -70,6 +70,9 @@ export const openWorld = async (): Promise<World> => {
       PERENNIAL_SITE_FOLDERS: folder,
     },
     seed: (addresses, dir) => seedDemo({ ...addresses, dir }),
+  }).catch(async (error: unknown) => {
+    await databases.stop();
+    throw error;
   });
   const aside = await openAside(stack);
   const desk = await openDesk('en-GB');
@@ -111,4 +114,24 @@ export const openWorld = async (): Promise<World> => {
       await rm(folder, { recursive: true, force: true });
     },
   };
+};
+
+/** Starts one stack and one browser for the calling test file. A script error on any page fails the current test. */
+export const setUpWorld = (): Its => {
+  let world: World | undefined;
+  const its: Its = () => {
+    if (!world) throw new Error('the stack of the journeys has not started');
+    return world;
+  };
+  beforeAll(async () => {
+    world = await openWorld();
+  }, 360_000);
+  afterAll(() => world?.close());
+  afterEach(async ({ task }) => {
+    const { page, faults } = its().desk;
+    if (task.result?.state === 'fail')
+      throw new Error(`${page.url()} showed:\n${await page.locator('body').ariaSnapshot()}`);
+    expect(faults.splice(0)).toEqual([]);
+  });
+  return its;
 };

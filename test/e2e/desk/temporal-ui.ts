@@ -7,7 +7,7 @@ import { type Aside, openAside } from '@perennial/testkit/stack/aside';
 import type { TestStack } from '@perennial/testkit/stack/start';
 import type { Browser, Response } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { openBrowser } from '../browser/launch.ts';
+import { openBrowser } from '../browser/open.ts';
 import { signIn } from '../browser/sign-in.ts';
 import { temporalUiText } from '../browser/temporal-ui.ts';
 import { sharedStack } from './stack.ts';

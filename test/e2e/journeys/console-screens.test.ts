@@ -1,0 +1,83 @@
+/** Checks every screen of the console for untranslated text, clipped layout and WCAG violations. */
+
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, test, vi } from 'vitest';
+import { barriersOn, clippedOn, overflowOf, untranslatedOn } from '../browser/look-over.ts';
+import { listRoutes, onScreen, routeOf } from '../console/navigation.ts';
+import { createRecords } from '../console/screen-records.ts';
+import { nameOf, screensOf } from '../console/screens.ts';
+import { setUpWorld } from '../console/world.ts';
+
+const widths = [1440, 1024, 390];
+const timeout = 900_000;
+
+const its = setUpWorld();
+let screens: ReturnType<typeof screensOf>;
+
+beforeAll(async () => {
+  screens = screensOf(await createRecords(its()));
+  await its().desk.page.setViewportSize({ width: 1440, height: 900 });
+}, 360_000);
+
+const layoutOf = async (page: Page): Promise<string[]> => {
+  const found: string[] = [];
+  for (const width of widths) {
+    await page.setViewportSize({ width, height: 900 });
+    let faults: string[] = [];
+    // Tables that scroll learn of their new width a moment later.
+    const fits = vi.waitFor(
+      async () => {
+        const wider = await overflowOf(page);
+        faults = [...(wider > 0 ? [`${wider} px too wide`] : []), ...(await clippedOn(page))];
+        expect(faults).toEqual([]);
+      },
+      { timeout: 5_000 },
+    );
+    await fits.catch(() => found.push(...faults.map((fault) => `at ${width}: ${fault}`)));
+  }
+  await page.setViewportSize({ width: 1440, height: 900 });
+  return found;
+};
+
+/** Loads the console once for each role, and returns the faults that `check` finds on all screens. */
+const checkScreens = async (lang: string, check: (page: Page) => Promise<string[]>): Promise<string[]> => {
+  const { visits } = its();
+  const faults: string[] = [];
+  for (const [role, ofRole] of screens) {
+    await visits.become(role);
+    const page = await visits.open(`/?lang=${lang}`);
+    await page.locator('h1').waitFor();
+    for (const screen of ofRole) {
+      const found = await onScreen(page, screen, () => check(page));
+      faults.push(...found.map((fault) => `${role} ${nameOf(screen)} ${fault}`));
+    }
+  }
+  return faults;
+};
+
+test('every route of the console has a screen in screens.ts', async () => {
+  const { visits } = its();
+  await visits.become('lead');
+  const page = await visits.open('/');
+  const all = screens.flatMap(([, ofRole]) => ofRole);
+  const covered = await Promise.all(all.map(({ at }) => routeOf(page, at)));
+  expect(new Set(covered)).toEqual(new Set(await listRoutes(page)));
+});
+
+test('every word is translated, and nothing is cut off or too wide when words grow', {
+  timeout,
+}, async () => {
+  const faults = await checkScreens('pseudo', async (page) => [
+    ...(await untranslatedOn(page)).map((text) => `untranslated: ${text}`),
+    ...(await layoutOf(page)),
+  ]);
+  expect(faults).toEqual([]);
+});
+
+test.each([
+  ['zh-CN', 'light'],
+  ['en', 'dark'],
+] as const)('no screen violates WCAG in %s (%s)', { timeout }, async (lang, colorScheme) => {
+  await its().desk.page.emulateMedia({ colorScheme });
+  expect(await checkScreens(lang, barriersOn)).toEqual([]);
+});
