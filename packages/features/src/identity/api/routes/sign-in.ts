@@ -35,6 +35,8 @@ export const signInRoute: AuthRoutes = (app, { store, now, identity: { auth, ser
         const response = await forward(c, auth, 'nothing', given);
         if (response.ok && login) await refuseDeactivated(store, login);
         if (response.ok) return response;
+        if (response.status >= 500)
+          throw new Error(`The password check failed with status ${response.status}`);
         if (response.status !== 401) throw new DomainError('auth.forbidden', msg('account.signInRefused'));
         const failed = login && (await logins.failed(login.account, 'wrong-password', c.get('requestId')));
         if (failed) refuseLocked(failed, now());
