@@ -34,7 +34,8 @@ const bundleSources = (): Promise<string> =>
     sources: [
       'workflows/definitions/src/**/*.ts',
       'packages/domain/src/**/*.ts',
-      'packages/i18n/src/**/*.ts',
+      'packages/features/src/**/rules.ts',
+      'packages/{i18n,messages}/src/**/*.ts',
       'packages/temporal/src/codec/**/*.ts',
       'workflows/worker/src/bundle.ts',
     ],
