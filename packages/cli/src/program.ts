@@ -23,7 +23,6 @@ import { addBackup } from './commands/operate/backup.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addVendor } from './commands/operate/vendor.ts';
 import { addPeople } from './commands/people/index.ts';
-import { addRecords } from './commands/record/index.ts';
 import { addCustomers } from './commands/register/customer.ts';
 import { addRegisters } from './commands/register/index.ts';
 import { addReports } from './commands/report/index.ts';
@@ -59,7 +58,6 @@ const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   addCredits,
   addSla,
   addReports,
-  addRecords,
   addApprovals,
   addMigrations,
   addUpgrades,

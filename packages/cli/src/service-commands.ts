@@ -5,6 +5,7 @@ import { help as zhCN } from '@perennial/features/registry/help-zh-CN';
 import { addAgents } from './commands/agent/index.ts';
 import { addFreezes } from './commands/fleet/freeze.ts';
 import { addFleet } from './commands/fleet/index.ts';
+import { addRecords } from './commands/record/index.ts';
 import { addReleases } from './commands/release/index.ts';
 import type { Help } from './help.ts';
 
@@ -14,6 +15,7 @@ export const serviceCommands: readonly AddCommands[] = [
   addFreezes,
   addFleet,
   addAgents,
+  addRecords,
   ...commands,
 ];
 
