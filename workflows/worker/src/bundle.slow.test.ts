@@ -27,11 +27,11 @@ test('the check reads the modules: the flow, the rules of the domain and the SDK
     expect(paths.filter((p) => p.includes(part))).not.toEqual([]);
 });
 
-test('of the domain only rules modules are in it', () => {
+test('of the domain and the features, only rules and the generated tables are in it', () => {
   const domain = modulesOf(code)
     .map((m) => m.path)
-    .filter((p) => p.includes('/packages/domain/'));
-  expect(domain.filter((p) => !p.endsWith('rules.ts'))).toEqual([]);
+    .filter((p) => /\/packages\/(domain|features)\//.test(p));
+  expect(domain.filter((p) => !/\/(rules|generated\/features)\.ts$/.test(p))).toEqual([]);
 });
 
 test('it holds no package, built-in, setting, time zone or mutable state that the sandbox may not have', () => {
