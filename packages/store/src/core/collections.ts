@@ -4,8 +4,7 @@ import type { AuditEvent, PersonalValue, TicketEvent } from '@perennial/domain/a
 import type { Calendar, HolidaySetYear } from '@perennial/domain/calendar/rules';
 import type { CalendarFile } from '@perennial/domain/calendar/schema';
 import type { Contract, ContractDraft } from '@perennial/domain/contract/schema';
-import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
-import type { Counter, Entitlement, Holding, ServiceKey } from '@perennial/domain/entitlement/rules';
+import type { Counter } from '@perennial/domain/entitlement/rules';
 import type { UploadedFile } from '@perennial/domain/migration/upload/parts';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import type { Recalculation } from '@perennial/domain/recalculation/schema';
@@ -29,10 +28,12 @@ import type { ChannelRow } from '../channel/row.ts';
 import type { ChatTurnRow } from '../chat/row.ts';
 import type { CheckSetRow } from '../check-set/row.ts';
 import type { ConcessionRow } from '../concession/port.ts';
+import type { BreachRow, CreditRow } from '../credit/stored.ts';
 import type { Delivery, DeliveryState } from '../delivery/port.ts';
 import type { SendSlotRow } from '../delivery/send-slot-row.ts';
 import type { DiagnosisRow } from '../diagnosis/row.ts';
 import type { DriftRow } from '../drift/row.ts';
+import type { HoldingRow } from '../entitlement/holding-row.ts';
 import type { ErasureRow } from '../erasure/row.ts';
 import type { PlanRow } from '../flow/plan-row.ts';
 import type {
@@ -241,7 +242,6 @@ export type Rows = Record<RecordCollection, RecordRow> &
     passkeys: PasskeyRow;
     ceremonies: CeremonyRow;
     erasures: ErasureRow;
-    /** `{tenant}/{name}`; the value is wrapped by the master key. */
     calls: CallRow;
     checkSets: CheckSetRow;
     jobs: QueuedJobRow;
@@ -249,6 +249,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     channels: ChannelRow;
     inbound: InboundRow;
     senderLinks: SenderLinkRow;
+    /** `{tenant}/{name}`; the value is wrapped by the master key. */
     secrets: {
       _id: string;
       tenant: string;
@@ -300,67 +301,6 @@ export type Rows = Record<RecordCollection, RecordRow> &
 
 /** Who made a version, when and why. */
 export type Stamp = { createdAt: number; actor: string; reason?: string };
-
-export type HoldingState = {
-  /** From when this state counts in reports. */
-  since: number;
-  contract: string;
-  /** The contract version whose clause applies. */
-  version: number;
-  service: ServiceKey;
-  unit: Entitlement['unit'];
-  period: string;
-  holding: Holding;
-  uncovered: number;
-  rate?: number;
-  currency?: string;
-};
-
-export type HoldingRow = HoldingState & {
-  _id: string;
-  tenant: string;
-  customer: string;
-  ticket: string;
-  /** The instant that decides `period`: when a request was opened, or when scheduled work is delivered. */
-  at: number;
-  /** The earlier states, oldest first. */
-  past: HoldingState[];
-};
-
-export type BreachRow = {
-  _id: string;
-  tenant: string;
-  customer: string;
-  contract: string;
-  version: number;
-  ticket: string;
-  seq: number;
-  /** The year of its due time, in the contract's time zone. */
-  year: string;
-  fact: BreachFact;
-};
-
-export type CreditRow = {
-  _id: string;
-  tenant: string;
-  customer: string;
-  contract: string;
-  version: number;
-  ticket: string;
-  event: string;
-  year: string;
-  quarter: string;
-  month: string;
-  state: Credit['state'];
-  /** A sort key made of the due time and the id. */
-  position: string;
-  currency: string;
-  timeZone: string;
-  rev: number;
-  /** Commands that were carried out, by their Idempotency-Key. */
-  requests: { key: string; bodyHash: string }[];
-  credit: Credit;
-};
 
 export type Collections = { [N in keyof Rows]: mongo.Collection<Rows[N]> };
 

@@ -2,9 +2,9 @@ import type { JsonValue } from '@perennial/domain/audit/rules';
 import type { Credit } from '@perennial/domain/credit/rules';
 import type { Entry } from '../audit/entry.ts';
 import { canonicalize } from '../core/canonicalize.ts';
-import type { CreditRow } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import { idOf } from './row.ts';
+import type { CreditRow } from './stored.ts';
 
 export type By = Pick<Entry, 'at' | 'actor' | 'cause'>;
 

@@ -4,7 +4,6 @@ import { DomainError, invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { appendAudit } from '../audit/append.ts';
-import type { CreditRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
@@ -12,6 +11,7 @@ import { type By, creditEntry } from './audit-entry.ts';
 import type { CreditRecord, CreditRepository } from './port.ts';
 import { recompute } from './recompute.ts';
 import { creditKey, recordOf } from './row.ts';
+import type { CreditRow } from './stored.ts';
 
 export const creditRefusal = (
   { code, allowed }: CreditRefusal,

@@ -1,12 +1,12 @@
 /** Computes the credits of one contract and year anew and writes what differs, in the caller's transaction. */
 import type { Contract } from '@perennial/domain/contract/rules';
 import { canonicalize } from '../core/canonicalize.ts';
-import type { BreachRow, CreditRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { creditIdOf, creditKey, creditRow } from './row.ts';
 import { spreadCredits } from './spread.ts';
+import type { BreachRow, CreditRow } from './stored.ts';
 
 export type Year = { tenant: string; contract: string; year: string };
 

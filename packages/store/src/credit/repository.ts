@@ -2,7 +2,6 @@ import { isWithinPeriod } from '@perennial/domain/access/period';
 import { periodRange } from '@perennial/domain/attainment/period';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { mongo } from 'mongoose';
-import type { CreditRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
 import { positionAt, reach } from '../core/reach.ts';
@@ -11,6 +10,7 @@ import type { CreditRepository } from '../ports.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { decideCredit } from './decide.ts';
 import { creditKey, recordOf } from './row.ts';
+import type { CreditRow } from './stored.ts';
 
 /** Each credit is judged in its own contract's time zone. */
 const within = async (

@@ -4,8 +4,8 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { BreachFact, Credit } from '@perennial/domain/credit/rules';
 import { periodOf } from '@perennial/domain/entitlement/period';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { BreachRow, CreditRow } from '../core/collections.ts';
 import type { CreditRecord } from './port.ts';
+import type { BreachRow, CreditRow } from './stored.ts';
 
 export const creditKey = (tenant: string, id: string): string => `${tenant}/${id}`;
 

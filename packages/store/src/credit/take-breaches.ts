@@ -1,7 +1,6 @@
 /** Breaches and their withdrawals become credits in the transaction of the flush that writes them. */
 import { systemActor } from '@perennial/domain/scope/rules';
 import type { Entry } from '../audit/entry.ts';
-import type { BreachRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { TicketFlush } from '../ports.ts';
@@ -10,6 +9,7 @@ import { creditEntry } from './audit-entry.ts';
 import { afterChange, breachChanges, speaksOfBreaches } from './facts.ts';
 import { recompute, type Year } from './recompute.ts';
 import { breachRow } from './row.ts';
+import type { BreachRow } from './stored.ts';
 
 /** A flush with those of its events that were not written before. */
 export type News = { flush: TicketFlush; missing: TicketFlush['events'] };

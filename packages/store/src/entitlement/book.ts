@@ -4,10 +4,11 @@ import type { Counter } from '@perennial/domain/entitlement/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Entry } from '../audit/entry.ts';
 import { canonicalize } from '../core/canonicalize.ts';
-import type { Collections, HoldingRow, Rows } from '../core/collections.ts';
+import type { Collections, Rows } from '../core/collections.ts';
 import { hashOf } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Counted } from './as-far-as.ts';
+import type { HoldingRow } from './holding-row.ts';
 import { withHistory } from './ledger.ts';
 import type { Use } from './use-of.ts';
 

@@ -1,7 +1,8 @@
 /** A holding keeps its earlier states, so that a report reads it as it was at the end of its period. */
 import { priceOf } from '@perennial/domain/entitlement/rules';
 import { canonicalize } from '../core/canonicalize.ts';
-import type { Collections, HoldingRow, HoldingState } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
+import type { HoldingRow, HoldingState } from './holding-row.ts';
 import type { Charge, UseTotal } from './port.ts';
 
 export const stateOf = ({ _id, tenant, customer, ticket, at, past, ...state }: HoldingRow): HoldingState =>

@@ -3,7 +3,6 @@
 import { grant } from '@perennial/domain/entitlement/grants';
 import { openHolding } from '@perennial/domain/entitlement/open-counter';
 import type { Entry } from '../audit/entry.ts';
-import type { HoldingRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { EntitlementRefusal, TicketEntitlement } from '../ports.ts';
@@ -11,6 +10,7 @@ import type { KnownContracts } from '../ticket/known-contracts.ts';
 import { approvedOverdraw } from './approved-overdraw.ts';
 import { reserveAtOpening } from './as-far-as.ts';
 import { type Book, type Cause, counterId, holdingId, isCounted, openBook, type Ticket } from './book.ts';
+import type { HoldingRow } from './holding-row.ts';
 import { type Asks, type Use, unitsForeseen, useOf } from './use-of.ts';
 import { entitlementOf } from './view.ts';
 

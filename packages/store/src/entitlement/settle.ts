@@ -8,7 +8,6 @@ import { ticketWork } from '@perennial/domain/entitlement/service-of';
 import { settle } from '@perennial/domain/entitlement/settle';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Entry } from '../audit/entry.ts';
-import type { HoldingRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { CalendarRepository } from '../ports.ts';
@@ -24,6 +23,7 @@ import {
   openBook,
   type Ticket,
 } from './book.ts';
+import type { HoldingRow } from './holding-row.ts';
 import { heldUse, hoursOf, isExempt, type Use, unitsForeseen, unitsUsed, useOf } from './use-of.ts';
 
 const kinds: ReadonlySet<string> = new Set([

@@ -10,7 +10,7 @@ import type { Counter, Entitlement, ServiceClause, ServiceKey } from '@perennial
 import { ticketWork, type Work } from '@perennial/domain/entitlement/service-of';
 import type { Hours } from '@perennial/domain/sla/policy/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { HoldingRow } from '../core/collections.ts';
+import type { HoldingRow } from './holding-row.ts';
 
 const msPerHour = 3_600_000;
 

@@ -1,5 +1,5 @@
-import type { HoldingRow } from '../core/collections.ts';
 import type { TicketEntitlement } from '../ports.ts';
+import type { HoldingRow } from './holding-row.ts';
 
 export const entitlementOf = ({
   service,

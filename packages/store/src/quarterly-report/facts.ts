@@ -31,11 +31,11 @@ import { approvalKey } from '../approval/row.ts';
 import { concessionRepository } from '../concession/repository.ts';
 import { bookingSpan } from '../contract/effective.ts';
 import { feeStepsOf, historyOf } from '../contract/history.ts';
-import type { HoldingState } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import { readAhead } from '../core/read-ahead.ts';
 import { creditsIn } from '../credit/in-period.ts';
 import { holdingId } from '../entitlement/book.ts';
+import type { HoldingState } from '../entitlement/holding-row.ts';
 import { stateBefore } from '../entitlement/ledger.ts';
 import { everyItem } from '../every-item.ts';
 import type {

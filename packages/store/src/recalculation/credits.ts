@@ -1,11 +1,11 @@
 /** Store format 6 capped credits by calendar months and years. This caps them by the contract's own. */
 import { periodAt } from '@perennial/domain/contract/periods';
 import { costOf } from '@perennial/domain/recalculation/schema';
-import type { CreditRow } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { recompute, type Written } from '../credit/recompute.ts';
 import { idOf } from '../credit/row.ts';
+import type { CreditRow } from '../credit/stored.ts';
 import type { KnownContracts } from '../ticket/known-contracts.ts';
 import type { ContractLine } from './overage.ts';
 

@@ -2,8 +2,9 @@
 import { grant } from '@perennial/domain/entitlement/grants';
 import type { Grant } from '@perennial/domain/entitlement/rules';
 import type { RecalculationLine } from '@perennial/domain/recalculation/schema';
-import type { Collections, HoldingRow } from '../core/collections.ts';
+import type { Collections } from '../core/collections.ts';
 import type { Session } from '../core/transaction.ts';
+import type { HoldingRow } from '../entitlement/holding-row.ts';
 import { subjectOf, withHistory } from '../entitlement/ledger.ts';
 import { amountOf, billed, type Dealt, deferralOf, keyOf, type Placed, redeal } from './redeal.ts';
 

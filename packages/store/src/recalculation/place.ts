@@ -2,8 +2,8 @@ import { contractForService } from '@perennial/domain/contract/for-service';
 import type { Contract } from '@perennial/domain/contract/rules';
 import { dateAt, includes } from '@perennial/domain/time/dates';
 import { inForceAt, type VersionInForce } from '../contract/history.ts';
-import type { HoldingRow } from '../core/collections.ts';
 import { isCounted } from '../entitlement/book.ts';
+import type { HoldingRow } from '../entitlement/holding-row.ts';
 import { heldUse } from '../entitlement/use-of.ts';
 import type { Placed } from './redeal.ts';
 

@@ -4,8 +4,8 @@ import { openHolding } from '@perennial/domain/entitlement/open-counter';
 import { reserve } from '@perennial/domain/entitlement/reserve';
 import { type Counter, type Grant, priceOf } from '@perennial/domain/entitlement/rules';
 import { settle } from '@perennial/domain/entitlement/settle';
-import type { HoldingRow } from '../core/collections.ts';
 import { asFarAs } from '../entitlement/as-far-as.ts';
+import type { HoldingRow } from '../entitlement/holding-row.ts';
 import { unitsOf } from '../entitlement/ledger.ts';
 import type { Use } from '../entitlement/use-of.ts';
 

@@ -8,10 +8,10 @@ import type { Contract } from '@perennial/domain/contract/rules';
 import type { Span } from '@perennial/domain/freeze/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { appendAudit } from '@perennial/store/audit/append';
-import type { BreachRow } from '@perennial/store/core/collections';
 import type { StoreContext } from '@perennial/store/core/context';
 import { creditEntry } from '@perennial/store/credit/audit-entry';
 import { recompute } from '@perennial/store/credit/recompute';
+import type { BreachRow } from '@perennial/store/credit/stored';
 import type { KnownContracts } from '@perennial/store/ticket/known-contracts';
 
 export type JudgedPeriod = {

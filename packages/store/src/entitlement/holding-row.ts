@@ -1,0 +1,27 @@
+import type { Entitlement, Holding, ServiceKey } from '@perennial/domain/entitlement/rules';
+
+export type HoldingState = {
+  /** From when this state counts in reports. */
+  since: number;
+  contract: string;
+  /** The contract version whose clause applies. */
+  version: number;
+  service: ServiceKey;
+  unit: Entitlement['unit'];
+  period: string;
+  holding: Holding;
+  uncovered: number;
+  rate?: number;
+  currency?: string;
+};
+
+export type HoldingRow = HoldingState & {
+  _id: string;
+  tenant: string;
+  customer: string;
+  ticket: string;
+  /** The instant that decides `period`: when a request was opened, or when scheduled work is delivered. */
+  at: number;
+  /** The earlier states, oldest first. */
+  past: HoldingState[];
+};
