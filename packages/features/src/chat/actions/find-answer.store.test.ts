@@ -16,7 +16,7 @@ const rowsOf = (file: string): string[][] =>
     .slice(1)
     .map((line) => line.split('\t'));
 
-const chinese = rowsOf('../../../../test/bench/search/questions.tsv');
+const chinese = rowsOf('../../../../../test/bench/search/questions.tsv');
 const vendor: Scope = { tenant: 'north', actor: systemActor, requestId: 'test' };
 const customer: Scope = {
   ...vendor,
