@@ -13,6 +13,9 @@ const tokens = new RegExp(
 /** Boundaries inside one part: between letters and digits, and in camelCase. */
 const boundaries = /(?<=\p{L})(?=\p{Nd})|(?<=\p{Nd})(?=\p{L})|(?<=\p{Ll})(?=\p{Lu})/u;
 
+/** Most words have no such boundary, and give one term. */
+const plainWord = /^[A-Z]*[a-z]*$/;
+
 /** A run of Han characters, or the parts of a word or code in their original case. */
 export type Token = { han: string[] } | { parts: string[] };
 
@@ -58,11 +61,15 @@ export const forEachTerm = (text: string, add: (term: string) => void): number =
     }
     const { parts } = token;
     const compact = parts.join('').toLowerCase();
+    length += parts.length;
+    if (parts.length === 1 && plainWord.test(parts[0] ?? '')) {
+      add(stem(compact));
+      continue;
+    }
     const pieces = parts.flatMap((part) => part.split(boundaries));
     for (const word of new Set([compact, ...parts, ...pieces].map((one) => stem(one.toLowerCase()))))
       add(word);
     if (isCode(compact)) for (const gram of [...gramsOf(compact, 3), ...gramsOf(compact, 4)]) add(gram);
-    length += parts.length;
   }
   return length;
 };

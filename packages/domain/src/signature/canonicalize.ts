@@ -7,12 +7,13 @@ export const canonicalize = (value: unknown): string => {
   }
   if (Array.isArray(value)) return `[${value.map((v) => canonicalize(v ?? null)).join(',')}]`;
   if (typeof value === 'object') {
-    const members = Object.entries(value)
-      .filter(([, v]) => v !== undefined)
-      // By UTF-16 code units, as `<` compares strings.
-      .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
-      .map(([k, v]) => `${JSON.stringify(k)}:${canonicalize(v)}`);
-    return `{${members.join(',')}}`;
+    let members = '';
+    // The default order is by UTF-16 code units, as the RFC requires.
+    for (const key of Object.keys(value).sort()) {
+      const member: unknown = Reflect.get(value, key);
+      if (member !== undefined) members += `${members && ','}${JSON.stringify(key)}:${canonicalize(member)}`;
+    }
+    return `{${members}}`;
   }
   throw new TypeError(`a ${typeof value} has no JSON form`);
 };

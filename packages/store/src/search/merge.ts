@@ -1,5 +1,5 @@
 /** Chooses neighbouring segments and rewrites them as one, without their outdated documents. */
-import { bitsFor, bucketOf, bucketWriter, bytesIn, decodeList, forEachList } from './postings.ts';
+import { bitsFor, bucketOf, bucketWriter, bytesIn, decodeList, forEachMergedList } from './postings.ts';
 import type { SegmentRef } from './row.ts';
 import { bucketId, type SegmentRows } from './segments.ts';
 import { joinTables, outdatedIn } from './table.ts';
@@ -26,8 +26,8 @@ export const runToMerge = (segments: readonly Pick<SegmentRef, 'documents'>[]): 
   return run;
 };
 
-/** One term's postings in one input. `positions` maps its documents to those of the output. */
-type List = { hash: number; bucket: Buffer; start: number; end: number; positions: Int32Array };
+/** Consecutive buckets of one input, joined. `positions` maps its documents to those of the output. */
+type Input = { lists: Buffer; positions: Int32Array };
 
 export type Writer = {
   tenant: string;
@@ -49,31 +49,29 @@ export const mergeSegments = async (
   const decoded = new Int32Array(Math.max(...inputs.map((input) => input.documents)));
   let bytes = 0;
   for (let pass = 0; pass < 2 ** passBits; pass += 1) {
-    const lists: List[] = [];
+    const loaded: Input[] = [];
     for (const [i, input] of inputs.entries()) {
       const share = 2 ** (input.bits - passBits);
       const ids = Array.from({ length: Math.ceil(share) }, (_, n) =>
         bucketId(tenant, input, Math.floor(pass * share) + n),
       );
-      const positions = moved[i] ?? new Int32Array();
-      for (const bucket of (await stored.read(ids)).values())
-        forEachList(bucket, (hash, start, end) => {
-          if (bucketOf(hash, passBits) === pass) lists.push({ hash, bucket, start, end, positions });
-        });
+      const found = await stored.read(ids);
+      loaded.push({
+        lists: Buffer.concat(ids.flatMap((id) => found.get(id) ?? [])),
+        positions: moved[i] ?? new Int32Array(),
+      });
     }
     const count = 2 ** (bits - passBits);
     const writer = bucketWriter(bits, pass * count, count);
-    // The sort is stable, so a term's lists stay in the order of their segments.
-    for (const { hash, bucket, start, end, positions } of lists.sort(
-      (a, b) => (a.hash >>> 0) - (b.hash >>> 0),
-    )) {
-      const found = decodeList(bucket, start, end, decoded);
+    forEachMergedList(loaded, ({ lists, positions }, hash, start, end) => {
+      if (bucketOf(hash, passBits) !== pass) return;
+      const found = decodeList(lists, start, end, decoded);
       for (let n = 0; n < found; n += 1) {
         const posting = decoded[n] ?? 0;
         const position = positions[posting >> 8] ?? -1;
         if (position >= 0) writer.add(hash, (position << 8) | (posting & 255));
       }
-    }
+    });
     const buckets = writer.finish();
     bytes += bytesIn(buckets);
     await stored.write(tenant, segment, pass * count, buckets);

@@ -132,6 +132,28 @@ export const forEachList = (
   }
 };
 
+/** As `forEachList` over several inputs, in the order of unsigned hashes, and for one hash in the order of the inputs. */
+export const forEachMergedList = <Input extends { lists: Buffer }>(
+  inputs: readonly Input[],
+  visit: (input: Input, hash: number, from: number, to: number) => void,
+): void => {
+  const hashAt = ({ lists }: Input, at: number): number =>
+    at < lists.length ? lists.readUInt32LE(at) : Infinity;
+  const cursors = inputs.map((input) => ({ input, at: 0, hash: hashAt(input, 0) }));
+  for (;;) {
+    let lowest = Infinity;
+    for (const { hash } of cursors) lowest = Math.min(lowest, hash);
+    if (lowest === Infinity) return;
+    for (const cursor of cursors) {
+      if (cursor.hash !== lowest) continue;
+      const { input, at } = cursor;
+      cursor.at = at + headerBytes + input.lists.readUInt32LE(at + 4);
+      cursor.hash = hashAt(input, cursor.at);
+      visit(input, lowest | 0, at + headerBytes, cursor.at);
+    }
+  }
+};
+
 /** Writes the postings between two offsets to `into`, which needs room for `(to - from) / 2`, and returns their count. */
 export const decodeList = (bucket: Buffer, from: number, to: number, into: Int32Array): number => {
   let count = 0;

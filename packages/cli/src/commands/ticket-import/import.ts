@@ -34,7 +34,7 @@ type Options = {
     | 'format']?: string;
 } & { dryRun?: true; dateOrder?: DateOrder };
 
-const batchTickets = 200;
+const batchTickets = 400;
 const batchBytes = 1_000_000;
 
 /** By its content, since exports are often saved under the wrong extension. The file is read several times, so no pipe will do. */
