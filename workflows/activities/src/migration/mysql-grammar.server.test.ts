@@ -29,6 +29,10 @@ const accepts = ({ sql }: Database, statement: string): Promise<boolean> =>
     },
   );
 
+/** On MyISAM, MariaDB 10.11 itself sets a `bit(12) DEFAULT 4095` to 255 in `UPDATE … SET c = DEFAULT`. */
+const truncatesDefault = ({ ddl }: RandomTable, column: string): boolean =>
+  ddl.includes('ENGINE = MyISAM') && ddl.includes(` ${column} bit(`);
+
 onMysqlServers((aSource, isMariadb) => {
   test.each(Array.from({ length: sized(1, 12) }, (_, i) => i + (isMariadb ? 100 : 1)))(
     'seed %i',
@@ -62,8 +66,9 @@ onMysqlServers((aSource, isMariadb) => {
         const { name, ddl, written, columns, checks } = table;
         const isKept = (part: string): boolean => !notes.includes(`${name}.${part}`);
         expect(await rowsOf(to, table), ddl).toEqual(await rowsOf(twin, table));
+        const reset = written.filter((column) => isKept(column) && !truncatesDefault(table, column));
         const writes = [
-          `UPDATE ${name} SET ${written.filter(isKept).map((column) => `${column} = DEFAULT`)} WHERE n = 2`,
+          `UPDATE ${name} SET ${reset.map((column) => `${column} = DEFAULT`)} WHERE n = 2`,
           `UPDATE ${name} SET n = 9 WHERE n = 3`,
           ...checks
             .filter((check) => isKept(check.name))
