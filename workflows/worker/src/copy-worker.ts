@@ -2,15 +2,15 @@
 import { copyActivities, migrationSteps } from '@perennial/activities/migration/create';
 import { unlessHeld } from '@perennial/activities/recovery/restore-hold';
 import { Worker } from '@temporalio/worker';
+import { openCopySlots } from './copy-slots.ts';
 import { baseOf, stepDepsOf, type WorkerDeps } from './options.ts';
-import { openPlaces } from './places.ts';
 
 /** Each copy holds connections of two databases, and two cores carry no more lanes. */
 const copiesAtOnce = 4;
 
 export const createCopyWorker = (deps: WorkerDeps, taskQueue: string): Promise<Worker> => {
-  const { supplier, aside } = openPlaces(copiesAtOnce);
-  const steps = { ...stepDepsOf(deps), aside };
+  const { supplier, aside, releaseSlot } = openCopySlots(copiesAtOnce);
+  const steps = { ...stepDepsOf(deps), aside, releaseSlot };
   const none = { type: 'fixed-size', numSlots: 1 } as const;
   return Worker.create({
     ...baseOf(deps),

@@ -10,4 +10,6 @@ export type StepDeps = {
   reports: Pick<MigrationReportRepository, 'note' | 'measured' | 'sources' | 'seal'>;
   /** Releases the worker's concurrency slot while `resting` waits. Absent where slots are plentiful. */
   aside?: <T>(resting: () => Promise<T>) => Promise<T>;
+  /** The same for a step that holds no connection. Call the result to take the slot back. */
+  releaseSlot?: () => () => void;
 };

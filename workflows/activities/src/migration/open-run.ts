@@ -93,7 +93,7 @@ export const stepOfTarget = <T>(
             reached();
           }),
         ),
-      { away: () => beats.waits(english('run.outage')) },
+      { away: () => beats.waits(english('run.outage')), releaseSlot: deps.releaseSlot },
     ),
   );
 

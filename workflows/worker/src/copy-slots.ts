@@ -1,14 +1,15 @@
-/** The places of a worker that copies: few, so whoever only rests lets another work there meanwhile. */
+/** The copy worker's concurrency slots. They are few, so an activity that only waits gives its slot to another. */
 import type { ActivitySlotInfo, CustomSlotSupplier, SlotPermit } from '@temporalio/worker';
 
-export type Places = {
+export type CopySlots = {
   supplier: CustomSlotSupplier<ActivitySlotInfo>;
-  /** Its own place is somebody else's until `resting` ends. Whoever came in stays: for a while there is one more at work. */
+  /** Call the result to take the slot back. That never waits, so the limit may be exceeded until other activities end. */
+  releaseSlot: () => () => void;
+  /** Releases the slot until `resting` ends. At most `size` activities do so, as each still holds connections and rows. */
   aside: <T>(resting: () => Promise<T>) => Promise<T>;
 };
 
-/** No more than `size` rest beside their places, as each still holds connections and what it has read. */
-export const openPlaces = (size: number): Places => {
+export const openCopySlots = (size: number): CopySlots => {
   let taken = 0;
   let lent = 0;
   const waiting = new Set<() => void>();
@@ -21,7 +22,7 @@ export const openPlaces = (size: number): Places => {
     const [next] = waiting;
     if (taken < size) next?.();
   };
-  const comeIn = (signal: AbortSignal): Promise<SlotPermit> =>
+  const waitForSlot = (signal: AbortSignal): Promise<SlotPermit> =>
     new Promise((resolve, reject) => {
       const leave = (): void => {
         waiting.delete(enter);
@@ -41,10 +42,14 @@ export const openPlaces = (size: number): Places => {
   return {
     supplier: {
       type: 'custom',
-      reserveSlot: async (_, signal) => (taken < size ? take() : comeIn(signal)),
+      reserveSlot: async (_, signal) => (taken < size ? take() : waitForSlot(signal)),
       tryReserveSlot: () => (taken < size ? take() : null),
       markSlotUsed: () => undefined,
       releaseSlot: give,
+    },
+    releaseSlot: () => {
+      give();
+      return take;
     },
     aside: async (resting) => {
       if (lent >= size) return resting();

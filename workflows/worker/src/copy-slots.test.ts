@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { openPlaces } from './places.ts';
+import { openCopySlots } from './copy-slots.ts';
 
 const context = {
   slotType: 'activity',
@@ -11,7 +11,7 @@ const context = {
 const used = { permit: {} };
 
 test('while one rests another works in its place; afterwards nobody comes in before two have gone', async () => {
-  const { supplier, aside } = openPlaces(1);
+  const { supplier, aside } = openCopySlots(1);
   const { signal } = new AbortController();
   const cameIn: string[] = [];
   const comes = (who: string) => supplier.reserveSlot(context, signal).then(() => cameIn.push(who));
@@ -29,7 +29,7 @@ test('while one rests another works in its place; afterwards nobody comes in bef
 });
 
 test('whoever is no longer wanted waits no more, and work that breaks off while it rests has its place back', async () => {
-  const { supplier, aside } = openPlaces(1);
+  const { supplier, aside } = openCopySlots(1);
   const stopping = new AbortController();
   await supplier.reserveSlot(context, stopping.signal);
   const waits = supplier.reserveSlot(context, stopping.signal);
