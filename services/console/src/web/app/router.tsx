@@ -24,6 +24,7 @@ import { boardSearch } from '../features/ticket/board/search.ts';
 import { ticketsSearch } from '../features/ticket/list/search.ts';
 import { trainingRoutes } from '../features/training/routes.ts';
 import { workSearch } from '../features/work/search.ts';
+import { startSearch } from '../parts/form/start.ts';
 import { textIn } from '../parts/search.ts';
 import { Failed, Loading } from '../parts/state.tsx';
 import { TurnedAway } from './access-error.tsx';
@@ -36,6 +37,7 @@ import { yearRoutes } from './year-routes.ts';
 const root = createRootRouteWithContext<{ queryClient: typeof queryClient }>()({
   // Every page needs the current user.
   loader: ({ context }) => context.queryClient.ensureQueryData(meQuery),
+  validateSearch: startSearch,
   component: Shell,
   errorComponent: TurnedAway,
 });

@@ -6,6 +6,7 @@ import { type ReactNode, useState } from 'react';
 import { Dialog } from '../dialog.tsx';
 import type { Form } from './fields.ts';
 import { FieldsForm } from './form.tsx';
+import { useEndStart, useStart } from './start.ts';
 
 export type FormAction<B extends object, T> = {
   label: string;
@@ -64,8 +65,13 @@ export const FormDialog = <B extends object, T>({
   </Dialog>
 );
 
-export const DialogButton = <B extends object, T>(props: ButtonProps & FormAction<B, T>) => {
-  const { label, title, submit, intro, form, send, answer, changes, ...button } = props;
+/** `start`: a link with this name in its `start` parameter opens the dialog. */
+export const DialogButton = <B extends object, T>(
+  props: ButtonProps & FormAction<B, T> & { start?: string },
+) => {
+  const { label, title, submit, intro, form, send, answer, changes, start, ...button } = props;
+  const isStarted = useStart().start === start && start !== undefined;
+  const endStart = useEndStart();
   const [opened, { open, close }] = useDisclosure();
   return (
     <>
@@ -73,7 +79,7 @@ export const DialogButton = <B extends object, T>(props: ButtonProps & FormActio
         {label}
       </Button>
       <FormDialog
-        opened={opened}
+        opened={opened || isStarted}
         label={label}
         title={title}
         submit={submit}
@@ -82,7 +88,7 @@ export const DialogButton = <B extends object, T>(props: ButtonProps & FormActio
         send={send}
         answer={answer}
         changes={changes}
-        onClose={close}
+        onClose={isStarted ? endStart : close}
       />
     </>
   );

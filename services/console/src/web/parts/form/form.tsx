@@ -13,6 +13,7 @@ import { type Field, type Form, initialValues, isOptional, shownOf } from './fie
 import classes from './form.module.css';
 import { FieldInput } from './input.tsx';
 import { LinkedText } from './linked-text.tsx';
+import { usePrefill } from './start.ts';
 
 type Props<B extends object, T> = {
   form: Form<B>;
@@ -92,7 +93,8 @@ export const FieldsForm = <B extends object, T>({
   sticky,
 }: Props<B, T>) => {
   const t = useT();
-  const [values, setValues] = useState(() => initialValues(fields));
+  const prefill = usePrefill(fields);
+  const [values, setValues] = useState(() => ({ ...initialValues(fields), ...prefill }));
   // A retry reuses the idempotency key. Any edit makes a new one.
   const [key, setKey] = useState(() => crypto.randomUUID());
   // `isPending` disables the button only at the next render, which a double click can beat.
