@@ -17,6 +17,7 @@ export type KnownKey = {
   setup?: true;
   channel?: string;
   feed?: true;
+  isFeeHidden?: true;
   expiresAt: number;
   revokedAt?: number;
 };
@@ -28,6 +29,7 @@ export type AskingSession = {
   person: string;
   /** The roles that are valid now, with the active one first. */
   roles: readonly Role[];
+  isFeeHidden?: true;
   /** Whether the account has a second factor. */
   enrolled: boolean;
   /** The earlier of its idle timeout and its absolute expiry; epoch ms. */
@@ -60,6 +62,7 @@ const ofKey = (key: KnownKey | undefined, now: number): Omit<Scope, 'requestId'>
   return {
     tenant: key.tenant,
     ...(key.customer === undefined ? {} : { customer: key.customer }),
+    ...(key.isFeeHidden && { isFeeHidden: true }),
     ...(key.setup ? { setupKey: true } : {}),
     ...(key.channel === undefined ? {} : { channelKey: key.channel }),
     ...((key.person ?? key.customer) === undefined
@@ -93,6 +96,7 @@ const ofSession = (session: AskingSession, now: number): Omit<Scope, 'requestId'
   return {
     tenant,
     ...(session.customer === undefined ? {} : { customer: session.customer }),
+    ...(session.isFeeHidden && { isFeeHidden: true }),
     actor: { id: person, kind: isCustomerRole(role) ? 'customer' : 'person', role, roles: bound },
   };
 };

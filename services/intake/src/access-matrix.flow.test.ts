@@ -170,6 +170,8 @@ const expected = (route: Declared, action: Action, role: Role, side: Side): Outc
   const asker: Asker = { ...bound(role, side), actor: { id: 'li.wei', kind: 'person', role } };
   if (!may(asker, action)) return 403;
   const name = nameOf(route);
+  // Neither vendor has one.
+  if (name === 'GET /v1/vendor/logo') return 404;
   if (!route.path.includes(':') || nobodys.has(name)) return 'through';
   if (ownOnly.has(name)) return 404;
   if (staffOnly.has(name) && isCustomerRole(role)) return 404;

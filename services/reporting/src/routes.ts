@@ -39,8 +39,8 @@ const platformReports = [
   ...defineReport('sla', ['xlsx'], (_, deps) => slaXlsx(deps)),
   ...defineReport('migration', reportFormats, migrationReport),
   ...defineReport('migration', ['xlsx'], (_, { store }) => migrationMapping(store)),
-  ...defineReport('quarterly', reportFormats, quarterlyReport),
-  ...defineReport('quarterly', dataFormats, quarterlyData),
+  ...defineReport('quarterly', reportFormats, quarterlyReport, 'fee.export'),
+  ...defineReport('quarterly', dataFormats, quarterlyData, 'fee.export'),
 ];
 
 /** Everything reporting serves to somebody whose scope is known: `/trpc/*`, `/v1/live` and `/exports/*`. */

@@ -1,6 +1,7 @@
 /** The workers of the `worker` process: one for workflows and their short activities, and one for slow activities. */
 
 import { approvalActivities } from '@perennial/activities/approval/create';
+import { withPreset } from '@perennial/activities/approval/with-preset';
 import { backgroundActivities } from '@perennial/activities/background/create';
 import { queryActivities } from '@perennial/activities/bi/queries';
 import { migrationSteps } from '@perennial/activities/migration/create';
@@ -58,6 +59,9 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
   const testSite: TestForPlan = async (...args) =>
     (await Promise.all(siteTests.map((test) => test(...args)))).flat();
   const upgrading = { store, connectors, origin, now: Date.now, testSite };
+  const reports = reportActivities({ ...store, now: Date.now });
+  const sites = siteRecords(upgrading);
+  const upgrades = upgradeRecords(upgrading);
   const answerJob = answerMigrationJob({ jobs: store.migrationJobs, handlers: jobHandlers(steps) });
   const { startQueries, runQueries } = queryActivities(queryRunner(deps));
   const useCases = { store: deps.store, connectors, now: Date.now, logger: deps.logger };
@@ -70,14 +74,18 @@ export const createWorkers = async (deps: FlowDeps): Promise<Worker[]> => {
       activities: {
         planClocks,
         callStep,
-        draftApproval,
         projectTicket,
         startQueries,
         ...approvals,
         ...records,
-        ...reportActivities({ ...store, now: Date.now }),
-        ...siteRecords(upgrading),
-        ...upgradeRecords(upgrading),
+        ...reports,
+        ...sites,
+        ...upgrades,
+        draftApproval: withPreset(store.approvals, draftApproval),
+        draftGateApproval: withPreset(store.approvals, records.draftGateApproval),
+        draftUpgradeApproval: withPreset(store.approvals, upgrades.draftUpgradeApproval),
+        draftLossApproval: withPreset(store.approvals, sites.draftLossApproval),
+        askForReview: withPreset(store.approvals, reports.askForReview),
         ...restoreHoldActivities(store),
       },
       maxCachedWorkflows: deps.maxCachedWorkflows ?? 2_000,

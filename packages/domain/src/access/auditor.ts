@@ -26,6 +26,7 @@ export type AuditGrant = {
 /** What leaves the house as a file; everything else an auditor may call is a read. */
 const exporting: ReadonlySet<Action> = new Set<Action>([
   'report.export',
+  'fee.export',
   'audit.export',
   'contract-year.export',
 ]);

@@ -2,6 +2,7 @@
 import { createMongoAbility, type ForcedSubject, type MongoAbility, subject } from '@casl/ability';
 import { type Message, msg } from '@perennial/messages/message';
 import { isCustomerRole, rolesOf, type Scope } from '../scope/rules.ts';
+import { feeActions } from './fee.ts';
 import { type Action, accessMatrix } from './matrix.ts';
 import { setupKeyActions } from './setup-key.ts';
 
@@ -13,7 +14,7 @@ export type Owner = { tenant: string; customer?: string };
 type Policy = MongoAbility<[Action, 'record' | (Owner & ForcedSubject<'record'>)], Owner>;
 
 /** What a scope asks by. */
-export type Asker = Pick<Scope, 'tenant' | 'customer' | 'actor' | 'setupKey' | 'channelKey'>;
+export type Asker = Pick<Scope, 'tenant' | 'customer' | 'actor' | 'setupKey' | 'channelKey' | 'isFeeHidden'>;
 
 /** A customer's role that names no customer would see everybody's. */
 const isUnbound = ({ customer, actor }: Asker): boolean =>
@@ -26,6 +27,7 @@ const grants = (asker: Asker): Action[] => {
   return accessMatrix
     .filter(({ roles }) => held.some((role) => roles.includes(role)))
     .map(({ action }) => action)
+    .filter((action) => !asker.isFeeHidden || !feeActions.includes(action))
     .filter((action) => !asker.setupKey || setupKeyActions.includes(action));
 };
 
@@ -62,6 +64,7 @@ export const reachOf = (asker: Asker, action: Action): Owner | undefined =>
 export const refusalOf = (asker: Asker, action: Action): Message => {
   if (isUnbound(asker)) return msg('auth.roleWithoutCustomer', { action });
   if (asker.channelKey !== undefined) return msg('email.keyOnly');
+  if (asker.isFeeHidden && feeActions.includes(action)) return msg('vendor.feeHidden');
   if (asker.setupKey) return msg('auth.setupKey', { action: action.replace(/^command:/, '') });
   const roles = accessMatrix.find((row) => row.action === action)?.roles ?? [];
   const held = rolesOf(asker.actor);

@@ -97,6 +97,9 @@ const platform = {
   'calendar.read': [...readers, 'administrator', 'auditor'],
   'calendar.write': ['lead', 'administrator'],
   'entitlement.read': [...readers, 'administrator', 'auditor'],
+  // Statements, quarterly reports and annual reviews. A vendor can withhold them from `customer`; see `fee.ts`.
+  'fee.read': [...readers, 'administrator', 'auditor'],
+  'fee.export': [...readers, 'administrator', 'auditor'],
   'credit.read': [...readers, 'administrator', 'auditor'],
   'credit.write': ['lead', 'administrator'],
   'credit.dispute': ['lead', 'administrator', 'customer', 'customer-owner'],

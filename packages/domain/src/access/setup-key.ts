@@ -28,6 +28,7 @@ export const setupKeyActions: readonly Action[] = [
   'attachment.write',
   'delivery.read',
   'report.read',
+  'fee.read',
   'session.own',
   'system.read',
   ...commandNames.filter((name) => name !== 'approve').map((name) => `command:${name}` as const),

@@ -34,6 +34,9 @@ export const policyIds = [
 ] as const;
 export type PolicyId = (typeof policyIds)[number];
 
+export const presets = ['small-team'] as const;
+export type Preset = (typeof presets)[number];
+
 export type ApprovalPolicy = {
   id: string;
   version: number;
@@ -55,6 +58,8 @@ export type ApprovalPolicy = {
   executorMayBeAuthor?: boolean;
   /** People besides the author who may not sign, such as co-authors and an earlier reviewer. */
   barred?: readonly string[];
+  /** Set if the vendor's preset adapted the policy; see `small-team.ts`. */
+  preset?: Preset;
 };
 
 export const approvalStates = ['pending', 'approved', 'executing', 'rejected', 'expired'] as const;

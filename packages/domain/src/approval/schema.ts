@@ -99,3 +99,23 @@ export const approvalsQuery = z.strictObject({
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(400).optional(),
 });
+
+const commaSeparated = z
+  .string()
+  .max(1000)
+  .transform((given) => given.split(','));
+
+export const signersQuery = z
+  .strictObject({
+    policy: z.enum(policyIds).optional(),
+    roles: commaSeparated
+      .pipe(z.array(z.enum(roles)).max(2))
+      .optional()
+      .describe('In place of `policy`: one or two roles, separated by a comma'),
+    customer: registerId.optional(),
+    authors: commaSeparated.optional().describe('Ids of the people who may not sign, separated by commas'),
+  })
+  .refine((query) => (query.policy === undefined) !== (query.roles === undefined), {
+    path: ['policy'],
+    ...rule('vendor.policyOrRoles'),
+  });

@@ -85,6 +85,8 @@ export const permissions = {
   "course.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","security-administrator","auditor"],
   "course.write": ["engineer","lead","qa","project-manager","administrator"],
   "competence.read": ["agent","lead","engineer","qa","project-manager","administrator","customer-owner","auditor"],
+  "vendor.read": ["lead","administrator","security-administrator"],
+  "vendor.manage": ["administrator"],
 } as const;
 
 export const errorStatuses = {

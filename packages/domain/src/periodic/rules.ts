@@ -34,6 +34,7 @@ export const platformTasks = {
   remindOfTriage: 'reminders',
   remindOfArticles: 'reminders',
   warnOfRotaGaps: 'reminders',
+  warnOfMissingSigners: 'reminders',
   checkHolidayData: 'reminders',
   reportStoppedRuns: 'reminders',
   addShippedHolidays: 'shipped-holidays',

@@ -46,6 +46,8 @@ export type Scope = {
   period?: { from: number; to: number };
   /** Set for the set-up key, which has only part of its role's rights; see `access/setup-key.ts`. */
   setupKey?: true;
+  /** Set for a customer's user from whom the vendor hides the fee; see `access/fee.ts`. */
+  isFeeHidden?: true;
   /** Set for the API key of a mail gateway: the id of its channel. It can only submit mail. */
   channelKey?: string;
   /** Set for an API key that acts as a person or a customer. `authorised`: by the customer's owner, for personal acts. */

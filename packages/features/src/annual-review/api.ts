@@ -38,7 +38,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'post',
     path: '/v1/contract-years/:id/what-if',
-    permission: 'report.read',
+    permission: 'fee.read',
     summary: 'Replay a year’s tickets under another SLA',
     description: 'Stores nothing. `{}` replays them under the SLA that would carry on into the next year.',
     tag,

@@ -14,7 +14,7 @@ export const annualReview: RecordType<AnnualReview> = {
     state: { kind: 'choice', values: reviewStates },
   },
   title: 'year',
-  permissions: { read: 'report.read', write: 'report.seal' },
+  permissions: { read: 'fee.read', write: 'report.seal' },
   indexes: ['year', 'contract', 'state'],
   unique: ['year'],
   newestFirst: true,

@@ -35,4 +35,4 @@ const annualReviewExport =
     );
   };
 
-export const reports = defineReport('annual-review', reportFormats, annualReviewExport);
+export const reports = defineReport('annual-review', reportFormats, annualReviewExport, 'fee.export');

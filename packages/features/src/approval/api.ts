@@ -7,10 +7,12 @@ import { readRoutes } from './api/read.ts';
 import { requestRoute } from './api/request.ts';
 import { revokeRoute } from './api/revoke.ts';
 import { signRoutes } from './api/sign.ts';
+import { signersRoute } from './api/signers.ts';
 
 const parts = [
   requestRoute,
   readRoutes,
+  signersRoute,
   challengeRoute,
   signRoutes,
   delegateRoute,

@@ -38,7 +38,7 @@ export const routes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/contracts/:id/signed-reports',
-    permission: 'report.read',
+    permission: 'fee.read',
     summary: 'Check a contract’s finalised reports against today’s calculation',
     tag: 'Reports',
     query,

@@ -63,6 +63,7 @@ import { routes as ticketRoutes } from '../ticket/api.ts';
 import { routes as ticketImportRoutes } from '../ticket-import/api.ts';
 import { routes as trainingRoutes } from '../training/api.ts';
 import { routes as upgradeRoutes } from '../upgrade/api.ts';
+import { routes as vendorRoutes } from '../vendor/api.ts';
 import { routes as webhookRoutes } from '../webhook/api.ts';
 import { routes as wecomRoutes } from '../wecom/api.ts';
 import { routes as yearBundleRoutes } from '../year-bundle/api.ts';
@@ -132,6 +133,7 @@ export const routes = [
   ticketImportRoutes,
   trainingRoutes,
   upgradeRoutes,
+  vendorRoutes,
   webhookRoutes,
   wecomRoutes,
   yearBundleRoutes,

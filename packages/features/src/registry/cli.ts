@@ -19,6 +19,7 @@ import { commands as siteTestCommands } from '../site-test/cli.ts';
 import { commands as statementCommands } from '../statement/cli.ts';
 import { commands as surveyCommands } from '../survey/cli.ts';
 import { commands as trainingCommands } from '../training/cli.ts';
+import { commands as vendorCommands } from '../vendor/cli.ts';
 
 export const commands = [
   advisoryCommands,
@@ -41,4 +42,5 @@ export const commands = [
   statementCommands,
   surveyCommands,
   trainingCommands,
+  vendorCommands,
 ];

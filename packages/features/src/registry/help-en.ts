@@ -19,6 +19,7 @@ import { help as siteTestHelp } from '../site-test/messages/en.ts';
 import { help as statementHelp } from '../statement/messages/en.ts';
 import { help as surveyHelp } from '../survey/messages/en.ts';
 import { help as trainingHelp } from '../training/messages/en.ts';
+import { help as vendorHelp } from '../vendor/messages/en.ts';
 
 export const help = {
   ...advisoryHelp,
@@ -41,4 +42,5 @@ export const help = {
   ...statementHelp,
   ...surveyHelp,
   ...trainingHelp,
+  ...vendorHelp,
 };

@@ -19,6 +19,7 @@ import { help as siteTestHelp } from '../site-test/messages/zh-CN.ts';
 import { help as statementHelp } from '../statement/messages/zh-CN.ts';
 import { help as surveyHelp } from '../survey/messages/zh-CN.ts';
 import { help as trainingHelp } from '../training/messages/zh-CN.ts';
+import { help as vendorHelp } from '../vendor/messages/zh-CN.ts';
 
 export const help = {
   ...advisoryHelp,
@@ -41,4 +42,5 @@ export const help = {
   ...statementHelp,
   ...surveyHelp,
   ...trainingHelp,
+  ...vendorHelp,
 };

@@ -46,7 +46,7 @@ export const submittedStatement: RecordType<SubmittedStatement> = {
   prefix: 'ST-',
   fields: {},
   title: 'no',
-  permissions: { read: 'report.read', write: 'statement.submit' },
+  permissions: { read: 'fee.read', write: 'statement.submit' },
   indexes: ['contract'],
   unique: ['hash'],
   labels: labelsOf('title', 'statements'),

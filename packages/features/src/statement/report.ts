@@ -75,4 +75,4 @@ const statementExport =
     );
   };
 
-export const reports = defineReport('statement', statementFormats, statementExport);
+export const reports = defineReport('statement', statementFormats, statementExport, 'fee.export');

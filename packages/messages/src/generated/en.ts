@@ -214,5 +214,9 @@ export const moduleErrors = {
   "training.evaluated": "The effect of this training has already been evaluated.",
   "training.dateInFuture": "Choose today or an earlier date.",
   "training.outsidePeriod": "{date} is outside the period of your audit grant.",
+  "logo.none": "The vendor has no logo.",
+  "logo.reason": "This changes the logo that customers see.",
+  "logo.tooLarge": "The logo is larger than {max} kB. Upload a smaller image.",
+  "logo.type": "The logo must be a PNG, JPEG or WebP image. Convert an SVG file to PNG first.",
   "bundle.notSealed": "The audit log has not signed this export yet. Try again in a minute; if that fails too, check that the sealer is running.",
 } as const;

@@ -214,5 +214,9 @@ export const moduleErrors = {
   "training.evaluated": "该培训的效果已经评价过。",
   "training.dateInFuture": "请选择今天或以前的日期。",
   "training.outsidePeriod": "{date} 不在您的审计授权期间内。",
+  "logo.none": "服务商尚未上传标志。",
+  "logo.reason": "此操作会更改客户看到的标志。",
+  "logo.tooLarge": "标志图片超过 {max} kB，请压缩后重新上传。",
+  "logo.type": "标志须为 PNG、JPEG 或 WebP 图片，SVG 文件请先转换为 PNG。",
   "bundle.notSealed": "审计日志尚未对本次导出签名，请一分钟后重试；如仍失败，请检查日志封存进程是否在运行。",
 } as const;

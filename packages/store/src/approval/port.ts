@@ -1,4 +1,10 @@
-import type { ApprovalEvent, ApprovalRecord, ApprovalState } from '@perennial/domain/approval/rules';
+import type {
+  ApprovalEvent,
+  ApprovalPolicy,
+  ApprovalRecord,
+  ApprovalState,
+  Seat,
+} from '@perennial/domain/approval/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Page } from '../core/page.ts';
 import type { Delivery } from '../delivery/port.ts';
@@ -38,7 +44,23 @@ export type ApprovalFlush = {
   contiguous?: true;
 };
 
+export type SignerCheck = (
+  policy: ApprovalPolicy,
+  author?: string,
+) => {
+  /** The policy that a request would get now, under the vendor's preset. */
+  policy: ApprovalPolicy;
+  /** The seats that nobody can fill. Empty if a quorum can be reached. */
+  unfillable: Seat[];
+  /** Seats that could all be filled instead, for requests that choose their roles. */
+  alternative?: Seat[];
+};
+
 export interface ApprovalRepository {
+  /** Reads the signers of the vendor and one customer. The result checks any number of policies without a query. */
+  signerCheck(tenant: string, customer?: string): Promise<SignerCheck>;
+  /** Adapts a new approval to the vendor's preset. `request` does this itself. */
+  applyPreset<Draft extends ApprovalDraft>(draft: Draft): Promise<Draft>;
   /** Row, event, request key and the start of the workflow in one transaction. */
   request(
     scope: Scope,

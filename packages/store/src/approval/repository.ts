@@ -1,3 +1,4 @@
+import { isApprovalVisible } from '@perennial/domain/access/fee';
 import { isWithinPeriod } from '@perennial/domain/access/period';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
@@ -7,14 +8,17 @@ import { flushApproval } from './flush.ts';
 import type { ApprovalRepository } from './port.ts';
 import { requestApproval } from './request.ts';
 import { approvalKey } from './row.ts';
+import { signerQueries } from './signers.ts';
 
 export const approvalRepository = (store: StoreContext): ApprovalRepository => ({
   request: requestApproval(store),
+  ...signerQueries(store),
   flush: flushApproval(store),
   async get(scope, no) {
     const { tenant, customer } = scope;
     const row = await store.rows.approvals.findOne({ _id: approvalKey(tenant, no) });
-    const own = row && (customer === undefined || row.customer === customer);
+    const own =
+      row && (customer === undefined || row.customer === customer) && isApprovalVisible(scope, row.record);
     return own && isWithinPeriod(scope, row.record.openedAt) ? row.record : undefined;
   },
   async list(scope, { open, state, subject, limit, cursor }) {
@@ -22,7 +26,7 @@ export const approvalRepository = (store: StoreContext): ApprovalRepository => (
     if (!own) return { items: [] };
     const after = textCursor(cursor);
     const { position } = { position: {}, ...inPeriod(scope, 'position', positionAt) };
-    return readPage(store.rows.approvals, {
+    const page = await readPage(store.rows.approvals, {
       filter: {
         ...own,
         ...(open === undefined ? {} : { open }),
@@ -37,5 +41,6 @@ export const approvalRepository = (store: StoreContext): ApprovalRepository => (
       item: (row) => row.record,
       cursorKey: (row) => row.position,
     });
+    return { ...page, items: page.items.filter((record) => isApprovalVisible(scope, record)) };
   },
 });

@@ -11,6 +11,7 @@ import { attemptSeries, type Guarded, highestAttempt, numberGuard } from '../num
 import { requestKey } from '../ticket/open.ts';
 import type { ApprovalDraft, ApprovalOutcome, ApprovalRepository } from './port.ts';
 import { approvalKey, entriesOf, rowOf, subjectOf } from './row.ts';
+import { signerQueries } from './signers.ts';
 
 const recordOf = (
   draft: ApprovalDraft,
@@ -36,7 +37,8 @@ export const requestApproval =
     { rows, transact, now, numbers = numberGuard() }: Guarded<StoreContext>,
     onCreated?: (session: Session, record: ApprovalRecord) => Promise<void>,
   ): ApprovalRepository['request'] =>
-  async (scope, draft, { workflowIdOf, request }) => {
+  async (scope, given, { workflowIdOf, request }) => {
+    const draft = await signerQueries({ rows, now }).applyPreset(given);
     const series = attemptSeries(draft.tenant, draft.subject.id, draft.gate);
     const issued = await highestAttempt(numbers, series);
     const outcome = await transact(async (session): Promise<ApprovalOutcome> => {

@@ -119,7 +119,7 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tenant: 1, account: 1 }],
     [{ forgetAt: 1 }, { expireAfterSeconds: 0 }],
   ],
-  grants: [[{ tenant: 1, person: 1 }]],
+  grants: [[{ tenant: 1, person: 1 }], [{ 'tenant': 1, 'grant.customer': 1 }]],
   grantLocks: [],
   training: [[{ tenant: 1, person: 1 }]],
   links: [],

@@ -6,6 +6,7 @@ import { type Message, msg } from '@perennial/messages/message';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import { noteAccountChange, ownersSince } from './account-changes.ts';
+import { roleHolders } from './holders.ts';
 import { note } from './note.ts';
 import type { GrantRepository, NewGrant } from './port.ts';
 import { refuseDeactivated } from './refuse-deactivated.ts';
@@ -89,6 +90,7 @@ export const grantRepository = ({ rows, transact, now }: StoreContext): GrantRep
         });
         return grant;
       }),
+    holders: (tenant, at, customer) => roleHolders(rows, tenant, at, customer),
     async ofPerson({ tenant }, person) {
       return (await rows.grants.find({ tenant, person }).sort({ _id: 1 }).toArray()).map((r) => r.grant);
     },

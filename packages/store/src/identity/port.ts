@@ -1,5 +1,6 @@
 /** Persons as they sign in and act: logins, sessions, roles, training and one-time links. */
 
+import type { RoleHolder } from '@perennial/domain/approval/signers';
 import type { AccountChange } from '@perennial/domain/people/account-change';
 import type { PasskeyFault } from '@perennial/domain/people/passkey';
 import type { IdentityProvider, ProviderDraft } from '@perennial/domain/people/provider';
@@ -62,6 +63,7 @@ export type KnownSession = {
   customer?: string;
   /** In force now, the one the person acts in first. */
   roles: readonly Role[];
+  isFeeHidden?: true;
   enrolled: boolean;
   createdAt: number;
   seenAt: number;
@@ -96,6 +98,11 @@ export interface GrantRepository {
    */
   grant(scope: Scope, grant: NewGrant): Promise<RoleGrant>;
   revoke(scope: Scope, person: string, id: string, reason: string): Promise<RoleGrant | undefined>;
+  /**
+   * Who holds which role at that time, except people whose signing is suspended. With `customer`, only the vendor's
+   * staff and that customer's people.
+   */
+  holders(tenant: string, at: number, customer?: string): Promise<RoleHolder[]>;
   ofPerson(scope: Scope, person: string): Promise<RoleGrant[]>;
   /** Of the whole tenant, those that are over included. */
   list(scope: Scope): Promise<RoleGrant[]>;

@@ -31,6 +31,8 @@ export type SessionRow = {
   enrolled: boolean;
   createdAt: number;
   seenAt: number;
+  /** The vendor's idle timeout. Absent from sessions of earlier releases. */
+  idleMs?: number;
   expiresAt: number;
   userAgent?: string;
   revokedAt?: number;

@@ -4,6 +4,7 @@ import { idleMs, sessionMs } from '@perennial/domain/people/sign-in';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
+import { isFeeHidden, readSettings } from '../vendor/read-settings.ts';
 import { note } from './note.ts';
 import type { KnownSession, SessionRepository } from './port.ts';
 import type { SessionRow } from './rows.ts';
@@ -13,8 +14,8 @@ const seenEveryMs = 10_000;
 const keptMs = 30 * 86_400_000;
 
 const viewOf = (row: SessionRow): Omit<KnownSession, 'roles'> => {
-  const { _id: _hash, expiresAt, forgetAt: _f, ...session } = row;
-  return { ...session, endsAt: Math.min(row.seenAt + idleMs, expiresAt) };
+  const { _id: _hash, expiresAt, forgetAt: _f, idleMs: timeoutMs = idleMs, ...session } = row;
+  return { ...session, endsAt: Math.min(row.seenAt + timeoutMs, expiresAt) };
 };
 
 export const sessionRepository = ({ rows, transact, now }: StoreContext): SessionRepository => {
@@ -46,6 +47,7 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
         ...given,
         createdAt: at,
         seenAt: at,
+        idleMs: (await readSettings(rows, cause.tenant)).idleMinutes * 60_000,
         expiresAt: at + sessionMs,
         forgetAt: new Date(at + keptMs),
       };
@@ -74,14 +76,16 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
       const at = now();
       if (!isBackground && isLive(row) && at - row.seenAt >= seenEveryMs)
         await rows.sessions.updateOne({ _id: row._id }, { $set: { seenAt: at } });
+      const roles = rolesAt(
+        grants.map((g) => g.grant),
+        training.map((t) => t.record),
+        at,
+      );
       return {
         ...viewOf(row),
         ...(login.customer === undefined ? {} : { customer: login.customer }),
-        roles: rolesAt(
-          grants.map((g) => g.grant),
-          training.map((t) => t.record),
-          at,
-        ),
+        ...((await isFeeHidden(rows, tenant, roles)) && { isFeeHidden: true }),
+        roles,
       };
     },
     async list({ tenant }, person) {

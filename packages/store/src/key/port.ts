@@ -31,7 +31,7 @@ export interface ApiKeyRepository {
     secret?: string,
   ): Promise<{ secret: string; key: ApiKey }>;
   /** By secret, whatever its tenant; expiry and revocation are the caller's to judge. */
-  find(secret: string): Promise<ApiKey | undefined>;
+  find(secret: string): Promise<(ApiKey & Pick<Scope, 'isFeeHidden'>) | undefined>;
   list(scope: Scope): Promise<ApiKey[]>;
   /** Undefined unless the key is one of the scope's customer, and is not revoked. */
   authorise(scope: Scope, id: string, isAuthorised: boolean, reason: string): Promise<ApiKey | undefined>;

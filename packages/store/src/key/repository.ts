@@ -8,6 +8,7 @@ import type { Session } from '../core/transaction.ts';
 import { refuseDeactivated } from '../identity/refuse-deactivated.ts';
 import type { ApiKey, ApiKeyRepository } from '../ports.ts';
 import { recordSecurityEvent } from '../security-event/record.ts';
+import { isFeeHidden } from '../vendor/read-settings.ts';
 
 export const keyRepository = ({ rows, transact, now }: StoreContext): ApiKeyRepository => {
   const byHash = rowsById((ids) => rows.keys.find({ _id: { $in: ids } }).toArray());
@@ -45,7 +46,8 @@ export const keyRepository = ({ rows, transact, now }: StoreContext): ApiKeyRepo
       return { secret, key };
     },
     async find(secret) {
-      return (await byHash(sha256(secret)))?.key;
+      const key = (await byHash(sha256(secret)))?.key;
+      return key && (await isFeeHidden(rows, key.tenant, [key.role])) ? { ...key, isFeeHidden: true } : key;
     },
     async list({ tenant }) {
       return (await rows.keys.find({ tenant }).sort({ _id: 1 }).toArray()).map((r) => r.key);

@@ -1,14 +1,8 @@
 /** Everything the check of an upgrade's plan has to know, read from the registers as they are now. */
 import { earliestStart, noticeKindOf } from '@perennial/domain/change-notice/periods';
-import { rolesAt } from '@perennial/domain/people/roles';
 import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
-import {
-  type KnownSite,
-  type RoleHolder,
-  siteAddresses,
-  type UpgradeFacts,
-} from '@perennial/domain/upgrade/check/facts';
+import { type KnownSite, siteAddresses, type UpgradeFacts } from '@perennial/domain/upgrade/check/facts';
 import { releaseOf } from '@perennial/domain/upgrade/check/release';
 import type { ValidPlanFields } from '@perennial/domain/upgrade/plan/valid-fields';
 import { noticeTermsFor } from '../change-notice/give.ts';
@@ -48,14 +42,6 @@ const knownSites = async (store: Sources, scope: Scope, now: number): Promise<Kn
   }));
 };
 
-const roleHolders = async ({ identity }: Sources, scope: Scope, now: number): Promise<RoleHolder[]> => {
-  const [grants, training] = await Promise.all([identity.grants.list(scope), identity.training.list(scope)]);
-  const records = Map.groupBy(training, ({ person }) => person);
-  return grants
-    .filter((grant) => rolesAt([grant], records.get(grant.person) ?? [], now).length > 0)
-    .map(({ person, role, customer }) => ({ person, role, ...(customer === undefined ? {} : { customer }) }));
-};
-
 /**
  * `change`: number of the upgrade's entry in the change register, once it has one. The rest is what the caller knows of the
  * run. `scope` is the vendor's, whose registers the plan is held against.
@@ -72,7 +58,7 @@ export const upgradeFacts = async (
 ): Promise<UpgradeFacts> => {
   const [sites, holders, releases, calendars, entry] = await Promise.all([
     knownSites(store, scope, now),
-    roleHolders(store, scope, now),
+    store.identity.grants.holders(scope.tenant, now),
     store.releases.list(scope),
     store.calendars.list(scope),
     change === undefined ? undefined : store.changes.get(scope, change),
@@ -89,6 +75,7 @@ export const upgradeFacts = async (
     now,
     sites,
     holders,
+    ...((await store.identity.vendors.settings(scope.tenant)).smallTeam && { smallTeam: true }),
     releases,
     noticeUntil,
     calendars: calendars.map(({ id, version }) => ({ id, version })),

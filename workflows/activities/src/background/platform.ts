@@ -3,6 +3,7 @@ import { providerChannels } from '@perennial/channels/providers';
 import type { JobActivities } from '@perennial/definitions/background/contract';
 import { platformJobs } from '@perennial/domain/background/rules';
 import { platformTasks } from '@perennial/domain/periodic/rules';
+import { warnOfMissingSigners } from '@perennial/features/approval/actions/warn-of-missing-signers';
 import { remindOfArticles } from '@perennial/features/article/actions/notify';
 import {
   type BackgroundWork,
@@ -61,6 +62,7 @@ export const platformWork = (store: Store, allow: readonly string[]): Background
       remindOfTriage,
       remindOfArticles,
       warnOfRotaGaps,
+      warnOfMissingSigners,
       checkHolidayData: warnOfHolidayData,
       reportStoppedRuns: (deps) => reportStoppedRuns(deps, deps.client, deps.flowQueue),
     },

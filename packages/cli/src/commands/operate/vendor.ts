@@ -35,6 +35,7 @@ export const addVendor: AddCommands = (program, cli) => {
 
   command('init')
     .option('--name <name>')
+    .option('--small-team')
     .action(async (options) => {
       const { checkOptions } = await import('@perennial/cli-kit/options/check');
       const given = checkOptions((await import('@perennial/domain/vendor/schema')).newVendor, options);

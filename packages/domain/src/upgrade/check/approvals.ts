@@ -2,8 +2,9 @@
 
 import { msg } from '@perennial/messages/message';
 import { policies } from '../../approval/policies.ts';
-import { leftEmpty } from '../../approval/quorum/seating.ts';
 import type { ApprovalPolicy, PolicyId } from '../../approval/rules.ts';
+import { eligible, lacking, type Place, placesOf, spareOf } from '../../approval/signers.ts';
+import { smallTeamPolicy } from '../../approval/small-team.ts';
 import { isCustomerRole, type Role } from '../../scope/rules.ts';
 import type { ValidPlanFields } from '../plan/valid-fields.ts';
 import { leastPolicyOf, planPolicyOf } from '../run/terms/of-plan.ts';
@@ -12,24 +13,7 @@ import { error, warning } from './find.ts';
 
 type RequiredApproval = { path: string; id: PolicyId; least: PolicyId; customer: string | undefined };
 
-/** One signature, and who may give it. */
-type Seat = { people: string[]; required: boolean };
-type RoleSeat = Seat & { role: Role };
-
-/** The author's own signature does not count. */
-const holdersOf = (roles: readonly Role[], { customer }: RequiredApproval, facts: UpgradeFacts): string[] =>
-  facts.holders
-    .filter(({ role, person }) => roles.includes(role) && person !== facts.author)
-    .filter((one) => !isCustomerRole(one.role) || (customer !== undefined && one.customer === customer))
-    .map(({ person }) => person);
-
-/** Returns the unfillable seats if they prevent a quorum. `spare`: how many may stay empty. */
-const lacking = <P extends Seat>(places: readonly P[], spare: number): P[] => {
-  const empty = leftEmpty(places.toSorted((a, b) => Number(b.required) - Number(a.required)));
-  return empty.length > spare || empty.some(({ required }) => required) ? empty : [];
-};
-
-const missingSigner = ({ path, id, customer }: RequiredApproval, { role, people }: RoleSeat): PlanFinding => {
+const missingSigner = ({ path, id, customer }: RequiredApproval, { role, people }: Place): PlanFinding => {
   const nobody =
     isCustomerRole(role) && customer
       ? msg('rollout.noCustomerHolder', { customer })
@@ -57,17 +41,18 @@ const missingReviewer = ({ path }: RequiredApproval, reviewers: readonly Role[])
 };
 
 const seatFindings = (approval: RequiredApproval, facts: UpgradeFacts): PlanFinding[] => {
-  const { seats, need, retrospective, breakGlass }: ApprovalPolicy = policies[approval.id];
-  const places = seats.flatMap(({ role, count, required = false }) =>
-    Array.from({ length: count }, () => ({ role, required, people: holdersOf([role], approval, facts) })),
-  );
-  const spare = places.length - (need ?? places.length);
+  const candidates = { holders: facts.holders, customer: approval.customer, excluded: [facts.author] };
+  const standard: ApprovalPolicy = policies[approval.id];
+  const policy = facts.smallTeam ? smallTeamPolicy(standard, candidates) : standard;
+  const { retrospective, breakGlass } = policy;
+  const places = placesOf(policy.seats, candidates);
+  const spare = spareOf(policy);
   const empty = lacking(places, spare);
   // No customer owner can sign for several customers, so do not suggest granting that role.
   const toGrant = empty.filter(({ role }) => approval.customer !== undefined || !isCustomerRole(role));
   if (empty.length > 0) return toGrant.map((place) => missingSigner(approval, place));
   if (!retrospective || !breakGlass) return [];
-  const review = { required: true, people: holdersOf(breakGlass.reviewers, approval, facts) };
+  const review = { required: true, people: eligible(breakGlass.reviewers, candidates) };
   return lacking([...places, review], spare).length > 0
     ? [missingReviewer(approval, breakGlass.reviewers)]
     : [];

@@ -1,9 +1,10 @@
 /** Inputs and findings of plan validation. Instants are epoch ms, durations ms. */
+
+import type { RoleHolder } from '../../approval/signers.ts';
 import type { ChangeRecord } from '../../change/rules.ts';
 import type { SiteSchedule } from '../../freeze/rules.ts';
 import type { BilingualAdvice } from '../../input/advice.ts';
 import type { Release, SiteInventory } from '../../release/rules.ts';
-import type { Role } from '../../scope/rules.ts';
 import type { RingedSite } from '../waves/rules.ts';
 
 /**
@@ -34,9 +35,6 @@ export type KnownSite = RingedSite & {
   schedule: SiteSchedule;
 };
 
-/** A person with an active role. `customer` is set for customer roles. */
-export type RoleHolder = { person: string; role: Role; customer?: string };
-
 export type UpgradeFacts = {
   now: number;
   /** All sites, so that a correction can be suggested for a misspelt name. */
@@ -44,6 +42,8 @@ export type UpgradeFacts = {
   /** All releases, including drafts and withdrawn ones. */
   releases: readonly Release[];
   holders: readonly RoleHolder[];
+  /** Whether the vendor uses the small-team preset. */
+  smallTeam?: boolean;
   /** The author may not approve the plan. */
   author?: string;
   /** End of the notice period by customer. A customer not yet notified counts as notified now. */

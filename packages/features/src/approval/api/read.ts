@@ -1,5 +1,6 @@
 import { waitsFor } from '@perennial/domain/approval/quorum/rules';
 import { approvalsQuery } from '@perennial/domain/approval/schema';
+import { blockingSeats } from '@perennial/domain/approval/signers';
 import { rolesOf } from '@perennial/domain/scope/rules';
 import { page } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -50,9 +51,12 @@ export const readRoutes: Routes = (app, { store, now, urls }) => {
       const { scope } = c.var;
       const record = await findApproval(store, scope, c.req.param('no'));
       const signers = record.signatures.flatMap(({ by, onBehalfOf = by }) => [by.id, onBehalfOf.id]);
+      const holders = await store.identity.grants.holders(scope.tenant, now(), record.customer);
+      const unfillable = blockingSeats(record, holders, now());
       return c.json({
         ...approvalView(record, scope, urls, now(), await store.identity.accountChanges(scope, signers)),
         basis: await readBasis(store, scope, record),
+        ...(unfillable.length > 0 && { unfillable }),
       });
     },
   });

@@ -1,4 +1,4 @@
-import { approvalStates } from '@perennial/domain/approval/rules';
+import { approvalStates, presets } from '@perennial/domain/approval/rules';
 import { roles } from '@perennial/domain/scope/rules';
 import { authentications, meanings, purposes, verdicts } from '@perennial/domain/signature/rules';
 import {
@@ -84,6 +84,7 @@ export const approvalPolicySchema = model('ApprovalPolicy', {
     .optional(),
   retrospective: z.literal(true).optional(),
   executorMayBeAuthor: z.boolean().optional(),
+  preset: z.enum(presets).optional().describe('Set if the vendor’s preset adapted the policy'),
   barred: z.array(z.string()).optional().describe('People besides the author who may not sign'),
 });
 
@@ -175,7 +176,21 @@ export const approvalSchema = model('Approval', {
   links: z.object({ self: z.string() }),
 });
 
-export const approvalDetailSchema = model('ApprovalDetail', { ...approvalSchema.shape, basis });
+export const approvalDetailSchema = model('ApprovalDetail', {
+  ...approvalSchema.shape,
+  basis,
+  unfillable: z
+    .array(seatSchema)
+    .optional()
+    .describe('The seats that nobody can fill, if they block the approval'),
+});
+
+export const signerCheckSchema = model('SignerCheck', {
+  seats: z.array(seatSchema).describe('The seats that a request would have now'),
+  preset: z.enum(presets).optional(),
+  unfillable: z.array(seatSchema).describe('Empty if a quorum can be reached'),
+  alternative: z.array(seatSchema).optional().describe('Seats that could all be filled instead'),
+});
 
 export const signedApprovalSchema = model('SignedApproval', {
   ...approvalSchema.shape,

@@ -1,3 +1,4 @@
+import { visibleContract } from '@perennial/domain/access/fee';
 import { isoIn } from '@perennial/domain/calendar/iso';
 import { diffContracts } from '@perennial/domain/contract/diff';
 import { fieldChangeSchema } from '@perennial/feature-kit/http/schemas';
@@ -21,7 +22,8 @@ export const readContractRoutes: Routes = (app, { store }) => {
     tag,
     response: list(contractSchema),
     handle: async (c) => {
-      return c.json({ items: await store.contracts.list(c.var.scope) });
+      const { scope } = c.var;
+      return c.json({ items: (await store.contracts.list(scope)).map((one) => visibleContract(scope, one)) });
     },
   });
   route(app, {
@@ -35,7 +37,8 @@ export const readContractRoutes: Routes = (app, { store }) => {
     response: contractDetailSchema,
     handle: async (c, { readQuery }) => {
       const { scope } = c.var;
-      const contract = await findContract(store, scope, c.req.param('id'), readQuery().version);
+      const found = await findContract(store, scope, c.req.param('id'), readQuery().version);
+      const contract = visibleContract(scope, found);
       const { id, timeZone } = contract;
       const stored = (await store.contracts.versions(scope, id)).find((v) => v.version === contract.version);
       return c.json(
@@ -59,7 +62,8 @@ export const readContractRoutes: Routes = (app, { store }) => {
         effectiveFrom: iso(v.effectiveFrom),
         createdAt: iso(v.createdAt),
         actor: v.actor,
-        reason: v.reason ?? null,
+        // An amendment's reason often names the new fee.
+        reason: scope.isFeeHidden ? null : (v.reason ?? null),
       }));
       return c.json({ items });
     },
@@ -77,7 +81,7 @@ export const readContractRoutes: Routes = (app, { store }) => {
       const { from, to } = readQuery();
       const id = c.req.param('id');
       const [a, b] = [await findContract(store, scope, id, from), await findContract(store, scope, id, to)];
-      return c.json({ items: diffContracts(a, b) });
+      return c.json({ items: diffContracts(visibleContract(scope, a), visibleContract(scope, b)) });
     },
   });
 };

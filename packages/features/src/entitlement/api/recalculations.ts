@@ -21,7 +21,7 @@ export const recalculationRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/contracts/:id/recalculations',
-    permission: 'entitlement.read',
+    permission: 'fee.read',
     summary: 'List the amounts that changed when a contract’s periods were recalculated',
     tag: 'Contracts',
     response: recalculations,

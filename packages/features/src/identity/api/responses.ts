@@ -37,6 +37,8 @@ export const meSchema = model('Me', {
   timeZone: z.string(),
   may: z.array(z.string()),
   vendorName: z.string().optional(),
+  hotline: z.string().optional(),
+  logoUrl: z.string().optional().describe('The path of the vendor’s logo'),
   roles: z.array(z.enum(roles)),
 });
 

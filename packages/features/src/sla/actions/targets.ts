@@ -6,6 +6,7 @@ import type { Contract, ContractTerms, Tier } from '@perennial/domain/contract/r
 import { termsFor } from '@perennial/domain/contract/terms';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { ClockMove, OpenTicket, RunTarget } from '@perennial/store/run/port';
+import { withFixPolicy } from '../../approval/actions/fix-terms.ts';
 import type { Store } from '../../store.ts';
 import { gainsHolidayYears, impactOf } from './impact.ts';
 
@@ -15,13 +16,14 @@ const staff = (tenant: string): Scope => ({ tenant, actor: systemActor, requestI
 
 /** A contract's terms for a ticket, by its module, its customer's tier and its opening time. */
 export const termsOf = async (
-  { registers }: Pick<Store, 'registers'>,
+  store: Pick<Store, 'registers' | 'identity'>,
   tenant: string,
   contract: Contract,
   { module, openedAt }: Pick<OpenTicket, 'module' | 'openedAt'>,
 ): Promise<ContractTerms> => {
-  const customer = await registers.get(staff(tenant), 'customers', contract.customer);
-  return termsFor(contract, { module, tier: customer?.tier ?? 'standard', at: openedAt });
+  const customer = await store.registers.get(staff(tenant), 'customers', contract.customer);
+  const terms = termsFor(contract, { module, tier: customer?.tier ?? 'standard', at: openedAt });
+  return withFixPolicy(store, tenant, terms);
 };
 
 const tiersOf = async (

@@ -30,7 +30,7 @@ export const statementRoutes: Routes = (app, deps) => {
   route(app, {
     method: 'get',
     path: '/v1/contracts/:id/statement',
-    permission: 'report.read',
+    permission: 'fee.read',
     summary: 'Get a statement of account',
     description: 'Of a `period`, by default the current contract year. A confirmed statement never changes.',
     tag,

@@ -16,6 +16,7 @@ import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { TicketEntitlement } from '@perennial/store/ports';
 import { ticketNo } from '@perennial/store/ticket/number';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
+import { withFixPolicy } from '../../approval/actions/fix-terms.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
 import { exhausted } from '../../entitlement/actions/exhausted.ts';
@@ -31,7 +32,8 @@ export const termsAt = async (
   at: number,
 ): Promise<ContractTerms> => {
   const customer = await store.registers.get(scope, 'customers', contract.customer);
-  return termsFor(contract, { module, tier: customer?.tier ?? 'standard', at });
+  const terms = termsFor(contract, { module, tier: customer?.tier ?? 'standard', at });
+  return withFixPolicy(store, scope.tenant, terms);
 };
 
 /** The business calendars that the clocks of any level count by. */

@@ -3,6 +3,6 @@ import { loadEarlier } from '../../quarterly-report/earlier.ts';
 import { procedureFor } from '../trpc.ts';
 
 /** The figures of the three periods before a report's, the latest first. */
-export const earlier = procedureFor('report.read')
+export const earlier = procedureFor('fee.read')
   .input(reportInput)
   .query(({ ctx, input }) => loadEarlier(ctx.store, ctx.scope, input, 3));

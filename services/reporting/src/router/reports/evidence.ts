@@ -11,7 +11,7 @@ const shown = 500;
 const input = reportInput.extend({ figure: z.enum(metricIds) });
 
 /** The records that a figure of a quarterly report was reckoned from, with what each adds to it. */
-export const evidence = procedureFor('report.read')
+export const evidence = procedureFor('fee.read')
   .input(input)
   .query(async ({ ctx, input: { figure, ...key } }) => {
     const rows = evidenceOf((await loadQuarterly(ctx.store, ctx.scope, key)).facts, figure);

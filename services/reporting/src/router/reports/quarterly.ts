@@ -3,7 +3,7 @@ import { loadQuarterly } from '../../quarterly-report/load.ts';
 import { procedureFor } from '../trpc.ts';
 
 /** The sealed report of a period, or what it would be now: then `sealedAt` is null. */
-export const quarterly = procedureFor('report.read')
+export const quarterly = procedureFor('fee.read')
   .input(reportInput)
   .query(async ({ ctx, input }) => {
     const { report, hash, sealedAt } = await loadQuarterly(ctx.store, ctx.scope, input);

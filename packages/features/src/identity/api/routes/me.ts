@@ -3,6 +3,7 @@
 import { accessMatrix } from '@perennial/domain/access/matrix';
 import { may } from '@perennial/domain/access/policy';
 import { rolesOf } from '@perennial/domain/scope/rules';
+import { logoUrlOf } from '@perennial/domain/vendor/rules';
 import { route } from '@perennial/service-kit/route';
 import type { Routes } from '../../../api-deps.ts';
 import { meSchema } from '../responses.ts';
@@ -23,7 +24,8 @@ export const meRoute: Routes = (app, { store }) => {
         'people',
         actor.id,
       );
-      const vendor = await store.identity.vendors.get(tenant);
+      const { vendors } = store.identity;
+      const [vendor, settings] = await Promise.all([vendors.get(tenant), vendors.settings(tenant)]);
       return c.json({
         id: actor.id,
         name: person?.name ?? actor.id,
@@ -32,6 +34,8 @@ export const meRoute: Routes = (app, { store }) => {
         roles: rolesOf(actor),
         tenant,
         ...(vendor ? { vendorName: vendor.name } : {}),
+        hotline: settings.hotline,
+        logoUrl: logoUrlOf(settings),
         ...(customer === undefined ? {} : { customer }),
         timeZone: person?.timeZone ?? 'Asia/Shanghai',
         may: accessMatrix.filter(({ action }) => may(scope, action)).map(({ action }) => action),

@@ -42,4 +42,5 @@ export const operate = {
   'restore --data': 'data folder of a local stack (default: use MONGODB_URI and PERENNIAL_MASTER_KEY)',
   'reconcile --data':
     'data folder of a local stack (default: use MONGODB_URI, PERENNIAL_MASTER_KEY and TEMPORAL_ADDRESS)',
+  'init --small-team': 'let the administrator work on tickets, and three staff complete every approval',
 } as const;

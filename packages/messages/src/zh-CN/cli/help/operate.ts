@@ -41,4 +41,5 @@ export const operate = {
   'backup --data': '本地环境的数据目录（默认使用 MONGODB_URI 和 PERENNIAL_MASTER_KEY）',
   'restore --data': '本地环境的数据目录（默认使用 MONGODB_URI 和 PERENNIAL_MASTER_KEY）',
   'reconcile --data': '本地环境的数据目录（默认使用 MONGODB_URI、PERENNIAL_MASTER_KEY 和 TEMPORAL_ADDRESS）',
+  'init --small-team': '启用小团队模式：管理员可处理工单，三名员工即可完成各类审批',
 } satisfies Translation<typeof en>;

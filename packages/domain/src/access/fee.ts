@@ -1,0 +1,29 @@
+/** What is withheld from a customer's user who may not see the fee. Credits reveal it too, being percentages of it. */
+import type { ApprovalRecord, ApprovalSubject } from '../approval/rules.ts';
+import type { Contract } from '../contract/rules.ts';
+import type { Scope } from '../scope/rules.ts';
+import type { Action } from './matrix.ts';
+
+export const feeActions: readonly Action[] = [
+  'fee.read',
+  'fee.export',
+  'credit.read',
+  'credit.dispute',
+  'credit.choose',
+];
+
+/** Their statements name amounts. */
+const feeSubjects: readonly ApprovalSubject[] = ['annualreview', 'concession', 'statement'];
+
+export const visibleContract = ({ isFeeHidden }: Scope, contract: Contract): Contract => {
+  if (!isFeeHidden) return contract;
+  const { annualFee, instalments, feeAdjustment, credits, ...visible } = contract;
+  return visible;
+};
+
+/** An owner who delegates a signature shows that one approval to the delegate. */
+export const isApprovalVisible = (
+  { isFeeHidden, actor }: Scope,
+  { subject, delegations }: ApprovalRecord,
+): boolean =>
+  !isFeeHidden || !feeSubjects.includes(subject.type) || delegations.some(({ to }) => to.id === actor.id);
