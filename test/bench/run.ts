@@ -8,7 +8,7 @@ import { cli } from './cli/subject.ts';
 import { clocks } from './clocks/subject.ts';
 import type { Sizes } from './clocks/world.ts';
 import { cluster, clusterCases } from './cluster/subject.ts';
-import { console } from './console/subject.ts';
+import { console, consoleCases } from './console/subject.ts';
 import { contractYear, contractYearCases } from './contract-year/subject.ts';
 import { faults } from './faults/subject.ts';
 import { memory } from './memory/subject.ts';
@@ -52,14 +52,14 @@ const subjects: Record<
   'contract-year': contractYear,
   backup: (reps, say, { tickets }) => backup(reps, say, tickets),
   search: (reps, say, { tickets }) => search(reps, say, tickets),
-  console: (reps, say, { tickets }) => console(reps, say, tickets),
+  console: (reps, say, { tickets, cases }) => console(reps, say, tickets, cases),
 };
 
 const say: Say = (line) => process.stderr.write(`${line}\n`);
 const usage = `usage: npm run bench -- SUBJECT [--json] [--reps N]
 subjects: ${Object.keys(subjects).join(', ')}
   --reps N          repetitions; default 5
-  --case NAME       cluster, contract-year, migrate, ticket, upgrade: only these parts; repeatable
+  --case NAME       cluster, console, contract-year, migrate, ticket, upgrade: only these parts; repeatable
   --tickets N       clocks (default 10000), contract-year (25000), backup, cluster, console, search (100000)
   --outage SECONDS  clocks; default 120
   --rows N          migrate, upgrade; default 2000000
@@ -113,6 +113,7 @@ const usualTickets = ['console', 'search', 'backup', 'cluster'].includes(subject
 const knownCases = Object.keys(
   {
     cluster: clusterCases,
+    console: consoleCases,
     'contract-year': contractYearCases,
     migrate: migrateCases,
     ticket: ticketCases,

@@ -2,14 +2,30 @@ import type { Clause } from '@perennial/domain/concession/weakened';
 import type { ContractDraft } from '@perennial/domain/contract/rules';
 import type { Affects } from '@perennial/domain/distribution/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { Entry, Work } from '@perennial/feature-kit/record/entry';
+import type { Locale } from '@perennial/messages/translate';
 import type { UseCaseDeps } from './deps.ts';
 import type { Store } from './store.ts';
 
 /** `isAsSigned`: it takes effect on the signed day, on terms that are no worse. */
 export type RenewalCheck = { no: string; worse: Clause[]; hasOtherTerm: boolean; isAsSigned: boolean };
 
+export type Reading = { store: Store; scope: Scope; locale: Locale; now: number };
+
+export type WorkQuery = Reading & {
+  /** Work of other owners may be left out. Absent: everybody's. */
+  person: string | undefined;
+  customer: string | undefined;
+  /** The last due date of periodic work, as YYYY-MM-DD. */
+  through: string;
+};
+
 /** The points at which the platform calls into the modules. */
 export type Hooks = {
+  /** Items for the inbox, besides the `tasks` of its record types. */
+  work?: (query: WorkQuery) => Promise<Work[]>;
+  /** The vendor's records that a customer's user may find, although they belong to no customer. */
+  sharedEntries?: (reading: Reading, text: string) => Promise<Entry[]>;
   /** Compares a contract version with the renewal that the customer has signed, if there is one. */
   againstRenewal?: (
     store: Store,

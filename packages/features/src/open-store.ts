@@ -5,6 +5,9 @@ import { annualReports } from './annual-review/queries/repository.ts';
 import { yearReads } from './contract-year/queries/reads.ts';
 import { drillRuns } from './drill/queries/runs.ts';
 import { preventionFigures } from './evidence/prevention.ts';
+import { inboxMarks } from './inbox/queries/marks.ts';
+import { inboxReads } from './inbox/queries/reads.ts';
+import { lookupReads } from './lookup/queries/reads.ts';
 import { monitorRepository } from './monitor/queries/repository.ts';
 import { outageRepository } from './monitor/queries/reviews.ts';
 import { problemReads } from './problem/queries/reads.ts';
@@ -24,6 +27,9 @@ export const openStore = (options: StoreOptions): Store => {
     ...platform,
     ...records,
     yearReads: guarded(yearReads(context)),
+    inboxReads: guarded(inboxReads(context)),
+    inboxMarks: guarded(inboxMarks(context)),
+    lookupReads: guarded(lookupReads(context)),
     accounts: guarded(accounts(() => store, context.now)),
     annualReports: guarded(annualReports(context, () => store)),
     problemReads: guarded(problemReads(context)),

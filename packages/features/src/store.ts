@@ -4,6 +4,9 @@ import type { RecordRepository, RepositoriesOf } from '@perennial/store/record/r
 import type { AnnualReports } from './annual-review/queries/port.ts';
 import type { YearReads } from './contract-year/queries/reads.ts';
 import type { DrillRuns } from './drill/queries/runs.ts';
+import type { InboxMarks } from './inbox/queries/marks.ts';
+import type { InboxReads } from './inbox/queries/reads.ts';
+import type { LookupReads } from './lookup/queries/reads.ts';
 import type { MonitorRepository } from './monitor/queries/repository.ts';
 import type { OutageRepository } from './monitor/queries/reviews.ts';
 import type { ProblemReads } from './problem/queries/reads.ts';
@@ -17,6 +20,9 @@ export type RecordRepositories = RepositoriesOf<RecordTypes>;
 /** The whole store: that of the platform, a repository for each record type, and the modules' own queries. */
 export interface Store extends PlatformStore, RecordRepositories {
   yearReads: YearReads;
+  inboxReads: InboxReads;
+  inboxMarks: InboxMarks;
+  lookupReads: LookupReads;
   accounts: Accounts;
   annualReports: AnnualReports;
   problemReads: ProblemReads;

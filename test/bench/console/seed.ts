@@ -9,7 +9,7 @@ import { aPolicy, aTicket, someTerms } from '@perennial/testkit/flow/a-ticket';
 const day = 86_400_000;
 const year = 365 * day;
 /** Open at any time, unless the store is so small that this is over half of it. */
-const maxOpen = 1_000;
+const usualOpen = 1_000;
 /** Of the contract whose report is printed: a table of them fills its ten pages. */
 const reported = 300;
 const atOnce = 400;
@@ -35,7 +35,7 @@ const ended = (record: TicketRecord, isBroken: boolean): TicketRecord => ({
 });
 
 /** `age`: how many tickets are newer. */
-const seedOf = (number: number, age: number, now: number, count: number): Seed => {
+const seedOf = (number: number, age: number, now: number, count: number, maxOpen: number): Seed => {
   const open = Math.min(maxOpen, Math.floor((count - reported) / 2));
   const isOpen = age < open;
   const isReported = !isOpen && age < open + reported;
@@ -58,8 +58,14 @@ const seedOf = (number: number, age: number, now: number, count: number): Seed =
     : { record: ended(own, isReported || age % 20 === 0), event, archive: true };
 };
 
+type Spread = { maxOpen?: number; edit?: (record: TicketRecord) => TicketRecord };
+
 /** Oldest first, as their numbers are drawn. */
-export const seedTickets = async (store: Store, wanted: number): Promise<void> => {
+export const seedTickets = async (
+  store: Store,
+  wanted: number,
+  { maxOpen = usualOpen, edit = (record) => record }: Spread = {},
+): Promise<void> => {
   // The printed report needs its tickets at any size.
   const count = Math.max(wanted, reported + 20);
   const now = Date.now();
@@ -67,9 +73,15 @@ export const seedTickets = async (store: Store, wanted: number): Promise<void> =
     await Promise.all(
       Array.from({ length: Math.min(atOnce, count - older) }, async (_, i) => {
         const number = await store.tickets.nextNumber(tenant);
-        const { record, event, archive } = seedOf(number, count - 1 - older - i, now, count);
+        const { record, event, archive } = seedOf(number, count - 1 - older - i, now, count, maxOpen);
         const workflowId = ticketWorkflowId(tenant, record.no);
-        await store.tickets.flush({ workflowId, runId: 'seed', record, events: [event], archive });
+        await store.tickets.flush({
+          workflowId,
+          runId: 'seed',
+          record: edit(record),
+          events: [event],
+          archive,
+        });
       }),
     );
 };

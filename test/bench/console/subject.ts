@@ -1,6 +1,7 @@
 import { type Measured, runParts, type Say } from '../part.ts';
 import { search } from '../search/subject.ts';
 import { boardChange } from './board-change.ts';
+import { customerPages } from './customers.ts';
 import { firstLoad } from './first-load.ts';
 import { listPages, quarterReports, yearOfAttainment } from './reads.ts';
 import { reportPdf } from './report-pdf.ts';
@@ -21,7 +22,16 @@ const pages = async (reps: number, say: Say, tickets: number): Promise<Measured>
   }
 };
 
-export const console = async (reps: number, say: Say, tickets: number): Promise<Measured> => {
-  const both = [await search(reps, say, tickets), await pages(reps, say, tickets)];
-  return { results: both.flatMap(({ results }) => results), failed: both.flatMap(({ failed }) => failed) };
+export const consoleCases = { search, pages, customers: customerPages };
+
+export const console = async (
+  reps: number,
+  say: Say,
+  tickets: number,
+  cases: string[],
+): Promise<Measured> => {
+  const all: Measured[] = [];
+  for (const [name, run] of Object.entries(consoleCases))
+    if (cases.includes(name)) all.push(await run(reps, say, tickets));
+  return { results: all.flatMap(({ results }) => results), failed: all.flatMap(({ failed }) => failed) };
 };

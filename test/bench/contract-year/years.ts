@@ -42,7 +42,7 @@ const contractOf = (i: number, year: number) => {
   return { ...plain, id: `c-${i}`, customer: `customer-${i}`, to: `${year}-12-31`, obligations };
 };
 
-const addContracts = async (store: Store, count: number, year: number): Promise<Job[]> => {
+export const addContracts = async (store: Store, count: number, year: number): Promise<Job[]> => {
   const first = contractOf(0, year);
   const contracts = Array.from({ length: count }, (_, i) => ({
     ...first,
@@ -55,7 +55,7 @@ const addContracts = async (store: Store, count: number, year: number): Promise<
   return contracts.map(({ id }) => ({ tenant: demoTenant, id: `${id}.${year}` }));
 };
 
-const withStack = async <T>(use: (stack: TestStack, store: Store) => Promise<T>): Promise<T> => {
+export const withStack = async <T>(use: (stack: TestStack, store: Store) => Promise<T>): Promise<T> => {
   const stack = await startStack({
     services: ['intake'],
     mail: false,

@@ -50,7 +50,7 @@ export const approvalJourneys = (its: Its): void => {
     const no = await createApproval(its(), 'release', 'fix');
     await visits.become('lead');
     const page = await visits.open('/work');
-    await press(page, page.getByRole('link', { name: no }));
+    await press(page, page.getByRole('article', { name: no }).getByRole('link'));
     const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     await sheet.getByText('d'.repeat(64)).first().waitFor();
     await sheet.getByText(`approval/demo-vendor/${no}`).first().waitFor();

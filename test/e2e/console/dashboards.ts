@@ -189,7 +189,10 @@ export const dashboardJourneys = (its: Its): void => {
 
     await visits.become('customer-owner');
     page = await visits.open('/');
-    await press(page, page.getByRole('link', { name: `${no}: decide on 3 recommendations` }));
+    await press(
+      page,
+      page.getByRole('article', { name: no }).filter({ hasText: 'Decide' }).getByRole('link'),
+    );
     await openDialog(page, page.getByRole('button', { name: 'Accept' }).last());
     await press(page, page.getByRole('dialog').getByRole('button', { name: 'Accept' }));
     await page.getByRole('link', { name: /^A-\d+/ }).waitFor();

@@ -43,8 +43,8 @@ export const migrationJourneys = (its: Its): void => {
     await gate.waitFor();
 
     await visits.become('lead');
-    await visits.open('/work');
-    await press(page, gate);
+    await visits.open('/inbox');
+    await press(page, page.getByRole('article', { name: `${no}.load.1` }).getByRole('link'));
     const sheet = await openDialog(page, page.getByRole('button', { name: 'Continue to signing' }));
     await sheet.getByText(`approval/demo-vendor/${no}.load.1`).first().waitFor();
     await typeInto(page, sheet.getByRole('textbox', { name: 'Password' }), visits.personOf('lead').password);

@@ -67,7 +67,9 @@ export const screensOf = ({
     'lead',
     [
       ...pages('/', '/?lanes=customer', '/?wall=true', '/tickets', '/tickets?closed=true', '/tickets/new'),
-      ...pages('/tickets/T-1005', '/tickets/T-1006', '/work', '/work?show=all'),
+      ...pages('/tickets/T-1005', '/tickets/T-1006', '/inbox', '/work?show=all'),
+      ...pages('/customers', '/customers/acme', '/sites/acme-shanghai'),
+      above('/inbox', '#content article button'),
       ...['healthChecks', 'capacity', 'customizations', 'backups', 'drills', 'reviews', 'advisories'].map(
         (tab) => ({ at: `/prevention?tab=${tab}` }),
       ),
@@ -126,7 +128,21 @@ export const screensOf = ({
       above('/admin?tab=keys', '#content button[data-variant=filled]'),
     ],
   ],
-  ['customer', pages('/', '/chat', '/diagnosis', '/visits', '/training', '/tickets/T-1006')],
+  [
+    'customer',
+    pages(
+      '/',
+      '/chat',
+      '/diagnosis',
+      '/visits',
+      '/training',
+      '/tickets/T-1006',
+      '/records',
+      '/dashboards?tab=reports',
+      '/surveys/SV-1001',
+      '/prevention?tab=status',
+    ),
+  ],
 ];
 
 export const nameOf = ({ at, open }: Screen): string =>

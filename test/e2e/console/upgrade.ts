@@ -31,8 +31,8 @@ export const upgradeJourneys = (its: Its): void => {
     await readAsProjectManager(its(), no);
 
     await visits.become('qa');
-    await visits.open('/work');
-    await press(page, gate);
+    await visits.open('/inbox');
+    await press(page, page.getByRole('article', { name: `${no}.plan.1` }).getByRole('link'));
     await page.getByText('Evidence: rehearsal at Label line, staging').waitFor();
     await page.getByRole('radio', { name: 'Reject' }).press('Space');
     const why = 'The printer of line 2 is away for repair until Friday.';

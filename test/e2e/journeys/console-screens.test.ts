@@ -2,7 +2,9 @@
 
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test, vi } from 'vitest';
+import { idsAndEnglishOn } from '../browser/chinese.ts';
 import { barriersOn, clippedOn, overflowOf, untranslatedOn } from '../browser/look-over.ts';
+import { namedIds, typedText } from '../console/demo-text.ts';
 import { listRoutes, onScreen, routeOf } from '../console/navigation.ts';
 import { createRecords } from '../console/screen-records.ts';
 import { nameOf, screensOf } from '../console/screens.ts';
@@ -74,10 +76,23 @@ test('every word is translated, and nothing is cut off or too wide when words gr
   expect(faults).toEqual([]);
 });
 
-test.each([
-  ['zh-CN', 'light'],
-  ['en', 'dark'],
-] as const)('no screen violates WCAG in %s (%s)', { timeout }, async (lang, colorScheme) => {
-  await its().desk.page.emulateMedia({ colorScheme });
-  expect(await checkScreens(lang, barriersOn)).toEqual([]);
+test('no Chinese screen violates WCAG, or shows an id or an English sentence', { timeout }, async () => {
+  const { desk, aside, scope } = its();
+  const ids = await namedIds(aside.store, scope);
+  const typed = typedText();
+  await desk.page.goto('about:blank');
+  await desk.page.setContent(
+    '<p>处理人：li-wei</p><p>Site has no readOnlyConnection</p><p>李伟 <code>li-wei</code></p>',
+  );
+  expect(await idsAndEnglishOn(desk.page, ids, typed)).toHaveLength(2);
+  const faults = await checkScreens('zh-CN', async (page) => [
+    ...(await barriersOn(page)),
+    ...(await idsAndEnglishOn(page, ids, typed)),
+  ]);
+  expect(faults).toEqual([]);
+});
+
+test('no English screen violates WCAG in the dark scheme', { timeout }, async () => {
+  await its().desk.page.emulateMedia({ colorScheme: 'dark' });
+  expect(await checkScreens('en', barriersOn)).toEqual([]);
 });

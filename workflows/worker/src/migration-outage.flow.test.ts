@@ -12,12 +12,13 @@ test('migrations whose source is down do not hold up another one', async () => {
   onTestFinished(up.stop);
   const world = await startFlowWorld('outage', { secrets });
   onTestFinished(world.stop);
-  const lost = await postgresDatabase(down, ddl);
+  const lost = await postgresDatabase(up, ddl);
   const unused = await postgresDatabase(up, ddl);
   const stalled = [];
   // More than the worker has slots, even with those that throttled readers may lend.
   for (let i = 0; i < 9; i += 1) stalled.push(await openDrafted(world, secrets, [lost, unused]));
   await down.stop();
+  for (const [name, url] of secrets) if (url === lost.url) secrets.set(name, down.url);
   for (const run of stalled) await run.say('start', {});
 
   const old = await postgresDatabase(up, `${ddl}; INSERT INTO item VALUES (7)`);

@@ -1,7 +1,7 @@
 /** Major incidents (重大事件): one cause behind the tickets of several customers. It belongs to no customer. */
 import { majorIncident as en } from '@perennial/messages/en/records/major-incident';
 import { majorIncident as zhCN } from '@perennial/messages/zh-CN/records/major-incident';
-import { defineRecord } from '../record/define.ts';
+import { defineRecord, pageAt } from '../record/define.ts';
 
 export const majorIncident = defineRecord({
   name: 'major-incident',
@@ -17,5 +17,6 @@ export const majorIncident = defineRecord({
   permissions: { read: 'major-incident.read', write: 'major-incident.write' },
   unique: ['title'],
   listed: false,
+  page: pageAt('/major-incidents/', 'title'),
   labels: { en, 'zh-CN': zhCN },
 });

@@ -5,6 +5,7 @@
 import type { Locale } from '@perennial/messages/translate';
 import type { Procedure } from '../access/rules.ts';
 import type { PolicyId } from '../approval/rules.ts';
+import type { Scope } from '../scope/rules.ts';
 import type { Task } from './task.ts';
 
 export type Field = {
@@ -58,13 +59,35 @@ export type RecordType<R extends StoredRecord = StoredRecord> = {
   isOpen(record: R): boolean;
   /** The time that it is about. An auditor reads it only if that overlaps their grant. */
   spanOf?(record: R): { from: number; to: number };
-  /** What the record is waiting for. */
+  /** Lists its records in the command palette and on the customer's timeline. */
+  page?: RecordPage<R>;
+  /** What an open record is waiting for. The inbox lists these if the type has a `page`. */
   tasks?(record: R): Task[];
+  /** The states in which a record that is no longer open may still have a task for the customer. */
+  customerTaskStates?: readonly string[];
   /** Puts its open records on a leaver's handover list. */
   ownership?: Ownership<R>;
   /** By default, an erasure replaces the person's details in every text of the record. */
   erasure?: Erasure<R>;
 };
+
+export type RecordPage<R> = {
+  /** A path in the console. */
+  link(record: R): string;
+  /** Default: the name of the type. */
+  title?(record: R, reader: Scope): string | { zh: string; en: string } | undefined;
+  /** Where titles are stored, as dotted paths. */
+  titlePaths?: readonly string[];
+  /** For rules that are narrower than the read permission and the customer. */
+  isVisible?(record: R, reader: Scope): boolean;
+};
+
+/** The page at `prefix` and the record's number or id, which is titled by `field`. */
+export const pageAt = (prefix: string, field?: string): RecordPage<object> => ({
+  link: (record) =>
+    `${prefix}${encodeURIComponent(String(fieldValue(record, 'no') ?? fieldValue(record, 'id')))}`,
+  ...(field && { titlePaths: [field], title: (record) => fieldValue(record, field)?.toString() }),
+});
 
 export type Erasure<R> = {
   /** Why the records hold nothing to erase. */
@@ -147,8 +170,9 @@ type Definition<
   F extends Fields,
   State extends string,
   Name extends string = NoInfer<keyof F & string>,
-> = Pick<RecordType, 'name' | 'path' | 'permissions' | 'unpaged' | 'listed'> &
-  Lifecycle<State, Name> & {
+> = Pick<RecordType, 'name' | 'path' | 'permissions' | 'unpaged' | 'listed'> & {
+  page?: RecordPage<object>;
+} & Lifecycle<State, Name> & {
     fields: F;
     title: Name;
     /** Lists are filtered by text, so no number or boolean. */
@@ -179,6 +203,7 @@ export const defineRecord = <const F extends Fields, const State extends string>
   definition: Definition<F, State>,
 ): StandardType<StandardRecord<State> & Values<F>> => ({
   listed: true,
+  page: pageAt(`/records/${definition.path}/`, definition.title),
   unique: Object.keys(definition.fields),
   ownership: byPersonFields(definition.fields),
   erasure: definition.signature && { signedIn: [definition.signature.approved] },

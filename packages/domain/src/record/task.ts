@@ -1,14 +1,55 @@
-import type { Procedure } from '../access/rules.ts';
+import type { Action } from '../access/matrix.ts';
 
-/** Who must do what, by when. Signatures are not among these, because each approval names its own signers. */
+export const taskActions = [
+  'accept',
+  'acknowledge',
+  'answer',
+  'approve',
+  'attend',
+  'carry-out',
+  'check-in',
+  'close',
+  'complete',
+  'confirm',
+  'consent',
+  'cut-over',
+  'decide',
+  'deliver',
+  'end',
+  'estimate',
+  'evaluate',
+  'handle',
+  'learn',
+  'read',
+  'reply',
+  'report',
+  'resolve',
+  'resume',
+  'review',
+  'sign',
+  'start',
+  'submit',
+  'take',
+  'teach',
+  'triage',
+  'unblock',
+  'update-document',
+  'verify',
+  'wait',
+  'write',
+] as const;
+export type TaskAction = (typeof taskActions)[number];
+
+/** Who must do what, by when. A record lists no signatures, because each approval names its own signers. */
 export type Task = {
-  /** What is to be done, such as `estimate`. */
-  action: string;
+  action: TaskAction;
   owner?: string | undefined;
   /** Without an owner, anybody who has this permission. Default: the record type's write permission. */
-  permission?: Procedure;
+  permission?: Action;
   /** The last day, as YYYY-MM-DD. */
   dueOn?: string | undefined;
   /** For a deadline with a time of day, in epoch ms. */
   dueAt?: number | undefined;
+  /** Periodic work, which the inbox lists only when its date is near. */
+  recurs?: true;
 };

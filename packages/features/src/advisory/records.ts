@@ -1,5 +1,5 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, pageAt } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { OsvAdvisory } from './rules/osv.ts';
@@ -43,6 +43,7 @@ export const advisory: RecordType<Advisory> = {
   ...shared,
   name: 'advisory',
   path: 'advisories',
+  page: { ...pageAt('', 'summary'), link: () => '/prevention?tab=advisories' },
   labels: labelsOf('advisory', en, zhCN),
 };
 
@@ -51,10 +52,6 @@ export const patchStatus: RecordType<PatchStatus> = {
   name: 'patch-status',
   path: 'patch-statuses',
   labels: labelsOf('patchStatus', en, zhCN),
-  tasks: ({ exposures }) =>
-    exposures
-      .filter(({ closedAt }) => closedAt === undefined)
-      .map(({ dueAt }) => ({ action: 'patch', dueAt })),
 };
 
 export const records = { advisories: advisory, patchStatuses: patchStatus };

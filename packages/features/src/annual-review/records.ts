@@ -18,6 +18,8 @@ export const annualReview: RecordType<AnnualReview> = {
   indexes: ['year', 'contract', 'state'],
   unique: ['year'],
   newestFirst: true,
+  page: { link: ({ year }) => `/annual-reviews/${year}` },
+  customerTaskStates: ['signed'],
   labels: { en, 'zh-CN': zhCN },
   isOpen: ({ state }) => state === 'awaitingSignature' || state === 'accepting',
   erasure: { signedIn: reviewStates.filter((state) => state !== 'returned') },

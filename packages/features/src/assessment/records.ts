@@ -1,5 +1,5 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, pageAt } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import { type Assessment, assessmentStates, decisionOn } from './rules.ts';
@@ -15,6 +15,8 @@ export const assessment: RecordType<Assessment> = {
   indexes: ['contract', 'state', 'key'],
   unique: ['key'],
   newestFirst: true,
+  page: pageAt('/assessments/', 'siteName'),
+  customerTaskStates: ['delivered'],
   // The customer sees it once it is signed.
   customerPath: 'sentTo',
   labels: labelsOf('assessment', en, zhCN),

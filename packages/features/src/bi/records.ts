@@ -1,9 +1,11 @@
 /** The record types of mappings and dashboards. Their routes and pages are their own. */
 
-import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { byOwnerField, labelsOf, pageAt, type RecordType } from '@perennial/domain/record/define';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Dashboard, DashboardReport, MappingVersion, MetricMapping } from './rules.ts';
+import { maySee } from './rules.ts';
 
 const named = (name: 'metric-mapping' | 'metric-mapping-version' | 'dashboard' | 'dashboard-report') => ({
   name,
@@ -24,6 +26,9 @@ const shown = {
   permissions: { read: 'dashboard.read', write: 'dashboard.write' },
 } as const;
 
+const isShared = (record: Dashboard | DashboardReport, { actor, customer }: Scope): boolean =>
+  maySee(record, { id: actor.id, customer });
+
 export const metricMapping: RecordType<MetricMapping> = {
   ...named('metric-mapping'),
   ...mapped,
@@ -41,6 +46,10 @@ export const dashboard: RecordType<Dashboard> = {
   ...named('dashboard'),
   ...shown,
   prefix: 'DB-',
+  page: {
+    ...pageAt('/dashboards?id=', 'name'),
+    isVisible: (one, reader) => !one.archivedAt && isShared(one, reader),
+  },
   indexes: ['key'],
   ownership: byOwnerField,
   isOpen: ({ archivedAt }) => archivedAt === undefined,
@@ -50,6 +59,7 @@ export const dashboardReport: RecordType<DashboardReport> = {
   ...named('dashboard-report'),
   ...shown,
   prefix: 'BR-',
+  page: { ...pageAt('/dashboards/reports/', 'name'), isVisible: isShared },
   indexes: ['key', 'dashboard', 'sharing'],
   newestFirst: true,
   // Only an open record is found again by its key.

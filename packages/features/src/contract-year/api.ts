@@ -12,6 +12,7 @@ import { portfolioQuery } from './model.ts';
 import { yearDelivery } from './queries/delivered.ts';
 import type { YearHead } from './queries/reads.ts';
 import { contractYear } from './records.ts';
+import { isPending } from './rules.ts';
 
 const nextDue = ({ summary }: YearHead): string => summary.next?.dueOn ?? '9999';
 
@@ -38,6 +39,8 @@ export const routes: Routes = (app, { store, now }) => {
       const all = (await store.yearReads.portfolio(c.var.scope, query))
         .filter((year) => isGranted(c.var.scope, year))
         .sort(byUrgency);
+      const lead = await store.yearReads.defaultOwner(c.var.scope.tenant);
+      for (const { summary } of all) if (summary.next) summary.next.owner ??= lead;
       const start = Number(query.cursor ?? 0);
       const end = start + query.limit;
       const sum = (state: 'done' | 'open' | 'overdue' | 'missed'): number =>
@@ -67,6 +70,9 @@ export const routes: Routes = (app, { store, now }) => {
       const year = await yearDelivery(store, scope, id, Math.min(now(), (scope.period?.to ?? Infinity) - 1));
       if (!year || !isGranted(scope, year)) throw notFound(msg('contractYear.notFound', { id }));
       const vendor = { tenant: scope.tenant, requestId: scope.requestId, actor: systemActor };
+      const lead = await store.yearReads.defaultOwner(scope.tenant);
+      for (const { obligations } of year.services)
+        for (const one of obligations.filter(isPending)) one.owner ??= lead;
       const owners = new Set(
         year.services.flatMap(({ obligations }) => obligations.flatMap(({ owner }) => owner ?? [])),
       );

@@ -14,14 +14,8 @@ export const contractYear: RecordType<ContractYear> = {
   indexes: ['contract'],
   sortBy: 'id',
   labels: { en, 'zh-CN': zhCN },
-  ownership: {},
+  ownership: { owners: ({ obligations }) => obligations.filter(isPending).map(({ owner }) => owner) },
   isOpen: ({ closedAt }) => closedAt === undefined,
-  tasks: ({ obligations }) =>
-    obligations.filter(isPending).map(({ kind, owner, dueOn }) => ({
-      action: kind,
-      owner,
-      dueOn,
-    })),
 };
 
 export const records = { contractYears: contractYear };

@@ -1,5 +1,5 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, pageAt } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import { type Customization, customizationStates } from './rules.ts';
@@ -16,6 +16,7 @@ export const customization: RecordType<Customization> = {
   indexes: ['site', 'state'],
   unique: ['site', 'title', 'description'],
   newestFirst: true,
+  page: pageAt('/customizations/', 'title'),
   isOpen: ({ state }) => state !== 'accepted' && state !== 'withdrawn',
   tasks({ state, estimate }) {
     if (state === 'requested') return [{ action: 'estimate' }];

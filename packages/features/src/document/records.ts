@@ -1,8 +1,8 @@
-import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { byOwnerField, labelsOf, pageAt, type RecordType } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { ControlledDocument } from './rules.ts';
-import { effectiveOf, latestOf } from './rules.ts';
+import { effectiveOf, latestOf, shownOf } from './rules.ts';
 
 export const controlledDocument: RecordType<ControlledDocument> = {
   name: 'document',
@@ -13,6 +13,11 @@ export const controlledDocument: RecordType<ControlledDocument> = {
   title: 'no',
   permissions: { read: 'document.read', write: 'document.write' },
   unique: ['request'],
+  page: {
+    ...pageAt('/documents/'),
+    titlePaths: ['revisions.content.title'],
+    title: (document) => shownOf(document).content.title,
+  },
   labels: labelsOf('document', en, zhCN),
   // Also when it is withdrawn: the background job still has to end its assignments.
   ownership: byOwnerField,
@@ -20,7 +25,9 @@ export const controlledDocument: RecordType<ControlledDocument> = {
   tasks(document) {
     const { owner, reviewOn } = document;
     if (latestOf(document).state === 'draft') return [{ action: 'submit', owner }];
-    return reviewOn && effectiveOf(document) ? [{ action: 'review', owner, dueOn: reviewOn }] : [];
+    return reviewOn && effectiveOf(document)
+      ? [{ action: 'review', owner, dueOn: reviewOn, recurs: true }]
+      : [];
   },
 };
 

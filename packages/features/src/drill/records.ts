@@ -1,6 +1,6 @@
 import type { Metering } from '@perennial/domain/entitlement/rules';
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, pageAt } from '@perennial/domain/record/define';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import type { DrillSettings } from '../backup-policy/model.ts';
 import { labels as en } from './messages/en.ts';
@@ -61,6 +61,7 @@ export const drill: RecordType<Drill> = {
   permissions: { read: 'recovery.read', write: 'recovery.write' },
   indexes: ['site', 'state'],
   newestFirst: true,
+  page: pageAt('/prevention?tab=drills&id=', 'siteName'),
   unique: ['site'],
   labels: labelsOf('drill', en, zhCN),
   isOpen: ({ state }) => state === 'awaitingApproval' || state === 'running',

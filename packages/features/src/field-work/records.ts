@@ -1,5 +1,5 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, pageAt } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { FieldWork, RemoteSession, Visit } from './rules.ts';
@@ -24,6 +24,7 @@ const typeOf = <R extends FieldWork & { state: string }>(
 
 export const visit: RecordType<Visit> = {
   ...typeOf<Visit>('visit', ['signed', 'cancelled']),
+  page: pageAt('/visits/', 'purpose'),
   // A visit that has begun records who was there. Any of the staff can finish its report.
   ownership: {
     owners: ({ state, engineer }) => (state === 'dispatched' ? [engineer] : []),
@@ -39,6 +40,7 @@ export const visit: RecordType<Visit> = {
 
 export const remoteSession: RecordType<RemoteSession> = {
   ...typeOf<RemoteSession>('remote-session', ['ended', 'declined', 'cancelled']),
+  page: { ...pageAt('', 'purpose'), link: ({ ticket }) => `/tickets/${ticket}` },
   ownership: {
     owners: ({ state, engineer }) => (state === 'requested' || state === 'consented' ? [engineer] : []),
     // The consent was for another engineer.

@@ -1,5 +1,5 @@
 import type { RecordType } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, pageAt } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import { type HealthCheck, type HealthCheckPlan, healthCheckStates } from './rules.ts';
@@ -21,6 +21,7 @@ export const healthCheck: RecordType<HealthCheck> = {
   indexes: ['contract', 'state', 'key'],
   unique: ['contract', 'key'],
   newestFirst: true,
+  page: pageAt('/health-checks/'),
   // The customer sees a report once it is signed.
   customerPath: 'sentTo',
   isOpen: ({ state, actions }) =>

@@ -1,4 +1,4 @@
-import { byOwnerField, type RecordType } from '@perennial/domain/record/define';
+import { byOwnerField, pageAt, type RecordType } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import { type Problem, problemStates } from './rules.ts';
@@ -15,6 +15,13 @@ export const problem: RecordType<Problem> = {
   indexes: ['state'],
   unique: ['key'],
   newestFirst: true,
+  page: {
+    ...pageAt('/problems/'),
+    titlePaths: ['title', 'incidents.title'],
+    // Its own title may name another customer.
+    title: ({ title, incidents }, { customer }) =>
+      customer === undefined ? title : incidents.find((one) => one.customer === customer)?.title,
+  },
   customerPath: 'sharedWith',
   labels: { en, 'zh-CN': zhCN },
   ownership: byOwnerField,

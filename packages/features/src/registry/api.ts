@@ -24,6 +24,7 @@ import { routes as contractRoutes } from '../contract/api.ts';
 import { routes as contractYearRoutes } from '../contract-year/api.ts';
 import { routes as correctionRoutes } from '../correction/api.ts';
 import { routes as creditRoutes } from '../credit/api.ts';
+import { routes as customerRoutes } from '../customer/api.ts';
 import { routes as customizationRoutes } from '../customization/api.ts';
 import { routes as diagnosisRoutes } from '../diagnosis/api.ts';
 import { routes as docsRoutes } from '../docs/api.ts';
@@ -36,7 +37,9 @@ import { routes as fleetRoutes } from '../fleet/api.ts';
 import { routes as healthCheckRoutes } from '../health-check/api.ts';
 import { routes as identityRoutes } from '../identity/api.ts';
 import { routes as inboundRoutes } from '../inbound/api.ts';
+import { routes as inboxRoutes } from '../inbox/api.ts';
 import { routes as keyRoutes } from '../key/api.ts';
+import { routes as lookupRoutes } from '../lookup/api.ts';
 import { routes as migrationRoutes } from '../migration/api.ts';
 import { routes as monitorRoutes } from '../monitor/api.ts';
 import { routes as oversightRoutes } from '../oversight/api.ts';
@@ -94,6 +97,7 @@ export const routes = [
   contractYearRoutes,
   correctionRoutes,
   creditRoutes,
+  customerRoutes,
   customizationRoutes,
   diagnosisRoutes,
   docsRoutes,
@@ -106,7 +110,9 @@ export const routes = [
   healthCheckRoutes,
   identityRoutes,
   inboundRoutes,
+  inboxRoutes,
   keyRoutes,
+  lookupRoutes,
   migrationRoutes,
   monitorRoutes,
   oversightRoutes,

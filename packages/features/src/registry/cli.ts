@@ -10,6 +10,7 @@ import { commands as customizationCommands } from '../customization/cli.ts';
 import { commands as documentCommands } from '../document/cli.ts';
 import { commands as drillCommands } from '../drill/cli.ts';
 import { commands as healthCheckCommands } from '../health-check/cli.ts';
+import { commands as inboxCommands } from '../inbox/cli.ts';
 import { commands as monitorCommands } from '../monitor/cli.ts';
 import { commands as problemCommands } from '../problem/cli.ts';
 import { commands as productCommands } from '../product/cli.ts';
@@ -33,6 +34,7 @@ export const commands = [
   documentCommands,
   drillCommands,
   healthCheckCommands,
+  inboxCommands,
   monitorCommands,
   problemCommands,
   productCommands,

@@ -10,6 +10,7 @@ import { help as customizationHelp } from '../customization/messages/en.ts';
 import { help as documentHelp } from '../document/messages/en.ts';
 import { help as drillHelp } from '../drill/messages/en.ts';
 import { help as healthCheckHelp } from '../health-check/messages/en.ts';
+import { help as inboxHelp } from '../inbox/messages/en.ts';
 import { help as monitorHelp } from '../monitor/messages/en.ts';
 import { help as problemHelp } from '../problem/messages/en.ts';
 import { help as productHelp } from '../product/messages/en.ts';
@@ -33,6 +34,7 @@ export const help = {
   ...documentHelp,
   ...drillHelp,
   ...healthCheckHelp,
+  ...inboxHelp,
   ...monitorHelp,
   ...problemHelp,
   ...productHelp,

@@ -10,6 +10,7 @@ import { help as customizationHelp } from '../customization/messages/zh-CN.ts';
 import { help as documentHelp } from '../document/messages/zh-CN.ts';
 import { help as drillHelp } from '../drill/messages/zh-CN.ts';
 import { help as healthCheckHelp } from '../health-check/messages/zh-CN.ts';
+import { help as inboxHelp } from '../inbox/messages/zh-CN.ts';
 import { help as monitorHelp } from '../monitor/messages/zh-CN.ts';
 import { help as problemHelp } from '../problem/messages/zh-CN.ts';
 import { help as productHelp } from '../product/messages/zh-CN.ts';
@@ -33,6 +34,7 @@ export const help = {
   ...documentHelp,
   ...drillHelp,
   ...healthCheckHelp,
+  ...inboxHelp,
   ...monitorHelp,
   ...problemHelp,
   ...productHelp,

@@ -1,4 +1,5 @@
 import type { RecordType } from '@perennial/domain/record/define';
+import { pageAt } from '@perennial/domain/record/define';
 import { startOfDay } from '@perennial/domain/time/china';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
@@ -19,6 +20,7 @@ export const regulation: RecordType<Regulation> = {
   sortBy: 'effectiveOn',
   unpaged: true,
   listed: true,
+  page: { ...pageAt('/regulations/'), titlePaths: ['title.zh', 'title.en'], title: ({ title }) => title },
   customerPath: 'changes.customer',
   labels: { en, 'zh-CN': zhCN },
   ownership: {

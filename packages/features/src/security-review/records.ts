@@ -1,5 +1,5 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, pageAt } from '@perennial/domain/record/define';
 import type { Outcome } from '../drill/rules.ts';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
@@ -76,6 +76,7 @@ export const securityReview: RecordType<SecurityReview> = {
   permissions,
   indexes: ['site', 'state'],
   newestFirst: true,
+  page: pageAt('/prevention?tab=reviews&id='),
   unique: ['site', 'state'],
   labels: labelsOf('securityReview', en, zhCN),
   isOpen: ({ state }) =>

@@ -1,4 +1,5 @@
 import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
+import { pageAt } from '@perennial/domain/record/define';
 import type { z } from 'zod';
 import { texts as en } from './messages/en.ts';
 import { texts as zhCN } from './messages/zh-CN.ts';
@@ -29,6 +30,7 @@ export const payment: RecordType<Payment> = {
   path: 'payments',
   idField: 'no',
   prefix: 'PY-',
+  page: { link: ({ contract }) => `/statements/${contract}` },
   fields: {},
   title: 'reference',
   permissions: { read: 'credit.read', write: 'credit.write' },
@@ -44,6 +46,7 @@ export const submittedStatement: RecordType<SubmittedStatement> = {
   path: 'statements',
   idField: 'no',
   prefix: 'ST-',
+  page: pageAt('/statements/'),
   fields: {},
   title: 'no',
   permissions: { read: 'fee.read', write: 'statement.submit' },

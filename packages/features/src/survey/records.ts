@@ -1,4 +1,4 @@
-import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { byOwnerField, labelsOf, pageAt, type RecordType } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Survey, SurveyPlan } from './model.ts';
@@ -24,6 +24,7 @@ export const survey: RecordType<Survey> = {
   permissions,
   indexes: ['contract'],
   newestFirst: true,
+  page: pageAt('/surveys/'),
   unique: ['contract', 'kind'],
   labels: labelsOf('survey', en, zhCN),
   ownership: byOwnerField,

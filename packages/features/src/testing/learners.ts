@@ -56,6 +56,12 @@ export const openLearners = async () => {
     });
   const get = (as, path) => call(as, 'GET', path);
   const post = (as, path, body = {}, key?) => call(as, 'POST', path, body, key);
+  /** A POST that must succeed. */
+  const create = async (as, path, body?) => {
+    const { status, json, text } = await post(as, path, body);
+    if (status >= 300) throw new Error(`POST ${path} returned ${status}: ${text}`);
+    return json;
+  };
   /** Signs the approval that the document waits for. */
   const sign = async (as, no, body = {}) => {
     // A one-time code counts once.
@@ -118,6 +124,7 @@ export const openLearners = async () => {
     upload,
     get,
     post,
+    create,
     sign,
     approve,
     draft,

@@ -1,5 +1,8 @@
+import { mayCall } from '@perennial/domain/access/rules';
 import type { Assignment } from '@perennial/domain/distribution/rules';
-import { byOwnerField, labelsOf, type RecordType } from '@perennial/domain/record/define';
+import { byOwnerField, labelsOf, pageAt, type RecordType } from '@perennial/domain/record/define';
+import type { Task } from '@perennial/domain/record/task';
+import { rolesOf, type Scope } from '@perennial/domain/scope/rules';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { Course, TrainingSession } from './rules.ts';
@@ -9,6 +12,7 @@ const permissions = { read: 'course.read', write: 'course.write' } as const;
 export const course: RecordType<Course> = {
   name: 'course',
   path: 'courses',
+  page: pageAt('/training/courses/', 'title'),
   idField: 'id',
   fields: {},
   title: 'title',
@@ -18,6 +22,10 @@ export const course: RecordType<Course> = {
   // Also when it is retired: the background job still has to end its assignments.
   isOpen: () => true,
 };
+
+export const maySeeSession = ({ trainer, attendees }: TrainingSession, { actor }: Scope): boolean =>
+  rolesOf(actor).some((role) => mayCall['competence.read'].includes(role)) ||
+  [trainer, ...attendees.map(({ person }) => person)].includes(actor.id);
 
 export const trainingSession: RecordType<TrainingSession> = {
   name: 'training-session',
@@ -29,10 +37,12 @@ export const trainingSession: RecordType<TrainingSession> = {
   permissions,
   sortBy: 'startsAt',
   newestFirst: true,
+  page: { ...pageAt('/training/sessions/', 'title'), isVisible: maySeeSession },
   indexes: ['course', 'state', 'customer'],
   unique: ['request'],
   labels: labelsOf('training-session', en, zhCN),
   ownership: {
+    owners: ({ state, trainer }) => (state === 'planned' ? [trainer] : []),
     // The next sequence number sends the invitations again. Nobody assesses themselves.
     reassigned: (old, trainer) => ({
       ...old,
@@ -43,8 +53,11 @@ export const trainingSession: RecordType<TrainingSession> = {
   },
   isOpen: ({ state, sequence, invited }) =>
     state === 'planned' || (state === 'cancelled' && invited?.sequence !== sequence),
-  tasks: ({ state, trainer, startsAt }) =>
-    state === 'planned' ? [{ action: 'teach', owner: trainer, dueAt: startsAt }] : [],
+  tasks({ state, trainer, attendees, startsAt: dueAt }) {
+    if (state !== 'planned') return [];
+    const attending = attendees.map(({ person }): Task => ({ action: 'attend', owner: person, dueAt }));
+    return [{ action: 'teach', owner: trainer, dueAt }, ...attending];
+  },
 };
 
 export const assignment: RecordType<Assignment> = {

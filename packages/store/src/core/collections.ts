@@ -126,6 +126,16 @@ export type Rows = Record<RecordCollection, RecordRow> &
       dueAt: number;
     };
     /** `{tenant}/{register}/{id}`. */
+    /** `{tenant}/{person}/{key}`: a snoozed or dismissed item of the inbox. */
+    inboxMarks: {
+      _id: string;
+      tenant: string;
+      person: string;
+      key: string;
+      at: number;
+      until?: number;
+      expiresAt: Date;
+    };
     registers: {
       _id: string;
       tenant: string;
@@ -347,6 +357,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   articles: db.collection('articles'),
   revisions: db.collection('revisions'),
   articleVotes: db.collection('articleVotes'),
+  inboxMarks: db.collection('inboxMarks'),
   searchMisses: db.collection('searchMisses'),
   sourceUploads: db.collection('sourceUploads'),
   artefacts: db.collection('artefacts'),

@@ -18,6 +18,7 @@ import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
 import { pageOf, pairCursor } from '../core/cursor.ts';
+import { containing, type LookupQuery } from '../core/lookup.ts';
 import { guarded } from '../core/outage.ts';
 import type { Page } from '../core/page.ts';
 import { reach } from '../core/reach.ts';
@@ -49,6 +50,10 @@ export interface RecordRepository<R> {
     edit: (old: R) => (Edit<R> & { deliveries?: Delivery[] }) | undefined,
     also?: Also<R>,
   ): Promise<R | undefined>;
+  /** The records that may have tasks. Closed ones are included only for a single customer. */
+  withTasks(scope: Scope, customer?: string): Promise<R[]>;
+  /** The newest records whose id or a stored title contains `text`. */
+  lookUp(scope: Scope, query: LookupQuery): Promise<R[]>;
   /** The open records of every tenant, for background jobs. */
   allOpen(): Promise<R[]>;
 }
@@ -91,6 +96,21 @@ const recordRepository = <R extends StoredRecord>(
       .session(session)
       .lean();
     return row && isReadable(scope, recordOf(row)) ? recordOf(row) : undefined;
+  };
+
+  const ofCustomer = (customer: string | undefined) =>
+    customer === undefined
+      ? {}
+      : { $and: [{ $or: [{ customer }, { [`${name}.${customerPath}`]: customer }] }] };
+  const newest = async (scope: Scope, filter: object, limit = 0): Promise<R[]> => {
+    const owner = reach(scope, type.permissions.read);
+    if (!owner) return [];
+    const found = await (await model())
+      .find({ ...filter, ...scoped(owner) })
+      .sort(limit === 0 ? {} : { [sortPath]: -1, _id: -1 })
+      .limit(limit)
+      .lean();
+    return found.map(recordOf).filter((record) => isReadable(scope, record));
   };
 
   const save = async (session: Session, scope: Scope, edit: Edit<R>, also?: Also<R>): Promise<R> => {
@@ -172,6 +192,20 @@ const recordRepository = <R extends StoredRecord>(
         await queueDeliveries(rows, session, deliveries);
         return save(session, scope, { ...noted, record: { ...record, rev: old.rev + 1 } }, also);
       }),
+    withTasks(scope, customer = scope.customer) {
+      const states = customer !== undefined && type.customerTaskStates;
+      const waiting = states ? { $or: [{ isOpen: true }, { state: { $in: states } }] } : { isOpen: true };
+      return newest(scope, { ...waiting, ...ofCustomer(customer) });
+    },
+    lookUp(scope, { text, customer, site, limit }) {
+      const paths = [type.idField, ...(type.page?.titlePaths ?? [])];
+      const filter = {
+        ...containing(text, name, paths),
+        ...ofCustomer(customer),
+        ...(site && equalTo([['site', site]])),
+      };
+      return newest(scope, filter, limit);
+    },
     allOpen: async () => (await (await model()).find({ isOpen: true }).sort({ _id: 1 }).lean()).map(recordOf),
   };
 };

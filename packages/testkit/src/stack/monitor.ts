@@ -13,6 +13,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   searchSegments: 'as searchIndexes',
   searchQueue: 'as searchIndexes',
   searchArticles: 'a copy of the published text, written with the audited change of the article',
+  inboxMarks: 'what one person has snoozed or read; changes no record, and expires',
   searchMisses: 'usage statistics that expire',
   storeInfo: 'describes the store itself and belongs to no tenant',
   counters: 'numbers are drawn outside the transaction that uses them; gaps are allowed',

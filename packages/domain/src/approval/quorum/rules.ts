@@ -43,7 +43,7 @@ export const reviewOf = ({
 }: Pick<ApprovalRecord, 'breakGlass' | 'retrospective'>): Retrospective | undefined =>
   breakGlass ?? retrospective;
 
-const awaitsReview = (record: ApprovalRecord): boolean => {
+export const awaitsReview = (record: ApprovalRecord): boolean => {
   const due = reviewOf(record);
   return due !== undefined && !due.review;
 };

@@ -152,7 +152,6 @@ export const pages = {
   'state': 'State',
   'recommendations': 'Recommendations',
   'decided': '{n} of {count} decided',
-  'undecided': '{title}: decide on {n, plural, one {# recommendation} other {# recommendations}}',
   'older': 'Show older',
   'empty': 'No assessments yet',
   'empty.about':

@@ -151,7 +151,6 @@ export const pages = {
   'state': '状态',
   'recommendations': '建议',
   'decided': '已决定 {n}/{count}',
-  'undecided': '{title}：{n} 项建议待确认',
   'older': '显示更早的',
   'empty': '还没有评估',
   'empty.about': '评估会对站点的架构或流程逐项评级，并给出附有成本和收益的改进建议。',

@@ -27,6 +27,7 @@ export const help = {
 
 export const pages = {
   'title': 'Contract years',
+  'start': 'Start',
   'problems': 'Problems',
   'year': 'Year',
   'customer': 'Customer',

@@ -30,6 +30,7 @@ export const help = {
 
 export const pages = {
   'title': '合同年度',
+  'start': '开始',
   'problems': '问题管理',
   'year': '年度',
   'customer': '客户',

@@ -44,16 +44,60 @@ export const yearReads = ({ rows }: StoreContext) => {
       .toArray();
     return found.map((row) => row['contract-year']);
   };
+  const defaultOwner = async (tenant: string): Promise<string | undefined> => {
+    const leads = {
+      tenant,
+      register: 'people',
+      'row.roles': 'lead',
+      'row.customer': { $exists: false },
+      'row.deactivatedAt': { $exists: false },
+    };
+    return (await rows.registers.findOne(leads, { sort: { id: 1 }, projection: { id: 1 } }))?.id;
+  };
   return {
+    /** Who owns the obligations for which neither the contract nor a site names anybody: the first active lead. */
+    defaultOwner,
+
+    /** The tenant's open years, each with only the pending obligations that are due by `through`. */
+    dueBy: (tenant: string, customer: string | undefined, through: string) =>
+      rows.contractYears
+        .find({
+          tenant,
+          isOpen: true,
+          ...(customer && { 'contract-year.customer': customer }),
+          'contract-year.summary.next.dueOn': { $lte: through },
+        })
+        .project<Pick<ContractYear, 'id' | 'customer' | 'contract' | 'timeZone' | 'obligations'>>({
+          id: '$contract-year.id',
+          customer: 1,
+          contract: 1,
+          timeZone: '$contract-year.timeZone',
+          obligations: {
+            $filter: {
+              input: '$contract-year.obligations',
+              cond: {
+                $and: [{ $lte: ['$$this.dueOn', through] }, { $in: ['$$this.state', ['open', 'overdue']] }],
+              },
+            },
+          },
+        })
+        .toArray(),
+
     /** Every year that the scope may read and that matches, in no order. */
-    async portfolio(scope: Scope, { state, customer, contract, owner }: PortfolioQuery): Promise<YearHead[]> {
+    async portfolio(
+      scope: Scope,
+      { state, customer, contract, owner }: Omit<PortfolioQuery, 'limit'>,
+    ): Promise<YearHead[]> {
       const own = reach(scope, 'contract-year.read');
       if (!own || (customer !== undefined && (own.customer ?? customer) !== customer)) return [];
+      const owners = owner && owner === (await defaultOwner(own.tenant)) ? [owner, null] : [owner];
       return heads({
         ...(state !== 'all' && { isOpen: state !== 'closed' }),
         ...(state === 'overdue' && { 'contract-year.summary.overdue': { $gt: 0 } }),
         ...(owner && {
-          'contract-year.obligations': { $elemMatch: { owner, state: { $in: ['open', 'overdue'] } } },
+          'contract-year.obligations': {
+            $elemMatch: { owner: { $in: owners }, state: { $in: ['open', 'overdue'] } },
+          },
         }),
         ...(contract && { contract }),
         ...(customer && { customer }),

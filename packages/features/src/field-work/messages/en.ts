@@ -104,7 +104,6 @@ export const pages = {
   'visit.dispute': 'Object',
   'visit.disputed': '{name} objects: {reason}',
   'visit.cancelled': 'Cancelled: {reason}',
-  'visit.toSign': 'Please sign the service report',
   'visit.mine': 'Only mine',
   'visit.none': 'No visits',
   'visit.noneHint': 'A visit is dispatched from its ticket.',

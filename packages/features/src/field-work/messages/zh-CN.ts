@@ -105,7 +105,6 @@ export const pages = {
   'visit.dispute': '提出异议',
   'visit.disputed': '{name} 的异议：{reason}',
   'visit.cancelled': '已取消：{reason}',
-  'visit.toSign': '请签署现场服务报告',
   'visit.mine': '只看我的',
   'visit.none': '暂无现场服务',
   'visit.noneHint': '现场服务在工单页面派工。',

@@ -9,6 +9,7 @@ import type { Site } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
+import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
 import { availabilityAt, sitesOf } from '../queries/availability.ts';
 import { availabilityOf, clip, overlay } from '../rules/intervals.ts';
@@ -130,11 +131,13 @@ export const availabilityRoutes: Routes = (app, deps) => {
     permission: 'availability.read',
     summary: 'List the current status of the monitored sites',
     tag,
+    query: z.object({ site: registerId.optional() }),
     response: list(statusSchema),
-    handle: async (c, { respond }) => {
+    handle: async (c, { readQuery, respond }) => {
+      const only = readQuery().site;
       const [{ scope }, now] = [c.var, deps.now()];
       if (!coversPeriod(scope, now - 30 * dayMs, now)) return c.json({ items: [] });
-      const sites = await sitesOf(store, scope);
+      const sites = (await sitesOf(store, scope)).filter(({ id }) => id === (only ?? id));
       const ids = sites.map(({ id }) => id);
       const [all, history, maintenance, outages] = await Promise.all([
         store.monitors.list(scope.tenant, ids),

@@ -1,6 +1,5 @@
 import { invalidField, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -9,7 +8,7 @@ import type { Routes } from '../../api-deps.ts';
 import { openCauses } from '../actions/causes.ts';
 import { changeCourse, createCourse } from '../actions/course.ts';
 import { courseUpdate, newCourse } from '../model.ts';
-import { visibilityOf } from '../queries/visible.ts';
+import { visibleCourses } from '../queries/visible.ts';
 import type { Course } from '../rules.ts';
 import { courseSchema } from './responses.ts';
 import { distribute } from './shared.ts';
@@ -17,16 +16,7 @@ import { distribute } from './shared.ts';
 export const courseRoutes: Routes = (app, deps) => {
   const { store, now } = deps;
   const shared = { tag: 'Training', response: courseSchema };
-  const visible = async (scope: Scope): Promise<Course[]> => {
-    const { sees } = await visibilityOf(store, scope, now());
-    const [{ items }, sessions] = await Promise.all([
-      store.courses.list(vendorOf(scope)),
-      scope.customer === undefined ? undefined : store.trainingSessions.list(scope),
-    ]);
-    return items.filter(
-      ({ id, audience }) => sees(id, audience) || sessions?.items.some((one) => one.course === id),
-    );
-  };
+  const visible = (scope: Scope): Promise<Course[]> => visibleCourses(store, scope, now());
   const find = async (scope: Scope, id: string): Promise<Course> => {
     const course = (await visible(scope)).find((one) => one.id === id);
     if (!course) throw notFound(msg('record.notFound', { id }));

@@ -18,6 +18,7 @@ import { sendInvitations } from '../actions/invite.ts';
 import { checkResults, recordResults } from '../actions/results.ts';
 import { cancelSession, changeSession, planSession } from '../actions/schedule.ts';
 import { newSession, sessionCancel, sessionResults, sessionUpdate } from '../model.ts';
+import { maySeeSession } from '../records.ts';
 import { sessionStates, type TrainingSession } from '../rules.ts';
 import { readResults } from './read-results.ts';
 import { resultsImportSchema, sessionSchema } from './responses.ts';
@@ -37,10 +38,9 @@ const importQuery = z.strictObject({
   sheet: fileOptions.sheet,
 });
 
-const isShown = (scope: Scope, { startsAt, minutes, trainer, attendees }: TrainingSession): boolean =>
-  overlapsPeriod(scope, startsAt, startsAt + minutes * 60_000) &&
-  (may(scope, 'competence.read') ||
-    [trainer, ...attendees.map(({ person }) => person)].includes(scope.actor.id));
+const isShown = (scope: Scope, session: TrainingSession): boolean =>
+  overlapsPeriod(scope, session.startsAt, session.startsAt + session.minutes * 60_000) &&
+  maySeeSession(session, scope);
 
 export const sessionRoutes: Routes = (app, deps) => {
   const { store } = deps;

@@ -4,6 +4,8 @@ import { type Audience, coversCustomer, isInAudience } from '@perennial/domain/d
 import type { Scope } from '@perennial/domain/scope/rules';
 import { vendorOf } from '@perennial/domain/scope/rules';
 import type { ControlledDocument, DocumentRevision } from '../../document/rules.ts';
+import type { Store } from '../../store.ts';
+import type { Course } from '../rules.ts';
 import { membersOf, type TrainingStore } from './facts.ts';
 
 export type Visibility = {
@@ -46,4 +48,15 @@ export const visibilityOf = async (store: TrainingStore, scope: Scope, now: numb
       );
     },
   };
+};
+
+export const visibleCourses = async (store: Store, scope: Scope, now: number): Promise<Course[]> => {
+  const { sees } = await visibilityOf(store, scope, now);
+  const [{ items }, sessions] = await Promise.all([
+    store.courses.list(vendorOf(scope)),
+    scope.customer === undefined ? undefined : store.trainingSessions.list(scope),
+  ]);
+  return items.filter(
+    ({ id, audience }) => sees(id, audience) || sessions?.items.some((one) => one.course === id),
+  );
 };

@@ -55,17 +55,6 @@ export const approval = {
   'decision.review': 'Review the emergency approval',
   'decision.continue': 'Continue to signing',
 
-  'inbox.empty': 'No approvals to sign',
-  'inbox.emptyHint': 'New approval requests appear here, and you are notified by email.',
-  'inbox.requester': 'Requested by {name}',
-
-  'work.empty': 'No tickets are assigned to you',
-  'work.emptyHint': 'Pick up new tickets on the service board.',
-  'work.approvals': 'Approvals',
-  'work.assignedToMe': 'Awaiting me',
-  'work.allPending': 'All pending',
-  'work.dueNext': 'Due next',
-  'work.fixToApprove': 'A fix needs your approval',
   'approval.details': 'Details',
   'signing.emergency':
     'This is an emergency approval. It bypasses the missing signatures, is reported as a security event, and must be reviewed afterwards.',

@@ -46,11 +46,7 @@ export const ticket = {
   'newTicket.phone': 'Phone',
   'newTicket.channel': 'Source',
 
-  'portal.nothingToAnswer': 'No tickets need your reply.',
-  'portal.confirmSolution': 'Please confirm the solution',
-  'portal.awaitingReply': 'Awaiting your reply',
   'portal.newTicket': 'Submit a ticket',
-  'portal.actionRequired': 'Action required',
   'portal.openTickets': 'Your open tickets',
   'portal.emptyHint': 'Use “Submit a ticket” to report a problem or request a service.',
 

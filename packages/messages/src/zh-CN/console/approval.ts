@@ -57,17 +57,6 @@ export const approval = {
   'decision.review': '复核紧急批准',
   'decision.continue': '下一步：确认签署内容',
 
-  'inbox.empty': '暂无待您签署的审批',
-  'inbox.emptyHint': '新的审批会显示在这里，并通过邮件通知您。',
-  'inbox.requester': '申请人：{name}',
-
-  'work.empty': '暂无指派给您的工单',
-  'work.emptyHint': '可在服务看板上认领新工单。',
-  'work.approvals': '审批',
-  'work.assignedToMe': '待我签署',
-  'work.allPending': '全部待签署',
-  'work.dueNext': '即将到期',
-  'work.fixToApprove': '修复方案待您审批',
   'approval.details': '详情',
   'signing.emergency': '这是紧急批准：将跳过尚缺的签名，记为安全事件，且事后必须复核。',
   'signing.signEmergency': '签署紧急批准',

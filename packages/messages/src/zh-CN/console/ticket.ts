@@ -49,11 +49,7 @@ export const ticket = {
   'newTicket.phone': '联系电话',
   'newTicket.channel': '来源',
 
-  'portal.nothingToAnswer': '暂无需要您答复的工单。',
-  'portal.confirmSolution': '请确认是否已解决',
-  'portal.awaitingReply': '待您答复',
   'portal.newTicket': '提交工单',
-  'portal.actionRequired': '待您处理',
   'portal.openTickets': '处理中的工单',
   'portal.emptyHint': '如遇问题或有服务需求，请点击“提交工单”。',
 

@@ -3,7 +3,7 @@ import { useMe } from '../api/me.ts';
 import { useT } from '../i18n/hooks.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { useKeysChoice } from './keys.ts';
-import { menuFor } from './pages.ts';
+import { pagesFor } from './pages.ts';
 
 export const KeysHelp = ({ onClose }: { onClose: () => void }) => {
   const t = useT();
@@ -14,7 +14,9 @@ export const KeysHelp = ({ onClose }: { onClose: () => void }) => {
     [['c'], t('shortcuts.newTicket')],
     [['j', 'k'], t('shortcuts.moveRow')],
     [['Enter'], t('shortcuts.openRow')],
-    ...menuFor(me).map(({ key, name }): [string[], string] => [['g', key], t(`page.${name}`)]),
+    ...pagesFor(me)
+      .filter(({ key }) => key)
+      .map(({ key = '', name }): [string[], string] => [['g', key], t(`page.${name}`)]),
     [['?'], t('shortcuts.help')],
   ];
   return (

@@ -3,7 +3,7 @@ import { useHotkeys, useLocalStorage } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { useRef } from 'react';
 import { useMe } from '../api/me.ts';
-import { menuFor } from './pages.ts';
+import { pagesFor } from './pages.ts';
 
 export const useKeysChoice = () => useLocalStorage({ key: 'perennial-keys', defaultValue: true });
 
@@ -22,13 +22,15 @@ export const useKeys = ({ onPalette, onHelp }: { onPalette: () => void; onHelp: 
   const me = useMe();
   const navigate = useNavigate();
   const goAt = useRef(0);
-  const pageKeys = menuFor(me).map(({ key, to }): [string, () => void] => [
-    key,
-    () => {
-      if (Date.now() - goAt.current < sequenceMs) void navigate({ to });
-      goAt.current = 0;
-    },
-  ]);
+  const pageKeys = pagesFor(me)
+    .filter(({ key }) => key)
+    .map(({ key = '', to }): [string, () => void] => [
+      key,
+      () => {
+        if (Date.now() - goAt.current < sequenceMs) void navigate({ href: to });
+        goAt.current = 0;
+      },
+    ]);
   const single: [string, () => void][] = [
     ['j', () => step(1)],
     ['k', () => step(-1)],

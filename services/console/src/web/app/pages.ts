@@ -1,102 +1,140 @@
-/** The menu entries, in order, with the permission that each needs. */
+/** The console's pages, and how the menus of staff and customers group them. */
 import type { Action } from '@perennial/domain/access/matrix';
+import type { TablerIcon } from '@tabler/icons-react';
 import {
+  IconActivity,
   IconBook,
-  IconCalendarCheck,
-  IconCalendarTime,
+  IconBuilding,
   IconCertificate,
-  IconChartBar,
-  IconClipboardList,
   IconContract,
-  IconDatabaseImport,
-  IconFlame,
-  IconGitPullRequest,
   IconHome,
   IconInbox,
-  IconLayoutDashboard,
-  IconLayoutKanban,
-  IconMailOpened,
-  IconMapPin,
-  IconMessageBolt,
-  IconMessageCircle,
-  IconPackage,
   IconRocket,
   IconSettings,
   IconShieldCheck,
-  IconStethoscope,
   IconTicket,
-  type TablerIcon,
 } from '@tabler/icons-react';
 import type { Me } from '../api/me.ts';
 
-type Entry = {
+type Page = {
   to: string;
-  icon: TablerIcon;
   needs: Action;
   /** Pressed after `g`, as in `g b`. */
-  key: string;
-  for?: 'vendor' | 'customer';
+  key?: string;
+  /** Where the pages of its records are, if not below `to`. */
+  owns?: readonly string[];
 };
 
-const sections = {
-  desk: [
-    { name: 'board', to: '/', icon: IconLayoutKanban, needs: 'ticket.read', key: 'b', for: 'vendor' },
-    { name: 'portal', to: '/', icon: IconHome, needs: 'ticket.read', key: 'b', for: 'customer' },
-    { name: 'tickets', to: '/tickets', icon: IconTicket, needs: 'ticket.read', key: 't' },
-    { name: 'work', to: '/work', icon: IconInbox, needs: 'approval.read', key: 'w', for: 'vendor' },
-    { name: 'triage', to: '/triage', icon: IconMailOpened, needs: 'inbound.read', key: 'e' },
-    {
-      name: 'majorIncidents',
-      to: '/major-incidents',
-      icon: IconFlame,
-      needs: 'major-incident.read',
-      key: 'i',
-    },
-    { name: 'onCall', to: '/on-call', icon: IconCalendarTime, needs: 'on-call.read', key: 'o' },
-    { name: 'chat', to: '/chat', icon: IconMessageCircle, needs: 'self-service.use', key: 'h' },
-    { name: 'diagnosis', to: '/diagnosis', icon: IconStethoscope, needs: 'self-service.use', key: 'd' },
-    { name: 'visits', to: '/visits', icon: IconMapPin, needs: 'field-work.read', key: 'f' },
-    { name: 'knowledge', to: '/knowledge', icon: IconBook, needs: 'article.read', key: 'n' },
-    {
-      name: 'savedReplies',
-      to: '/saved-replies',
-      icon: IconMessageBolt,
-      needs: 'saved-reply.write',
-      key: 'y',
-    },
-  ],
-  delivery: [
-    { name: 'prevention', to: '/prevention', icon: IconShieldCheck, needs: 'check-set.read', key: 'p' },
-    { name: 'changes', to: '/changes', icon: IconGitPullRequest, needs: 'change.read', key: 'c' },
-    { name: 'releases', to: '/releases', icon: IconPackage, needs: 'release.read', key: 'v' },
-    { name: 'migrations', to: '/migrations', icon: IconDatabaseImport, needs: 'migration.read', key: 'm' },
-    { name: 'upgrades', to: '/upgrades', icon: IconRocket, needs: 'fleet.read', key: 'u' },
-  ],
-  management: [
-    {
-      name: 'contractYears',
-      to: '/contract-years',
-      icon: IconCalendarCheck,
-      needs: 'contract-year.read',
-      key: 'z',
-    },
-    { name: 'contracts', to: '/contracts', icon: IconContract, needs: 'contract.read', key: 's' },
-    { name: 'dashboards', to: '/dashboards', icon: IconLayoutDashboard, needs: 'dashboard.read', key: 'l' },
-    { name: 'reports', to: '/reports', icon: IconChartBar, needs: 'report.read', key: 'q' },
-    { name: 'training', to: '/training', icon: IconCertificate, needs: 'document.read', key: 'x' },
-    { name: 'records', to: '/records', icon: IconClipboardList, needs: 'report.read', key: 'r' },
-    { name: 'admin', to: '/admin', icon: IconSettings, needs: 'person.read', key: 'a', for: 'vendor' },
-  ],
-} as const;
+const pages = {
+  inbox: { to: '/inbox', needs: 'inbox.read', key: 'w', owns: ['/approvals'] },
+  board: { to: '/', needs: 'ticket.read', key: 'b' },
+  portal: { to: '/', needs: 'ticket.read', key: 'b', owns: ['/approvals', '/inbox'] },
+  tickets: { to: '/tickets', needs: 'ticket.read', key: 't' },
+  triage: { to: '/triage', needs: 'inbound.read', key: 'e' },
+  majorIncidents: { to: '/major-incidents', needs: 'major-incident.read', key: 'i' },
+  problems: { to: '/problems', needs: 'problem.read' },
+  visits: { to: '/visits', needs: 'field-work.read', key: 'f' },
+  chat: { to: '/chat', needs: 'self-service.use', key: 'h' },
+  diagnosis: { to: '/diagnosis', needs: 'self-service.use', key: 'd' },
+  customers: { to: '/customers', needs: 'customer.read', key: 'h', owns: ['/sites'] },
+  contractYears: { to: '/contract-years', needs: 'contract-year.read', key: 'z', owns: ['/annual-reviews'] },
+  contracts: { to: '/contracts', needs: 'contract.read', key: 's', owns: ['/statements'] },
+  reports: { to: '/reports', needs: 'report.read', key: 'q' },
+  dashboards: { to: '/dashboards', needs: 'dashboard.read', key: 'l' },
+  records: { to: '/records', needs: 'report.read', key: 'r' },
+  status: { to: '/prevention?tab=status', needs: 'availability.read', key: 'p' },
+  monitors: { to: '/prevention?tab=monitors', needs: 'monitor.read', owns: ['/check-sets'] },
+  availability: { to: '/prevention?tab=availability', needs: 'availability.read' },
+  interfaces: { to: '/prevention?tab=interfaces', needs: 'monitor.read' },
+  capacity: { to: '/prevention?tab=capacity', needs: 'health-check.read' },
+  onCall: { to: '/on-call', needs: 'on-call.read', key: 'o' },
+  healthChecks: { to: '/prevention?tab=healthChecks', needs: 'health-check.read', owns: ['/health-checks'] },
+  assessments: { to: '/prevention?tab=assessments', needs: 'assessment.read', owns: ['/assessments'] },
+  backups: { to: '/prevention?tab=backups', needs: 'recovery.read' },
+  drills: { to: '/prevention?tab=drills', needs: 'recovery.read' },
+  reviews: { to: '/prevention?tab=reviews', needs: 'site-security.read' },
+  advisories: { to: '/prevention?tab=advisories', needs: 'site-security.read' },
+  migrations: { to: '/migrations', needs: 'migration.read', key: 'm' },
+  upgrades: { to: '/upgrades', needs: 'fleet.read', key: 'u' },
+  changes: { to: '/changes', needs: 'change.read', key: 'c', owns: ['/regulations'] },
+  releases: { to: '/releases', needs: 'release.read', key: 'v' },
+  customizations: {
+    to: '/prevention?tab=customizations',
+    needs: 'customization.read',
+    owns: ['/customizations'],
+  },
+  knowledge: { to: '/knowledge', needs: 'article.read', key: 'n' },
+  training: { to: '/training', needs: 'document.read', key: 'x', owns: ['/documents', '/surveys'] },
+  admin: { to: '/admin', needs: 'person.read', key: 'a' },
+  savedReplies: { to: '/saved-replies', needs: 'saved-reply.write', key: 'y' },
+} as const satisfies Record<string, Page>;
 
-type Section = keyof typeof sections;
-export type MenuPage = Entry & { name: (typeof sections)[Section][number]['name']; section: Section };
+type PageName = keyof typeof pages;
 
-const menu: readonly MenuPage[] = (['desk', 'delivery', 'management'] as const).flatMap((section) =>
-  sections[section].map((page) => ({ ...page, section })),
-);
+const staffMenu = [
+  ['inbox', IconInbox, ['inbox']],
+  ['desk', IconTicket, ['board', 'tickets', 'triage', 'majorIncidents', 'problems', 'visits']],
+  [
+    'customers',
+    IconBuilding,
+    ['customers', 'contractYears', 'contracts', 'reports', 'dashboards', 'records'],
+  ],
+  ['monitoring', IconActivity, ['status', 'monitors', 'availability', 'interfaces', 'capacity', 'onCall']],
+  [
+    'prevention',
+    IconShieldCheck,
+    ['healthChecks', 'assessments', 'backups', 'drills', 'reviews', 'advisories'],
+  ],
+  ['delivery', IconRocket, ['migrations', 'upgrades', 'changes', 'releases', 'customizations']],
+  ['knowledge', IconBook, ['knowledge']],
+  ['training', IconCertificate, ['training']],
+  ['settings', IconSettings, ['admin', 'savedReplies']],
+] as const;
 
-export const menuFor = ({ customer, may }: Pick<Me, 'customer' | 'may'>): MenuPage[] => {
-  const side = customer === undefined ? 'vendor' : 'customer';
-  return menu.filter((page) => may.includes(page.needs) && (page.for ?? side) === side);
+const portalMenu = [
+  ['portal', IconHome, ['portal']],
+  ['support', IconTicket, ['tickets', 'chat', 'diagnosis', 'visits', 'customizations', 'problems']],
+  [
+    'systems',
+    IconActivity,
+    [
+      'status',
+      'healthChecks',
+      'changes',
+      'upgrades',
+      'dashboards',
+      'migrations',
+      'releases',
+      'availability',
+      'capacity',
+      'backups',
+      'drills',
+      'reviews',
+      'advisories',
+    ],
+  ],
+  ['learning', IconBook, ['knowledge', 'training']],
+  ['agreement', IconContract, ['contractYears', 'contracts', 'reports', 'assessments', 'records']],
+] as const;
+
+export type MenuPage = Page & { name: PageName; icon: TablerIcon };
+
+/** A menu entry. It opens its first page. */
+type Area = {
+  name: (typeof staffMenu | typeof portalMenu)[number][0];
+  to: string;
+  icon: TablerIcon;
+  pages: MenuPage[];
 };
+
+type User = Pick<Me, 'customer' | 'may'>;
+
+export const menuFor = ({ customer, may }: User): Area[] =>
+  (customer === undefined ? staffMenu : portalMenu).flatMap(([name, icon, names]): Area[] => {
+    const allowed = names
+      .map((one): MenuPage => ({ ...pages[one], name: one, icon }))
+      .filter(({ needs }) => may.includes(needs));
+    return allowed[0] ? [{ name, icon, to: allowed[0].to, pages: allowed }] : [];
+  });
+
+export const pagesFor = (user: User): MenuPage[] => menuFor(user).flatMap((area) => area.pages);

@@ -1,28 +1,34 @@
-/** The command palette: searches tickets and articles, and opens pages and records by number. */
+/** The command palette: finds pages, customers, people and records, and searches tickets and articles. */
 import '@mantine/spotlight/styles.css';
 import { Loader } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { createSpotlight, Spotlight } from '@mantine/spotlight';
-import { IconArrowRight, IconListSearch, IconPlus, IconSearch, type TablerIcon } from '@tabler/icons-react';
+import {
+  IconArrowRight,
+  IconListSearch,
+  IconPlus,
+  IconSearch,
+  IconSettings,
+  type TablerIcon,
+} from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useRef, useState } from 'react';
+import { api } from '../api/client.ts';
 import { useMe } from '../api/me.ts';
-import { Hit } from '../features/search/hit.tsx';
+import { adminTabs } from '../features/admin/search.ts';
+import { EntryHit, Hit } from '../features/search/hit.tsx';
 import { pathOfHit, searchQuery } from '../features/search/query.ts';
 import classes from '../features/search/search.module.css';
 import { useT } from '../i18n/hooks.ts';
 import { maxTextLength } from '../parts/search.ts';
 import { errorText } from '../parts/state.tsx';
-import { menuFor } from './pages.ts';
+import { pagesFor } from './pages.ts';
 
-/** The page for each format of record number. */
+/** These open before the search has answered. */
 const numbered = [
   [/^T-\d+$/i, '/tickets/'],
   [/^K-\d+$/i, '/knowledge/'],
-  [/^M-\d+$/i, '/migrations/'],
-  [/^U-\d+$/i, '/upgrades/'],
-  [/^[TMUC]-\d+\.[a-z0-9-]+\.\d+$/i, '/approvals/'],
 ] as const;
 
 const [store, spotlight] = createSpotlight();
@@ -49,17 +55,30 @@ export const Palette = ({ asked }: { asked: number }) => {
   const q = me.can('ticket.read') ? typed : '';
   const [searched] = useDebouncedValue(q, typingPauseMs);
   const { data, error, isFetching } = useQuery(searchQuery({ q: searched, limit: shownHits }));
-  const isCurrent = searched === q && !isFetching;
-  const go = (to: string) => (): void => void navigate({ to });
+  const found = useQuery({
+    queryKey: ['lookup', searched],
+    queryFn: ({ signal }) => api.get('/v1/lookup', { query: { q: searched, limit: shownHits }, signal }),
+    enabled: searched !== '',
+    staleTime: 0,
+  });
+  const entries = searched === q ? (found.data?.items ?? []) : [];
+  const failure = error ?? found.error;
+  const isCurrent = searched === q && !isFetching && !found.isFetching;
+  const go = (to: string) => (): void => void navigate({ href: to });
 
   // Only the first letter of a number is upper case.
   const no = typed.normalize('NFKC').replace(/^[a-z]/, (letter) => letter.toUpperCase());
   const target = numbered.find(([pattern]) => pattern.test(no))?.[1];
   const hits = q === '' || searched === '' ? [] : (data?.items ?? []);
   // A number that was not found may still be an old number of an imported ticket, which is then the first result.
-  const opensNumber = target !== undefined && (!isCurrent || hits.length === 0 || /^[MU]|\./.test(no));
+  const opensNumber = target !== undefined && (!isCurrent || hits.length === 0);
   const pages = [
-    ...menuFor(me).map(({ name, to, icon }) => ({ label: t(`page.${name}`), to, icon })),
+    ...pagesFor(me).map(({ name, to, icon }) => ({ label: t(`page.${name}`), to, icon })),
+    ...(typed && me.can('person.read') ? adminTabs : []).map((tab) => ({
+      label: `${t('page.admin')} › ${t(`adminTab.${tab}`)}`,
+      to: `/admin?tab=${tab}`,
+      icon: IconSettings,
+    })),
     ...(me.can('ticket.open') ? [{ label: t('page.newTicket'), to: '/tickets/new', icon: IconPlus }] : []),
   ].filter(({ label }) => label.toLowerCase().includes(typed.toLowerCase()));
 
@@ -76,7 +95,7 @@ export const Palette = ({ asked }: { asked: number }) => {
       store.updateState((state) => ({ ...state, selected }));
     });
     return () => clearTimeout(timer);
-  }, [query, data, selectsLast, opensNumber]);
+  }, [query, data, found.data, selectsLast, opensNumber]);
 
   return (
     <Spotlight.Root
@@ -106,6 +125,19 @@ export const Palette = ({ asked }: { asked: number }) => {
             ))}
           </Spotlight.ActionsGroup>
         )}
+        {entries.length === 0 ? null : (
+          <Spotlight.ActionsGroup label={t('palette.records')}>
+            {entries.map((entry) => (
+              <Spotlight.Action
+                key={`${entry.kind}/${entry.no}`}
+                className={classes.action}
+                onClick={go(entry.link)}
+              >
+                <EntryHit entry={entry} query={searched} />
+              </Spotlight.Action>
+            ))}
+          </Spotlight.ActionsGroup>
+        )}
         {hits.length === 0 ? null : (
           <Spotlight.ActionsGroup label={t('search.results')}>
             {hits.map((hit) => (
@@ -115,8 +147,10 @@ export const Palette = ({ asked }: { asked: number }) => {
             ))}
           </Spotlight.ActionsGroup>
         )}
-        {isCurrent && hits.length + pages.length === 0 && !opensNumber ? (
-          <Spotlight.Empty role="status">{error ? errorText(error, t) : t('search.empty')}</Spotlight.Empty>
+        {isCurrent && hits.length + pages.length + entries.length === 0 && !opensNumber ? (
+          <Spotlight.Empty role="status">
+            {failure ? errorText(failure, t) : t('search.empty')}
+          </Spotlight.Empty>
         ) : null}
         {q === '' ? null : (
           <Command

@@ -13,8 +13,10 @@ import { adminSearch } from '../features/admin/search.ts';
 import { articleRoutes } from '../features/article/routes.ts';
 import { assessmentRoute } from '../features/assessment/routes.ts';
 import { biRoutes } from '../features/bi/routes.ts';
+import { customerRoutes } from '../features/customer/routes.ts';
 import { documentRoutes } from '../features/document/routes.ts';
 import { upgradesSearch } from '../features/fleet/search.ts';
+import { inboxRoutes } from '../features/inbox/routes.ts';
 import { migrationsSearch } from '../features/migration/list-search.ts';
 import { migrationSearch } from '../features/migration/search.ts';
 import { reportsSearch } from '../features/report/search.ts';
@@ -23,7 +25,6 @@ import { surveyRoute } from '../features/survey/routes.ts';
 import { boardSearch } from '../features/ticket/board/search.ts';
 import { ticketsSearch } from '../features/ticket/list/search.ts';
 import { trainingRoutes } from '../features/training/routes.ts';
-import { workSearch } from '../features/work/search.ts';
 import { startSearch } from '../parts/form/start.ts';
 import { textIn } from '../parts/search.ts';
 import { Failed, Loading } from '../parts/state.tsx';
@@ -47,13 +48,6 @@ const board = createRoute({
   path: '/',
   validateSearch: boardSearch,
   component: HomePage,
-});
-
-const work = createRoute({
-  getParentRoute: () => root,
-  path: '/work',
-  validateSearch: workSearch,
-  component: lazyRouteComponent(() => import('../features/work/page.tsx'), 'WorkPage'),
 });
 
 const healthCheck = createRoute({
@@ -228,7 +222,6 @@ export const router = createRouter({
     savedReplies,
     onCall,
     search,
-    work,
     triage,
     healthCheck,
     customization,
@@ -245,6 +238,8 @@ export const router = createRouter({
     records,
     record,
     admin,
+    ...inboxRoutes(root),
+    ...customerRoutes(root),
     ...articleRoutes(root),
     ...documentRoutes(root),
     ...trainingRoutes(root),

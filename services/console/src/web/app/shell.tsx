@@ -34,7 +34,7 @@ import logo from '../icon.svg';
 import { signOut } from './access-error.tsx';
 import { HolidayWarning } from './holiday-warning.tsx';
 import { useKeys } from './keys.ts';
-import { MainMenu } from './menu.tsx';
+import { AreaTabs, MainMenu } from './menu.tsx';
 import classes from './shell.module.css';
 
 const Palette = lazy(async () => ({ default: (await import('./palette.tsx')).Palette }));
@@ -182,6 +182,7 @@ export const Shell = () => {
       </AppShell.Navbar>
       {wall ? null : <div className={classes.sheet} />}
       <AppShell.Main id="content" tabIndex={-1}>
+        {wall ? null : <AreaTabs />}
         {me.can('calendar.write') && !wall ? <HolidayWarning /> : null}
         <Outlet />
         <Suspense>{me.can('inbound.read') && !wall ? <Phone /> : null}</Suspense>

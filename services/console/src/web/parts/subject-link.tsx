@@ -2,7 +2,7 @@
 import { Anchor } from '@mantine/core';
 import type { ApprovalSubject } from '@perennial/domain/approval/rules';
 import { recordSubjects, subjectLinks } from '@perennial/domain/generated/features';
-import { Link } from '@tanstack/react-router';
+import { PathLink } from './links.tsx';
 
 /** A `document` is stored outside Perennial. */
 type WithPage = Exclude<ApprovalSubject, 'document'>;
@@ -28,10 +28,13 @@ const pages: Record<string, string> & Record<WithPage, string> = {
 
 export const SubjectLink = ({ type, id }: { type: string; id: string }) => {
   if (pages[type] === undefined) return id;
-  const [to, query] = `${pages[type]}${encodeURIComponent(id)}`.split('?');
-  const search = Object.fromEntries(new URLSearchParams(query));
   return (
-    <Anchor renderRoot={(props) => <Link {...props} to={to} search={search} />} size="sm" underline="always">
+    <Anchor
+      component={PathLink}
+      path={`${pages[type]}${encodeURIComponent(id)}`}
+      size="sm"
+      underline="always"
+    >
       {id}
     </Anchor>
   );

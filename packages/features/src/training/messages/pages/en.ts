@@ -17,7 +17,6 @@ export const pages = {
   'dueBy': 'by {date}',
   'validUntil': 'until {date}',
   'dueDays': 'Days to complete',
-  'duties': 'To read, learn and answer',
   'affected': 'Controlled documents and courses',
   'waitingFor': 'Waiting for {names}',
 

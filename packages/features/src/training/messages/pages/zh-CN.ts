@@ -20,7 +20,6 @@ export const pages = {
   'dueBy': '{date} 前',
   'validUntil': '{date} 到期',
   'dueDays': '完成时限（天）',
-  'duties': '待阅读、培训与调查',
   'affected': '受控文件与课程',
   'waitingFor': '未完成：{names}',
 

@@ -1,3 +1,2 @@
-export { Inbox } from './inbox.tsx';
-export { approvalQuery, pendingQuery } from './queries.ts';
+export { approvalQuery } from './queries.ts';
 export { Seats } from './signatures.tsx';

@@ -7,22 +7,6 @@ export type { Approval, Challenge, Passkey };
 
 const all = ['approvals'] as const;
 
-export const waitingQuery = queryOptions({
-  queryKey: [...all, 'waiting'],
-  queryFn: ({ signal }) =>
-    fetchAllPages((page) =>
-      api.get('/v1/approvals', { query: { waitingFor: 'me', limit: 200, ...page }, signal }),
-    ),
-});
-
-export const pendingQuery = queryOptions({
-  queryKey: [...all, 'pending'],
-  queryFn: ({ signal }) =>
-    fetchAllPages((page) =>
-      api.get('/v1/approvals', { query: { state: 'pending', limit: 200, ...page }, signal }),
-    ),
-});
-
 export const approvalQuery = (no: string) =>
   queryOptions({
     queryKey: [...all, 'one', no],

@@ -1,2 +1,1 @@
 export { AssessmentsTab } from './tab.tsx';
-export { UndecidedAssessments } from './undecided.tsx';

@@ -40,6 +40,7 @@ const Open = () => {
   return (
     <DialogButton
       variant={'filled'}
+      start="assessment"
       label={s('open')}
       intro={s('open.about')}
       form={form}

@@ -1,12 +1,15 @@
 /** The obligations and evidence of one service, in one month or in the whole year. */
-import { Anchor, Badge, Group, Paper, Stack, Text } from '@mantine/core';
+import { Anchor, Badge, Button, Group, Paper, Stack, Text } from '@mantine/core';
 import type { ContractYear, Obligation, ServiceDelivery, YearEvidence } from '@perennial/client/client';
 import { contractYearPages } from '@perennial/features/contract-year/messages';
+import { isPending } from '@perennial/features/contract-year/rules';
+import { startOfObligation } from '@perennial/features/contract-year/rules/start-link';
 import { promisedText, usedText, yearMessages } from '@perennial/messages/contract-year';
-import { useRouter } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useLocalized, useMessages } from '../../i18n/hooks.ts';
 import { Instant } from '../../parts/instant.tsx';
+import { PathLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/report-table.tsx';
 import { lookOf, StateBadge } from './parts.tsx';
 
@@ -18,20 +21,9 @@ export const useOwnerName = ({ owners }: ContractYear): ((obligation: Obligation
 const Piece = ({ piece: { link, title, at, basis, demo } }: { piece: YearEvidence }) => {
   const y = useMessages(yearMessages);
   const localized = useLocalized();
-  const router = useRouter();
   return (
     <div>
-      <Anchor
-        size="sm"
-        href={link}
-        translate="no"
-        style={{ overflowWrap: 'anywhere' }}
-        onClick={(event) => {
-          if (event.metaKey || event.ctrlKey) return;
-          event.preventDefault();
-          router.history.push(link);
-        }}
-      >
+      <Anchor size="sm" component={PathLink} path={link} translate="no" style={{ overflowWrap: 'anywhere' }}>
         {localized(title)}
       </Anchor>
       <Text size="xs" c="dimmed">
@@ -39,6 +31,18 @@ const Piece = ({ piece: { link, title, at, basis, demo } }: { piece: YearEvidenc
         {demo ? ` · ${y('demo')}` : null}
       </Text>
     </div>
+  );
+};
+
+export const StartButton = ({ year, obligation }: { year: ContractYear; obligation: Obligation }) => {
+  const s = useMessages(contractYearPages);
+  const { can, customer } = useMe();
+  const { link, permission } = startOfObligation(year, obligation);
+  if (customer !== undefined || !isPending(obligation) || !can(permission)) return null;
+  return (
+    <Button component={PathLink} path={link} size="compact-xs" variant="default" w="fit-content">
+      {s('start')}
+    </Button>
   );
 };
 
@@ -69,6 +73,7 @@ const ObligationCard = ({ year, obligation }: { year: ContractYear; obligation: 
         ) : (
           <Text size="sm">{observed && state === 'open' ? `${s('observed')} ${hint}` : hint}</Text>
         )}
+        <StartButton year={year} obligation={obligation} />
       </Stack>
     </Paper>
   );

@@ -1,5 +1,5 @@
 /** One contract year. The vendor and the customer see the same page. */
-import { Anchor, Button, Drawer, Select, Stack, Text } from '@mantine/core';
+import { Anchor, Button, Drawer, Group, Select, Stack, Text } from '@mantine/core';
 import type { ContractYear } from '@perennial/client/client';
 import { contractYearPages } from '@perennial/features/contract-year/messages';
 import { isPending } from '@perennial/features/contract-year/rules';
@@ -16,7 +16,7 @@ import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { Details, useOwnerName } from './details.tsx';
+import { Details, StartButton, useOwnerName } from './details.tsx';
 import { Legend, type Selection, YearGrid } from './grid.tsx';
 import { lookOf, StateBadge, YearBadge } from './parts.tsx';
 
@@ -52,9 +52,10 @@ const Pending = ({ year, onOpen }: Props) => {
               {y(`kind.${one.kind}`)} <span translate="no">{nameOf('sites', one.site)}</span>
             </Anchor>,
             <StateBadge key="state" look={lookOf(one)} />,
-            <span key="owner" translate="no">
-              {ownerName(one)}
-            </span>,
+            <Group key="owner" justify="space-between">
+              <span translate="no">{ownerName(one)}</span>
+              <StartButton year={year} obligation={one} />
+            </Group>,
           ],
         }))}
       />

@@ -29,6 +29,7 @@ const Request = () => {
   return (
     <DialogButton
       variant="filled"
+      start="customization"
       label={s('request')}
       form={bind(fields, undefined)}
       send={async (body) => {

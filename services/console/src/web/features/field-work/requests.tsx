@@ -1,4 +1,4 @@
-/** For the portal's home page: the remote sessions and reports that wait for the customer. */
+/** For the portal's home page: the remote sessions that wait for the customer's consent. */
 import { Anchor, Badge, Card, Group, Text } from '@mantine/core';
 import { fieldSupportMessages } from '@perennial/features/field-work/messages';
 import { useQuery } from '@tanstack/react-query';
@@ -6,7 +6,7 @@ import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useMessages } from '../../i18n/hooks.ts';
 import { Failed } from '../../parts/state.tsx';
-import { sessionsQuery, visitsQuery } from './queries.ts';
+import { sessionsQuery } from './queries.ts';
 import { SessionActions } from './session.tsx';
 
 type RequestProps = { to: string; name: string; badge: string; children: ReactNode };
@@ -35,8 +35,7 @@ const Request = ({ to, name, badge, children }: RequestProps) => (
 export const useFieldRequests = (): ReactNode[] => {
   const f = useMessages(fieldSupportMessages);
   const sessions = useQuery(sessionsQuery({ state: 'requested' }));
-  const visits = useQuery(visitsQuery({ state: 'reported' }));
-  const error = sessions.error ?? visits.error;
+  const { error } = sessions;
   return [
     ...(error ? [<Failed key="error" error={error} />] : []),
     ...(sessions.data?.items ?? []).map((session) => (
@@ -51,13 +50,6 @@ export const useFieldRequests = (): ReactNode[] => {
           {session.purpose}
         </Text>
         <SessionActions session={session} />
-      </Request>
-    )),
-    ...(visits.data?.items ?? []).map(({ id, purpose }) => (
-      <Request key={id} to={`/visits/${id}`} name={id} badge={f('visit.toSign')}>
-        <Text size="sm" translate="no">
-          {purpose}
-        </Text>
       </Request>
     )),
   ];

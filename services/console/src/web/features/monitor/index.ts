@@ -1,3 +1,4 @@
 export { AvailabilityTab } from './availability.tsx';
 export { InterfacesTab, MonitorsTab } from './list.tsx';
-export { StatusTab } from './status.tsx';
+export { StateBadge } from './parts.tsx';
+export { SiteCard, StatusTab, useStatus } from './status.tsx';

@@ -34,7 +34,10 @@ const stateOfDay = ({
   return maintenanceMs > unknownMs ? 'maintenance' : 'unknown';
 };
 
-const SiteCard = ({ status }: { status: SiteStatus }) => {
+export const useStatus = (site?: string) =>
+  useLive(['status', site], (options) => api.get('/v1/status', { ...options, query: { site } }));
+
+export const SiteCard = ({ status }: { status: SiteStatus }) => {
   const s = useMessages(monitorPages);
   const instant = useInstant();
   const textOf = useAvailabilityText();
@@ -83,7 +86,7 @@ const SiteCard = ({ status }: { status: SiteStatus }) => {
 
 export const StatusTab = () => {
   const s = useMessages(monitorPages);
-  const { data, error, refetch } = useLive(['status'], (options) => api.get('/v1/status', options));
+  const { data, error, refetch } = useStatus();
   if (error) return <Failed error={error} retry={() => void refetch()} />;
   if (!data) return <Loading />;
   if (data.items.length === 0)

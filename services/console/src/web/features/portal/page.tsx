@@ -1,85 +1,49 @@
-/** The home page of customers' users. */
+/** The home page of customers' users, laid out for a phone first. */
 
-import { Button, Grid, Stack, Title } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
-import { Link, lazyRouteComponent } from '@tanstack/react-router';
-import { Suspense } from 'react';
+import { Anchor, SimpleGrid, Stack } from '@mantine/core';
+import { customerMessages } from '@perennial/features/customer/messages';
+import { IconMessageReport } from '@tabler/icons-react';
 import { useMe } from '../../api/me.ts';
-import { queries } from '../../api/reporting.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
+import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
-import { Empty, Failed, Loading } from '../../parts/state.tsx';
-import { Inbox } from '../approval/index.ts';
-import { TicketTable, useLiveTickets } from '../ticket/index.ts';
-import { Duties } from '../training/index.ts';
-import { Answers } from './awaiting-reply.tsx';
+import { Coming, OpenTickets, SystemStatus, Waiting } from './sections.tsx';
 
-const UndecidedAssessments = lazyRouteComponent(
-  () => import('../assessment/index.ts'),
-  'UndecidedAssessments',
-);
-
-const OpenTickets = () => {
-  const t = useT();
-  const { data, error, refetch } = useQuery(queries.tickets.due.queryOptions());
-  if (error) return <Failed error={error} retry={() => void refetch()} />;
-  if (!data) return <Loading />;
-  if (data.items.length === 0)
-    return <Empty title={t('common.noOpenTickets')}>{t('portal.emptyHint')}</Empty>;
-  return <TicketTable tickets={data.items} without={['customer', 'assignee', 'opened']} />;
-};
+const icon = { 'size': 18, 'stroke': 1.75, 'aria-hidden': true };
+const secondary = { variant: 'default', px: 4, fz: 'sm', size: 'md' };
 
 export const PortalPage = () => {
   const t = useT();
-  const { can } = useMe();
-  useLiveTickets();
+  const s = useMessages(customerMessages);
+  const { hotline } = useMe();
+  const call = hotline && (
+    <Anchor href={`tel:${hotline.replaceAll(/[^\d+]/g, '')}`} size="sm">
+      {s('portal.hotline')} <span translate="no">{hotline}</span>
+    </Anchor>
+  );
   return (
-    <Stack>
-      <PageTitle
-        title={t('page.portal')}
-        actions={
-          <>
-            <Button component={Link} to="/knowledge" variant="default">
-              {t('portal.searchKnowledge')}
-            </Button>
-            <Button component={Link} to="/diagnosis" variant="default">
-              {t('page.diagnosis')}
-            </Button>
-            <Button component={Link} to="/chat" variant="default">
-              {t('page.chat')}
-            </Button>
-            <Button component={Link} to="/tickets/new">
-              {t('portal.newTicket')}
-            </Button>
-          </>
-        }
-      />
-      <Grid gap="xl">
-        <Grid.Col span={{ base: 12, lg: 4 }}>
-          <Stack>
-            <Title order={2} size="h5">
-              {t('portal.actionRequired')}
-            </Title>
-            <Answers />
-            <Suspense>
-              <Duties />
-              {can('assessment.decide') ? <UndecidedAssessments /> : null}
-            </Suspense>
-            <Title order={2} size="h5">
-              {t('common.awaitingYourSignature')}
-            </Title>
-            <Inbox all={false} />
-          </Stack>
-        </Grid.Col>
-        <Grid.Col span={{ base: 12, lg: 8 }}>
-          <Stack>
-            <Title order={2} size="h5">
-              {t('portal.openTickets')}
-            </Title>
-            <OpenTickets />
-          </Stack>
-        </Grid.Col>
-      </Grid>
+    <Stack maw={880} mx="auto">
+      <PageTitle title={t('page.portal')} actions={call} />
+      <SimpleGrid cols={{ base: 1, md: 2 }} spacing="xs">
+        <ButtonLink to="/tickets/new" size="md" leftSection={<IconMessageReport {...icon} />}>
+          {t('portal.newTicket')}
+        </ButtonLink>
+        <SimpleGrid cols={3} spacing="xs">
+          <ButtonLink to="/chat" {...secondary}>
+            {t('page.chat')}
+          </ButtonLink>
+          <ButtonLink to="/diagnosis" {...secondary}>
+            {t('page.diagnosis')}
+          </ButtonLink>
+          <ButtonLink to="/knowledge" {...secondary}>
+            {t('portal.searchKnowledge')}
+          </ButtonLink>
+        </SimpleGrid>
+      </SimpleGrid>
+      <SystemStatus />
+      <Waiting />
+      <Coming />
+      <OpenTickets />
     </Stack>
   );
 };

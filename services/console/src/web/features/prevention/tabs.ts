@@ -1,4 +1,4 @@
-/** The tabs of the Prevention page. Each is loaded when it is opened. */
+/** The pages at `/prevention?tab=`, which the menu lists under several entries. Each is loaded when it is opened. */
 
 import type { Action } from '@perennial/domain/access/matrix';
 import { lazyRouteComponent } from '@tanstack/react-router';

@@ -1,9 +1,11 @@
-import type { SearchHit } from '@perennial/client/client';
+import type { RecordEntry, SearchHit } from '@perennial/client/client';
 import { clausesOf } from '@perennial/domain/search/query';
 import { matcherOf } from '@perennial/domain/search/snippet';
 import { IconBook2, IconTicket } from '@tabler/icons-react';
 import { Fragment, useMemo } from 'react';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
+import { captionOf, KindIcon } from '../../parts/entry.tsx';
 import classes from './search.module.css';
 
 /** Marks the query's matches in a text. */
@@ -54,3 +56,15 @@ export const Hit = ({
     </span>
   );
 };
+
+export const EntryHit = ({ entry, query }: { entry: RecordEntry; query: string }) => (
+  <span className={classes.hit} translate="no">
+    <KindIcon kind={entry.kind} />
+    <span className={classes.title}>
+      <Highlighted text={entry.title} query={query} />
+    </span>
+    <span className={classes.no}>
+      {[useNameOf()('customers', entry.customer), captionOf(entry)].filter(Boolean).join(' · ')}
+    </span>
+  </span>
+);

@@ -70,6 +70,7 @@ export const SurveyActions = ({ contract: { id, customer }, plan }: Props) => {
       />
       <DialogButton
         variant="filled"
+        start="survey"
         label={s('survey.send')}
         intro={s('survey.sendAbout')}
         form={bind(

@@ -11,6 +11,7 @@ import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { TimeChart } from '../../parts/chart/time-chart.tsx';
 import { type Column, DataTable } from '../../parts/data-table.tsx';
+import { useStart } from '../../parts/form/start.ts';
 import { TextLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
@@ -103,7 +104,7 @@ export const SurveysTab = () => {
   const v = useMessages(surveyMessages);
   const { can } = useMe();
   const nameOf = useNameOf();
-  const [chosen, choose] = useState<string | null>(null);
+  const [chosen, choose] = useState(useStart().forContract ?? null);
   const { data: contracts, error } = useQuery(contractsQuery);
   const { data: plans } = useQuery({
     queryKey: ['surveys', 'plans'],

@@ -1,3 +1,3 @@
-export { ClockChip } from './clock-chip.tsx';
-export { clockMs, useLiveTickets } from './live.ts';
+export { useLiveTickets } from './live.ts';
 export { TicketTable } from './table.tsx';
+export { When } from './when.tsx';

@@ -72,6 +72,7 @@ export const PlanSession = ({ course }: { course?: string }) => {
   return (
     <DialogButton
       variant="filled"
+      start="training"
       label={s('session.add')}
       intro={s('session.about')}
       form={bind(

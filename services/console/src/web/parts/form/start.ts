@@ -1,5 +1,6 @@
 /** Links that start work: `start` opens the dialog of that name, and the other parameters prefill the page's forms. */
 import { useRouter, useSearch } from '@tanstack/react-router';
+import { createContext, use } from 'react';
 import { textIn } from '../search.ts';
 import type { Field, Values } from './fields.ts';
 
@@ -26,8 +27,14 @@ export const useEndStart = (): (() => void) => {
   };
 };
 
+/** The record whose page a form is on. */
+export const PrefillContext = createContext<{ customer?: string }>({});
+
 export const usePrefill = (fields: readonly Field[]): Values => {
-  const { forCustomer: customer, forSite: site, forContract: contract } = useStart();
-  const given = Object.entries(textIn({ customer, site, contract }));
-  return Object.fromEntries(given.filter(([name]) => fields.some((field) => field.name === name)));
+  const page = use(PrefillContext);
+  const { forCustomer: customer = page.customer, forSite, forContract: contract } = useStart();
+  const given = Object.entries(textIn({ customer, site: forSite, sites: forSite, contract }));
+  return Object.fromEntries(
+    given.filter(([name]) => fields.some((field) => field.name === name && field.kind !== 'rows')),
+  );
 };

@@ -1,0 +1,7 @@
+import { authors } from '@perennial/domain/access/rules';
+import { defineFeature } from '@perennial/feature-kit/define';
+
+export const meta = defineFeature({
+  uses: ['lookup', 'monitor', 'survey'],
+  permissions: { 'customer.read': authors },
+});

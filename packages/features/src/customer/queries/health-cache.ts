@@ -1,0 +1,35 @@
+/** Measuring hundreds of customers takes too long for a page, so a larger vendor's list is refreshed in the background. */
+
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
+import type { Store } from '../../store.ts';
+import { type Health, measureHealth } from './health.ts';
+
+type Snapshot = { asOf: number; items: Health[] };
+
+const maxUncachedCustomers = 20;
+const refreshAfterMs = 60_000;
+const maxAgeMs = 15 * 60_000;
+
+export const healthCache = (store: Store, now: () => number, onError: (error: unknown) => void) => {
+  const snapshots = new Map<string, Snapshot>();
+  const refreshing = new Set<string>();
+  const measure = async (scope: Scope): Promise<Snapshot> => {
+    const asOf = now();
+    const snapshot = { asOf, items: await measureHealth(store, vendorOf(scope), asOf) };
+    if (snapshot.items.length > maxUncachedCustomers) snapshots.set(scope.tenant, snapshot);
+    return snapshot;
+  };
+  return async (scope: Scope): Promise<Snapshot> => {
+    const { tenant } = scope;
+    const known = snapshots.get(tenant);
+    if (!known || now() - known.asOf > maxAgeMs) return measure(scope);
+    if (known.items.length !== (await store.lookupReads.countCustomers(tenant))) return measure(scope);
+    if (now() - known.asOf > refreshAfterMs && !refreshing.has(tenant)) {
+      refreshing.add(tenant);
+      void measure(scope)
+        .catch(onError)
+        .finally(() => refreshing.delete(tenant));
+    }
+    return known;
+  };
+};

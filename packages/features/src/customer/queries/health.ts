@@ -1,0 +1,82 @@
+import { dayMs } from '@perennial/domain/calendar/dates';
+import type { Contract } from '@perennial/domain/contract/rules';
+import { isConclusive } from '@perennial/domain/coverage/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { addDays, dateAt, daysIn } from '@perennial/domain/time/dates';
+import { everyItem } from '@perennial/store/every-item';
+import { availabilityAt, sitesOf } from '../../monitor/queries/availability.ts';
+import type { Store } from '../../store.ts';
+import { figuresOf } from '../../survey/rules/summary.ts';
+import {
+  availabilitySignal,
+  type Grade,
+  gradeOf,
+  grades,
+  obligationSignal,
+  renewalSignal,
+  type Signals,
+  satisfactionSignal,
+  slaSignal,
+  windowDays,
+} from '../rules.ts';
+
+export type Health = { id: string; name: string; grade: Grade; signals: Signals };
+
+const byCustomer = <T extends { customer: string }>(all: readonly T[]): ((id: string) => T[]) => {
+  const groups = Map.groupBy(all, ({ customer }) => customer);
+  return (id) => groups.get(id) ?? [];
+};
+
+const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
+
+/** Until the first contract ends that no later one continues; for a former customer, since the last one ended. */
+const daysToRenewal = (contracts: Contract[], now: number): number | undefined => {
+  const isContinued = ({ to }: Contract): boolean => contracts.some(({ from }) => from === addDays(to, 1));
+  const days = contracts
+    .filter((one) => !isContinued(one))
+    .map(({ to, timeZone }) => daysIn({ from: dateAt(timeZone, now), to }) - 1)
+    .sort((a, b) => a - b);
+  return days.find((one) => one >= 0) ?? days.at(-1);
+};
+
+/** Of every customer in the scope, worst first. */
+export const measureHealth = async (store: Store, scope: Scope, now: number): Promise<Health[]> => {
+  const since = (name: keyof typeof windowDays): number => now - windowDays[name] * dayMs;
+  const production = (await sitesOf(store, scope)).filter(({ staging }) => !staging);
+  const [customers, measured, targetsOf, yearsOf, surveysOf, contractsOf] = await Promise.all([
+    everyItem((page) => store.registers.list(scope, 'customers', page)),
+    availabilityAt(store, scope, production, { from: since('availability'), to: now }, { now }),
+    // A target that was met early counts at once, although it is due later.
+    store.reports.dueCounts(scope, { bounds: [since('sla'), Number.MAX_SAFE_INTEGER], now }).then(byCustomer),
+    store.yearReads.portfolio(scope, { state: 'open' }).then(byCustomer),
+    store.surveys
+      .list(scope)
+      .then(({ items }) => byCustomer(items.filter(({ openedAt }) => openedAt >= since('satisfaction')))),
+    store.contracts.list(scope).then(byCustomer),
+  ]);
+  const productionOf = byCustomer(production);
+  const availability = new Map(
+    measured.map(({ site, percent, met, coverage }) => [
+      site.id,
+      { met, percent: isConclusive(coverage) ? percent : undefined },
+    ]),
+  );
+  const all = customers.map(({ id, name }): Health => {
+    const targets = targetsOf(id);
+    const overdue = yearsOf(id).map(({ summary }) => summary.overdue);
+    const { mean, answered } = figuresOf(surveysOf(id), now);
+    const signals = {
+      sla: slaSignal(
+        sum(targets.map(({ isMet, count }) => (isMet ? count : 0))),
+        sum(targets.map(({ count }) => count)),
+      ),
+      availability: availabilitySignal(productionOf(id).map((site) => availability.get(site.id) ?? {})),
+      obligations: obligationSignal(overdue.length === 0 ? undefined : sum(overdue)),
+      satisfaction: satisfactionSignal(mean ?? undefined, answered),
+      renewal: renewalSignal(daysToRenewal(contractsOf(id), now)),
+    };
+    return { id, name, grade: gradeOf(signals), signals };
+  });
+  const { compare } = new Intl.Collator('zh-CN');
+  return all.sort((a, b) => grades.indexOf(a.grade) - grades.indexOf(b.grade) || compare(a.name, b.name));
+};

@@ -1,0 +1,119 @@
+import { may, refusalOf } from '@perennial/domain/access/policy';
+import { dayMs } from '@perennial/domain/calendar/dates';
+import { DomainError, invalidField, notFound } from '@perennial/domain/errors';
+import { closed } from '@perennial/domain/input/closed';
+import { taskActions } from '@perennial/domain/record/task';
+import { registerId } from '@perennial/domain/register/id';
+import { levels } from '@perennial/domain/ticket/rules';
+import { msg } from '@perennial/messages/message';
+import { localeOf } from '@perennial/service-kit/language';
+import { instant, list, model } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import type { Context } from 'hono';
+import { z } from 'zod';
+import type { Routes } from '../api-deps.ts';
+import type { Reading } from '../hooks.ts';
+import { entrySchema } from '../lookup/model.ts';
+import { type Item, inboxItems } from './queries/items.ts';
+import { inboxViews, maxItems, maxSnoozeDays, snoozeEnd, urgencies } from './rules.ts';
+
+const maxDays = 366;
+
+const query = z.object({
+  view: z
+    .enum(inboxViews)
+    .default('mine')
+    .describe('`team` and `open` are for staff. `open` adds what waits for customers or is in progress'),
+  customer: registerId.optional(),
+  site: registerId.optional(),
+  owner: registerId.optional(),
+  days: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .max(maxDays)
+    .default(30)
+    .describe('How far ahead periodic work is listed'),
+  limit: z.coerce.number().int().min(1).max(maxItems).default(100),
+});
+
+const itemSchema = model('InboxItem', {
+  ...entrySchema.shape,
+  key: z.string(),
+  action: z.enum(taskActions),
+  urgency: z.enum(urgencies),
+  dueAt: instant.optional(),
+  dueOn: z.string().optional().describe('Present if the deadline is a whole day'),
+  level: z.enum(levels).optional(),
+  owner: z.string().optional().describe('Absent: anybody who may do it'),
+  isMine: z.boolean().optional(),
+  isForCustomer: z.boolean().optional(),
+  snoozedUntil: instant.optional(),
+});
+
+const key = z.string().min(1).max(500);
+
+const findItem = async (reading: Reading, wanted: string): Promise<Item> => {
+  const found = (await inboxItems(reading, { view: 'mine', days: maxDays })).find(
+    (item) => item.key === wanted,
+  );
+  if (!found) throw notFound(msg('inbox.itemNotFound'));
+  return found;
+};
+
+export const routes: Routes = (app, { store, now }) => {
+  const shared = { permission: 'inbox.read', tag: 'Inbox' } as const;
+  const readingOf = (c: Context): Reading => ({ store, scope: c.var.scope, locale: localeOf(c), now: now() });
+  route(app, {
+    ...shared,
+    method: 'get',
+    path: '/v1/inbox',
+    summary: 'List the work that waits for the caller or the team, most urgent first',
+    query,
+    response: list(itemSchema).extend({ total: z.number(), urgent: z.number(), snoozed: z.number() }),
+    handle: async (c, { readQuery, respond }) => {
+      const { limit, ...filter } = readQuery();
+      if (['team', 'open'].includes(filter.view) && !may(c.var.scope, 'inbox.team'))
+        throw new DomainError('auth.forbidden', refusalOf(c.var.scope, 'inbox.team'));
+      const all = await inboxItems(readingOf(c), filter);
+      const snoozed = all.filter((item) => item.snoozedUntil);
+      const items = filter.view === 'snoozed' ? snoozed : all.filter((item) => !item.snoozedUntil);
+      const urgent = items.filter((item) => item.urgency === 'urgent').length;
+      return respond({ items: items.slice(0, limit), total: items.length, urgent, snoozed: snoozed.length });
+    },
+  });
+  route(app, {
+    ...shared,
+    method: 'post',
+    path: '/v1/inbox/snooze',
+    summary: 'Hide an item from your own inbox for a while',
+    description:
+      'Its clocks keep running, and it returns before its deadline. `until: null` ends the snooze.',
+    body: closed({ key, until: z.iso.datetime({ offset: true }).nullable() }),
+    response: itemSchema,
+    handle: async (c, { readBody, respond }) => {
+      const body = await readBody();
+      const at = now();
+      const until = body.until === null ? at : Date.parse(body.until);
+      if (until < at || until > at + maxSnoozeDays * dayMs)
+        throw invalidField('/until', 'range', msg('inbox.snoozeRange', { days: maxSnoozeDays }));
+      const item = await findItem(readingOf(c), body.key);
+      await store.inboxMarks.put(c.var.scope, item.key, { at, until });
+      return respond({ ...item, snoozedUntil: until > at ? snoozeEnd(at, until, item.dueAt) : undefined });
+    },
+  });
+  route(app, {
+    ...shared,
+    method: 'post',
+    path: '/v1/inbox/dismiss',
+    summary: 'Mark a mention as read',
+    body: closed({ key }),
+    response: itemSchema,
+    handle: async (c, { readBody, respond }) => {
+      const item = await findItem(readingOf(c), (await readBody()).key);
+      if (item.kind !== 'mention') throw invalidField('/key', 'invalid', msg('inbox.onlyMentions'));
+      await store.inboxMarks.put(c.var.scope, item.key, { at: now() });
+      return respond(item);
+    },
+  });
+};

@@ -1,0 +1,180 @@
+/** The work that tickets, approvals, runs and the platform's other records are waiting for. */
+
+import type { Action } from '@perennial/domain/access/matrix';
+import { may } from '@perennial/domain/access/policy';
+import { awaitsReview, waitsFor } from '@perennial/domain/approval/quorum/rules';
+import { dayMs } from '@perennial/domain/calendar/dates';
+import type { Task, TaskAction } from '@perennial/domain/record/task';
+import { isCustomerRole, rolesOf } from '@perennial/domain/scope/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import { inLocale, type Work } from '@perennial/feature-kit/record/entry';
+import type { WorkQuery } from '../../hooks.ts';
+import { lookupMessages } from '../../lookup/messages.ts';
+import { platformEntry } from '../../lookup/queries/platform-entry.ts';
+import { mentionDays } from '../rules.ts';
+import type { RunHead, TicketHead } from './reads.ts';
+
+type Source = (query: WorkQuery) => Promise<Work[]>;
+
+const staffTask = ({
+  state,
+  assignee: owner,
+  pendingApproval,
+  unreadSince,
+  acceptedAt,
+  dueAt,
+}: TicketHead): Task => {
+  const ours = { owner, permission: 'command:updates' } as const;
+  if (state === 'resolved') {
+    if (unreadSince) return { ...ours, action: 'reply' };
+    return { ...ours, action: acceptedAt ? 'close' : 'wait' };
+  }
+  const due = { dueAt: dueAt ?? undefined };
+  if (state === 'approving' && !pendingApproval?.no)
+    return { ...due, action: 'approve', permission: 'command:approve' };
+  if (state === 'waiting' && dueAt === null) return { ...ours, action: 'wait' };
+  return { ...ours, ...due, action: owner ? 'handle' : 'take' };
+};
+
+const customerAction = ({ state, heldOn, acceptedAt }: TicketHead): TaskAction | undefined => {
+  if (state === 'resolved') return acceptedAt ? undefined : 'confirm';
+  return state === 'waiting' && heldOn === 'customer' ? 'reply' : undefined;
+};
+
+const tickets: Source = async (query) =>
+  (await query.store.inboxReads.tickets(query)).flatMap((ticket): Work[] => {
+    const entry = platformEntry('ticket', ticket, query.locale);
+    const action = customerAction(ticket);
+    const theirs: Work[] = action ? [{ ...entry, action, permission: 'self-service.use' }] : [];
+    const task = staffTask(ticket);
+    // The deadlines include internal ones.
+    if (query.scope.customer !== undefined || (task.action === 'wait' && action)) return theirs;
+    return [
+      { ...entry, ...task, part: ticket.level, ...(ticket.state !== 'resolved' && { level: ticket.level }) },
+    ];
+  });
+
+const mentions: Source = async (query) => {
+  const { store, person: owner, now, locale } = query;
+  const found = owner === undefined ? [] : await store.inboxReads.mentions(query, now - mentionDays * dayMs);
+  return found.map((one) => ({
+    ...platformEntry('mention', one, locale),
+    action: 'read',
+    owner,
+    part: `${one.seq}`,
+  }));
+};
+
+const approvals: Source = async (query) => {
+  const {
+    store,
+    scope: { actor },
+    now,
+    locale,
+  } = query;
+  const open = await store.inboxReads.approvals(query);
+  return open
+    .filter((one) => one.state === 'pending' || awaitsReview(one))
+    .map((one) => {
+      const { title, subject, policy, openedAt, missing } = one;
+      const review = awaitsReview(one) ? (one.breakGlass ?? one.retrospective) : undefined;
+      return {
+        ...platformEntry('approval', { ...one, title: title.replace(`${subject.id}: `, '') }, locale),
+        action: review ? 'review' : 'sign',
+        dueAt: review?.reviewDueAt ?? (policy.deadline && openedAt + policy.deadline.afterMs),
+        isMine: waitsFor(one, actor.id, rolesOf(actor), now),
+        isForCustomer: !review && missing.every(({ role }) => isCustomerRole(role)),
+      };
+    });
+};
+
+const runTask = ({ state, phase, author, approvals: gates }: RunHead): Task => {
+  // Anybody who can must see a blocked run: its author may be away.
+  if (state === 'blocked') return { action: 'unblock' };
+  const owner = author.id;
+  if (state !== 'running') return { action: state === 'ready' ? 'start' : 'resume', owner };
+  const isGo =
+    phase === 'go-no-go' && gates.findLast(({ gate }) => gate === 'go-no-go')?.state === 'approved';
+  return { action: isGo ? 'cut-over' : 'wait', owner };
+};
+
+const runs =
+  (kind: 'migration' | 'upgrade'): Source =>
+  async (query) =>
+    (await query.store.inboxReads[`${kind}s`](query)).map((run) => ({
+      ...platformEntry(kind, run, query.locale),
+      ...runTask(run),
+      permission: `${kind}.operate`,
+    }));
+
+const changes: Source = async (query) =>
+  (await query.store.inboxReads.changes(query)).map((change) => {
+    const { state, author, executor = author, effectiveness } = change;
+    const work = {
+      ...platformEntry('change', change, query.locale),
+      owner: executor.id,
+      permission: 'change.write',
+    } as const;
+    if (effectiveness) return { ...work, action: 'evaluate', dueAt: effectiveness.dueAt, recurs: true };
+    if (state === 'open') return { ...work, action: 'submit' };
+    return { ...work, action: state === 'verifying' ? 'verify' : 'carry-out' };
+  });
+
+const articles: Source = async ({ store, scope, customer, through, locale }) =>
+  (customer ? [] : await store.inboxReads.articles(scope.tenant, through)).map((article) => ({
+    ...platformEntry('article', article, locale),
+    action: 'review',
+    permission: 'article.publish',
+    ...(article.state !== 'in-review' && { owner: article.owner, dueOn: article.reviewOn }),
+  }));
+
+const messages: Source = async ({ store, scope, customer, locale }) =>
+  (customer ? [] : await store.inboxReads.messages(scope.tenant)).map(({ no, subject, text, dueAt }) => ({
+    ...platformEntry(
+      'message',
+      { no, title: oneLine(subject || text || lookupMessages(locale)('message'), 120) },
+      locale,
+    ),
+    action: 'triage',
+    permission: 'inbound.triage',
+    dueAt,
+  }));
+
+const notices: Source = async (query) =>
+  (query.customer ? await query.store.inboxReads.notices(query) : []).map((notice) => ({
+    ...platformEntry('notice', { ...notice, title: inLocale(notice.title, query.locale) }, query.locale),
+    action: 'acknowledge',
+    permission: 'self-service.use',
+    dueAt: notice.acknowledgeBy,
+  }));
+
+const credits: Source = async (query) =>
+  (await query.store.inboxReads.disputedCredits(query)).map(
+    ({ _id: part, contract: no, ticket: title, customer }) => ({
+      ...platformEntry('credit', { no, title, customer }, query.locale),
+      action: 'decide',
+      permission: 'credit.write',
+      part,
+    }),
+  );
+
+const forEverybody: [Action, Source][] = [
+  ['ticket.read', tickets],
+  ['approval.read', approvals],
+  ['change.read', notices],
+];
+
+const forStaff: [Action, Source][] = [
+  ['ticket.read', mentions],
+  ['migration.read', runs('migration')],
+  ['upgrade.read', runs('upgrade')],
+  ['change.read', changes],
+  ['article.history', articles],
+  ['inbound.read', messages],
+  ['credit.read', credits],
+];
+
+export const platformWork = (query: WorkQuery): Promise<Work[]>[] =>
+  [...forEverybody, ...(query.scope.customer === undefined ? forStaff : [])]
+    .filter(([permission]) => may(query.scope, permission))
+    .map(([, source]) => source(query));

@@ -1,0 +1,182 @@
+/** Reads only the fields that the inbox needs, because whole tickets and runs are large. */
+
+import type { ApprovalRecord } from '@perennial/domain/approval/rules';
+import type { Article } from '@perennial/domain/article/rules';
+import type { ChangeRecord } from '@perennial/domain/change/rules';
+import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import { oneLine } from '@perennial/domain/text/rules';
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import { openStates } from '@perennial/domain/ticket/rules';
+import type { StoreContext } from '@perennial/store/core/context';
+import type { WorkQuery } from '../../hooks.ts';
+import type { Head } from '../../lookup/queries/platform-entry.ts';
+
+type Query = Pick<WorkQuery, 'scope' | 'person' | 'customer'>;
+
+export type TicketHead = Head &
+  Pick<TicketRecord, 'state' | 'level' | 'assignee' | 'pendingApproval' | 'unreadSince'> & {
+    heldOn?: string;
+    acceptedAt?: number;
+    /** The first deadline of the clocks that still run. */
+    dueAt: number | null;
+  };
+
+export type RunHead = Head & Pick<MigrationRecord, 'state' | 'author' | 'approvals'> & { phase: string };
+
+const fields = (...names: string[]): Record<string, string | 0> => ({
+  _id: 0,
+  ...Object.fromEntries(
+    ['no', 'title', 'customer', 'site', ...names].map((name) => [name, `$record.${name}`]),
+  ),
+});
+
+const isTicking = {
+  $and: [{ $not: ['$$this.stoppedAt'] }, { $in: ['$$this.state', ['running', 'breached']] }],
+};
+const firstDue = {
+  $min: { $map: { input: { $filter: { input: '$record.clocks', cond: isTicking } }, in: '$$this.dueAt' } },
+};
+
+/** A customer's user reads only that customer's rows, whatever the query says. */
+const within = ({ scope: { tenant, customer: own }, customer }: Query) => ({
+  tenant,
+  ...((own ?? customer) && { customer: own ?? customer }),
+});
+
+export const inboxReads = ({ rows }: StoreContext) => ({
+  tickets(query: Query): Promise<TicketHead[]> {
+    const { person, scope } = query;
+    const mine = person !== undefined &&
+      scope.customer === undefined && {
+        $or: [{ assignee: person }, { assignee: { $exists: false } }, { state: 'approving' }],
+      };
+    return rows.tickets
+      .find({ ...within(query), state: { $in: [...openStates] }, ...mine })
+      .project<TicketHead>({
+        ...fields('state', 'level', 'assignee', 'pendingApproval', 'unreadSince'),
+        heldOn: '$record.hold.on',
+        acceptedAt: '$record.milestones.acceptedAt',
+        dueAt: firstDue,
+      })
+      .toArray();
+  },
+
+  /** Leaves out a mention once the person has written on its ticket. */
+  async mentions(query: Query, since: number): Promise<(Head & { seq: number })[]> {
+    const { tenant, actor } = query.scope;
+    const found = await rows.events
+      .find({ ...within(query), 'event.data.mentions': actor.id, 'event.at': { $gte: since } })
+      .hint({ 'event.data.mentions': 1 })
+      .toArray();
+    if (found.length === 0) return [];
+    const replies = await rows.events
+      .find(
+        {
+          tenant,
+          no: { $in: found.map(({ no }) => no) },
+          'event.actor.id': actor.id,
+          'event.kind': { $in: ['note-added', 'update-posted'] },
+        },
+        { projection: { no: 1, seq: 1 } },
+      )
+      .toArray();
+    return found
+      .filter(({ no, seq }) => !replies.some((reply) => reply.no === no && reply.seq >= seq))
+      .map(({ no, seq, customer, event }) => ({
+        no,
+        seq,
+        customer,
+        title: oneLine(String(event.data.text || no), 120),
+      }));
+  },
+
+  migrations: (query: Query): Promise<RunHead[]> =>
+    rows.migrations
+      .find({ ...within(query), open: true })
+      .project<RunHead>(fields('state', 'phase', 'author', 'approvals'))
+      .toArray(),
+
+  /** An upgrade counts as blocked if one of its sites is. */
+  async upgrades({ scope: { tenant }, customer }: Query): Promise<RunHead[]> {
+    const runs = await rows.upgrades
+      .find({ tenant, open: true })
+      .project<RunHead>(fields('state', 'phase', 'author', 'approvals'))
+      .toArray();
+    if (runs.length === 0) return [];
+    const sites = { tenant, upgrade: { $in: runs.map(({ no }) => no) }, ...(customer && { customer }) };
+    const blocked = await rows.siteUpgrades.distinct('upgrade', { ...sites, state: 'blocked' });
+    const involved = customer === undefined ? undefined : await rows.siteUpgrades.distinct('upgrade', sites);
+    return runs
+      .filter((run) => !involved || run.customer === customer || involved.includes(run.no))
+      .map((run) => (blocked.includes(run.no) ? { ...run, state: 'blocked' } : run));
+  },
+
+  changes: (query: Query) =>
+    rows.changeRecords
+      .find({
+        ...within(query),
+        $or: [
+          // The other changes follow a ticket or a run, which is listed itself.
+          {
+            state: { $in: ['open', 'approved', 'executing', 'verifying'] },
+            'record.source.type': { $nin: ['ticket', 'migration', 'upgrade'] },
+          },
+          { 'record.effectiveness': { $exists: true }, 'record.effectiveness.result': { $exists: false } },
+        ],
+      })
+      .project<Head & Pick<ChangeRecord, 'state' | 'author' | 'executor' | 'effectiveness'>>(
+        fields('state', 'author', 'executor', 'effectiveness'),
+      )
+      .toArray(),
+
+  articles: (tenant: string, through: string) =>
+    rows.articles
+      .find({
+        tenant,
+        $or: [
+          { 'article.latest.state': 'in-review' },
+          { 'article.reviewOn': { $lte: through }, 'article.published': { $type: 'object' } },
+        ],
+      })
+      .project<Head & Pick<Article, 'owner' | 'reviewOn'> & { state: string }>({
+        no: '$article.no',
+        title: '$article.latest.content.title',
+        state: '$article.latest.state',
+        owner: '$article.owner',
+        reviewOn: '$article.reviewOn',
+      })
+      .toArray(),
+
+  messages: (tenant: string) =>
+    rows.inbound
+      .find({ tenant, state: 'triage' })
+      .project<{ no: string; subject?: string; text: string; dueAt: number }>({
+        no: '$message.id',
+        subject: '$message.subject',
+        text: { $substrCP: ['$message.text', 0, 120] },
+        dueAt: '$message.triage.dueAt',
+      })
+      .toArray(),
+
+  approvals: async (query: Query): Promise<ApprovalRecord[]> =>
+    (await rows.approvals.find({ ...within(query), open: true }).toArray()).map(({ record }) => record),
+
+  notices: async (query: Query) => {
+    const waiting = { 'notice.acknowledged': { $exists: false }, 'notice.calledOff': { $exists: false } };
+    return (await rows.changeNotices.find({ ...within(query), ...waiting }).toArray()).map(
+      ({ notice }) => notice,
+    );
+  },
+
+  disputedCredits: (query: Query) =>
+    rows.credits
+      .find({ ...within(query), state: 'disputed' })
+      .project<Record<'_id' | 'contract' | 'customer' | 'ticket', string>>({
+        contract: 1,
+        customer: 1,
+        ticket: 1,
+      })
+      .toArray(),
+});
+
+export type InboxReads = ReturnType<typeof inboxReads>;

@@ -1,0 +1,35 @@
+/** `open` adds what waits for the customer, and work in progress that needs nobody now. */
+export const inboxViews = ['mine', 'snoozed', 'team', 'open'] as const;
+export type InboxView = (typeof inboxViews)[number];
+
+export const urgencies = ['urgent', 'today', 'later'] as const;
+export type Urgency = (typeof urgencies)[number];
+
+export const maxSnoozeDays = 30;
+export const mentionDays = 30;
+export const maxItems = 1_000;
+
+const dayMs = 86_400_000;
+const warningMs = 15 * 60_000;
+
+type Timed = { action: string; level?: string; dueAt?: number | undefined };
+
+const isCritical = ({ level, action }: Timed): boolean => level === 'P1' || action === 'unblock';
+
+/** Work without a deadline counts as today's, because somebody is waiting for it. */
+export const urgencyOf = (work: Timed, now: number): Urgency => {
+  if (isCritical(work) || (work.dueAt ?? Infinity) <= now + warningMs) return 'urgent';
+  return (work.dueAt ?? now) <= now + dayMs ? 'today' : 'later';
+};
+
+type Ranked = Timed & { urgency: Urgency; key: string };
+
+export const byUrgency = (a: Ranked, b: Ranked): number =>
+  urgencies.indexOf(a.urgency) - urgencies.indexOf(b.urgency) ||
+  Number(isCritical(b)) - Number(isCritical(a)) ||
+  (a.dueAt ?? Number.MAX_VALUE) - (b.dueAt ?? Number.MAX_VALUE) ||
+  (a.key < b.key ? -1 : 1);
+
+/** A snooze must not hide a deadline: the item returns shortly before it, and again when it passes. */
+export const snoozeEnd = (since: number, until: number, dueAt = Infinity): number =>
+  Math.min(until, ...[dueAt - warningMs, dueAt].filter((at) => at > since));

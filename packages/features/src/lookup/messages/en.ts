@@ -1,0 +1,17 @@
+export const texts = {
+  'customer': 'Customer',
+  'site': 'Site',
+  'person': 'Person',
+  'contract': 'Contract',
+  'ticket': 'Ticket',
+  'approval': 'Signature',
+  'mention': 'Mention',
+  'message': 'Message',
+  'article': 'Article',
+  'migration': 'Migration',
+  'upgrade': 'Upgrade',
+  'change': 'Change',
+  'notice': 'Change notice',
+  'release': 'Release',
+  'credit': 'Service credit',
+} as const;

@@ -1,0 +1,20 @@
+import type { Translation } from '@perennial/messages/translate';
+import type * as en from './en.ts';
+
+export const texts = {
+  'customer': '客户',
+  'site': '站点',
+  'person': '人员',
+  'contract': '合同',
+  'ticket': '工单',
+  'approval': '签署',
+  'mention': '提到我',
+  'message': '来信',
+  'article': '文章',
+  'migration': '迁移',
+  'upgrade': '升级',
+  'change': '变更',
+  'notice': '变更通知',
+  'release': '版本',
+  'credit': '服务补偿',
+} satisfies Translation<typeof en.texts>;

@@ -1,0 +1,91 @@
+/** Finds the platform's records by number or title. Tickets and articles have the search index. */
+
+import { may } from '@perennial/domain/access/policy';
+import type { Scope } from '@perennial/domain/scope/rules';
+import type { StoreContext } from '@perennial/store/core/context';
+import { containing, type LookupQuery } from '@perennial/store/core/lookup';
+import { asIs, inPeriod, reach } from '@perennial/store/core/reach';
+import type { Head } from './platform-entry.ts';
+
+export const numberedKinds = ['migration', 'upgrade', 'change', 'approval'] as const;
+
+const head = {
+  'record.no': 1,
+  'record.title': 1,
+  'record.customer': 1,
+  'record.site': 1,
+  'record.openedAt': 1,
+};
+
+export const lookupReads = ({ rows }: StoreContext) => {
+  const collections = {
+    migration: rows.migrations,
+    upgrade: rows.upgrades,
+    change: rows.changeRecords,
+    approval: rows.approvals,
+  };
+  return {
+    async numbered(
+      scope: Scope,
+      kind: (typeof numberedKinds)[number],
+      { text, customer, site, limit }: LookupQuery,
+    ): Promise<Head[]> {
+      const own = reach(scope, `${kind}.read`);
+      if (!own) return [];
+      const filter = {
+        // Every record has several approvals of the same title.
+        ...containing(text, 'record', kind === 'approval' ? ['no'] : ['no', 'title']),
+        ...inPeriod(scope, 'record.openedAt', asIs),
+        ...(customer && { customer }),
+        ...(site && { [kind === 'change' ? 'record.sites' : 'site']: site }),
+      };
+      // An upgrade of several customers names them only in its sites.
+      const ofSites = kind === 'upgrade' &&
+        customer && {
+          'record.no': {
+            $in: await rows.siteUpgrades.distinct('upgrade', {
+              tenant: own.tenant,
+              customer,
+              ...(site && { site }),
+            }),
+          },
+        };
+      const found = await collections[kind]
+        .aggregate<{ record: Head }>([
+          { $match: { ...(ofSites || filter), ...own } },
+          { $sort: { position: -1 } },
+          { $limit: limit },
+          { $project: head },
+        ])
+        .toArray();
+      return found.map(({ record }) => record);
+    },
+
+    async named(
+      scope: Scope,
+      register: 'customers' | 'sites' | 'people',
+      { text, limit }: LookupQuery,
+    ): Promise<Head[]> {
+      if (!may(scope, 'register.read')) return [];
+      return rows.registers
+        .find({ tenant: scope.tenant, register, ...containing(text, 'row', ['id', 'name']) })
+        .limit(limit)
+        .project<Head>({ no: '$id', title: '$row.name', customer: '$row.customer' })
+        .toArray();
+    },
+
+    countCustomers: (tenant: string): Promise<number> =>
+      rows.registers.countDocuments({ tenant, register: 'customers' }),
+
+    /** Returns ids, because only the repository knows which contracts an auditor may read. */
+    async contracts(scope: Scope, { text, limit }: LookupQuery): Promise<string[]> {
+      const own = reach(scope, 'contract.read');
+      if (!own) return [];
+      const filter = { ...own, latest: true, ...containing(text, 'contract', ['id', 'title', 'titleZh']) };
+      const found = await rows.contracts.find(filter, { limit, projection: { id: 1 } }).toArray();
+      return found.map(({ id }) => id);
+    },
+  };
+};
+
+export type LookupReads = ReturnType<typeof lookupReads>;

@@ -1,0 +1,3 @@
+export const tenancyRows = [
+  { route: 'GET /v1/lookup', path: () => '/v1/lookup?q=acme', bohai: [200], other: [200] },
+];

@@ -1,0 +1,91 @@
+import { Button, Group, Select, Stack, Text, TextInput } from '@mantine/core';
+import { useDebouncedValue } from '@mantine/hooks';
+import type { CustomerHealth } from '@perennial/client/client';
+import { customerMessages } from '@perennial/features/customer/messages';
+import { grades, signalNames } from '@perennial/features/customer/rules';
+import { IconSearch } from '@tabler/icons-react';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { getRouteApi } from '@tanstack/react-router';
+import { useState } from 'react';
+import { api } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
+import { type Column, DataTable } from '../../parts/data-table.tsx';
+import { useInstant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
+import { PageTitle } from '../../parts/page-title.tsx';
+import { maxTextLength, someOf } from '../../parts/search.ts';
+import { AddCustomer } from '../register/index.ts';
+import { GradeBadge, SignalValue } from './health.tsx';
+
+const { useSearch, useNavigate } = getRouteApi('/customers');
+
+export const CustomersPage = () => {
+  const t = useT();
+  const s = useMessages(customerMessages);
+  const { can } = useMe();
+  const instant = useInstant();
+  const navigate = useNavigate();
+  const [grade] = someOf(grades, useSearch().grade);
+  const [typed, setTyped] = useState('');
+  const [q] = useDebouncedValue(typed, 150);
+  const [limit, setLimit] = useState(50);
+  const query = useQuery({
+    queryKey: ['customers', q, grade, limit],
+    queryFn: ({ signal }) => api.get('/v1/customers', { query: { q, grade, limit }, signal }),
+    placeholderData: keepPreviousData,
+    staleTime: 0,
+  });
+  const columns: Column<CustomerHealth>[] = [
+    [
+      t('common.customer'),
+      ({ id, name }) => (
+        <TextLink to="/customers/$id" params={{ id }} size="sm" fw={500} translate="no" data-row>
+          {name}
+        </TextLink>
+      ),
+    ],
+    [s('health'), (one) => <GradeBadge grade={one.grade} />],
+    ...signalNames.map(
+      (name): Column<CustomerHealth> => [
+        s(`signal.${name}`),
+        ({ signals }) => <SignalValue name={name} signal={signals[name]} />,
+      ],
+    ),
+  ];
+  return (
+    <Stack>
+      <PageTitle title={t('page.customers')} actions={can('register.write') ? <AddCustomer /> : undefined} />
+      <Group gap="xs">
+        <TextInput
+          size="xs"
+          w={220}
+          aria-label={s('find')}
+          placeholder={s('find')}
+          maxLength={maxTextLength}
+          leftSection={<IconSearch size={14} aria-hidden />}
+          value={typed}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+        />
+        <Select
+          size="xs"
+          w={150}
+          aria-label={s('health')}
+          placeholder={s('health')}
+          value={grade ?? null}
+          data={grades.map((value) => ({ value, label: s(`grade.${value}`) }))}
+          onChange={(value) => void navigate({ search: { grade: value ?? undefined }, replace: true })}
+        />
+        <Text size="xs" c="dimmed" ml="auto">
+          {query.data && s('asOf', { when: instant(query.data.asOf) })}
+        </Text>
+      </Group>
+      <DataTable query={query} keyOf={({ id }) => id} columns={columns} none={s('empty')} minWidth={860} />
+      {(query.data?.total ?? 0) > limit ? (
+        <Button variant="default" onClick={() => setLimit(limit + 200)}>
+          {s('more')}
+        </Button>
+      ) : null}
+    </Stack>
+  );
+};

@@ -1,0 +1,2 @@
+export { useInbox } from './queries.ts';
+export { Rows } from './rows.tsx';
