@@ -6,6 +6,7 @@ import { rootOf } from '@perennial/devstack/here';
 export const typedText = (): string =>
   globSync(
     [
+      'packages/domain/src/upgrade/testing/a-plan.ts',
       'packages/devstack/src/demo/**/*.*',
       'packages/demo-{erp,site}/{src,plans}/**/*.{ts,yaml}',
       'test/e2e/console/{records,screen-records,site}.ts',

@@ -41,6 +41,13 @@ const layoutOf = async (page: Page): Promise<string[]> => {
   return found;
 };
 
+const crowdedOn = async (page: Page): Promise<string[]> => {
+  const sizes = await page
+    .locator('[role=tablist], #content > nav')
+    .evaluateAll((rows) => rows.map((row) => row.children.length));
+  return sizes.filter((size) => size > 6).map((size) => `${size} tabs in a row`);
+};
+
 /** Loads the console once for each role, and returns the faults that `check` finds on all screens. */
 const checkScreens = async (lang: string, check: (page: Page) => Promise<string[]>): Promise<string[]> => {
   const { visits } = its();
@@ -72,9 +79,17 @@ test('every word is translated, and nothing is cut off or too wide when words gr
   const faults = await checkScreens('pseudo', async (page) => [
     ...(await untranslatedOn(page)).map((text) => `untranslated: ${text}`),
     ...(await layoutOf(page)),
+    ...(await crowdedOn(page)),
   ]);
   expect(faults).toEqual([]);
 });
+
+const asIntended = [
+  // The synonyms pair Chinese terms with English ones.
+  /tab=synonyms (id|English): /,
+  // A document that is signed cites its contract by id, because titles need not be unique.
+  /\/(annual-reviews|statements)\/.* id: (公式来源: )?acme-service(, 版本 \d+)?$/,
+];
 
 test('no Chinese screen violates WCAG, or shows an id or an English sentence', { timeout }, async () => {
   const { desk, aside, scope } = its();
@@ -89,7 +104,7 @@ test('no Chinese screen violates WCAG, or shows an id or an English sentence', {
     ...(await barriersOn(page)),
     ...(await idsAndEnglishOn(page, ids, typed)),
   ]);
-  expect(faults).toEqual([]);
+  expect(faults.filter((fault) => !asIntended.some((pattern) => pattern.test(fault)))).toEqual([]);
 });
 
 test('no English screen violates WCAG in the dark scheme', { timeout }, async () => {

@@ -33,6 +33,8 @@ export const shootStack = async (browser: Browser): Promise<void> => {
   const run = encodeURIComponent(`ticket/demo-vendor/${no}`);
   await shoot(context, [
     { name: 'console', url: `${ready.console}/?lang=en`, shows: 'Unassigned' },
+    { name: 'inbox', url: `${ready.console}/inbox?view=team&lang=en`, shows: 'Urgent' },
+    { name: 'customer', url: `${ready.console}/customers/acme?lang=en`, shows: 'Balance due' },
     { name: 'ticket', url: `${ready.console}/tickets/${no}?lang=en`, shows: 'travellers' },
     { name: 'ticket-zh', url: `${ready.console}/tickets/${waiting}?lang=zh-CN`, shows: '四位小数' },
     { name: 'search', url: `${ready.console}/search?q=拣货任务为空&lang=zh-CN`, shows: 'K-1001' },

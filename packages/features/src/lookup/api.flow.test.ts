@@ -67,3 +67,11 @@ test('a reader finds exactly the records that their own routes return, under the
   expect(await find('ann', 'secret')).toHaveLength(4);
   expect(await find('owen', 'secret')).toEqual([]);
 });
+
+test('a customer gets the names of staff and colleagues, and nobody of another customer', async () => {
+  const names = await t.store.registers.names(t.world.scopeOf('acme'));
+  expect(names.filter(({ id }) => ['ada', 'ann', 'bea', 'bo'].includes(id))).toEqual([
+    { id: 'ada', name: 'Printed ada' },
+    { id: 'ann', name: 'Printed ann' },
+  ]);
+});

@@ -30,6 +30,8 @@ export type ImportOptions = {
 };
 
 export interface RegisterRepository {
+  /** The vendor's staff and the people of the scope's customer. This is all that a customer may read of them. */
+  names(scope: Scope): Promise<{ id: string; name: string }[]>;
   get<N extends RegisterName>(scope: Scope, register: N, id: string): Promise<RegisterRow<N> | undefined>;
   /** By id; ids without a row are absent. */
   getMany<N extends RegisterName>(

@@ -53,6 +53,15 @@ export const registerRepository = (store: StoreContext, wrapper: Wrapper | undef
   );
   const write = importRows(store, wrapper);
   return {
+    names: ({ tenant, customer = '' }) =>
+      rows.registers
+        .find({
+          tenant,
+          register: 'people',
+          $or: [{ 'row.customer': { $exists: false } }, { 'row.customer': customer }],
+        })
+        .project<{ id: string; name: string }>({ _id: 0, id: 1, name: '$row.name' })
+        .toArray(),
     async get(scope, register, id) {
       const found = await byId(registerKey(scope.tenant, register, id));
       if (!found) return scope.customer === undefined ? builtInRow(register, id) : undefined;

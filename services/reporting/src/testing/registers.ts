@@ -20,6 +20,10 @@ const rowsFor = ({ tenant, customer }: Scope): Rows => {
 
 /** `ask` hears of every read before it is answered. */
 export const registersOf = (ask: (scope: Scope) => unknown): Store['registers'] => ({
+  names: async (scope) => {
+    ask(scope);
+    return [];
+  },
   list: async (scope, name) => {
     ask(scope);
     return { items: rowsFor(scope)[name] ?? [] };

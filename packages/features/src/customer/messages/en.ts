@@ -46,7 +46,7 @@ export const texts = {
   'notInForce': 'Not in force',
   'year': 'Contract year {year}',
   'progress': '{done} of {total} obligations done',
-  'balance': 'Balance',
+  'balance': 'Balance due',
   'sites': 'Sites',
   'addSite': 'Add site',
   'staging': 'Staging',

@@ -49,7 +49,7 @@ export const texts = {
   'notInForce': '不在有效期内',
   'year': '{year} 合同年度',
   'progress': '已履约 {done} / {total} 项',
-  'balance': '账户余额',
+  'balance': '应收余额',
   'sites': '站点',
   'addSite': '新增站点',
   'staging': '测试环境',

@@ -1,4 +1,4 @@
-/** Names of customers, sites, modules, people and groups, for ids that records carry. */
+/** Names of customers, sites, modules, people, groups and contracts, for ids that records carry. */
 
 import type { Locale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
@@ -7,13 +7,21 @@ import { useLocale } from '../i18n/hooks.ts';
 import { type Answers, queries } from './reporting.ts';
 
 export type Directory = Answers['tickets']['directory'];
-export type Kind = keyof Directory;
+export type Kind = Exclude<keyof Directory, 'names'>;
 
 type Entry = { id: string; name: string; nameZh?: string; customer?: string; deactivatedAt?: string };
 const nameIn = ({ name, nameZh = name }: Entry, locale: Locale): string =>
   locale === 'zh-CN' ? nameZh : name;
 
-const none: Directory = { customers: [], sites: [], modules: [], people: [], groups: [] };
+const none: Directory = {
+  customers: [],
+  sites: [],
+  modules: [],
+  people: [],
+  groups: [],
+  contracts: [],
+  names: [],
+};
 
 export const useDirectory = (): Directory => {
   const { data } = useQuery({ ...queries.tickets.directory.queryOptions(), staleTime: 5 * 60_000 });
@@ -45,9 +53,17 @@ export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | u
       customers: named(directory.customers),
       sites: named(directory.sites),
       modules: named(directory.modules),
-      people: named(directory.people),
+      people: named([...directory.people, ...directory.names]),
+      contracts: named(directory.contracts),
       groups: named(directory.groups),
     } satisfies Record<Kind, Map<string, string>>;
     return (kind, id) => (id === undefined ? undefined : (names[kind].get(id) ?? id));
   }, [directory, locale]);
+};
+
+/** Replaces the ids of sites in a stored finding with their names. An id that could be an ordinary word is left. */
+export const useSiteNames = (): ((text: string) => string) => {
+  const nameOf = useNameOf();
+  return (text) =>
+    text.replaceAll(/(?<![\w./:-])[a-z0-9]+(?:-[a-z0-9]+)+(?![\w/-])/g, (id) => nameOf('sites', id) ?? id);
 };

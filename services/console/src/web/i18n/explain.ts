@@ -1,8 +1,10 @@
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { explain } from '@perennial/messages/explain';
+import { useSiteNames } from '../api/directory.ts';
 import { useMessages } from './hooks.ts';
 
 export const useExplain = (titles?: ReadonlyMap<string, string>): ((text: string) => string) => {
+  const named = useSiteNames();
   const d = useMessages(deliveryMessages);
-  return (text) => explain(d, text, titles);
+  return (text) => named(explain(d, text, titles));
 };

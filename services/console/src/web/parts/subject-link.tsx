@@ -2,6 +2,7 @@
 import { Anchor } from '@mantine/core';
 import type { ApprovalSubject } from '@perennial/domain/approval/rules';
 import { recordSubjects, subjectLinks } from '@perennial/domain/generated/features';
+import { useNameOf } from '../api/directory.ts';
 import { PathLink } from './links.tsx';
 
 /** A `document` is stored outside Perennial. */
@@ -27,6 +28,7 @@ const pages: Record<string, string> & Record<WithPage, string> = {
 };
 
 export const SubjectLink = ({ type, id }: { type: string; id: string }) => {
+  const nameOf = useNameOf();
   if (pages[type] === undefined) return id;
   return (
     <Anchor
@@ -35,7 +37,7 @@ export const SubjectLink = ({ type, id }: { type: string; id: string }) => {
       size="sm"
       underline="always"
     >
-      {id}
+      {type === 'contract' ? nameOf('contracts', id) : id}
     </Anchor>
   );
 };

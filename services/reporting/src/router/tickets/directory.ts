@@ -23,15 +23,18 @@ const allOf = async <N extends RegisterName>(
 
 /**
  * What tickets name by id, with the names people know: to filter by, and to open one with. A customer sees its own
- * sites and nobody of the vendor's people.
+ * sites and no `people`. For the owners and authors of its records, `names` has the names of its colleagues and of the
+ * vendor's staff.
  */
 export const directory = procedureFor('ticket.read').query(async ({ ctx: { store, scope } }) => {
-  const [customers, sites, modules, people, groups] = await Promise.all([
+  const [customers, sites, modules, people, groups, contracts, names] = await Promise.all([
     allOf(store, scope, 'customers'),
     allOf(store, scope, 'sites'),
     allOf(store, scope, 'modules'),
     allOf(store, scope, 'people'),
     allOf(store, scope, 'groups'),
+    store.contracts.list(scope),
+    scope.customer === undefined ? [] : store.registers.names(scope),
   ]);
   return {
     customers: customers.map(({ id, name }) => ({ id, name })),
@@ -44,5 +47,10 @@ export const directory = procedureFor('ticket.read').query(async ({ ctx: { store
       ...(deactivatedAt ? { deactivatedAt } : {}),
     })),
     groups: groups.map(({ id, name }) => ({ id, name })),
+    contracts: contracts.map(({ id, customer, from, title, titleZh }) => {
+      const untitled = `${customers.find((one) => one.id === customer)?.name ?? customer} ${from}`;
+      return { id, name: title ?? titleZh ?? untitled, nameZh: titleZh ?? title ?? untitled };
+    }),
+    names,
   };
 });

@@ -1,4 +1,5 @@
 export const pages = {
+  'signingCourse': 'Electronic signature training',
   'tab.mine': 'My reading and training',
   'tab.documents': 'Documents',
   'tab.courses': 'Courses',

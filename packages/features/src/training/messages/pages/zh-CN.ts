@@ -2,6 +2,7 @@ import type { Translation } from '@perennial/messages/translate';
 import type * as en from './en.ts';
 
 export const pages = {
+  'signingCourse': '电子签名培训',
   'tab.mine': '我的学习',
   'tab.documents': '受控文件',
   'tab.courses': '课程',

@@ -4,20 +4,21 @@ import { type Change, pathOf } from '@perennial/client/client';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { explain } from '@perennial/messages/explain';
 import { IconPaperclip } from '@tabler/icons-react';
-import { useNameOf } from '../../api/directory.ts';
+import { useNameOf, useSiteNames } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { Passage } from '../../parts/passage.tsx';
 import { RiskBadge } from './badges.tsx';
 
 export const ChangeContent = ({ change }: { change: Change }) => {
+  const named = useSiteNames();
   const t = useT();
   const d = useMessages(deliveryMessages);
   const nameOf = useNameOf();
   const mayDownload = useMe().can('attachment.read');
   const { no, kind, risk, reason, impact, rollbackPlan, evidence, sites, modules, items, repeatable } =
     change;
-  const inWords = (text: string): string => (kind === 'upgrade' ? explain(d, text) : text);
+  const inWords = (text: string): string => (kind === 'upgrade' ? named(explain(d, text)) : text);
   return (
     <Stack gap="sm">
       <SimpleGrid cols={2} spacing="sm">

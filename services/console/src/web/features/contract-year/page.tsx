@@ -111,7 +111,11 @@ export const YearPage = () => {
       {me.customer === undefined ? <BackLink to="/contract-years">{s('title')}</BackLink> : null}
       <PageTitle
         own
-        title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? contract}
+        title={
+          (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ??
+          nameOf('contracts', contract) ??
+          contract
+        }
         actions={
           <>
             <OtherYears year={year} />

@@ -23,7 +23,7 @@ export const ContractsPage = () => {
   const [t, locale, nameOf, money] = [useT(), useLocale(), useNameOf(), useMoney()];
   const { can } = useMe();
   const titleOf = ({ id, title, titleZh }: Contract): string =>
-    (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id;
+    (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? nameOf('contracts', id) ?? id;
   return (
     <Stack>
       <PageTitle title={t('page.contracts')} />

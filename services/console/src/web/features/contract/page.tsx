@@ -39,7 +39,9 @@ export const ContractPage = () => {
       <BackLink to="/contracts">{t('page.contracts')}</BackLink>
       <PageTitle
         own
-        title={(locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id}
+        title={
+          (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? nameOf('contracts', id) ?? id
+        }
         actions={
           <>
             {can('contract-year.read') ? (

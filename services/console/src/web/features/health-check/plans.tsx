@@ -111,7 +111,14 @@ export const Plans = () => {
           const every = plan ? r(`every.${plan.every}`) : s('plan.none');
           return {
             key: id,
-            cells: [id, nameOf('customers', customer), every, next, plan?.missed.length, ...edit],
+            cells: [
+              nameOf('contracts', id),
+              nameOf('customers', customer),
+              every,
+              next,
+              plan?.missed.length,
+              ...edit,
+            ],
           };
         })}
       />

@@ -25,7 +25,7 @@ const Run = () => {
   const { data: contracts = [] } = useQuery(contractsQuery);
   const choices = contracts.map(({ id, customer }) => ({
     value: id,
-    label: `${nameOf('customers', customer)} · ${id}`,
+    label: `${nameOf('customers', customer)} · ${nameOf('contracts', id)}`,
   }));
   return (
     <DialogButton

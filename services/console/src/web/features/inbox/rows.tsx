@@ -38,7 +38,7 @@ const Row = ({ item, withCustomer, withOwner, tools }: Options & { item: InboxIt
   const nameOf = useNameOf();
   const actionId = useId();
   const { kind, no, title, link, level, customer, site, owner, action, isForCustomer } = item;
-  const nobody = kind === 'approval' ? undefined : s('unassigned');
+  const nobody = action === 'take' && s('unassigned');
   const details = [
     captionOf(item),
     withCustomer ? nameOf('customers', customer) : nameOf('sites', site),

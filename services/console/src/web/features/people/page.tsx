@@ -59,7 +59,7 @@ export const PersonPage = ({ id }: { id: string }) => {
           >
             <Facts
               rows={[
-                [t('common.id'), id],
+                [t('common.id'), <code key="id">{id}</code>],
                 [t('common.email'), email],
                 [s('field.phone'), row?.contacts.phone],
                 [s('person.wecom'), row?.contacts.wecom],

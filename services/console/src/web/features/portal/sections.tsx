@@ -1,4 +1,4 @@
-import { Anchor, Group, Text } from '@mantine/core';
+import { Anchor, Box, Group, Text } from '@mantine/core';
 import { customerMessages } from '@perennial/features/customer/messages';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
@@ -11,7 +11,7 @@ import { Failed } from '../../parts/state.tsx';
 import { useFieldRequests } from '../field-work/index.ts';
 import { Rows, useInbox } from '../inbox/index.ts';
 import { StateBadge, useStatus } from '../monitor/index.ts';
-import { TicketTable, useLiveTickets, When } from '../ticket/index.ts';
+import { StateBadge as TicketState, useLiveTickets, When } from '../ticket/index.ts';
 
 export const SystemStatus = () => {
   const s = useMessages(customerMessages);
@@ -122,9 +122,27 @@ export const OpenTickets = () => {
     <Section title={t('portal.openTickets')}>
       {error ? <Failed error={error} /> : null}
       {data?.items.length === 0 ? <Note>{t('portal.emptyHint')}</Note> : null}
-      {data?.items.length ? (
-        <TicketTable tickets={data.items} without={['customer', 'assignee', 'opened']} />
-      ) : null}
+      {data?.items.map((ticket) => (
+        <Group key={ticket.no} justify="space-between" wrap="nowrap">
+          <TextLink
+            to="/tickets/$no"
+            params={{ no: ticket.no }}
+            size="sm"
+            c="inherit"
+            style={{ overflowWrap: 'anywhere' }}
+            translate="no"
+            data-row
+          >
+            <Text span inherit c="dimmed">
+              {ticket.no}
+            </Text>{' '}
+            {ticket.title}
+          </TextLink>
+          <Box flex="none">
+            <TicketState ticket={ticket} />
+          </Box>
+        </Group>
+      ))}
     </Section>
   );
 };

@@ -3,6 +3,7 @@ import type { ProblemRecord } from '@perennial/client/client';
 import { problemMessages, problemPages } from '@perennial/features/problem/messages';
 import { causeCategories, mayTake, problemActionKinds, stepNeeds } from '@perennial/features/problem/rules';
 import { postForm } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
@@ -29,6 +30,7 @@ const useForms = ({
   cause,
   incidents,
 }: ProblemRecord): Record<Name, StepForm> => {
+  const nameOf = useNameOf();
   const s = useMessages(problemPages);
   const p = useMessages(problemMessages);
   const language = useLocale();
@@ -135,7 +137,7 @@ const useForms = ({
           kind: 'pick',
           name: 'contract',
           label: s('contract'),
-          choices: choicesOf(contracts),
+          choices: choicesOf(contracts, (id) => nameOf('contracts', id) ?? id),
           when: () => contracts.length > 1,
         },
       ],

@@ -2,6 +2,7 @@
 import type { ButtonProps } from '@mantine/core';
 import { fieldValue, idOf, type StandardType } from '@perennial/domain/record/define';
 import { useQuery } from '@tanstack/react-query';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -11,6 +12,7 @@ import { type Shown, saveRecord } from './queries.ts';
 import { useLabel } from './values.tsx';
 
 const useInputs = (type: StandardType, names: string[], record?: Shown): Field[] => {
+  const nameOf = useNameOf();
   const labelOf = useLabel();
   const enabled = names.some((name) => type.fields[name]?.kind === 'contract');
   const { data: contracts = [] } = useQuery({ ...contractsQuery, enabled });
@@ -24,7 +26,14 @@ const useInputs = (type: StandardType, names: string[], record?: Shown): Field[]
         case 'customer':
           return { ...common, kind: 'entry', of: field.kind === 'person' ? 'people' : 'customers' };
         case 'contract':
-          return { ...common, kind: 'pick', choices: contracts.map(({ id }) => ({ value: id, label: id })) };
+          return {
+            ...common,
+            kind: 'pick',
+            choices: contracts.map(({ id, customer }) => ({
+              value: id,
+              label: `${nameOf('customers', customer)} · ${nameOf('contracts', id)}`,
+            })),
+          };
         case 'choice':
           return {
             ...common,

@@ -16,6 +16,7 @@ export const useText = (type: RecordType): ((record: Shown, field: string) => st
   return (record, field) => {
     const text = textOf(type, record, field, locale);
     const kind = type.fields[field]?.kind;
+    if (kind === 'contract') return nameOf('contracts', text);
     return kind === 'person' || kind === 'customer'
       ? nameOf(kind === 'person' ? 'people' : 'customers', text)
       : text;

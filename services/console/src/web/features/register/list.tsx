@@ -47,14 +47,9 @@ export const RegisterList = <N extends RegisterName>({ page, add, actionsOf }: P
   const name: Column<RegisterRow<N>> = [
     t('common.name'),
     (row) => (
-      <>
-        <Text size="sm" fw={500}>
-          {nameOf(row)}
-        </Text>
-        <Text size="xs" c="dimmed">
-          {row.id}
-        </Text>
-      </>
+      <Text size="sm" fw={500} title={`${t('common.id')}: ${row.id}`}>
+        {nameOf(row)}
+      </Text>
     ),
   ];
   const actions: Column<RegisterRow<N>> = [

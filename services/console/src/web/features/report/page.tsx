@@ -5,7 +5,7 @@ import { isPeriod } from '@perennial/domain/attainment/period';
 import { preventionFacts } from '@perennial/i18n/quarterly-report/prevention';
 import { useMutation, usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
-import { useDirectory } from '../../api/directory.ts';
+import { useDirectory, useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
 import { Concessions } from '../../parts/concessions.tsx';
@@ -149,6 +149,7 @@ const Files = ({ of }: { of: Of }) => {
 };
 
 const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: Contract }) => {
+  const nameOf = useNameOf();
   const t = useT();
   const tReport = useReportT();
   const locale = useLocale();
@@ -172,7 +173,8 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
           value={of.contract}
           data={contracts.map(({ id, title, titleZh }) => ({
             value: id,
-            label: (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? id,
+            label:
+              (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? nameOf('contracts', id) ?? id,
           }))}
           onChange={(id) => void navigate({ search: { contract: id ?? of.contract } })}
         />

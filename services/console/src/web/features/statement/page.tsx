@@ -6,6 +6,7 @@ import { accountMessages } from '@perennial/features/statement/messages';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { getRouteApi, useNavigate } from '@tanstack/react-router';
 import { api } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { type Answers, queries } from '../../api/reporting.ts';
 import { useLocale, useMessages } from '../../i18n/hooks.ts';
@@ -25,6 +26,7 @@ const colors = { good: 'teal', bad: 'red', open: 'gray' };
 const formats = { pdf: 'PDF', xlsx: 'Excel' };
 
 const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement']; query: string }) => {
+  const nameOf = useNameOf();
   const [a, { can }, navigate] = [useMessages(accountMessages), useMe(), useNavigate()];
   const { contract: id, period, state, approval, document } = loaded;
   const { status, title, figures, sections, proof, facts } = document;
@@ -69,7 +71,7 @@ const Statement = ({ loaded, query }: { loaded: Answers['reports']['statement'];
   return (
     <Stack maw={1100}>
       <BackLink to="/contracts/$id" params={{ id }}>
-        {id}
+        {nameOf('contracts', id)}
       </BackLink>
       <PageTitle title={a('title')} actions={actions}>
         <Badge variant="light" color={colors[status.tone ?? 'open']} translate="no">

@@ -127,7 +127,7 @@ export const SurveysTab = () => {
             allowDeselect={false}
             data={contracts.map(({ id, customer }) => ({
               value: id,
-              label: `${nameOf('customers', customer)} · ${id}`,
+              label: `${nameOf('customers', customer)} · ${nameOf('contracts', id)}`,
             }))}
             value={contract.id}
             onChange={choose}

@@ -1,3 +1,3 @@
 export { useLiveTickets } from './live.ts';
-export { TicketTable } from './table.tsx';
+export { StateBadge } from './state-badge.tsx';
 export { When } from './when.tsx';

@@ -1,4 +1,6 @@
 import type { Standing } from '@perennial/client/client';
+import { trainingPages } from '@perennial/features/training/messages';
+import { useMessages } from '../../i18n/hooks.ts';
 import { TextLink } from '../../parts/links.tsx';
 
 /** A course that was never defined has records but no version, and no page. */
@@ -8,6 +10,7 @@ export const ItemLink = ({
   title,
   revision,
 }: Pick<Standing, 'kind' | 'item' | 'title' | 'revision'>) => {
+  const s = useMessages(trainingPages);
   if (kind === 'reading')
     return (
       <TextLink to="/documents/$no" params={{ no: item }} size="sm" translate="no">
@@ -15,7 +18,7 @@ export const ItemLink = ({
       </TextLink>
     );
   return revision === undefined ? (
-    <span translate="no">{title}</span>
+    <span translate="no">{item === 'signing' ? s('signingCourse') : title}</span>
   ) : (
     <TextLink to="/training/courses/$id" params={{ id: item }} size="sm" translate="no">
       {title}

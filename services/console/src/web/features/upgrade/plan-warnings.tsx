@@ -1,11 +1,13 @@
 /** The warnings from the check of an upgrade's plan. */
 
 import { Alert, List, Text } from '@mantine/core';
+import { useSiteNames } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { useNumber } from '../../parts/number.ts';
 import type { UpgradeDetail } from './queries.ts';
 
 export const PlanWarnings = ({ warnings }: Pick<UpgradeDetail, 'warnings'>) => {
+  const named = useSiteNames();
   const t = useT();
   const digits = useNumber();
   if (!warnings || warnings.total === 0) return null;
@@ -15,7 +17,7 @@ export const PlanWarnings = ({ warnings }: Pick<UpgradeDetail, 'warnings'>) => {
       <List size="sm" spacing={4}>
         {items.map(({ path, code, message, remedy }) => (
           <List.Item key={`${path} ${code} ${message}`}>
-            {message}
+            {named(message)}
             <Text size="sm" c="dimmed">
               {remedy}
             </Text>

@@ -101,7 +101,9 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
   return (
     <Stack maw={940}>
       <PageTitle
-        title={isNew ? t('contract.new') : s('terms.amendTitle', { id: file.id })}
+        title={
+          isNew ? t('contract.new') : s('terms.amendTitle', { id: nameOf('contracts', file.id) ?? file.id })
+        }
         actions={
           <>
             <Button
