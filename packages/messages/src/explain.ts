@@ -2,6 +2,8 @@
  * Explains stored evidence that only a machine could read: checksums and SQLSTATE codes. Signatures cover the stored
  * text, so it is reworded here, when it is shown.
  */
+
+import { forConsole } from './console-remedies.ts';
 import type { DeliveryTranslate } from './delivery.ts';
 
 /** https://www.postgresql.org/docs/current/errcodes-appendix.html */
@@ -24,9 +26,6 @@ const sqlStateName = (d: DeliveryTranslate, code: string): string =>
   d(`sqlState.${sqlStates.find((one) => one === code) ?? 'other'}`, { code });
 
 const hash = '[^"“”;；。]*[0-9a-f]{16}[^"“”;；。]*';
-
-/** Chinese needs none of the spaces that surrounded a command. */
-const named = (name: string, space = ''): string => (/\p{sc=Han}/u.test(name) ? name : ` ${name}${space}`);
 
 type Rewording = readonly [pattern: RegExp, text: (d: DeliveryTranslate, ...groups: string[]) => string];
 
@@ -56,13 +55,6 @@ const rewordings: readonly Rewording[] = [
   [/^Everything measured before was the same afterwards$/g, (d) => d('explain.upgradeRehearsed')],
   [/^Step by step or from the snapshot, as rehearsed; .*/g, (d) => d('explain.upgradeRollback')],
   [/^done$/g, (d) => d('explain.done')],
-  // Remedies name CLI commands, which the console has buttons for.
-  [/ ?`perennial migrate quarantine list`( ?)/g, (d, space) => named(d('explain.quarantineTab'), space)],
-  [
-    / ?`perennial (?:migrate edit-plan|upgrade replan)`( ?)/g,
-    (d, space) => named(d('explain.editPlan'), space),
-  ],
-  [/ ?`perennial secret put[^`]*`( ?)/g, (d, space) => named(d('explain.secrets'), space)],
   [/as the plan's own user: no row/g, (d) => d('explain.noRow')],
   [
     /the source has (\d+) rows(?: now)?, (\d+) were read/g,
@@ -80,7 +72,7 @@ export const explain = (
     .reduce(
       (result, [pattern, reword]) =>
         result.replace(pattern, (_, ...groups: string[]) => reword(d, ...groups)),
-      text,
+      forConsole(text),
     )
     .replace(/(?<=^|[.;] |[。；])[a-z0-9-]+(?=: |：)/g, (id) => titles.get(id) ?? id);
 

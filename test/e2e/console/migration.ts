@@ -27,6 +27,7 @@ export const migrationJourneys = (its: Its): void => {
     });
     await submit(draft);
     await page.getByText(/^No errors/).waitFor();
+    await page.getByText('YAML (advanced)').click();
     const [editor, start] = [
       page.getByLabel('Plan (YAML)'),
       page.getByRole('button', { name: 'Start migration' }),

@@ -1,8 +1,11 @@
 import type { Site } from '@perennial/domain/register/schema';
+import { english } from '@perennial/messages/message';
 import { type ConnectorDeps, isSecretName, type SiteTarget } from '../ports.ts';
 import type { ProbeSite } from './port.ts';
 
 export type SiteAddresses = SiteTarget & Pick<ProbeSite, 'prometheus' | 'prometheusAuth' | 'isScratch'>;
+
+export const noConnection = english('siteTest.noConnection');
 
 export const addressesOf = (site: Site): SiteAddresses => {
   const { id, url, connection, readOnlyConnection, prometheus, prometheusAuth, target } = site;
@@ -17,7 +20,7 @@ export const directSite = (
   { mayFallBack = false } = {},
 ): ProbeSite => {
   const database = (name: string | undefined) => async () => {
-    if (name === undefined) throw new Error('The site names no connection and has no readOnlyConnection');
+    if (name === undefined) throw new Error(noConnection);
     if (!isSecretName(name)) throw new Error('A connection is named as secret:NAME or env:NAME');
     return { url: await resolveSecret(name), trusted: name.startsWith('env:') };
   };

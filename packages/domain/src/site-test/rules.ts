@@ -17,3 +17,6 @@ export const stateOf = (items: readonly TestItem[]): (typeof testStates)[number]
   if (items.some(({ outcome }) => outcome === 'failed')) return 'failed';
   return items.length === 0 || items.some(({ outcome }) => outcome === 'notTried') ? 'incomplete' : 'passed';
 };
+
+/** An agent polls every 8 seconds. */
+export const agentSilentMs = 45_000;

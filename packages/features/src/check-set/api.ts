@@ -11,6 +11,7 @@ import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import { proposeCheckSet, wantedChecks } from './actions/propose.ts';
+import { checkSetsOf } from './queries/of-site.ts';
 
 const tag = 'Check sets';
 
@@ -67,20 +68,7 @@ export const routes: Routes = (app, deps) => {
     handle: async (c, { respond }) => {
       const { scope } = c.var;
       const site = await siteOf(scope, c.req.param('id'));
-      const [items, signed, content] = await Promise.all([
-        checkSets.versions(scope, site.id),
-        checkSets.signed(scope.tenant, site.id),
-        wantedChecks(deps.store, scope, site),
-      ]);
-      const [text, wanted] = [canonicalText(content), content.checks.length];
-      const isPending = items[0]?.text === text && items[0].approval?.state === 'pending';
-      const unsigned = isPending ? 'pending' : wanted === 0 && !signed ? 'notNeeded' : 'outdated';
-      return respond({
-        items,
-        inForce: signed?.no,
-        wanted,
-        state: signed?.text === text ? 'signed' : unsigned,
-      });
+      return respond(await checkSetsOf(deps.store, scope, site));
     },
   });
   route(app, {

@@ -65,6 +65,8 @@ export const itemNotes = [
   'mostlyUnknown',
   'noValue',
   'probeFailed',
+  'noConnection',
+  'notSigned',
   'baseline',
   'noSamples',
   'stale',

@@ -15,6 +15,7 @@ import { proveRoute } from './api/prove.ts';
 import { readRoutes } from './api/read.ts';
 import { reportRoute } from './api/report.ts';
 import { retryRowsRoute } from './api/retry-rows.ts';
+import { sampleRoute } from './api/sample.ts';
 import { uploadRoutes } from './api/uploads.ts';
 import { waiveRoute } from './api/waive.ts';
 
@@ -22,6 +23,7 @@ export const routes: Routes = (app, deps) => {
   for (const add of [
     uploadRoutes,
     introspectRoute,
+    sampleRoute,
     draftRoute,
     draftTargetRoute,
     checkRoute,

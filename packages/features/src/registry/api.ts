@@ -47,6 +47,7 @@ import { routes as pagingRoutes } from '../paging/api.ts';
 import { routes as peopleRoutes } from '../people/api.ts';
 import { routes as problemRoutes } from '../problem/api.ts';
 import { routes as productRoutes } from '../product/api.ts';
+import { routes as readinessRoutes } from '../readiness/api.ts';
 import { routes as recordRoutes } from '../record/api.ts';
 import { routes as registerRoutes } from '../register/api.ts';
 import { routes as regulationRoutes } from '../regulation/api.ts';
@@ -120,6 +121,7 @@ export const routes = [
   peopleRoutes,
   problemRoutes,
   productRoutes,
+  readinessRoutes,
   recordRoutes,
   registerRoutes,
   regulationRoutes,

@@ -22,6 +22,7 @@ export const wellAnswers: { [K in JobKind]: JobAnswer<K> } = {
   'draft-target': {
     ok: { createTarget: { beforeLoad: 'CREATE TABLE item (id integer);' }, target: fresh(), tables: [] },
   },
+  'sample-rows': { ok: { columns: [], rows: [] } },
   'inspect-plan': { ok: { source: legacy(), target: fresh(), facts: facts() } },
   'list-held': { ok: { rows: [] } },
   'fix-held': { ok: { kind: 'fixed' } },

@@ -27,6 +27,8 @@ const handle = (handlers: JobHandlers, question: JobQuestion, of: Of): Promise<J
       return handlers[question.kind](question.asks, of);
     case 'draft-target':
       return handlers[question.kind](question.asks, of);
+    case 'sample-rows':
+      return handlers[question.kind](question.asks, of);
     case 'inspect-plan':
       return handlers[question.kind](question.asks, of);
     case 'list-held':

@@ -1,9 +1,13 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { openSession } from '@perennial/connectors/database/postgres/session';
 import { setupFault } from '@perennial/connectors/database/source-error';
 import { startPostgres, type TestPostgres } from '@perennial/connectors/testing/postgres';
 import type { Plan } from '@perennial/domain/migration/plan/rules';
 import { aPlan } from '@perennial/domain/migration/testing/a-migration';
 import { msg } from '@perennial/messages/message';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { jobHandlers } from './handlers.ts';
 
 let server: TestPostgres;
@@ -80,4 +84,36 @@ test('of a plan both connections are told, each at its place', async () => {
     code: 'request.invalid',
     details: { errors: [{ path: '/source/connection' }, { path: '/target/connection' }] },
   });
+});
+
+test('a sample has at most five rows with shortened values, with or without a key', async () => {
+  const session = await openSession({ connectionString: server.url, name: 'test', schema: 'public' });
+  await session.query(`CREATE SCHEMA old; SET search_path = old;
+    CREATE TABLE keyed (id int PRIMARY KEY, name text, scan bytea, note text);
+    INSERT INTO keyed SELECT i, repeat('导管', 150), '\\x00ff', NULL FROM generate_series(1, 5000) i;
+    CREATE TABLE keyless AS TABLE keyed; CREATE VIEW seen AS TABLE keyed; CREATE TABLE empty (id int PRIMARY KEY)`);
+  await session.end();
+  const sample = (table: string) =>
+    handlers['sample-rows'](
+      { source: { kind: 'postgres', connection: 'secret:GOOD', schema: 'old' }, table },
+      of,
+    );
+  for (const table of ['keyed', 'keyless', 'seen'])
+    expect(await sample(table), table).toEqual({
+      columns: ['id', 'name', 'scan', 'note'],
+      rows: [...'12345'].map((id) => [id, expect.stringMatching(/^导管.{150,199}$/), '\\x00ff', null]),
+    });
+  expect(await sample('empty')).toEqual({ columns: ['id'], rows: [] });
+  await expect(sample('missing')).rejects.toMatchObject({ details: { errors: [{ path: '/table' }] } });
+});
+
+test('an exported file is sampled too', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'perennial-sample-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  await writeFile(join(folder, 'items.csv'), `code,name\n${'A,导管\n'.repeat(9)}`);
+  secrets.set('secret:EXPORT', folder);
+  const source = { kind: 'files', connection: 'secret:EXPORT' } as const;
+  expect((await handlers['sample-rows']({ source, table: 'items' }, of)).rows).toEqual(
+    Array(5).fill(['A', '导管']),
+  );
 });

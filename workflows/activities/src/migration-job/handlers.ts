@@ -21,6 +21,7 @@ import type { OpenRun } from '../migration/run-context.ts';
 import type { JobHandlers } from './answer.ts';
 import { laterWritesOf } from './later-writes.ts';
 import { prove } from './prove.ts';
+import { sampleRows } from './sample-rows.ts';
 
 type Inspection = Jobs['inspect-plan']['answers'];
 
@@ -163,6 +164,10 @@ export const jobHandlers = (deps: StepDeps): JobHandlers => ({
   'draft-target': (asks, { tenant }) =>
     withConnectionErrors('/target', () =>
       draftTarget(asks, (name, as) => deps.resolveSecret(name, tenant, as)),
+    ),
+  'sample-rows': (asks, { tenant }) =>
+    withConnectionErrors('/source/connection', () =>
+      sampleRows(asks, (name, as) => deps.resolveSecret(name, tenant, as)),
     ),
   'inspect-plan': ({ plan }, { tenant }) => inspectPlan(deps, plan, tenant),
   'list-held': ({ no, planHash, load, query }, { tenant }) =>

@@ -10,6 +10,7 @@ import { bundleWorkflows } from '../bundle.ts';
 const unscripted = (): Promise<never> => Promise.reject(new Error('the test has no answer to this'));
 const noHandlers: JobHandlers = {
   'introspect': unscripted,
+  'sample-rows': unscripted,
   'draft-target': unscripted,
   'inspect-plan': unscripted,
   'list-held': unscripted,

@@ -1,9 +1,10 @@
 /** Reads a file a person wrote, in YAML 1.2 or JSON: its value, or everything that is wrong with its text. */
 
-import { isScalar, LineCounter, parseDocument, visit, type YAMLParseError } from 'yaml';
+import { LineCounter, parseDocument, type YAMLParseError } from 'yaml';
 import type { FieldFault } from '../../errors.ts';
 import { jsonFault } from './json.ts';
 import { type LineOf, linesOf } from './lines.ts';
+import { nameNulls } from './name-nulls.ts';
 import { mostAliases, opensTooMuch, structureFaults, tooDeep, tooManyAliases } from './structure.ts';
 import { syntaxAdvice } from './syntax.ts';
 
@@ -25,14 +26,6 @@ const unlessTooDeep = <T>(work: () => T): T | { errors: FieldFault[] } => {
     return { errors: [tooDeep] };
   }
 };
-
-/** Keys are text: `{ null: … }` is written without quotes like any other. */
-const nameNulls = (doc: ReturnType<typeof parseDocument>): void =>
-  visit(doc, {
-    Pair: (_, { key }) => {
-      if (isScalar(key) && key.value === null && key.source) key.value = key.source;
-    },
-  });
 
 const readValue = (doc: ReturnType<typeof parseDocument>): Read => {
   try {

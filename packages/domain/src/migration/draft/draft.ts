@@ -13,6 +13,7 @@ import { draftSequences, featureExclusions, openFeatures, usesLargeObjects } fro
 import { draftExistingRows } from './existing-rows.ts';
 import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts';
 import { exactMatches, matchNames, tablePrefix } from './names.ts';
+import { planName } from './plan-name.ts';
 import { renderDraft } from './render.ts';
 import { type DraftTable, draftTable, guesses } from './table.ts';
 
@@ -24,17 +25,6 @@ export type Draft = {
 };
 
 type Sides = { source: SchemaInfo; target: SchemaInfo; zone: string };
-
-const planName = (name: string, taken: ReadonlySet<string>): string => {
-  const base =
-    name
-      .replaceAll(/[^\p{L}\p{N}._-]/gu, '-')
-      .replace(/^[._-]+/, '')
-      .slice(0, 50) || 'table';
-  let free = base;
-  for (let n = 2; taken.has(free); n += 1) free = `${base}-${n}`;
-  return free;
-};
 
 const nameSide = ({ engine, tables }: SchemaInfo) => {
   const names = tables.filter(({ view }) => !view).map(({ name }) => name);

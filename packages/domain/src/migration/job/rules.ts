@@ -80,6 +80,11 @@ export type Jobs = {
     answers: SchemaInfo & { views?: TableInfo[]; suggested?: TextSettings };
   };
   'draft-target': { asks: { source: Source; target: Target } & Selection; answers: DraftedTarget };
+  /** The first rows of a source table, with long values shortened. */
+  'sample-rows': {
+    asks: { source: Source; table: string };
+    answers: { columns: string[]; rows: (string | null)[][] };
+  };
   /** Everything that the check of a plan needs to know of both databases. */
   'inspect-plan': {
     asks: { plan: Plan };

@@ -1,5 +1,7 @@
 /** Runs a checklist at one site. */
 
+import { notSigned } from '@perennial/connectors/probe/at-site';
+import { noConnection } from '@perennial/connectors/probe/site';
 import { localDate } from '@perennial/domain/contract/local-date';
 import { siteVersions } from '@perennial/domain/fleet/versions';
 import { builtInOf, slowQueries } from '@perennial/domain/probe/built-in-queries';
@@ -27,6 +29,19 @@ import {
 import { judgeSlowQueries } from '../rules/slow-queries.ts';
 import type { ChecklistItem, HealthCheck, ItemResult, SiteResult } from '../rules.ts';
 import { monitoringOf } from './evidence.ts';
+
+/** Missing set-up is reported as a note, which every language can show, in place of the probe's English error. */
+const withSetupNote = (verdict: Verdict): Verdict => {
+  if (verdict.outcome !== 'inconclusive') return verdict;
+  for (const [note, text] of [
+    ['noConnection', noConnection],
+    ['notSigned', notSigned],
+  ] as const) {
+    const evidence = verdict.evidence.filter((line) => !line.includes(text));
+    if (evidence.length < verdict.evidence.length) return { ...verdict, note, evidence };
+  }
+  return verdict;
+};
 
 export const checkSite = async (
   deps: ProbingDeps,
@@ -97,6 +112,7 @@ export const checkSite = async (
   };
   // One after the other, so that the customer's database gets one query at a time.
   const items: ItemResult[] = [];
-  for (const item of checklist) items.push({ id: item.id, name: item.name, ...(await judge(item)) });
+  for (const item of checklist)
+    items.push({ id: item.id, name: item.name, ...withSetupNote(await judge(item)) });
   return { site: id, name: site.name, checkedAt: now(), items };
 };

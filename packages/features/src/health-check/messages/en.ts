@@ -83,6 +83,8 @@ export const texts = {
   'note.noMonitoring': 'No monitoring data',
   'note.mostlyUnknown': 'Too little of the period has data',
   'note.noValue': 'The site returned no data',
+  'note.noConnection': 'The site’s database is not connected',
+  'note.notSigned': 'The customer has not signed this check',
   'note.probeFailed': 'The check could not run',
   'note.baseline': 'First measurement; the next check compares with it',
   'note.noSamples': 'No samples',
@@ -126,7 +128,7 @@ export const texts = {
   'mail.link': 'Read the report or download its PDF: {url}\nSHA-256: {hash}',
   'missed.subject': 'Missed health check: contract {contract}, due on {date}',
   'missed.notRun':
-    'The health check that was due on {date} has not run. Run it with: perennial health-check run {contract}',
+    'The health check of contract {contract} that was due on {date} has not run. Start it under Health checks.',
   'missed.unsigned':
     'Health check {no} was due on {date}, and its report has not been sent. Have an engineer sign it, or run it again.',
 

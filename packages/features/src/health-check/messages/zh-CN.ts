@@ -84,6 +84,8 @@ export const texts = {
   'note.noMonitoring': '无监控数据',
   'note.mostlyUnknown': '有监控数据的时段不足',
   'note.noValue': '站点未返回数据',
+  'note.noConnection': '站点尚未连接数据库',
+  'note.notSigned': '客户尚未签署此项检查',
   'note.probeFailed': '检查未能执行',
   'note.baseline': '首次采集，供下次巡检对比',
   'note.noSamples': '无采样数据',
@@ -125,7 +127,7 @@ export const texts = {
   'mail.text': '{name} 已签署巡检报告 {no}：正常 {passed} 项，异常 {failed} 项，无法判定 {inconclusive} 项。',
   'mail.link': '查看报告或下载 PDF：{url}\nSHA-256：{hash}',
   'missed.subject': '巡检逾期：合同 {contract}，计划日期 {date}',
-  'missed.notRun': '计划于 {date} 的巡检尚未执行。请执行：perennial health-check run {contract}',
+  'missed.notRun': '合同 {contract} 计划于 {date} 的巡检尚未执行，请在巡检页面点击“立即巡检”。',
   'missed.unsigned': '巡检 {no} 计划于 {date} 完成，报告至今未发送。请安排工程师签署，或重新巡检。',
 
   'capacity': '容量',

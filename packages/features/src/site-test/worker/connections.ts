@@ -7,14 +7,12 @@ import type { Probe } from '@perennial/domain/probe/rules';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
 import type { TestResult } from '@perennial/domain/site-test/rules';
+import { agentSilentMs } from '@perennial/domain/site-test/rules';
 import type { TargetRef } from '@perennial/domain/upgrade/target/rules';
 import { english } from '@perennial/messages/message';
 import { byOutcome, failed, passed, type Tested, type Trial } from './trial.ts';
 
 const timeoutMs = 10_000;
-
-/** An agent polls every 8 seconds. */
-const agentSilentMs = 45_000;
 
 export const hostOf = ({ connectors, scope, site }: Tested) =>
   targetHostOf(connectors, { tenant: scope.tenant, site: site.id });

@@ -62,7 +62,7 @@ export const admin = {
   'calendar.holidaysUntil': 'Holiday data until',
   'calendar.holidays': 'Holidays',
   'calendar.empty': 'No calendars',
-  'calendar.emptyHint': 'Import one with perennial calendar import.',
+  'calendar.emptyHint': 'Without a calendar, holidays do not extend any target.',
   'calendar.import': 'Import file',
   'calendar.impact': 'Impact of last change',
 
@@ -118,7 +118,7 @@ export const admin = {
   'registerImport.emptyValue': '(empty)',
   'registerImport.notes': 'Notes',
   'registerImport.more':
-    '{count, plural, one {# more change is} other {# more changes are}} not shown. Use perennial register import to list them all.',
+    '{count, plural, one {# more change is} other {# more changes are}} not shown. Import a smaller file to review them all.',
 
   'system.startDelay': 'Workflow start delay',
   'system.startDelayHint': 'Above 5 s, Temporal is unreachable. New tickets are still accepted.',

@@ -42,7 +42,6 @@ export const migration = {
   'cutover.planVersion': 'Plan version',
 
   'migrationForm.ticket': 'Ticket number',
-  'migrationForm.plan': 'Plan (YAML)',
   'migrationForm.lanes': 'Maximum concurrent lanes',
   'migrationForm.rowsPerSecond': 'Maximum rows per second (leave both empty to follow the plan)',
   'migrationForm.checklist': 'Confirm each item before the cutover',

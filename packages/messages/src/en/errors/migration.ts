@@ -23,6 +23,7 @@ export const migration = {
     'Approval {no} has been requested ({seats}). Once it is signed (`perennial approve {no}`), send the same request again.',
   'migration.draftOtherSchemas':
     'This schema has no tables that the user can see. There are tables in: {schemas}.',
+  'migration.noSourceTable': 'The source has no table {table}.',
   'migration.draftEmptySource': 'The source has no tables or files that its user can read.',
   'migration.draftEmptyTarget':
     'The target has no tables that its user can see. Create them, or let the migration create them.',

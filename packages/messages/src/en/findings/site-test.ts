@@ -3,6 +3,7 @@ export const siteTest = {
   'siteTest.needsCheckAgent':
     'The site agent runs this only in a signed plan. To try it earlier, set the site’s checkAgent.',
   'siteTest.mayWrite': 'This regression test may change data, so it runs only in an upgrade.',
+  'siteTest.noConnection': 'The site names no connection and has no readOnlyConnection',
   'siteTest.noTime': 'The site test ran out of time before this finished.',
   'siteTest.noAgent':
     'Site agent {id} is revoked or not registered for this site. Run "perennial agent add".',

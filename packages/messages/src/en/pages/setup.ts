@@ -235,6 +235,7 @@ export const setup = {
   'tier.standard': 'Standard',
   'tier.premium': 'Premium',
 
+  'sites.connect': 'Connect ERP',
   'sites.add': 'Add site',
   'sites.none': 'No sites',
   'sites.accountManager': 'Account manager',
@@ -345,7 +346,6 @@ export const setup = {
   'terms.otherContract':
     'This file is for contract {found}, not {id}. Nothing was saved. Upload it on the page of that contract.',
   'terms.exists': 'Contract {found} already exists. Change the id in the file, or amend that contract.',
-  'terms.serviceTwice': 'A service is listed twice. Remove one of its rows.',
   'terms.limit': 'Limit',
   'terms.limit.unlimited': 'Unlimited',
   'terms.limit.count': 'Times',

@@ -64,7 +64,7 @@ export const admin = {
   'calendar.holidaysUntil': '节假日数据截至',
   'calendar.holidays': '节假日',
   'calendar.empty': '暂无日历',
-  'calendar.emptyHint': '请使用 perennial calendar import 导入日历。',
+  'calendar.emptyHint': '没有日历时，时限不扣除节假日。',
   'calendar.import': '导入文件',
   'calendar.impact': '上次变更的影响',
 
@@ -119,7 +119,7 @@ export const admin = {
   'registerImport.new': '新值',
   'registerImport.emptyValue': '（空）',
   'registerImport.notes': '请注意',
-  'registerImport.more': '另有 {count} 处变更未列出，完整清单请使用命令行 perennial register import。',
+  'registerImport.more': '另有 {count} 处变更未列出。如需逐条核对，请拆分文件后导入。',
 
   'system.startDelay': '流程启动延迟',
   'system.startDelayHint': '超过 5 秒说明 Temporal 无法连接，工单仍可正常受理。',

@@ -45,7 +45,6 @@ export const migration = {
   'cutover.planVersion': '方案版本',
 
   'migrationForm.ticket': '工单编号',
-  'migrationForm.plan': '迁移方案（YAML）',
   'migrationForm.lanes': '最大并发通道数',
   'migrationForm.rowsPerSecond': '每秒最多读取行数（两项均留空则按方案执行）',
   'migrationForm.checklist': '割接前请逐项确认',

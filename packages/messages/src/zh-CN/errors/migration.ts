@@ -22,6 +22,7 @@ export const migration = {
   'migration.approvalRequested':
     '已发起审批 {no}（{seats}）。签署后（`perennial approve {no}`）请原样再次提交。',
   'migration.draftOtherSchemas': '该模式下没有当前用户可见的表。以下模式中有表：{schemas}。',
+  'migration.noSourceTable': '源端没有表 {table}。',
   'migration.draftEmptySource': '源端没有当前用户可读取的表或文件。',
   'migration.draftEmptyTarget': '目标库中没有当前用户可见的表。请先建表，或选择由迁移自动建表。',
   'migration.draftUnmatched': '源库中没有与“{pattern}”匹配的表。',

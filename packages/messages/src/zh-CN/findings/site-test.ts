@@ -5,6 +5,7 @@ export const siteTest = {
   'siteTest.unsigned': '客户尚未签署此项，请执行 perennial monitor request-signature {site}',
   'siteTest.needsCheckAgent': '站点代理只在方案签署后执行此项。如需提前测试，请配置站点的 checkAgent',
   'siteTest.mayWrite': '该回归测试可能修改数据，只在升级时执行',
+  'siteTest.noConnection': '该站点尚未连接数据库',
   'siteTest.noTime': '站点测试已超时，此项未完成',
   'siteTest.noAgent': '站点代理 {id} 已吊销或未在此站点登记，请执行 perennial agent add',
   'siteTest.agentSilent': '站点代理 {id} 不在线，请在站点启动 perennial-site-agent',

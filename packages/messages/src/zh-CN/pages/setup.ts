@@ -230,6 +230,7 @@ export const setup = {
   'tier.standard': '标准',
   'tier.premium': '重点',
 
+  'sites.connect': '接入 ERP',
   'sites.add': '新增站点',
   'sites.none': '暂无站点',
   'sites.accountManager': '客户经理',
@@ -339,7 +340,6 @@ export const setup = {
   'terms.addService': '添加服务',
   'terms.otherContract': '该文件属于合同 {found}，而不是 {id}，未作保存。请到对应合同的页面上传。',
   'terms.exists': '合同 {found} 已存在。请修改文件中的 id，或到该合同的页面修订。',
-  'terms.serviceTwice': '同一项服务出现了两次，请删除其中一行。',
   'terms.limit': '额度',
   'terms.limit.unlimited': '不限',
   'terms.limit.count': '按次',

@@ -9,13 +9,27 @@ import {
 } from '@perennial/client/client';
 import { languageHeader } from '../i18n/lang.ts';
 
+/** The services' errors name CLI commands and API paths, for which the console has pages. */
+const withConsoleRemedies = async (response: Response): Promise<Response> => {
+  // A 401 leads to the sign-in page, and is never shown.
+  if (
+    response.status === 401 ||
+    !response.headers.get('Content-Type')?.startsWith('application/problem+json')
+  )
+    return response;
+  const { rewordProblem } = await import('../i18n/problem.ts');
+  return new Response(JSON.stringify(rewordProblem(await response.json())), response);
+};
+
 /** A network failure is an `ApiError` with status 0. */
 export const api: Client = createClient({
   baseUrl: '',
   fetch: (url, init) =>
-    fetch(url, { ...init, headers: { ...init.headers, ...languageHeader() } }).catch((error: unknown) => {
-      throw init.signal?.aborted ? error : new ApiError(0, undefined);
-    }),
+    fetch(url, { ...init, headers: { ...init.headers, ...languageHeader() } })
+      .catch((error: unknown) => {
+        throw init.signal?.aborted ? error : new ApiError(0, undefined);
+      })
+      .then(withConsoleRemedies),
 });
 
 type FormInput<P extends string> = Omit<Input<'post', P>, 'body'> & { body: object; idempotencyKey?: string };

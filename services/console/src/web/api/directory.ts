@@ -62,8 +62,13 @@ export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | u
 };
 
 /** Replaces the ids of sites in a stored finding with their names. An id that could be an ordinary word is left. */
+export const withSiteNames = (text: string, { sites }: Directory = none): string =>
+  text.replaceAll(
+    /(?<![\w./:-])[a-z0-9]+(?:-[a-z0-9]+)+(?![\w/-])/g,
+    (id) => sites.find((site) => site.id === id)?.name ?? id,
+  );
+
 export const useSiteNames = (): ((text: string) => string) => {
-  const nameOf = useNameOf();
-  return (text) =>
-    text.replaceAll(/(?<![\w./:-])[a-z0-9]+(?:-[a-z0-9]+)+(?![\w/-])/g, (id) => nameOf('sites', id) ?? id);
+  const directory = useDirectory();
+  return (text) => withSiteNames(text, directory);
 };

@@ -67,5 +67,10 @@ export const adminRoutes = <Root extends AnyRootRoute>(root: Root) => {
       path: '/upgrades/new',
       component: lazyRouteComponent(() => import('../features/launch/page.tsx'), 'NewUpgradePage'),
     }),
+    createRoute({
+      getParentRoute,
+      path: '/sites/$id/connect',
+      component: lazyRouteComponent(() => import('../features/connect/page.tsx'), 'ConnectPage'),
+    }),
   ] as const;
 };

@@ -101,7 +101,20 @@ export const pages = {
   'newVersion': 'Upload new version',
   'tryAndSave': 'Try and save',
   'upload.about':
-    'A mapping is a YAML or JSON file with one read-only query for each metric. It is tried at a site before it is saved. Start from “perennial bi mapping example”.',
+    'A mapping has one read-only query for each metric. It is tried at a site before it is saved.',
+  'uploadMapping': 'Upload file',
+  'form.product': 'Product',
+  'form.engine': 'Database',
+  'form.sitesHint': 'Blank for every site that has the product.',
+  'form.versions': 'Product versions',
+  'form.nearExpiryDays': 'Near expiry (days)',
+  'form.sqlHint':
+    'Return the columns day ({day}), numerator ({numerator}) and denominator ({denominator}){apart, select, none {} other {, and {apart}}}. The period is :from to :to.',
+  'form.dimensionsHint': 'The query returns a column for each.',
+  'form.target': 'Target',
+  'form.trialHint': 'Reads the last 12 months at a site, and saves nothing.',
+  'form.noTrial':
+    'Not tried: no site of this product is connected directly. An agent runs a mapping only after it is saved and signed.',
   'mappingId': 'Mapping ID',
   'file': 'File',
   'reason': 'Reason',

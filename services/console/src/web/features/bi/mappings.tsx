@@ -17,16 +17,9 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Rows } from '../../parts/report-table.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { EditMapping } from './mapping-form.tsx';
 import { sitesQuery } from './queries.ts';
-
-const useSiteField = (): Field => {
-  const s = useMessages(biPages);
-  const { data: sites = [] } = useQuery(sitesQuery);
-  const choices = sites
-    .filter(({ connected }) => connected)
-    .map(({ id, name }) => ({ value: id, label: name }));
-  return { kind: 'pick', name: 'site', label: s('trySite'), optional: true, choices };
-};
+import { useSiteField } from './site-field.ts';
 
 /** `id`: of the mapping that gets a new version. */
 const Upload = ({ id }: { id?: string }) => {
@@ -41,11 +34,10 @@ const Upload = ({ id }: { id?: string }) => {
   ];
   return (
     <DialogButton
-      label={s(id ? 'newVersion' : 'addMapping')}
+      label={s(id ? 'newVersion' : 'uploadMapping')}
       submit={s('tryAndSave')}
       intro={s('upload.about')}
       changes={['bi']}
-      variant={id ? 'default' : 'filled'}
       form={{ fields, bodyOf: (values) => given(values, 'id', 'reason', 'site') }}
       send={({ reason, site, ...named }) =>
         api.put('/v1/metric-mappings/{id}', {
@@ -59,7 +51,8 @@ const Upload = ({ id }: { id?: string }) => {
   );
 };
 
-const Mapping = ({ mapping: { id, version, file, trial, savedAt } }: { mapping: MetricMapping }) => {
+const Mapping = ({ mapping }: { mapping: MetricMapping }) => {
+  const { id, version, file, trial, savedAt } = mapping;
   const s = useMessages(biPages);
   const r = useMessages(biMessages);
   const instant = useInstant();
@@ -84,6 +77,7 @@ const Mapping = ({ mapping: { id, version, file, trial, savedAt } }: { mapping: 
             form={{ fields: [site], bodyOf: (values) => given(values, 'site') }}
             send={(body) => postForm('/v1/metric-mappings/{id}/try', { params, body })}
           />
+          <EditMapping mapping={mapping} />
           <Upload id={id} />
           <DialogButton
             label={s('retire')}
@@ -166,18 +160,28 @@ export const Mappings = () => {
   const { data, error } = useQuery({
     queryKey: ['bi', 'mappings'],
     queryFn: ({ signal }) => fetchAllPages((query) => api.get('/v1/metric-mappings', { query, signal })),
-    select: (all) => all.filter(({ retiredAt }) => retiredAt === undefined),
   });
   if (!data) return error ? <Failed error={error} /> : <Loading />;
+  const active = data.filter(({ retiredAt }) => retiredAt === undefined);
   return (
     <Stack>
-      <PageTitle title={s('tab.mappings')} actions={can('metric-mapping.write') ? <Upload /> : undefined} />
-      {data.length === 0 ? (
+      <PageTitle
+        title={s('tab.mappings')}
+        actions={
+          can('metric-mapping.write') ? (
+            <>
+              <Upload />
+              <EditMapping taken={data} />
+            </>
+          ) : undefined
+        }
+      />
+      {active.length === 0 ? (
         <Empty title={s('noMappings')} icon={IconPlugConnected}>
           {s('upload.about')}
         </Empty>
       ) : null}
-      {data.map((mapping) => (
+      {active.map((mapping) => (
         <Mapping key={mapping.id} mapping={mapping} />
       ))}
     </Stack>

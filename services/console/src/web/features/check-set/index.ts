@@ -1,1 +1,1 @@
-export { CheckSetStatus } from './status.tsx';
+export { CheckSetStatus, checkSetsQuery } from './status.tsx';

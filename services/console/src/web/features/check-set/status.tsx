@@ -1,5 +1,5 @@
 import { Alert, Button, Group } from '@mantine/core';
-import { useMutation, useQuery } from '@tanstack/react-query';
+import { queryOptions, useMutation, useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
@@ -7,15 +7,18 @@ import { errorText } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { useCheckSetT } from './messages.ts';
 
-/** Whether the customer has signed the site's current checks. Shows nothing if none needs a signature. */
-export const CheckSetStatus = ({ site: id }: { site: string }) => {
-  const [t, s] = [useT(), useCheckSetT()];
-  const mayPropose = useMe().can('check-set.propose');
-  const { data, refetch } = useQuery({
+export const checkSetsQuery = (id: string) =>
+  queryOptions({
     queryKey: ['check-sets', 'site', id],
     queryFn: ({ signal }) => api.get('/v1/sites/{id}/check-sets', { params: { id }, signal }),
     staleTime: 0,
   });
+
+/** Whether the customer has signed the site's current checks. Shows nothing if none needs a signature. */
+export const CheckSetStatus = ({ site: id }: { site: string }) => {
+  const [t, s] = [useT(), useCheckSetT()];
+  const mayPropose = useMe().can('check-set.propose');
+  const { data, refetch } = useQuery(checkSetsQuery(id));
   const propose = useMutation({
     mutationFn: () => api.post('/v1/sites/{id}/check-sets', { params: { id } }),
     onSuccess: () => refetch(),

@@ -4,10 +4,12 @@ import { Badge, Group, Stack, Table, Text } from '@mantine/core';
 import { versionStates } from '@perennial/domain/fleet/rules';
 import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../api/directory.ts';
+import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { type FleetSite, fleetQuery } from './queries.ts';
+import { VersionPlan } from './version-plan.tsx';
 
 const colors = {
   'as-planned': 'teal',
@@ -38,7 +40,7 @@ const Cell = ({ of }: { of: FleetSite | undefined }) => {
   );
 };
 
-export const Versions = () => {
+const Installed = () => {
   const t = useT();
   const nameOf = useNameOf();
   const { data, error, refetch } = useQuery(fleetQuery);
@@ -90,3 +92,10 @@ export const Versions = () => {
     </Stack>
   );
 };
+
+export const Versions = () => (
+  <Stack gap="xl">
+    {useMe().can('register.read') ? <VersionPlan /> : null}
+    <Installed />
+  </Stack>
+);

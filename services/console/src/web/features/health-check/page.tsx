@@ -20,6 +20,7 @@ import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
+import { Prerequisites } from '../readiness/index.ts';
 import { CheckState } from './badge.tsx';
 import { FollowUp } from './follow-up.tsx';
 
@@ -88,6 +89,9 @@ export const HealthCheckPage = () => {
       {results.map(({ site, name, items }) => (
         <Section key={site} title={name} isName>
           {customer === undefined ? <CheckSetStatus site={site} /> : null}
+          {items.some(({ note }) => note === 'noConnection') ? (
+            <Prerequisites service="health-check" sites={[site]} />
+          ) : null}
           <Rows
             headings={[r('item'), r('outcome'), r('observed'), r('actions')]}
             none=""

@@ -10,11 +10,16 @@ import { useMe } from '../../api/me.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { linesOf, type Values } from '../../parts/form/fields.ts';
+import { useStart } from '../../parts/form/start.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Rows, Section } from '../../parts/report-table.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
+import { todayIn } from '../../parts/today.ts';
 import { contractsQuery } from '../contract/index.ts';
+import { prerequisitesField } from '../readiness/index.ts';
+import { rowsQuery } from '../register/index.ts';
 import { CheckState } from './badge.tsx';
 import { Plans } from './plans.tsx';
 
@@ -22,20 +27,45 @@ const Run = () => {
   const s = useMessages(healthCheckPages);
   const r = useMessages(healthCheckMessages);
   const [nameOf, navigate] = [useNameOf(), useNavigate()];
-  const { data: contracts = [] } = useQuery(contractsQuery);
+  const { data: contracts = [], isPending } = useQuery(contractsQuery);
+  const sites = useQuery(rowsQuery('sites'));
+  const { forCustomer, forSite } = useStart();
+  // A link opens the form at once, and its fields take their first values from these.
+  if (isPending || sites.isPending) return null;
   const choices = contracts.map(({ id, customer }) => ({
     value: id,
     label: `${nameOf('customers', customer)} · ${nameOf('contracts', id)}`,
   }));
+  const all = sites.data?.items ?? [];
+  const wanted = forCustomer ?? all.find(({ id }) => id === forSite)?.customer;
+  const inForce = contracts.find(
+    ({ customer, from, to, timeZone }) =>
+      customer === wanted && from <= todayIn(timeZone) && todayIn(timeZone) <= to,
+  );
+  const sitesOf = (values: Values): string[] => {
+    const customer = contracts.find(({ id }) => id === values.contract)?.customer;
+    return values.sites
+      ? linesOf(values.sites)
+      : all.filter((site) => site.customer === customer && !site.staging).map(({ id }) => id);
+  };
   return (
     <DialogButton
       variant="filled"
       label={s('run')}
+      start="health-check"
       intro={s('run.about')}
       form={bind(
         [
-          { kind: 'pick', name: 'contract', label: r('contract'), choices },
-          { kind: 'entries', of: 'sites', name: 'sites', label: s('run.sites'), optional: true },
+          { kind: 'pick', name: 'contract', label: r('contract'), choices, initially: inForce?.id },
+          {
+            kind: 'entries',
+            of: 'sites',
+            name: 'sites',
+            label: s('run.sites'),
+            optional: true,
+            initially: forSite,
+          },
+          prerequisitesField('health-check', sitesOf),
         ],
         undefined,
       )}

@@ -2,10 +2,12 @@
 
 import type { ButtonProps } from '@mantine/core';
 import { riskClasses } from '@perennial/domain/change/rules';
+import { yamlOf } from '@perennial/domain/input/yaml/edit';
 import { encodings } from '@perennial/domain/migration/plan/rules';
 import { sourceKinds } from '@perennial/domain/migration/plan/source-kind';
 import { releaseId } from '@perennial/domain/release/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
+import { planFormMessages } from '@perennial/messages/plan-form';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { api, postForm } from '../../api/client.ts';
@@ -13,14 +15,18 @@ import { useMe } from '../../api/me.ts';
 import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
 import { choicesOf, timeZones } from '../../parts/form/choices.ts';
+import { assignments } from '../../parts/form/codecs.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Codec, Field, Values } from '../../parts/form/fields.ts';
+import { linesOf } from '../../parts/form/fields.ts';
+import { useStart } from '../../parts/form/start.ts';
 import { idList } from '../change/index.ts';
+import { prerequisitesField } from '../readiness/index.ts';
 import { releasesQuery } from '../release/index.ts';
 import { secretsQuery } from '../secret/index.ts';
+import { useRehearsalFields } from './upgrade-editor.tsx';
 import { upgradePlanOf } from './upgrade-plan.ts';
 import { connectionOf, uploadNames, uploadsQuery } from './uploads.tsx';
-import { yamlOf } from './yaml.ts';
 
 export type DraftProps = ButtonProps & { replaces: boolean; onDraft: (text: string) => void };
 
@@ -30,24 +36,6 @@ const half = true;
 const secret: Codec = {
   read: String,
   write: (text) => (text.includes(':') ? text.trim() : `secret:${text.trim()}`),
-};
-
-/** `name=value` pairs, separated by commas. */
-const assignments: Codec = {
-  read: (value) =>
-    Object.entries(value ?? {})
-      .map((pair) => pair.join('='))
-      .join(', '),
-  write: (text) =>
-    Object.fromEntries(
-      text
-        .split(/[,，]/)
-        .filter((pair) => pair.trim() !== '')
-        .map((pair) => {
-          const [name = '', ...value] = pair.split('=');
-          return [name.trim(), value.join('=').trim()];
-        }),
-    ),
 };
 
 const useWarning = (replaces: boolean): Field => ({
@@ -61,6 +49,7 @@ const useWarning = (replaces: boolean): Field => ({
 export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
+  const p = useMessages(planFormMessages);
   const { can, timeZone } = useMe();
   const [mapping, setMapping] = useState<File | null>(null);
   const names = useQuery({ ...secretsQuery, enabled: can('secret.manage') }).data?.items.map(
@@ -141,7 +130,7 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
       name: 'parameters',
       label: d('draft.parameters'),
       placeholder: 'company=1, since=2024-01-01',
-      codec: assignments,
+      codec: assignments(', ', /[,，]/),
       optional,
       half,
     },
@@ -156,7 +145,9 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
       form={bind(fields, { target: { kind: 'postgres' } })}
       send={async (values) => {
         const body = { ...values, mapping: values.mapping ? await mapping?.text() : undefined };
-        onDraft((await postForm('/v1/migrations/draft', { body })).text);
+        const { text } = await postForm('/v1/migrations/draft', { body });
+        // The API drafts the checklist in English.
+        onDraft(text.replace(planFormMessages('en')('backupChecked'), p('backupChecked')));
       }}
       changes={['launch']}
     />
@@ -166,6 +157,7 @@ export const DraftMigration = ({ replaces, onDraft, ...button }: DraftProps) => 
 export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
+  const p = useMessages(planFormMessages);
   const localized = useLocalized();
   const releases = useQuery(releasesQuery).data?.items.filter(({ state }) => state === 'released');
   const earlier =
@@ -187,6 +179,16 @@ export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
   });
   const fields: Field[] = [
     useWarning(replaces),
+    {
+      kind: 'entries',
+      of: 'sites',
+      name: 'sites',
+      label: t('register.sites'),
+      initially: useStart().forSite,
+      half,
+    },
+    ...useRehearsalFields('rehearsal', 'scratch'),
+    prerequisitesField('upgrade', ({ sites }) => linesOf(sites)),
     {
       kind: 'pick',
       name: 'release',
@@ -213,16 +215,6 @@ export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
     },
     { kind: 'text', name: 'reason', label: t('common.reason'), half },
     { kind: 'text', name: 'impact', label: d('change.impact'), half },
-    { kind: 'entries', of: 'sites', name: 'sites', label: t('register.sites'), half },
-    {
-      kind: 'entry',
-      of: 'sites',
-      name: 'rehearsal',
-      label: d('draft.rehearsal'),
-      hint: d('draft.rehearsalHint'),
-      half,
-    },
-    { kind: 'flag', name: 'scratch', label: d('draft.scratch'), optional: true },
     { kind: 'heading', name: 'steps', label: d('draft.steps'), hint: d('draft.stepsHint') },
     {
       kind: 'pick',
@@ -253,7 +245,8 @@ export const DraftUpgrade = ({ replaces, onDraft, ...button }: DraftProps) => {
         const stored = values.earlier
           ? await api.get('/v1/upgrades/{no}/plan', { params: { no: values.earlier } })
           : undefined;
-        onDraft(yamlOf(upgradePlanOf(values, stored?.plan, hasProductFile(values))));
+        const named = { ...values, firstWave: p('wave.first'), lastWave: p('wave.rest') };
+        onDraft(yamlOf(upgradePlanOf(named, stored?.plan, hasProductFile(values))));
       }}
       changes={['launch']}
     />

@@ -19,6 +19,8 @@ export type Finding = {
   message: string;
   remedy?: string;
   line?: number;
+  /** Its message, such as "is required", does not name its field. */
+  isSchemaError?: true;
 };
 
 const maxShown = 100;
@@ -39,7 +41,7 @@ export const Findings = ({
       {findings
         .toSorted((a, b) => rank(a) - rank(b))
         .slice(0, maxShown)
-        .map(({ level, path, message, remedy, line }) => (
+        .map(({ level, path, message, remedy, line, isSchemaError }) => (
           <Stack key={`${path} ${message}`} gap={2}>
             <Group gap="xs">
               <Badge size="sm" variant="light" color={colors[level]}>
@@ -50,9 +52,11 @@ export const Findings = ({
                   {d('plan.line', { line })}
                 </Anchor>
               )}
-              <Text size="xs" c="dimmed" translate="no">
-                {path}
-              </Text>
+              {line === undefined || isSchemaError ? (
+                <Text size="xs" c="dimmed" translate="no">
+                  {path}
+                </Text>
+              ) : null}
             </Group>
             <Text size="sm">{explain(message)}</Text>
             {remedy ? (

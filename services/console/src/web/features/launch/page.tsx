@@ -1,8 +1,9 @@
 /** Launches a migration or an upgrade: write the plan, check it, start it. */
-import { Alert, Button, FileButton, Grid, Group, Stack, Text, Textarea } from '@mantine/core';
+import { Alert, Button, FileButton, Grid, Group, Stack, Text } from '@mantine/core';
 import { useSessionStorage } from '@mantine/hooks';
 import { ApiError } from '@perennial/client/client';
 import { deliveryMessages } from '@perennial/messages/delivery';
+import { planFormMessages } from '@perennial/messages/plan-form';
 import { IconDownload, IconUpload, IconWand } from '@tabler/icons-react';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
@@ -12,20 +13,24 @@ import { useMe } from '../../api/me.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { download } from '../../parts/download.ts';
+import type { EditorHandle } from '../../parts/form/document-editor.tsx';
 import { given } from '../../parts/form/fields.ts';
 import { FieldsForm, Refusal } from '../../parts/form/form.tsx';
+import { useStart } from '../../parts/form/start.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
-import { Failed } from '../../parts/state.tsx';
+import { Empty, Failed } from '../../parts/state.tsx';
+import { Prerequisites } from '../readiness/index.ts';
 import { DraftMigration, DraftUpgrade } from './drafts.tsx';
 import { type Finding, Findings, Summary } from './findings.tsx';
+import { MigrationEditor } from './migration-editor.tsx';
 import { PlanSecrets } from './secrets.tsx';
+import { UpgradeEditor } from './upgrade-editor.tsx';
 import { SourceUploads } from './uploads.tsx';
 
 type Kind = 'migration' | 'upgrade';
 
 const icon = { size: 16, stroke: 1.75 };
-const lineHeight = 20;
 
 /** An invalid plan is refused with its errors, which are shown like findings. */
 const checkPlan = async (kind: Kind, plan: string) => {
@@ -35,7 +40,10 @@ const checkPlan = async (kind: Kind, plan: string) => {
   } catch (error) {
     const errors = problemOf(error)?.errors;
     if (!errors?.length) throw error;
-    return { plan, findings: errors.map((fault): Finding => ({ ...fault, level: 'error' })) };
+    return {
+      plan,
+      findings: errors.map((fault): Finding => ({ ...fault, level: 'error', isSchemaError: true })),
+    };
   }
 };
 
@@ -43,13 +51,15 @@ const Launch = ({ kind }: { kind: Kind }) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const [me, client, navigate] = [useMe(), useQueryClient(), useNavigate()];
+  const p = useMessages(planFormMessages);
+  const { forSite } = useStart();
   // A plan names its secrets but never contains them, so it may be kept across a reload.
   const [plan, setPlan, discard] = useSessionStorage({
-    key: `plan/${me.tenant}/${me.id}/${kind}`,
+    key: `plan/${me.tenant}/${me.id}/${kind}${forSite ? `/${forSite}` : ''}`,
     defaultValue: '',
     getInitialValueInEffect: false,
   });
-  const editor = useRef<HTMLTextAreaElement>(null);
+  const editor = useRef<EditorHandle>(null);
   const checking = useMutation({ mutationFn: (text: string) => checkPlan(kind, text) });
   const adopt = (text: string): void => {
     setPlan(text);
@@ -68,18 +78,17 @@ const Launch = ({ kind }: { kind: Kind }) => {
   });
   if (!me.can(`${kind}.plan`)) return <Failed error={new ApiError(403, undefined)} />;
 
-  const showLine = (line: number): void => {
-    const lines = editor.current?.value.split('\n') ?? [];
-    const start = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
-    editor.current?.focus();
-    editor.current?.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
-    editor.current?.scrollTo({ top: (line - 6) * lineHeight, left: 0 });
-  };
   const result = checking.data;
   const isCurrent = result?.plan === plan;
   const errors = result?.findings.filter(({ level }) => level === 'error').length ?? 0;
   const isReady = isCurrent && errors === 0;
   const Draft = kind === 'migration' ? DraftMigration : DraftUpgrade;
+  const empty = (
+    <Empty title={p('empty')} icon={IconWand}>
+      {p(`empty.${kind}`)}
+    </Empty>
+  );
+  const editing = { ref: editor, value: plan, onChange: setPlan, empty };
   const start = async (body: object, idempotencyKey: string): Promise<string> => {
     // With the same key, a retry after a failed start finds the run that was already created.
     const { no } = await postForm(`/v1/${kind}s`, { body: { ...body, plan }, idempotencyKey });
@@ -91,6 +100,7 @@ const Launch = ({ kind }: { kind: Kind }) => {
     <Stack>
       <BackLink to={`/${kind}s`}>{t(`page.${kind}s`)}</BackLink>
       <PageTitle title={t(`launch.${kind}`)} />
+      {forSite ? <Prerequisites service={kind} sites={[forSite]} /> : null}
       <Grid>
         <Grid.Col span={{ base: 12, md: 7 }}>
           <Section
@@ -127,23 +137,11 @@ const Launch = ({ kind }: { kind: Kind }) => {
             }
           >
             {reading.error ? <Refusal error={reading.error} /> : null}
-            <Textarea
-              ref={editor}
-              aria-label={t('migrationForm.plan')}
-              placeholder={d('plan.placeholder')}
-              rows={30}
-              wrap={plan === '' ? undefined : 'off'}
-              spellCheck={false}
-              styles={{
-                input: {
-                  fontFamily: 'var(--mantine-font-family-monospace), var(--font-text)',
-                  fontSize: 12.5,
-                  lineHeight: `${lineHeight}px`,
-                },
-              }}
-              value={plan}
-              onChange={({ currentTarget }) => setPlan(currentTarget.value)}
-            />
+            {kind === 'migration' ? (
+              <MigrationEditor {...editing} onMapped={adopt} />
+            ) : (
+              <UpgradeEditor {...editing} />
+            )}
           </Section>
         </Grid.Col>
         <Grid.Col span={{ base: 12, md: 5 }}>
@@ -179,7 +177,9 @@ const Launch = ({ kind }: { kind: Kind }) => {
                   {d(`plan.checkHint.${kind}`)}
                 </Text>
               )}
-              {result?.findings.length ? <Findings findings={result.findings} onLine={showLine} /> : null}
+              {result?.findings.length ? (
+                <Findings findings={result.findings} onLine={(line) => editor.current?.showLine(line)} />
+              ) : null}
             </Section>
             <Section title={d('plan.step3')}>
               {isReady && result.check ? <Summary check={result.check} /> : null}

@@ -1,8 +1,8 @@
+import { yamlOf } from '@perennial/domain/input/yaml/edit';
 import { parseUpgradePlan } from '@perennial/domain/upgrade/plan/read';
 import { parseUnresolvedPlan } from '@perennial/features/product/rules/resolve-plan';
 import { expect, test } from 'vitest';
 import { upgradePlanOf } from './upgrade-plan.ts';
-import { yamlOf } from './yaml.ts';
 
 const reason = '批次效期: "FEFO"\n# not a comment\n- nor a list';
 const values = {

@@ -1,5 +1,8 @@
 /** Turns the answers of the draft form into an upgrade plan. */
+
+import { type Json, listAt } from '../../parts/form/bind.ts';
 import { given, linesOf, type Values } from '../../parts/form/fields.ts';
+import { withIdsAt } from '../../parts/form/with-ids.ts';
 
 const timeoutMs = '30m';
 
@@ -55,8 +58,8 @@ export const upgradePlanOf = (
     select: { sites },
     rehearsal: { site: values.rehearsal, ...(values.scratch && { scratch: true }) },
     waves: [
-      ...(sites.length > 1 ? [{ name: 'canary', take: { count: 1 } }] : []),
-      { name: 'general', take: { rest: true } },
+      ...(sites.length > 1 ? [{ name: values.firstWave ?? 'canary', take: { count: 1 } }] : []),
+      { name: values.lastWave ?? 'general', take: { rest: true } },
     ],
     recipe,
     checks,
@@ -66,3 +69,19 @@ export const upgradePlanOf = (
     preflight,
   };
 };
+
+export const upgradeModel = (file: Json): Json => ({
+  ...file,
+  waves: listAt(file, 'waves').map(({ take, ...wave }) => {
+    const [by] = Object.keys(take ?? {});
+    return { ...wave, by, take: by === 'rest' ? undefined : take };
+  }),
+});
+
+export const upgradeFile = (model: Json): Json => ({
+  ...withIdsAt(model, { 'recipe.apply': 'install', 'recipe.migrate': 'migrate', 'checks': 'check' }),
+  waves: listAt(model, 'waves').map(({ by, take, ...wave }) => ({
+    ...wave,
+    take: by === 'rest' ? { rest: true } : take,
+  })),
+});

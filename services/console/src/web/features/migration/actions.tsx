@@ -7,6 +7,7 @@ import { useMemo, useState } from 'react';
 import { useT } from '../../i18n/hooks.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { FieldsForm } from '../../parts/form/form.tsx';
+import { planField } from '../launch/index.ts';
 import { formsOf, type RunCommand } from './forms.ts';
 import { type MigrationDetail, planQuery, useMigrationCommand } from './queries.ts';
 
@@ -35,7 +36,7 @@ export const Actions = ({ run }: { run: MigrationDetail }) => {
   const [open, setOpen] = useState<RunCommand>();
   const { data } = useQuery({ ...planQuery(run.no), enabled: open === 'cutover' || open === 'edit-plan' });
   const forms = useMemo(
-    () => formsOf(t, { text: data?.text ?? '', checklist: checklistOf(data?.plan) }),
+    () => formsOf(t, { plan: planField('migration', data?.text ?? ''), checklist: checklistOf(data?.plan) }),
     [t, data],
   );
   const close = (): void => setOpen(undefined);
@@ -61,7 +62,10 @@ export const Actions = ({ run }: { run: MigrationDetail }) => {
         opened={open !== undefined}
         onClose={close}
         title={open && t(`migrationCommand.${open}`)}
-        size="lg"
+        size={open === 'edit-plan' ? 'xl' : 'lg'}
+        closeOnClickOutside={false}
+        // Escape in a table's dialog would close this one too, and discard the edits.
+        closeOnEscape={open !== 'edit-plan'}
       >
         {open !== undefined && isReady ? (
           <FieldsForm

@@ -8,7 +8,10 @@ const checklist = [
   { id: 'backup', title: 'A backup of tonight' },
   { id: 'users', title: 'Users know' },
 ];
-const forms = formsOf(await loadConsoleMessages('en'), { text: 'name: plan', checklist });
+const forms = formsOf(await loadConsoleMessages('en'), {
+  plan: { kind: 'source', name: 'plan', label: 'Plan', initially: 'name: plan' },
+  checklist,
+});
 const typed = {
   reason: 'month end ',
   note: '',

@@ -3,14 +3,15 @@
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
 import type { Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
+import type { Field } from '../../parts/form/fields.ts';
 import { type Form, given } from '../../parts/form/fields.ts';
 
 export type RunCommand = Exclude<MigrationCommandName, 'retry' | 'accept-risk'>;
 
-/** `text` is the plan's source. */
-export type PlanFacts = { text: string; checklist: readonly { id: string; title: string }[] };
+/** `plan` is the field that edits the plan. */
+export type PlanFacts = { plan: Field; checklist: readonly { id: string; title: string }[] };
 
-export const formsOf = (t: Translate, { text, checklist }: PlanFacts): Record<RunCommand, Form> => {
+export const formsOf = (t: Translate, { plan, checklist }: PlanFacts): Record<RunCommand, Form> => {
   const bare: Form = { fields: [], bodyOf: () => ({}) };
   const reasoned: Form = {
     fields: [{ kind: 'text', name: 'reason', label: t('common.reason') }],
@@ -68,11 +69,8 @@ export const formsOf = (t: Translate, { text, checklist }: PlanFacts): Record<Ru
       bodyOf: (values) => given(values, 'ticket'),
     },
     'edit-plan': {
-      fields: [
-        { kind: 'source', name: 'plan', label: t('migrationForm.plan'), initially: text },
-        { kind: 'line', name: 'reason', label: t('common.reason') },
-      ],
-      bodyOf: ({ plan = '', reason = '' }) => ({ plan, reason: reason.trim() }),
+      fields: [plan, { kind: 'line', name: 'reason', label: t('common.reason') }],
+      bodyOf: (values) => ({ plan: values.plan, ...given(values, 'reason') }),
     },
   };
 };

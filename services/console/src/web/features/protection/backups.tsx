@@ -1,19 +1,20 @@
 import { Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { Body, Result } from '@perennial/client/client';
+import { readYaml, yamlOf } from '@perennial/domain/input/yaml/edit';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
 import { BackLink } from '../../parts/back-link.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Facts } from '../../parts/facts.tsx';
-import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { documentField } from '../../parts/form/document-editor.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
-import { backupFields, withReason } from './forms.ts';
+import { backupForm, withReason } from './forms.ts';
 import {
   Deadline,
   Heading,
@@ -24,6 +25,7 @@ import {
   useRecoveryT,
   useSiteBackups,
 } from './parts.tsx';
+import { RecordBackup } from './record-backup.tsx';
 
 const States = ({ state, problems }: Result<'get', '/v1/site-backups'>['items'][number]) => {
   const t = useRecoveryT();
@@ -37,6 +39,8 @@ const States = ({ state, problems }: Result<'get', '/v1/site-backups'>['items'][
     </Group>
   );
 };
+
+const newPolicy = { rpo: '24h', rto: '4h', encrypted: true };
 
 const SiteBackups = ({ id }: { id: string }) => {
   const t = useRecoveryT();
@@ -58,14 +62,19 @@ const SiteBackups = ({ id }: { id: string }) => {
           <DialogButton
             label={t(policy ? 'policy.edit' : 'policy.set')}
             variant={policy ? 'default' : 'filled'}
-            form={bind(withReason(t, backupFields(t), policy), policy)}
-            send={({ drill, ...body }) =>
+            start="backup-policy"
+            form={{
+              fields: withReason(
+                t,
+                [documentField(t('policy'), yamlOf(policy ?? newPolicy), backupForm(t))],
+                policy,
+              ),
+              bodyOf: (values) => values,
+            }}
+            send={({ document = '', reason }) =>
               api.put('/v1/sites/{id}/backup-policy', {
                 params: { id },
-                body: { ...body, ...(Object(drill).scratch && { drill }) } as Body<
-                  'put',
-                  '/v1/sites/{id}/backup-policy'
-                >,
+                body: { ...readYaml(document), reason } as Body<'put', '/v1/sites/{id}/backup-policy'>,
               })
             }
             changes={[]}
@@ -107,12 +116,12 @@ const SiteBackups = ({ id }: { id: string }) => {
               />
             </Section>
           </SimpleGrid>
-          <Section title={t('backups')}>
+          <Section title={t('backups')} actions={can('recovery.report') ? <RecordBackup id={id} /> : null}>
             <DataTable
               query={{ data: { items: data.backups } }}
               keyOf={(one) => `${one.id}/${one.finishedAt}`}
               none={t('backups.none')}
-              how={`${t('backups.how')} POST /v1/sites/${id}/backups`}
+              how={t('backups.how')}
               columns={[
                 [t('backups.finished'), (one) => at(one.finishedAt)],
                 [t('backup'), (one) => one.id],

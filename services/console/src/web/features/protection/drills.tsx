@@ -7,6 +7,7 @@ import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
+import { prerequisitesField } from '../readiness/index.ts';
 import { DrillPage, DrillStatus, Measured } from './drill.tsx';
 import { More, route, SitePicker, useRecoveryT } from './parts.tsx';
 import { RecordDrill } from './record-drill.tsx';
@@ -28,10 +29,14 @@ const Drills = ({ site }: { site: string | undefined }) => {
         {can('recovery.write') ? (
           <DialogButton
             label={t('drill.request')}
+            start="drill"
             variant="filled"
             intro={t('drill.requestHint')}
             form={{
-              fields: [{ kind: 'entry', of: 'sites', name: 'site', label: t('site'), initially: site }],
+              fields: [
+                { kind: 'entry', of: 'sites', name: 'site', label: t('site'), initially: site },
+                prerequisitesField('drill'),
+              ],
               bodyOf: ({ site: id = '' }) => ({ id }),
             }}
             send={async (params) => {

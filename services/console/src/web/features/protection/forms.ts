@@ -1,8 +1,11 @@
 import { defaultPatchDays } from '@perennial/features/advisory/rules/severity';
 import type { RecoveryT, SecurityT } from '@perennial/features/protection/messages';
+import { valueAt } from '../../parts/form/bind.ts';
+import type { DocumentForm } from '../../parts/form/document-draft.ts';
 import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
+import { withIdsAt } from '../../parts/form/with-ids.ts';
 
-export const backupFields = (t: RecoveryT): Field[] => {
+const backupFields = (t: RecoveryT): Field[] => {
   const when = (values: Readonly<Record<string, string>>): boolean => Boolean(values['drill.scratch']);
   const line = (name: string, label: string, placeholder: string): Field => ({
     kind: 'line',
@@ -79,10 +82,10 @@ export const backupFields = (t: RecoveryT): Field[] => {
       optional: true,
       when: restores(...dumps),
     },
-    { kind: 'source', name: 'drill.restore.run', label: t('restore.script'), when: restores('script') },
+    { kind: 'script', name: 'drill.restore.run', label: t('restore.script'), when: restores('script') },
     { ...line('restore.engine', t('field.engine'), 'postgresql'), when: restores('built-in', 'script') },
     { ...line('restore.folder', t('field.folder'), ''), when: restores('built-in') },
-    line('config', t('field.config'), '/etc/pgbackrest.conf'),
+    { ...line('config', t('field.config'), '/etc/pgbackrest.conf'), when: restores('') },
     line('binaries', t('field.binaries'), '/usr/lib/postgresql/15/bin'),
     line('runAs', t('field.runAs'), 'drill'),
     line('superuser', t('field.superuser'), 'postgres'),
@@ -104,13 +107,20 @@ export const backupFields = (t: RecoveryT): Field[] => {
       optional: true,
       when,
       columns: [
-        { kind: 'line', name: 'id', label: t('field.id'), half: true },
         { kind: 'line', name: 'name', label: t('field.name'), half: true },
-        { kind: 'text', name: 'query', label: t('field.query') },
+        { kind: 'script', name: 'query', label: t('field.query') },
       ],
     },
   ];
 };
+
+export const backupForm = (t: RecoveryT): DocumentForm => ({
+  fieldsOf: () => backupFields(t),
+  toModel: (file) => ({ encrypted: true, ...file }),
+  // Drills are off without a scratch folder.
+  toFile: ({ drill, ...policy }) =>
+    valueAt(drill, 'scratch') ? withIdsAt({ ...policy, drill }, { 'drill.checks': 'check' }) : policy,
+});
 
 export const securityFields = (t: RecoveryT, s: SecurityT): Field[] => [
   { kind: 'number', name: 'everyDays', label: s('field.everyDays'), placeholder: '92', optional: true },

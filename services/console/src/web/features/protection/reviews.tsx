@@ -11,6 +11,7 @@ import { instantOf } from '../../parts/form/fields.ts';
 import { Instant, useInstant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { CheckSetStatus } from '../check-set/index.ts';
+import { prerequisitesField } from '../readiness/index.ts';
 import { securityFields, withReason } from './forms.ts';
 import { More, route, SitePicker, Status, TicketLink, useRecoveryT, useSecurityT } from './parts.tsx';
 import { ReviewPage } from './review.tsx';
@@ -47,7 +48,7 @@ const IncidentButton = ({ site }: { site: string | undefined }) => {
 };
 
 const PolicyActions = ({ id }: { id: string }) => {
-  const [t, s, navigate, time] = [useRecoveryT(), useSecurityT(), route.useNavigate(), useInstant()];
+  const [t, s, time] = [useRecoveryT(), useSecurityT(), useInstant()];
   const { data } = useQuery({
     queryKey: ['protection', 'security-policy', id],
     queryFn: ({ signal }) => api.get('/v1/sites/{id}/security-policy', { params: { id }, signal }),
@@ -59,6 +60,7 @@ const PolicyActions = ({ id }: { id: string }) => {
       <DialogButton
         label={t(policy ? 'policy.edit' : 'policy.set')}
         title={s('policy')}
+        start="security-policy"
         variant={policy ? 'default' : 'filled'}
         intro={s('policy.hint')}
         form={bind(withReason(t, securityFields(t, s), policy), policy)}
@@ -71,19 +73,35 @@ const PolicyActions = ({ id }: { id: string }) => {
         changes={[]}
       />
       {reviewDueAt ? (
-        <DialogButton
-          label={s('review.start')}
-          variant="filled"
-          intro={`${s('review.startHint')} ${s('review.due', { time: time(reviewDueAt) })}`}
-          form={{ fields: [], bodyOf: () => ({}) }}
-          send={async () => {
-            const { no } = await api.post('/v1/sites/{id}/security-reviews', { params: { id } });
-            await navigate({ search: { tab: 'reviews', id: no } });
-          }}
-          changes={['protection']}
-        />
+        <Text size="xs" c="dimmed">
+          {s('review.due', { time: time(reviewDueAt) })}
+        </Text>
       ) : null}
     </>
+  );
+};
+
+const StartReview = ({ site }: { site: string | undefined }) => {
+  const [t, s, navigate] = [useRecoveryT(), useSecurityT(), route.useNavigate()];
+  return (
+    <DialogButton
+      label={s('review.start')}
+      start="security-review"
+      variant="filled"
+      intro={s('review.startHint')}
+      form={{
+        fields: [
+          { kind: 'entry', of: 'sites', name: 'site', label: t('site'), initially: site },
+          prerequisitesField('security-review'),
+        ],
+        bodyOf: ({ site: id = '' }) => ({ id }),
+      }}
+      send={async (params) => {
+        const { no } = await api.post('/v1/sites/{id}/security-reviews', { params });
+        await navigate({ search: { tab: 'reviews', id: no } });
+      }}
+      changes={['protection']}
+    />
   );
 };
 
@@ -104,6 +122,7 @@ const Reviews = ({ site }: { site: string | undefined }) => {
       <SitePicker>
         {can('site-security.incident') ? <IncidentButton site={site} /> : null}
         {site && can('site-security.write') ? <PolicyActions id={site} /> : null}
+        {can('site-security.write') ? <StartReview site={site} /> : null}
       </SitePicker>
       {site && can('check-set.read') ? <CheckSetStatus site={site} /> : null}
       <DataTable

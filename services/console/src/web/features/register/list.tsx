@@ -8,6 +8,7 @@ import { useMe } from '../../api/me.ts';
 import { useT } from '../../i18n/hooks.ts';
 import type { Column } from '../../parts/data-table.tsx';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
+import { ButtonLink } from '../../parts/links.tsx';
 import { AddCustomer } from './add-customer.tsx';
 import { customers, interfaces, modules } from './customers.ts';
 import { type Description, useRegisterContext } from './description.ts';
@@ -75,7 +76,7 @@ export const RegisterList = <N extends RegisterName>({ page, add, actionsOf }: P
       actions={
         <>
           <Transfer register={register} />
-          {mayWrite ? (add ?? <AddRow editor={page} label={page.add} />) : null}
+          {mayWrite ? (add ?? <AddRow editor={page} label={page.add} start={page.singular} />) : null}
         </>
       }
     />
@@ -90,7 +91,15 @@ export const Rotas = () => (
   />
 );
 export const Customers = () => <RegisterList page={customers(useRegisterContext())} add={<AddCustomer />} />;
-export const Sites = () => <RegisterList page={sites(useRegisterContext())} />;
+export const Sites = () => {
+  const context = useRegisterContext();
+  const connect = ({ id }: { id: string }) => (
+    <ButtonLink to="/sites/$id/connect" params={{ id }} size="xs" variant="default" miw="max-content">
+      {context.s('sites.connect')}
+    </ButtonLink>
+  );
+  return <RegisterList page={sites(context)} actionsOf={connect} />;
+};
 export const Modules = () => <RegisterList page={modules(useRegisterContext())} />;
 export const Interfaces = () => <RegisterList page={interfaces(useRegisterContext())} />;
 export const Synonyms = () => <RegisterList page={synonyms(useRegisterContext())} />;

@@ -1,6 +1,7 @@
 /** What an import changes, or would change. */
 
 import { Alert, List, Stack, Table, Text } from '@mantine/core';
+import { forConsole } from '@perennial/messages/console-remedies';
 import { useT } from '../../i18n/hooks.ts';
 import { Secret } from '../../parts/secret.tsx';
 import type { ImportResult } from './queries.ts';
@@ -11,7 +12,7 @@ const shownChanges = 500;
 export const RegisterResult = ({ result }: { result: ImportResult }) => {
   const t = useT();
   const { created, updated, unchanged, changes = [], ignored = [], warnings = [], secrets } = result;
-  const notes = new Set([...ignored, ...warnings].map(({ message }) => message));
+  const notes = new Set([...ignored, ...warnings].map(({ message }) => forConsole(message)));
   const text = (value: unknown): string =>
     value === null
       ? t('registerImport.emptyValue')

@@ -22,7 +22,7 @@ export const idField = (s: SetupTranslate): Field => ({
   optional: true,
 });
 
-type AddProps = ButtonProps & { editor: Editor<RegisterName>; label: string };
+type AddProps = ButtonProps & { editor: Editor<RegisterName>; label: string; start?: string };
 
 export const AddRow = ({
   editor: { register, singular, fields, tidy = (row) => row },

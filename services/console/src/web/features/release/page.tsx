@@ -21,6 +21,7 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { ArticleList } from '../article/index.ts';
 import { releaseQuery, saveRelease } from './queries.ts';
 import { ReleaseState } from './state.tsx';
+import { UploadArtefact } from './upload-artefact.tsx';
 
 type Props = { id: string; release: ReleaseDetail };
 
@@ -56,6 +57,7 @@ const Actions = ({ id, release }: Props) => {
   if (release.state === 'withdrawn') return null;
   return (
     <>
+{can('release.write') && release.artefacts.length > 0 ? <UploadArtefact release={release} /> : null}
       {step('withdraw', (reason) =>
         postForm('/v1/releases/{id}/withdraw', { params: { id }, body: { reason } }),
       )}

@@ -17,6 +17,7 @@ import { flowColors } from '../../parts/run-colors.ts';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { RiskBadge } from '../change/index.ts';
+import { planField } from '../launch/index.ts';
 import { Blockers } from './blockers.tsx';
 import { runForms } from './forms.ts';
 import { offeredFor } from './offered.ts';
@@ -54,16 +55,11 @@ const Commands = ({ run }: { run: UpgradeDetail }) => {
           label={t('migrationCommand.edit-plan')}
           form={{
             fields: [
-              {
-                kind: 'source',
-                name: 'plan',
-                label: t('migrationForm.plan'),
-                hint: t('upgradeForm.replanHint'),
-                initially: plan,
-              },
+              { kind: 'note', name: 'hint', label: t('upgradeForm.replanHint') },
+              planField('upgrade', plan),
               { kind: 'line', name: 'reason', label: t('common.reason') },
             ],
-            bodyOf: (values) => values,
+            bodyOf: (values) => ({ plan: values.plan, reason: values.reason }),
           }}
           send={(body, idempotencyKey) =>
             postForm('/v1/upgrades/{no}/replan', { params: { no }, body, idempotencyKey })

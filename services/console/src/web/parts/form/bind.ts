@@ -33,6 +33,12 @@ const withValue = (record: unknown, [key, ...rest]: readonly string[], value: un
 
 const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 
+export const listAt = (record: unknown, name: string): Json[] =>
+  listOf(valueAt(record, name)).filter(isObject);
+
+export const setAt = (record: Json, name: string, value: unknown): Json =>
+  Object(withValue(record, name.split('.'), value));
+
 const localTimeOf = (iso: string): string => {
   const at = new Date(iso);
   return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
@@ -79,7 +85,7 @@ const applyValues = (fields: readonly Field[], record: unknown, values: Values):
   const before = valuesOf(fields, record);
   const shown = shownOf(fields, values);
   // A field that the user's changes have hidden no longer applies.
-  const hidden = shownOf(fields, before).filter((field) => !shown.includes(field));
+  const hidden = shownOf(fields, before).filter(({ name }) => !shown.some((field) => field.name === name));
   let next = hidden.reduce((inner, { name }) => withValue(inner, name.split('.'), undefined), record);
   for (const field of shown) {
     const text = values[field.name] ?? '';

@@ -20,3 +20,8 @@ export const weekdayChoices = (locale: string): Choice[] =>
     value,
     label: new Date(2024, 0, 1 + i).toLocaleDateString(locale, { weekday: 'short' }),
   }));
+
+export const databaseEngines: readonly Choice[] = [
+  { value: 'postgresql', label: 'PostgreSQL' },
+  { value: 'mysql', label: 'MySQL / MariaDB' },
+];

@@ -58,7 +58,7 @@ export const FormDialog = <B extends object, T>({
     opened={opened}
     onClose={props.onClose}
     title={props.title ?? props.label}
-    size="lg"
+    size={props.form.fields.some(({ kind }) => kind === 'document') ? 'xl' : 'lg'}
     closeOnClickOutside={false}
   >
     <Content {...props} />

@@ -37,8 +37,12 @@ export type Field = Common &
     | { kind: 'slot'; render: (values: Values) => ReactNode }
     /** Shows its label as a remark, and has no value. */
     | { kind: 'note'; warns?: boolean }
-    /** A list of small forms. `add` labels the button that appends one. */
-    | { kind: 'rows'; columns: readonly Field[]; add: string }
+    /** A list of small forms. `add` labels the button that appends one. No two rows pick the same `unique` column. */
+    | { kind: 'rows'; columns: readonly Field[]; add: string; unique?: string }
+    /** A file's text with its own editor, which gets the errors that belong to no other field. */
+    | { kind: 'document'; render: (props: InputProps) => ReactNode }
+    /** A command or query: one line in a monospace font, which grows with the text. */
+    | { kind: 'script' }
     /** `code` is the six digits of an authenticator app. A `secret` is hidden, and not the user's own password. */
     | { kind: 'password' | 'code' | 'secret' }
     /** Customers, sites, modules, people or groups: one, or several with an id per line. */

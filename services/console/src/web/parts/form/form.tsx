@@ -1,6 +1,6 @@
 /** Renders a form. Validation errors appear at their fields, and the input is kept. */
 
-import { Alert, Box, Button, Group, SimpleGrid, Stack, Text } from '@mantine/core';
+import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import type { FieldError } from '@perennial/client/client';
 import { ApiError } from '@perennial/client/client';
 import { useIsMutating, useMutation } from '@tanstack/react-query';
@@ -9,9 +9,8 @@ import { problemOf } from '../../api/client.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { ApprovalNeeded, approvalsNeeded } from '../approval-needed.tsx';
 import { errorText } from '../state.tsx';
-import { type Field, type Form, initialValues, isOptional, shownOf } from './fields.ts';
-import classes from './form.module.css';
-import { FieldInput } from './input.tsx';
+import { FieldGrid, unplacedFaults } from './field-grid.tsx';
+import { type Form, initialValues } from './fields.ts';
 import { LinkedText } from './linked-text.tsx';
 import { usePrefill } from './start.ts';
 
@@ -28,14 +27,6 @@ type Props<B extends object, T> = {
   sticky?: boolean;
   /** Adds a Back button. */
   onBack?: () => void;
-};
-
-/** An error belongs to the field whose dotted name occurs first in its path; of two, to the longer name. */
-const fieldOf = (fields: readonly Field[], { path }: FieldError): Field | undefined => {
-  const placeOf = ({ name }: Field): number => `/${path}/`.indexOf(`/${name.replaceAll('.', '/')}/`);
-  return fields
-    .filter((field) => field.kind !== 'heading' && field.kind !== 'slot' && placeOf(field) !== -1)
-    .sort((a, b) => placeOf(a) - placeOf(b) || b.name.length - a.name.length)[0];
 };
 
 type RefusalProps = { error: Error; elsewhere?: readonly FieldError[] };
@@ -106,14 +97,15 @@ export const FieldsForm = <B extends object, T>({
     },
   });
   const isUploading = useIsMutating({ mutationKey: ['form-upload'] }) > 0;
-  const shown = shownOf(fields, values);
   const faults = problemOf(error)?.errors ?? [];
-  const elsewhere = faults.filter((fault) => fieldOf(shown, fault) === undefined);
-  const faultsOf = (field: Field) => faults.filter((fault) => fieldOf(shown, fault) === field);
+  const elsewhere = unplacedFaults(fields, values, faults);
   const element = useRef<HTMLFormElement>(null);
   useEffect(() => {
     // In a long form, the field that was refused may be out of view.
-    if (error) element.current?.querySelector('[aria-invalid=true]')?.scrollIntoView({ block: 'center' });
+    if (error)
+      element.current
+        ?.querySelector('[aria-invalid=true], [role=alert]')
+        ?.scrollIntoView({ block: 'center' });
   }, [error]);
   const change = (name: string, value: string): void => {
     setValues((before) => ({ ...before, [name]: value }));
@@ -131,28 +123,7 @@ export const FieldsForm = <B extends object, T>({
     <form ref={element} onSubmit={submit}>
       <Stack>
         {intro}
-        <SimpleGrid cols={{ base: 2, sm: 4 }}>
-          {shown.map((field) => (
-            <Box
-              key={field.name}
-              className={classes.cell}
-              style={{ gridColumn: field.quarter ? undefined : field.half ? 'span 2' : '1 / -1' }}
-            >
-              {field.kind === 'slot' ? (
-                field.render(values)
-              ) : (
-                <FieldInput
-                  field={field}
-                  required={!isOptional(field, values)}
-                  value={values[field.name] ?? ''}
-                  fault={faultsOf(field)[0]?.message}
-                  faults={faultsOf(field)}
-                  onChange={(value) => change(field.name, value)}
-                />
-              )}
-            </Box>
-          ))}
-        </SimpleGrid>
+        <FieldGrid fields={fields} values={values} faults={faults} onChange={change} />
         <Stack {...(sticky ? stuck : {})}>
           {' '}
           {error && (faults.length === 0 || elsewhere.length > 0) ? (

@@ -29,6 +29,8 @@ import { storeFile } from './upload.ts';
 /** With the hint below, two inputs on one line stay aligned. */
 const inputWrapperOrder: InputWrapperProps['inputWrapperOrder'] = ['label', 'input', 'description', 'error'];
 
+const monospace = { input: { fontFamily: 'var(--mantine-font-family-monospace), var(--font-text)' } };
+
 const PickInput = ({
   field,
   required,
@@ -121,6 +123,7 @@ export const FieldInput = (props: Props) => {
   const { field, required, value, fault, onChange } = props;
   if (field.kind === 'entry' || field.kind === 'entries') return <EntryInput {...props} of={field.of} />;
   if (field.kind === 'rows') return <RowsInput {...props} field={field} Cell={FieldInput} />;
+  if (field.kind === 'document') return field.render(props);
   if (field.kind === 'heading')
     return (
       <Stack gap={2} pt="md" style={{ borderTop: '1px solid var(--mantine-color-default-border)' }}>
@@ -229,16 +232,10 @@ export const FieldInput = (props: Props) => {
     onChange: (event: { currentTarget: { value: string } }) => onChange(event.currentTarget.value),
   };
   if (field.kind === 'text') return <Textarea autosize minRows={3} maxRows={12} {...common} />;
+  if (field.kind === 'script')
+    return <Textarea autosize maxRows={16} spellCheck={false} styles={monospace} {...common} />;
   if (field.kind === 'source')
-    return (
-      <Textarea
-        rows={18}
-        wrap="off"
-        spellCheck={false}
-        styles={{ input: { fontFamily: 'var(--mantine-font-family-monospace), var(--font-text)' } }}
-        {...common}
-      />
-    );
+    return <Textarea rows={18} wrap="off" spellCheck={false} styles={monospace} {...common} />;
   if (field.kind === 'password') return <PasswordInput autoComplete="current-password" {...common} />;
   if (field.kind === 'code')
     return (

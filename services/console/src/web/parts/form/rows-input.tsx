@@ -29,6 +29,11 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
   const elsewhere = faults.filter(
     (fault) => !rows.some((row, i) => shownOf(field.columns, row).some((column) => isAt(fault, i, column))),
   );
+  const offeredIn = (row: Values, column: Field): Field => {
+    if (column.name !== field.unique || column.kind !== 'pick') return column;
+    const taken = new Set(rows.filter((other) => other !== row).map((other) => other[column.name]));
+    return { ...column, choices: column.choices.filter((choice) => !taken.has(choice.value)) };
+  };
   return (
     <Input.Wrapper
       label={field.label}
@@ -53,10 +58,11 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
               {shownOf(field.columns, row).map((column) => (
                 <Box
                   key={column.name}
-                  flex={column.kind === 'text' || column.kind === 'rows' ? '1 1 100%' : '1 1 140px'}
+                  flex={['text', 'script', 'note', 'rows'].includes(column.kind) ? '1 1 100%' : '1 1 140px'}
                 >
                   <Cell
-                    field={column}
+                    field={offeredIn(row, column)}
+                    faults={faults.filter((fault) => isAt(fault, i, column))}
                     required={!isOptional(column, row)}
                     value={row[column.name] ?? ''}
                     fault={faults.find((fault) => isAt(fault, i, column))?.message}

@@ -2,10 +2,16 @@
 import { Table } from '@mantine/core';
 import type { FieldChange } from '@perennial/client/client';
 import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/rules';
+import { obligationKinds } from '@perennial/domain/obligation/rules';
 import { impacts, urgencies } from '@perennial/domain/ticket/rules';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { yearMessages } from '@perennial/messages/contract-year';
 import { setupMessages } from '@perennial/messages/setup';
-import { useClockName, useMessages, useT } from '../../../i18n/hooks.ts';
+import { useClockName, useLocale, useMessages, useT } from '../../../i18n/hooks.ts';
 import { useMoney } from '../../../parts/money.ts';
+import { clauseText } from './clause-text.ts';
+import { noticeTargets } from './model.ts';
+import { useRecipientName } from './recipients.ts';
 
 const clauses = [
   'title',
@@ -46,14 +52,36 @@ const clauses = [
   'customer',
 ] as const;
 
+const moreClauses = [
+  'obligations',
+  'owner',
+  'escalateTo',
+  'escalateAfterDays',
+  'remindDaysBefore',
+  'every',
+  'dates',
+  'recovery',
+  'rpo',
+  'rto',
+  'changeNotice',
+  'steps',
+  'escalation',
+  'feeAdjustment',
+  'metric',
+  'bands',
+  'atLeast',
+  'atMost',
+  ...noticeTargets,
+] as const;
+
 /** Path segments that add nothing to the label. */
-const silent = ['clocks', 'clauses', 'on'];
+const silent = ['clocks', 'clauses', 'on', 'schedule', 'terms'];
 
 const isMoney =
   /^\/(annualFee\/amount|services\/[^/]+\/rate|credits\/caps\/\w+|credits\/clauses\/[^/]+\/amount)$/;
 
 /** The members of a new clock that the form does not set. */
-const isDetail = /\/clocks\/[^/]+\/(goal|pausesOn|startsOn|warnAtPct|steps)$/;
+const isDetail = /\/clocks\/[^/]+\/(goal|pausesOn|startsOn|warnAtPct)$/;
 
 /** A clause that was added or removed as a whole becomes one line per value. */
 const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
@@ -66,7 +94,15 @@ const leavesOf = ({ path, old, new: now }: FieldChange): FieldChange[] => {
     .filter((leaf) => !isDetail.test(leaf.path));
 };
 
-export const ContractDiff = ({ diff, currency }: { diff: readonly FieldChange[]; currency: string }) => {
+type Props = {
+  diff: readonly FieldChange[];
+  currency: string;
+  feeTerms?: readonly { id: string; name?: string; nameZh?: string }[];
+};
+
+export const ContractDiff = ({ diff, currency, feeTerms = [] }: Props) => {
+  const [c, y] = [useMessages(contractTermsMessages), useMessages(yearMessages)];
+  const context = { c, locale: useLocale(), recipientName: useRecipientName() };
   const t = useT();
   const s = useMessages(setupMessages);
   const clockName = useClockName();
@@ -83,6 +119,12 @@ export const ContractDiff = ({ diff, currency }: { diff: readonly FieldChange[];
     if (service) return t(`service.${service}`);
     if (impact) return t(`impact.${impact}`);
     if (urgency) return t(`urgency.${urgency}`);
+    const [kind, more] = [among(obligationKinds, 'obligations'), among(moreClauses)];
+    if (kind) return y(`kind.${kind}`);
+    if (more) return c(more);
+    const term = top === 'feeAdjustment' && feeTerms.find(({ id }) => id === key);
+    if (term)
+      return (context.locale === 'en' ? (term.name ?? term.nameZh) : (term.nameZh ?? term.name)) ?? key;
     return clause ? s(`clause.${clause}`) : clockName(key);
   };
   const labelOf = (path: string): string => {
@@ -98,6 +140,8 @@ export const ContractDiff = ({ diff, currency }: { diff: readonly FieldChange[];
   const textOf = (path: string, value: unknown): string => {
     if (value === null || value === undefined) return '–';
     if (typeof value === 'boolean') return s(value ? 'field.yes' : 'field.no');
+    const translated = typeof value === 'string' && clauseText(context, path, value);
+    if (translated) return translated;
     const rule = path.endsWith('/atZero') && zeroRules.find((one) => one === value);
     if (rule) return t(`zeroRule.${rule}`);
     const [, days, endOfDay] = /^(\d+) working days(, end of day)?$/.exec(String(value)) ?? [];
@@ -111,7 +155,7 @@ export const ContractDiff = ({ diff, currency }: { diff: readonly FieldChange[];
     if (isMoney.test(path) && Number.isInteger(Number(value))) return money(Number(value), currency);
     return typeof value === 'object'
       ? Object.values(value)
-          .map((inner) => textOf('', inner))
+          .map((inner) => textOf(Array.isArray(value) ? path : '', inner))
           .join(', ') || '–'
       : String(value);
   };

@@ -6,11 +6,19 @@ import { periods, serviceKeys, zeroRules } from '@perennial/domain/entitlement/r
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { faultClasses, impacts, levels, ticketTypes, urgencies } from '@perennial/domain/ticket/rules';
 import { choicesOf, timeZones } from '../../../parts/form/choices.ts';
-import type { Choice, Codec, Field, Values } from '../../../parts/form/fields.ts';
-import type { useRegisterContext } from '../../register/index.ts';
+import { scaled } from '../../../parts/form/codecs.ts';
+import type { Choice, Field, Values } from '../../../parts/form/fields.ts';
+import {
+  type ClauseContext,
+  escalationField,
+  feeFields,
+  noticeFields,
+  scheduleFields,
+  stepsField,
+} from './clause-fields.ts';
 import { type ContractFile, units } from './model.ts';
 
-type Context = ReturnType<typeof useRegisterContext> & {
+type Context = ClauseContext & {
   hours: readonly Choice[];
   modules: readonly Choice[];
   clocks: readonly Choice[];
@@ -19,41 +27,40 @@ type Context = ReturnType<typeof useRegisterContext> & {
 const optional = true;
 const half = true;
 
-const scaled = (factor: number): Codec => ({
-  read: (value) => String(Number(value) / factor),
-  write: (text) => Math.round(Number(text) * factor),
-});
-
-const clocksField = ({ t, s, hours, clocks }: Context, name: string, label: string): Field => ({
-  kind: 'rows',
-  name,
-  label,
-  add: s('terms.addTarget'),
-  columns: [
-    {
-      kind: 'pick',
-      name: 'name',
-      label: s('terms.target'),
-      choices: clocks,
-    },
-    { kind: 'number', name: 'target.amount', label: s('terms.within') },
-    {
-      kind: 'pick',
-      name: 'target.unit',
-      label: s('terms.unit'),
-      choices: choicesOf(units, (unit) => s(`terms.unit.${unit}`)),
-      initially: 'hours',
-    },
-    { kind: 'pick', name: 'hours', label: s('terms.hours'), choices: hours, initially: hours[0]?.value },
-    {
-      kind: 'pick',
-      name: 'kind',
-      label: s('terms.kind'),
-      choices: choicesOf(clockKinds, (kind) => t(`clockKind.${kind}`)),
-      initially: 'sla',
-    },
-  ],
-});
+const clocksField = (context: Context, name: string, label: string): Field => {
+  const { t, s, hours, clocks } = context;
+  return {
+    kind: 'rows',
+    name,
+    label,
+    add: s('terms.addTarget'),
+    columns: [
+      {
+        kind: 'pick',
+        name: 'name',
+        label: s('terms.target'),
+        choices: clocks,
+      },
+      { kind: 'number', name: 'target.amount', label: s('terms.within') },
+      {
+        kind: 'pick',
+        name: 'target.unit',
+        label: s('terms.unit'),
+        choices: choicesOf(units, (unit) => s(`terms.unit.${unit}`)),
+        initially: 'hours',
+      },
+      { kind: 'pick', name: 'hours', label: s('terms.hours'), choices: hours, initially: hours[0]?.value },
+      {
+        kind: 'pick',
+        name: 'kind',
+        label: s('terms.kind'),
+        choices: choicesOf(clockKinds, (kind) => t(`clockKind.${kind}`)),
+        initially: 'sla',
+      },
+      stepsField(context),
+    ],
+  };
+};
 
 const slaFields = (context: Context, { phases = [] }: ContractFile): Field[] => {
   const { t, s, locale } = context;
@@ -114,6 +121,7 @@ const moneyFields = ({ t, s, clocks }: Context): Field[] => {
       label: s('terms.services'),
       hint: s('terms.servicesHint'),
       add: s('terms.addService'),
+      unique: 'key',
       columns: [
         {
           kind: 'pick',
@@ -311,8 +319,12 @@ export const contractFields = (context: Context, file: ContractFile, isNew: bool
         { kind: 'line', name: 'customer.name', label: s('terms.customerContact') },
         { kind: 'email', name: 'customer.email', label: t('common.email'), optional },
         { kind: 'line', name: 'customer.phone', label: s('field.phone'), optional },
+        escalationField(context),
       ],
     },
+    ...scheduleFields(context),
+    ...noticeFields(context),
     ...moneyFields(context),
+    ...feeFields(context),
   ];
 };

@@ -1,21 +1,28 @@
 import { readFileSync } from 'node:fs';
 import { checkContract } from '@perennial/domain/contract/check';
+import { diffContracts } from '@perennial/domain/contract/diff';
 import type { ContractDraft } from '@perennial/domain/contract/rules';
 import { writableFile } from '@perennial/domain/contract/writable';
+import { readYaml } from '@perennial/domain/input/yaml/edit';
 import { parseFile } from '@perennial/domain/input/yaml/parse';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
 import { expect, test } from 'vitest';
-import { bind, type Json } from '../../../parts/form/bind.ts';
+import { changeDraft, openDraft } from '../../../parts/form/document-draft.ts';
 import { initialValues, rowsOf, type Values } from '../../../parts/form/fields.ts';
+import { clauseText } from './clause-text.ts';
 import { contractFields } from './fields.ts';
-import { type ContractFile, toFile, toModel } from './model.ts';
+import { contractText, toExactModel, toFile } from './model.ts';
 
 const context = {
   t: String,
   s: String,
+  c: String,
+  kindName: String,
+  recipients: [],
   nameOf: String,
   locale: 'en',
   timeZone: 'UTC',
-  hours: [],
+  hours: [{ value: '{"kind":"24x7"}', label: '24×7' }],
   modules: [],
   clocks: [],
 } as const;
@@ -28,13 +35,13 @@ const checked = 'value' in parsed ? checkContract(parsed.value) : parsed;
 if ('errors' in checked) throw new Error(JSON.stringify(checked.errors));
 const stored = checked.contract;
 
+const form = { fieldsOf: (file) => contractFields(context, file, false), toModel: toExactModel, toFile };
+
 /** Opens the form on the contract, applies the changes, and returns what the service would store. */
 const amend = (contract: ContractDraft, change: (values: Values) => Values = () => ({})) => {
-  const file: ContractFile = JSON.parse(JSON.stringify(writableFile(contract)));
-  const form = bind(contractFields(context, file, false), toModel(file));
-  const values = initialValues(form.fields);
-  const sent: Json = JSON.parse(JSON.stringify(toFile(form.bodyOf({ ...values, ...change(values) }))));
-  return checkContract(sent);
+  const draft = openDraft(form, contractText(writableFile(contract)));
+  if ('error' in draft) throw draft.error;
+  return checkContract(readYaml(changeDraft(form, draft, change(draft.values)).text));
 };
 
 test('a form that is saved untouched gives the same contract', () => {
@@ -67,4 +74,48 @@ test('a removed service is excluded, and the contract can be amended again', () 
   if ('errors' in outcome) throw new Error(JSON.stringify(outcome.errors));
   expect(outcome.contract.services?.training.included).toBe(false);
   expect(amend(outcome.contract)).toEqual(outcome);
+});
+
+const rows = (...all: object[]): string => JSON.stringify(all);
+
+test('the schedule, escalation, notice and fee formula are edited, and their diff reads in Chinese', () => {
+  const outcome = amend(stored, (values) => ({
+    'availability.target': '99.5',
+    'obligations.schedule.drill.every': 'half-year',
+    'changeNotice.feature.amount': '5',
+    'levels.P1.clocks': rows({
+      ...rowsOf(values['levels.P1.clocks'])[0],
+      steps: rows({ 'at.when': 'before', 'at.ms': '10', 'at.time': 'open', 'to': 'lead\nperson:li-wei' }),
+    }),
+    'feeAdjustment.terms': rows({
+      metric: 'resolution-time',
+      timeBands: rows({ milliPct: '0.5' }, { fromMs: '8', milliPct: '-1' }),
+    }),
+  }));
+  if ('errors' in outcome) throw new Error(JSON.stringify(outcome.errors));
+  expect(outcome.contract).toMatchObject({
+    obligations: { schedule: { drill: { every: 'half-year' } } },
+    changeNotice: { ...stored.changeNotice, feature: { workingDays: 5 } },
+    levels: {
+      P1: { clocks: [{ steps: [{ at: { beforeMs: 600_000 }, to: ['lead', { person: 'li-wei' }] }] }] },
+    },
+    feeAdjustment: {
+      terms: [{ id: 'term-1', bands: [{ milliPct: 500 }, { fromMs: 28_800_000, milliPct: -1_000 }] }],
+    },
+    phases: stored.phases,
+  });
+  const chinese = { c: contractTermsMessages('zh-CN'), locale: 'zh-CN', recipientName: String } as const;
+  expect(
+    diffContracts(stored, outcome.contract).map((one) => clauseText(chinese, one.path, String(one.new))),
+  ).toEqual(expect.arrayContaining(['每月 99.5%', '到期前 10m：lead / person:li-wei']));
+});
+
+test('a row that has only just been added can be written', () => {
+  const lists = contractFields(context, stored, false).filter(({ kind }) => kind === 'rows');
+  for (const { name, columns } of lists)
+    expect(() => amend(stored, () => ({ [name]: rows(initialValues(columns)) })), name).not.toThrow();
+});
+
+test('the form does not open on a notation that it would misread', () => {
+  expect(openDraft(form, readFileSync(exampleFile, 'utf8'))).toHaveProperty('error');
 });

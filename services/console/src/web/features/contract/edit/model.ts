@@ -5,7 +5,12 @@
 
 import type { Contract, LevelTerms } from '@perennial/client/client';
 import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { arguedFrom } from '@perennial/domain/fee/rules';
+import { isSameValue, yamlOf } from '@perennial/domain/input/yaml/edit';
+import { metrics } from '@perennial/domain/metrics/dictionary';
+import type { StepAt } from '@perennial/domain/sla/policy/rules';
 import { type Json, valueAt } from '../../../parts/form/bind.ts';
+import { withIds } from '../../../parts/form/with-ids.ts';
 import { minorUnits } from '../../../parts/money.ts';
 
 type Terms = LevelTerms;
@@ -32,10 +37,63 @@ const targetIn = ({ ms, workingDays, endOfDay }: Clock['target']) => {
   return { amount: ms / unitMs[unit], unit };
 };
 
+const targetOut = ({ amount = 0, unit = 'hours' }: { amount?: number; unit?: string } = {}) => {
+  const ms = valueAt(unitMs, unit);
+  return typeof ms === 'number'
+    ? { ms: Math.round(amount * ms) }
+    : { workingDays: amount, endOfDay: unit === 'daysEnd' };
+};
+
+type Trigger = { when?: string; pct?: number; ms?: number; time?: string };
+
+const triggerIn = (at: StepAt): Trigger => {
+  if ('pct' in at) return { when: 'pct', pct: at.pct };
+  return 'beforeMs' in at
+    ? { when: 'before', ms: at.beforeMs, time: at.time }
+    : { when: 'after', ms: at.afterMs, time: at.time };
+};
+
+const triggerOut = ({ when = 'pct', pct, ms, time = 'open' }: Trigger = {}): Json =>
+  when === 'pct' ? { pct } : { [`${when}Ms`]: ms, time };
+
+export const noticeTargets = [
+  'feature',
+  'regulation',
+  'security',
+  'emergency',
+  'change',
+  'acknowledgeWithin',
+] as const;
+
+const noticeIn = ({ hours, ...targets }: NonNullable<ContractFile['changeNotice']>): Json => ({
+  hours,
+  ...mapValues(targets, targetIn),
+});
+
+const noticeOut = (notice: Json = {}): Json | undefined => {
+  const targets = noticeTargets
+    .filter((name) => valueAt(notice[name], 'amount') !== undefined)
+    .map((name) => [name, targetOut(Object(notice[name]))]);
+  return targets.length > 0 || notice.hours
+    ? { hours: notice.hours, ...Object.fromEntries(targets) }
+    : undefined;
+};
+
+export const isTimeTerm = ({ metric }: Json): boolean =>
+  arguedFrom.some((id) => id === metric && metrics[id].unit === 'duration');
+
+/** The bands of a time have a field of their own, in hours. */
+const feeTermIn = ({ bands, ...term }: Json): Json => ({
+  ...term,
+  [isTimeTerm(term) ? 'timeBands' : 'bands']: bands,
+});
+const feeTermOut = ({ bands, timeBands, ...term }: Json): Json => ({ ...term, bands: timeBands ?? bands });
+
 const termsIn = ({ clocks, ...terms }: Terms) => ({
   ...terms,
-  clocks: clocks.map(({ goal, target, hours, ...clock }) => ({
+  clocks: clocks.map(({ goal, target, hours, steps = [], ...clock }) => ({
     ...clock,
+    steps: steps.map(({ at, to }) => ({ at: triggerIn(at as StepAt), to })),
     // The default, so that it follows a change of the name.
     ...(goal === clock.name ? {} : { goal }),
     target: targetIn(target),
@@ -45,17 +103,12 @@ const termsIn = ({ clocks, ...terms }: Terms) => ({
 
 const termsOut = ({ clocks = [], ...terms }: Partial<ReturnType<typeof termsIn>> = {}) => ({
   ...terms,
-  clocks: clocks.map(({ target: { amount = 0, unit }, hours, ...clock }) => {
-    const ms = valueAt(unitMs, unit);
-    return {
-      ...clock,
-      hours: JSON.parse(hours),
-      target:
-        typeof ms === 'number'
-          ? { ms: Math.round(amount * ms) }
-          : { workingDays: amount, endOfDay: unit === 'daysEnd' },
-    };
-  }),
+  clocks: clocks.map(({ target, hours, steps = [], ...clock }) => ({
+    ...clock,
+    target: targetOut(target),
+    hours: JSON.parse(hours),
+    steps: steps.map(({ at, to }) => ({ at: triggerOut(at), to })),
+  })),
 });
 
 /** Applies `convert` to every amount of money. */
@@ -83,11 +136,16 @@ const withMoney = <T extends Partial<Pick<ContractFile, 'annualFee' | 'credits' 
   };
 };
 
-export const toModel = (given: ContractFile) => {
+const toModel = (given: ContractFile) => {
   const scale = minorUnits(given.annualFee?.currency);
   const { levels, phases, services, credits, ...file } = withMoney(given, (amount) => amount / scale);
   return {
     ...file,
+    feeAdjustment: file.feeAdjustment && {
+      ...file.feeAdjustment,
+      terms: file.feeAdjustment.terms.map(feeTermIn),
+    },
+    changeNotice: file.changeNotice && noticeIn(file.changeNotice),
     levels: mapValues(levels, termsIn),
     phases: phases?.map((phase) => ({ ...phase, levels: mapValues(phase.levels, termsIn) })),
     services: Object.entries(services ?? {}).flatMap(([key, service]) =>
@@ -126,6 +184,11 @@ export const toFile = (edited: Json): Json => {
   } = edited as Partial<Model>;
   const file = {
     ...rest,
+    changeNotice: noticeOut(rest.changeNotice),
+    feeAdjustment: rest.feeAdjustment?.terms && {
+      ...rest.feeAdjustment,
+      terms: withIds(rest.feeAdjustment.terms.map(feeTermOut), 'term'),
+    },
     annualFee: annualFee?.amount === undefined ? undefined : annualFee,
     levels: { P1: termsOut(levels.P1), P2: termsOut(levels.P2), P3: termsOut(levels.P3) },
     phases: phases?.map((phase) => ({ ...phase, levels: mapValues(phase.levels ?? {}, termsOut) })),
@@ -141,9 +204,26 @@ export const toFile = (edited: Json): Json => {
         : undefined,
     credits: credits?.clauses && {
       caps: credits.caps ?? {},
-      clauses: credits.clauses.map(({ basis: _, on = {}, ...clause }) => ({ ...clause, on })),
+      clauses: credits.clauses.map(({ basis: _, on = {}, amount = {}, ...clause }) => ({
+        ...clause,
+        on,
+        amount,
+      })),
     },
   };
   const scale = minorUnits(file.annualFee?.currency);
   return withMoney(file, (amount) => Math.round(amount * scale));
 };
+
+/** @throws TypeError for a file in another notation than the stored one, such as `target: 4h`. */
+export const toExactModel = (file: Json): Json => {
+  const model = toModel(file as ContractFile);
+  const written = toFile(model);
+  for (const name of ['levels', 'phases', 'changeNotice'])
+    if (!isSameValue(file[name], written[name]))
+      throw new TypeError(`The form cannot show the notation of ${name}.`);
+  return model;
+};
+
+/** The text that the editor opens with, in the notation that the form writes. */
+export const contractText = (file: ContractFile): string => yamlOf(toFile(toModel(file)));

@@ -1,29 +1,36 @@
 /** Creates or amends a contract, by form or from a file. Nothing is saved before its impact has been shown. */
 import { Button, FileButton, Stack, Text } from '@mantine/core';
 import type { ContractResult, ContractSource } from '@perennial/client/client';
+import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
+import type { ObligationKind } from '@perennial/domain/obligation/rules';
 import { clockGoals } from '@perennial/domain/sla/policy/rules';
 import { clockNames } from '@perennial/domain/sla/rules';
+import { contractTermsMessages } from '@perennial/messages/contract-terms';
+import { yearMessages } from '@perennial/messages/contract-year';
 import { IconDownload, IconUpload } from '@tabler/icons-react';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useParams, useSearch } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api } from '../../../api/client.ts';
 import { useEntries } from '../../../api/directory.ts';
-import { useClockName } from '../../../i18n/hooks.ts';
+import { useClockName, useMessages } from '../../../i18n/hooks.ts';
 import { Dialog } from '../../../parts/dialog.tsx';
 import { download } from '../../../parts/download.ts';
-import { bind, type Json } from '../../../parts/form/bind.ts';
+import type { Json } from '../../../parts/form/bind.ts';
 import { choicesOf } from '../../../parts/form/choices.ts';
 import { documentOf } from '../../../parts/form/document.ts';
-import { type Choice, rowsOf, type Values } from '../../../parts/form/fields.ts';
+import { documentField, yamlFile } from '../../../parts/form/document-editor.tsx';
+import type { Choice, Values } from '../../../parts/form/fields.ts';
 import { FieldsForm, Refusal } from '../../../parts/form/form.tsx';
+import { useStart } from '../../../parts/form/start.ts';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { calendarsQuery } from '../../calendar/index.ts';
 import { freeId, useRegisterContext } from '../../register/index.ts';
 import { type Contract, contractsQuery } from '../queries.ts';
 import { contractFields } from './fields.ts';
-import { type ContractFile, hoursKey, toFile, toModel } from './model.ts';
+import { type ContractFile, contractText, hoursKey, toExactModel, toFile } from './model.ts';
+import { useRecipients } from './recipients.ts';
 import { type Application, applyContract, Review } from './review.tsx';
 
 /** Around the clock, each calendar, and whatever other hours the contract uses. */
@@ -58,10 +65,26 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
     useClockName(),
   );
   const modules = useEntries('modules').map(({ id, name }) => ({ value: id, label: name }));
-  const form = bind(
-    contractFields({ ...context, modules, clocks, hours: useHours(file) }, file, isNew),
-    toModel(file),
+  const [c, y] = [useMessages(contractTermsMessages), useMessages(yearMessages)];
+  const kindName = (kind: ObligationKind): string => y(`kind.${kind}`);
+  const terms = {
+    ...context,
+    c,
+    kindName,
+    modules,
+    clocks,
+    hours: useHours(file),
+    recipients: useRecipients(file),
+  };
+  const { forCustomer } = useStart();
+  const [text] = useState(() =>
+    contractText(isNew && forCustomer ? { ...file, customer: forCustomer } : file),
   );
+  const editor = documentField(c('contract'), text, {
+    fieldsOf: (edited) => contractFields(terms, edited as ContractFile, isNew),
+    toModel: toExactModel,
+    toFile,
+  });
   const preview = async (application: Application) => ({
     application,
     preview: await applyContract(application, true),
@@ -80,9 +103,9 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
   });
 
   const applicationOf = (values: Values): Application => {
-    const keys = rowsOf(values.services ?? '').map(({ key }) => key);
-    if (new Set(keys).size < keys.length) throw new Error(s('terms.serviceTwice'));
-    const edited = toFile(form.bodyOf(values));
+    const edited = readYaml(values.document ?? '');
+    if (!isNew && edited.id !== file.id)
+      throw new Error(s('terms.otherContract', { found: String(edited.id), id: file.id }));
     const [customer, year] = [String(edited.customer), String(edited.from).slice(0, 4)];
     const title =
       (edited.title ?? edited.titleZh)
@@ -92,7 +115,7 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
       ? { id: freeId(`${customer} ${year}`, 'contract', others), title, ...edited }
       : edited;
     return {
-      file: new Blob([JSON.stringify(named)], { type: 'application/json' }),
+      file: yamlFile(editYaml(values.document ?? '', edited, named)),
       basedOn: source.version,
       effectiveFrom: values.effectiveFrom || undefined,
     };
@@ -153,7 +176,7 @@ const Editor = ({ source, others }: { source: ContractSource; others: readonly C
               initially: from,
               when: () => !isNew,
             },
-            ...form.fields,
+            editor,
           ],
           bodyOf: applicationOf,
         }}

@@ -76,7 +76,11 @@ export const Review = ({ application, preview, others, onBack }: Props) => {
       {stored ? (
         <>
           <Text size="sm">{s('terms.nextVersion', { version, time: instant(contract.effectiveFrom) })}</Text>
-          <ContractDiff diff={diff} currency={annualFee?.currency ?? 'CNY'} />
+          <ContractDiff
+            diff={diff}
+            feeTerms={[contract, stored].flatMap((one) => one.feeAdjustment?.terms ?? [])}
+            currency={annualFee?.currency ?? 'CNY'}
+          />
           {heading(s('terms.impact'))}
           <ImpactTable impact={preview} />
         </>

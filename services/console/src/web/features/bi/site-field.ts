@@ -1,0 +1,14 @@
+import { biPages } from '@perennial/features/bi/messages';
+import { useQuery } from '@tanstack/react-query';
+import { useMessages } from '../../i18n/hooks.ts';
+import type { Field } from '../../parts/form/fields.ts';
+import { sitesQuery } from './queries.ts';
+
+export const useSiteField = (): Field => {
+  const s = useMessages(biPages);
+  const { data: sites = [] } = useQuery(sitesQuery);
+  const choices = sites
+    .filter(({ connected }) => connected)
+    .map(({ id, name }) => ({ value: id, label: name }));
+  return { kind: 'pick', name: 'site', label: s('trySite'), optional: true, choices };
+};

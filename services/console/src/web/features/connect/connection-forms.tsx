@@ -1,0 +1,157 @@
+/** The two ways to reach a site: through its agent, or directly. */
+import { Button, type ButtonProps, Code, Group, Stack, Text } from '@mantine/core';
+import type { ConnectTranslate } from '@perennial/messages/connect';
+import { useState } from 'react';
+import { api, postForm } from '../../api/client.ts';
+import { download } from '../../parts/download.ts';
+import { bind, type Json, setAt, valueAt } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
+import { assignments, commaList } from '../../parts/form/codecs.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Field } from '../../parts/form/fields.ts';
+import { freeId, useRegisterContext } from '../register/index.ts';
+import { type SiteProps, useConnectT, useSiteEditor } from './step.tsx';
+
+const configFile = 'agent.json';
+
+const databaseField = (c: ConnectTranslate, role: 'owner' | 'reader', optional: boolean): Field => ({
+  kind: 'secret',
+  name: role,
+  label: c(role),
+  hint: c(`${role}Hint`),
+  placeholder: `postgresql://${role}:…@10.0.0.5/erp`,
+  optional,
+});
+
+const variablesField = (c: ConnectTranslate, name: string): Field => ({
+  kind: 'script',
+  name,
+  label: c('variables'),
+  hint: c('variablesHint'),
+  codec: assignments('\n', /\n/),
+  optional: true,
+});
+
+const AgentFile = ({ config, onDone }: { config: Json; onDone: () => void }) => {
+  const [c, { s }] = [useConnectT(), useRegisterContext()];
+  const [isSaved, setSaved] = useState(false);
+  const save = (): void => {
+    download(configFile, JSON.stringify(config, null, 2), 'application/json');
+    setSaved(true);
+  };
+  return (
+    <Stack>
+      <Text size="sm" role="status">
+        {c('configOnce')}
+      </Text>
+      <Code block>{`perennial-site-agent ${configFile}`}</Code>
+      {config.databases ? (
+        <Text size="sm">{c('configMigration', { suffix: `?agent=${config.id}` })}</Text>
+      ) : null}
+      <Group justify="flex-end">
+        <Button variant={isSaved ? 'default' : 'filled'} onClick={save}>
+          {c('download')}
+        </Button>
+        <Button disabled={!isSaved} onClick={onDone}>
+          {s('field.done')}
+        </Button>
+      </Group>
+    </Stack>
+  );
+};
+
+export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
+  const [c, { s }] = [useConnectT(), useRegisterContext()];
+  const { fieldsNamed, save } = useSiteEditor(site);
+  const fields: Field[] = [
+    ...fieldsNamed(/^url$/),
+    { kind: 'line', name: 'folder', label: s('sites.folder'), placeholder: '/srv/erp', half: true },
+    databaseField(c, 'reader', true),
+    databaseField(c, 'owner', true),
+    variablesField(c, 'env'),
+    {
+      kind: 'line',
+      name: 'databases',
+      label: c('databases'),
+      hint: c('databasesHint'),
+      codec: commaList,
+      optional: true,
+    },
+  ];
+  const enrol = async ({ url, folder, databases, owner, reader, env }: Json): Promise<Json> => {
+    // The key is returned only once, so an invalid URL must be refused before it is made.
+    await save({ ...site, url });
+    const id = freeId(site.id, 'agent', (await api.get('/v1/agents')).items);
+    const { config } = await postForm('/v1/agents', { body: { id, site: site.id, folder, databases } });
+    await save({ ...site, url, target: { kind: 'agent', id }, checkAgent: id });
+    return { ...config, env, secrets: { DATABASE_URL: owner }, checks: { database: reader } };
+  };
+  return (
+    <DialogButton
+      {...button}
+      label={c('enrol')}
+      intro={<Text size="sm">{c('enrolHint')}</Text>}
+      form={bind(fields, { url: site.url })}
+      send={enrol}
+      answer={(config, close) => <AgentFile config={config} onDone={close} />}
+      changes={[]}
+    />
+  );
+};
+
+/** A new value gets a new name, because a secret that exists may serve other sites and plans. */
+const unusedName = (site: string, purpose: string, taken: readonly { name: string }[]): string => {
+  const ids = taken.map(({ name }) => ({ id: name.toLowerCase().replaceAll('_', '-') }));
+  return freeId(`${purpose} ${site}`, purpose, ids).toUpperCase().replaceAll('-', '_');
+};
+
+export const ConnectDirectly = ({ site, ...button }: SiteProps & ButtonProps) => {
+  const [c, { s }] = [useConnectT(), useRegisterContext()];
+  const { fieldsNamed, save } = useSiteEditor(site);
+  const target = site.target?.kind === 'agent' ? undefined : site.target;
+  const fields: Field[] = [
+    ...fieldsNamed(/^url$/),
+    databaseField(c, 'reader', site.readOnlyConnection !== undefined),
+    databaseField(c, 'owner', true),
+    { kind: 'heading', name: 'commands', label: c('commands'), hint: c('commandsHint') },
+    {
+      kind: 'pick',
+      name: 'target.kind',
+      label: s('sites.target'),
+      choices: choicesOf(['script', 'compose'], (kind) => s(`sites.target.${kind}`)),
+      optional: true,
+    },
+    ...fieldsNamed(/^target\.(project|folder|ssh\.(host|port|user|hostKey))$/),
+    {
+      kind: 'script',
+      name: 'sshKey',
+      label: s('sites.sshKey'),
+      optional: target?.ssh !== undefined,
+      when: (values) => Boolean(values['target.kind'] && values['target.ssh.host']),
+    },
+    { ...variablesField(c, 'target.env'), when: (values) => Boolean(values['target.kind']) },
+  ];
+  const connect = async ({ owner, reader, sshKey, ...edited }: Json): Promise<void> => {
+    const { items } = await api.get('/v1/secrets');
+    const secrets = [
+      { field: 'connection', name: unusedName(site.id, 'db', items), value: owner },
+      { field: 'readOnlyConnection', name: unusedName(site.id, 'read', items), value: reader },
+      { field: 'target.ssh.key', name: unusedName(site.id, 'ssh', items), value: sshKey && `${sshKey}\n` },
+    ].filter(({ value }) => value !== undefined);
+    const row = valueAt(edited, 'target.ssh.host') ? edited : setAt(edited, 'target.ssh', undefined);
+    // The site comes first: if it is refused, no unused secret is left behind.
+    await save(secrets.reduce((next, { field, name }) => setAt(next, field, `secret:${name}`), row));
+    for (const { name, value } of secrets) await postForm('/v1/secrets', { body: { name, value } });
+  };
+  return (
+    <DialogButton
+      {...button}
+      label={c('direct')}
+      submit={s('field.save')}
+      intro={<Text size="sm">{c('directHint')}</Text>}
+      form={bind(fields, { ...site, target, checkAgent: undefined })}
+      send={connect}
+      changes={[]}
+    />
+  );
+};

@@ -1,0 +1,117 @@
+/** The form of a product file. */
+import { yamlOf } from '@perennial/domain/input/yaml/edit';
+import type { ConnectTranslate } from '@perennial/messages/connect';
+import type { Translate } from '../../i18n/hooks.ts';
+import { type Json, listAt, setAt, valueAt } from '../../parts/form/bind.ts';
+import { databaseEngines } from '../../parts/form/choices.ts';
+import { commaList } from '../../parts/form/codecs.ts';
+import type { DocumentForm } from '../../parts/form/document-draft.ts';
+import type { Codec, Field, Values } from '../../parts/form/fields.ts';
+import { withIdsAt } from '../../parts/form/with-ids.ts';
+
+const optional = true;
+const half = true;
+
+const examples = {
+  stop: 'systemctl --user stop erp',
+  start: 'systemctl --user start erp',
+  install: 'ln -sfn "releases/$PERENNIAL_TO" current',
+  migrate: 'current/bin/migrate',
+};
+const steps = ['stop', 'start', 'install', 'migrate'] as const;
+
+const sitePath: Codec = {
+  read: (value) => String(value).replace(/^site:/, ''),
+  write: (text) => text.trim().replace(/^\//, 'site:/'),
+};
+
+/** `stop: script` is short for `stop: { run: script }`. */
+const toModel = (file: Json): Json =>
+  steps.reduce((model, step) => {
+    const run = valueAt(file, `commands.${step}`);
+    return typeof run === 'string' ? setAt(model, `commands.${step}`, { run }) : model;
+  }, file);
+
+const toFile = (model: Json): Json => {
+  const monitors = listAt(model, 'monitors').map((one) => ({
+    ...one,
+    probe: { how: 'http', ...Object(one.probe) },
+  }));
+  return withIdsAt({ ...model, monitors: model.monitors && monitors }, { monitors: 'page' });
+};
+
+export const newProduct = (c: ConnectTranslate, product = 'erp'): string =>
+  yamlOf({
+    product,
+    engine: 'postgresql',
+    monitors: [{ id: 'web', name: c('homePage'), probe: { how: 'http', url: 'site:/' } }],
+  });
+
+export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): DocumentForm => {
+  const hasNoCommands = (values: Values): boolean =>
+    Object.entries(values).every(([name, text]) => !name.startsWith('commands.') || text === '');
+  const isPage = (row: Values): boolean => (row['probe.how'] || 'http') === 'http';
+  const fields: Field[] = [
+    { kind: 'line', name: 'name', label: t('common.name'), optional, half },
+    { kind: 'pick', name: 'engine', label: c('engine'), choices: databaseEngines, optional, half },
+    { kind: 'line', name: 'product', label: c('productId'), hint: c('productIdHint'), when: () => isNew },
+    {
+      kind: 'line',
+      name: 'folders',
+      label: c('folders'),
+      placeholder: 'attachments',
+      codec: commaList,
+      optional,
+      half,
+    },
+    {
+      kind: 'line',
+      name: 'volatile.tables',
+      label: c('volatile'),
+      hint: c('volatileHint'),
+      codec: commaList,
+      optional,
+      half,
+    },
+    {
+      kind: 'rows',
+      name: 'monitors',
+      label: c('monitors'),
+      hint: c('monitorsHint'),
+      add: c('addMonitor'),
+      columns: [
+        // Read only to tell pages from the file's other monitors.
+        { kind: 'line', name: 'probe.how', label: '', when: () => false },
+        { kind: 'line', name: 'name', label: t('common.name') },
+        {
+          kind: 'line',
+          name: 'probe.url',
+          label: c('path'),
+          placeholder: '/login',
+          codec: sitePath,
+          when: isPage,
+        },
+        { kind: 'line', name: 'probe.expectText', label: c('expectText'), optional, when: isPage },
+      ],
+    },
+    { kind: 'heading', name: 'upgrade', label: c('upgradeCommands'), hint: c('upgradeCommandsHint') },
+    {
+      kind: 'script',
+      name: 'commands.version',
+      label: c('command.version'),
+      placeholder: 'cat current/VERSION',
+      optional: hasNoCommands,
+    },
+    ...steps.map(
+      (step): Field => ({
+        kind: 'script',
+        name: `commands.${step}.run`,
+        label: c(`command.${step}`),
+        placeholder: examples[step],
+        optional: step === 'migrate' || hasNoCommands,
+        half,
+      }),
+    ),
+  ];
+  return { fieldsOf: () => fields, toModel, toFile };
+};

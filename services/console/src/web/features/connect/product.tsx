@@ -1,0 +1,125 @@
+import { Group } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
+import { api, reasonHeader } from '../../api/client.ts';
+import { useMe } from '../../api/me.ts';
+import { Facts } from '../../parts/facts.tsx';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import { documentField, yamlFile } from '../../parts/form/document-editor.tsx';
+import type { Field, Form, Values } from '../../parts/form/fields.ts';
+import { Failed, Loading } from '../../parts/state.tsx';
+import { useRegisterContext } from '../register/index.ts';
+import { newProduct, productForm } from './product-form.ts';
+import { type SiteProps, Step, useConnectT, useSiteEditor } from './step.tsx';
+
+const formOf = (...fields: Field[]): Form<Values> => ({ fields, bodyOf: (values) => values });
+
+const apply = ({ document, reason }: Values, dryRun = false) =>
+  api.post('/v1/products', {
+    query: { dryRun: `${dryRun}` },
+    body: yamlFile(document),
+    headers: reasonHeader(reason),
+  });
+
+const EditProduct = ({ id }: { id: string }) => {
+  const [c, { t, s }] = [useConnectT(), useRegisterContext()];
+  const { data, error } = useQuery({
+    queryKey: ['products', id],
+    queryFn: ({ signal }) => api.get('/v1/products/{id}', { params: { id }, signal }),
+  });
+  if (!data) return error ? <Failed error={error} /> : null;
+  return (
+    <DialogButton
+      label={c('editProduct')}
+      submit={s('field.save')}
+      start="product"
+      send={(values) => apply(values)}
+      changes={[]}
+      form={formOf(documentField(c('productFile'), data.text, productForm(t, c, false)), {
+        kind: 'line',
+        name: 'reason',
+        label: t('common.reason'),
+      })}
+    />
+  );
+};
+
+export const ProductStep = ({ site }: SiteProps) => {
+  const [c, { t, s }, { can }] = [useConnectT(), useRegisterContext(), useMe()];
+  const { save } = useSiteEditor(site);
+  const { data, error } = useQuery({
+    queryKey: ['products'],
+    queryFn: ({ signal }) => api.get('/v1/products', { signal }),
+  });
+  if (!data) return error ? <Failed error={error} /> : <Loading />;
+  const { items } = data;
+  const { installed = [] } = site;
+  const used = items.find(({ sites }) => sites.includes(site.id));
+  const current = installed.find(({ product }) => product === used?.id) ?? installed[0];
+  const version: Field = {
+    kind: 'line',
+    name: 'version',
+    label: c('installedVersion'),
+    placeholder: '8.1',
+    initially: current?.version,
+    when: () => can('register.write'),
+  };
+  // A site takes its defaults from the first of its products that has a file.
+  const install = ({ product, version: typed }: Values) =>
+    save({
+      ...site,
+      installed: [{ product, version: typed?.trim() }, ...installed.filter((one) => one.product !== product)],
+    });
+  const define = async (values: Values): Promise<void> => {
+    const { id, change } = await apply(values, true);
+    if (change === 'updated') throw new Error(c('productTaken', { id }));
+    if (can('register.write')) await install({ ...values, product: id });
+    await apply(values);
+  };
+  const choices = items.map(({ id, name }) => ({ value: id, label: name }));
+  return (
+    <Step name="product" isDone={used !== undefined} hint={c('productHint')}>
+      <Facts
+        rows={[
+          [s('field.product'), used?.name ?? current?.product],
+          [t('common.version'), current?.version],
+        ]}
+      />
+      <Group gap="xs">
+        {can('register.write') && items.length > 0 ? (
+          <DialogButton
+            label={c('chooseProduct')}
+            submit={s('field.save')}
+            variant={used ? 'default' : 'filled'}
+            send={install}
+            changes={[]}
+            form={formOf(
+              {
+                kind: 'pick',
+                name: 'product',
+                label: s('field.product'),
+                choices,
+                initially: (used ?? items[0])?.id,
+              },
+              version,
+            )}
+          />
+        ) : null}
+        {can('product.write') && used ? <EditProduct id={used.id} /> : null}
+        {can('product.write') && !used ? (
+          <DialogButton
+            label={c('defineProduct')}
+            start="product"
+            submit={s('field.save')}
+            variant={items.length === 0 ? 'filled' : 'default'}
+            send={define}
+            changes={[]}
+            form={formOf(
+              documentField(c('productFile'), newProduct(c, current?.product), productForm(t, c, true)),
+              version,
+            )}
+          />
+        ) : null}
+      </Group>
+    </Step>
+  );
+};

@@ -1,0 +1,1 @@
+export { planField } from './plan-field.tsx';

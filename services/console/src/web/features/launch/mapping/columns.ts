@@ -1,0 +1,88 @@
+/** Converts a plan's column to a row of the mapping form, and back. What the form cannot show is kept. */
+import { isSameValue } from '@perennial/domain/input/yaml/edit';
+import type { ColumnPlan, Expression, Fix, Rule } from '@perennial/domain/migration/plan/rules';
+
+export const valueKinds = ['from', 'constant', 'codes', 'date', 'newId', 'idOf', 'other'] as const;
+
+export type ColumnRow = {
+  to: string;
+  how: (typeof valueKinds)[number];
+  from?: string;
+  constant?: string;
+  format?: string;
+  table?: string;
+  codes?: { old?: string; new?: string }[];
+  fixes?: Fix[];
+  /** The column as the plan has it. */
+  planned?: ColumnPlan;
+};
+
+/** The source columns that expressions, rules or splits read. */
+export const columnsRead = (value: unknown): string[] =>
+  typeof value === 'object' && value !== null
+    ? Object.entries(value).flatMap(([key, inner]) => {
+        if (key === 'map') return [];
+        return key === 'from' && typeof inner === 'string' ? inner : columnsRead(inner);
+      })
+    : [];
+
+const expressionOf = ({
+  how,
+  from,
+  constant = '',
+  format = '',
+  table = '',
+  codes = [],
+  planned,
+}: ColumnRow): Expression | undefined => {
+  const old = planned?.value;
+  if (how === 'other') return old;
+  if (how === 'constant') return { constant };
+  if (from === undefined) return undefined;
+  const of = { from };
+  switch (how) {
+    case 'from':
+      return of;
+    case 'newId':
+      return { newId: [of] };
+    case 'idOf':
+      return { idOf: { table, key: [of] } };
+    case 'date':
+      return { date: { ...(old && 'date' in old && old.date), of, format } };
+    case 'codes': {
+      const map = Object.fromEntries(codes.map((code) => [code.old ?? '', code.new ?? '']));
+      return { codes: { ...(old && 'codes' in old && old.codes), of, map } };
+    }
+  }
+};
+
+const fixesIn = (rules: readonly Rule[]): Fix[] => rules.flatMap((rule) => ('fix' in rule ? rule.fix : []));
+
+export const rowOf = (planned: ColumnPlan): ColumnRow => {
+  const { to, value, rules = [] } = planned;
+  const other: ColumnRow = { to, how: 'other', fixes: fixesIn(rules), planned };
+  const row: ColumnRow = {
+    ...other,
+    how: valueKinds.find((kind) => kind in value) ?? 'other',
+    from: columnsRead(value)[0],
+    ...('constant' in value && { constant: value.constant ?? '' }),
+    ...('date' in value && { format: value.date.format }),
+    ...('idOf' in value && { table: value.idOf.table }),
+    ...('codes' in value && {
+      codes: Object.entries(value.codes.map).map(([old, now]) => ({ old, new: now })),
+    }),
+  };
+  return isSameValue(expressionOf(row), value) ? row : other;
+};
+
+/** Returns undefined for a row without a value: its column is not written. */
+export const columnOf = (row: ColumnRow): ColumnPlan | undefined => {
+  const { to, fixes = [], planned } = row;
+  const value = expressionOf(row);
+  const kept = (planned?.rules ?? []).filter((rule) => !('fix' in rule) || fixes.includes(rule.fix));
+  const added = fixes
+    .filter((fix) => !fixesIn(kept).includes(fix))
+    .map((fix): Rule => ({ id: fix, action: 'fix', fix }));
+  const rules = [...added, ...kept];
+  return value && { ...planned, to, value, rules: rules.length > 0 ? rules : undefined };
+};

@@ -1,0 +1,177 @@
+/** Every table of the source, and what the plan does with it. */
+import { Badge, Button, Checkbox, Group, TextInput } from '@mantine/core';
+import type { DatabaseTable } from '@perennial/client/client';
+import { editYaml, readYaml } from '@perennial/domain/input/yaml/edit';
+import { planFormMessages } from '@perennial/messages/plan-form';
+import { useQuery } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
+import { postForm } from '../../../api/client.ts';
+import { useMessages, useT } from '../../../i18n/hooks.ts';
+import { Dialog } from '../../../parts/dialog.tsx';
+import { DialogButton } from '../../../parts/form/dialog-button.tsx';
+import { Rows, Section } from '../../../parts/report-table.tsx';
+import { Failed, Loading } from '../../../parts/state.tsx';
+import { TableForm } from './table-form.tsx';
+import {
+  columnsOf,
+  entriesOf,
+  exclusionOf,
+  type Pair,
+  unusedColumns,
+  type WrittenPlan,
+  withoutTable,
+} from './tables.ts';
+
+const pageSize = 20;
+const colors = { mapped: 'teal', open: 'orange', unmapped: 'orange', excluded: 'gray' };
+
+type Schemas = Record<'sources' | 'targets', DatabaseTable[]>;
+type Line = Pick<Pair, 'from' | 'entry'> & { status: keyof typeof colors; n: number };
+
+/** Tables that the run creates do not exist yet, so only the plan's check can describe them. */
+const fetchSchemas = async (
+  { source, target, createTarget }: WrittenPlan,
+  plan: string,
+): Promise<Schemas> => {
+  const [from, to] = await Promise.all([
+    postForm('/v1/migrations/introspect', { body: { source } }),
+    createTarget
+      ? postForm('/v1/migrations/check', { body: { plan } }).then((check) => check.target)
+      : postForm('/v1/migrations/introspect', { body: { target } }),
+  ]);
+  return { sources: [...from.tables, ...(from.views ?? [])], targets: to.tables };
+};
+
+const linesOf = (plan: WrittenPlan, { sources, targets }: Schemas): Line[] => {
+  const entries = Map.groupBy(entriesOf(plan), ({ from }) => from);
+  const byName = new Map(targets.map((table) => [table.name, table]));
+  return sources.flatMap((from): Line[] => {
+    const own = entries.get(from.name);
+    if (!own)
+      return from.view
+        ? []
+        : [{ from, status: exclusionOf(plan, 'tables', from.name) ? 'excluded' : 'unmapped', n: 0 }];
+    return own.map((entry) => {
+      const to = byName.get(entry.to);
+      if (!to) return { from, entry, status: 'unmapped', n: 0 };
+      const columns = columnsOf({ plan, entry, from, to });
+      const unused = unusedColumns({ plan, entry, from, to }, columns).length;
+      return { from, entry, status: unused > 0 ? 'open' : 'mapped', n: unused || columns.length };
+    });
+  });
+};
+
+export const TableList = ({ text, onChange }: { text: string; onChange: (text: string) => void }) => {
+  const [t, p] = [useT(), useMessages(planFormMessages)];
+  const plan = useMemo(() => readYaml(text) as WrittenPlan, [text]);
+  const { data, error, refetch } = useQuery({
+    queryKey: ['migration-schemas', plan.source, plan.target, plan.createTarget],
+    queryFn: () => fetchSchemas(plan, text),
+    refetchOnWindowFocus: false,
+    retry: false,
+  });
+  const [filter, setFilter] = useState('');
+  const [onlyOpen, setOnlyOpen] = useState(false);
+  const [limit, setLimit] = useState(pageSize);
+  const [edited, setEdited] = useState<Line>();
+  if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
+  const close = (): void => setEdited(undefined);
+  const save = (next: WrittenPlan): void => {
+    onChange(editYaml(text, plan, next));
+    close();
+  };
+  const lines = linesOf(plan, data)
+    .filter(({ status }) => !onlyOpen || status === 'open' || status === 'unmapped')
+    .filter(({ from, entry }) =>
+      `${from.name} ${entry?.to ?? ''}`.toLowerCase().includes(filter.trim().toLowerCase()),
+    );
+  const cellsOf = (line: Line) => {
+    const { from, entry, status, n } = line;
+    const table = from.name;
+    return [
+      table,
+      entry?.to ?? '–',
+      <Badge key="status" variant="light" color={colors[status]} miw="max-content">
+        {p(`status.${status}`, { n })}
+      </Badge>,
+      <Group key="actions" gap={4} wrap="nowrap">
+        <Button
+          size="compact-xs"
+          variant="default"
+          aria-label={p('mapTable', { table })}
+          onClick={() => setEdited(line)}
+        >
+          {p('map')}
+        </Button>
+        <DialogButton
+          size="compact-xs"
+          label={p('exclude')}
+          title={p('excludeTable', { table })}
+          aria-label={p('excludeTable', { table })}
+          submit={p('apply')}
+          form={{
+            fields: [
+              {
+                kind: 'line',
+                name: 'reason',
+                label: t('common.reason'),
+                hint: p('excludeHint'),
+                initially: exclusionOf(plan, 'tables', table),
+              },
+            ],
+            bodyOf: (values) => values,
+          }}
+          send={async ({ reason = '' }) => save(withoutTable(plan, from, reason.trim()))}
+          changes={['launch']}
+        />
+      </Group>,
+    ];
+  };
+  return (
+    <Section
+      title={p('mapping')}
+      actions={
+        <Group gap="sm">
+          <Checkbox
+            size="xs"
+            label={p('onlyOpen')}
+            checked={onlyOpen}
+            onChange={() => setOnlyOpen(!onlyOpen)}
+          />
+          <TextInput
+            size="xs"
+            type="search"
+            aria-label={t('migrationTable.filter')}
+            placeholder={t('migrationTable.filter')}
+            value={filter}
+            onChange={({ currentTarget }) => setFilter(currentTarget.value)}
+          />
+        </Group>
+      }
+    >
+      <Rows
+        headings={[p('sourceTable'), p('targetTable'), t('common.state'), t('common.actions')]}
+        none={p('noTables')}
+        rows={lines
+          .slice(0, limit)
+          .map((line, i) => ({ key: `${line.from.name} ${i}`, cells: cellsOf(line) }))}
+      />
+      {lines.length > limit ? (
+        <Button size="xs" variant="default" w="fit-content" onClick={() => setLimit(limit + pageSize)}>
+          {p('moreTables', { n: lines.length - limit })}
+        </Button>
+      ) : null}
+      <Dialog
+        opened={edited !== undefined}
+        onClose={close}
+        closeOnClickOutside={false}
+        size={920}
+        title={edited && p('mapTable', { table: edited.from.name })}
+      >
+        {edited ? (
+          <TableForm {...edited} plan={plan} targets={data.targets} onDone={save} onBack={close} />
+        ) : null}
+      </Dialog>
+    </Section>
+  );
+};

@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import { columnOf, rowOf } from './columns.ts';
+import { columnsOf, entriesOf, tableModel, unusedColumns, withMapping, withoutTable } from './tables.ts';
+
+const table = (name: string, ...columns: string[]) => ({
+  name,
+  primaryKey: [],
+  columns: columns.map((one) => ({ name: one, kind: 'text' })),
+});
+const [from, to] = [table('item', 'id', 'name', 'memo'), table('item', 'id', 'name', 'note')];
+const plain = { version: 2, plainTables: ['item', 'lot'] };
+const pairOf = (plan) => ({ plan, from, to, entry: entriesOf(plan).find((one) => one.from === 'item') });
+const edit = (plan, rows, more = {}) => {
+  const model = tableModel(pairOf(plan));
+  return withMapping(pairOf(plan), {
+    ...model,
+    ...more,
+    columns: model.columns.map((row) => ({ ...row, ...rows[row.to] })),
+  });
+};
+const of = { from: 'name' };
+
+test.each([
+  ['from', of],
+  ['constant', { constant: '' }],
+  ['codes', { codes: { of, map: { from: 'A', '': 'B' }, else: 'keep' } }],
+  ['date', { date: { of, format: 'YYYYMMDD', zone: 'UTC' } }],
+  ['newId', { newId: [of] }],
+  ['idOf', { idOf: { table: 'lot', key: [of] } }],
+  ['other', { constant: null }],
+  ['other', { newId: [of, of] }],
+  ['other', { date: { of: { concat: [of, of] }, format: 'YYYY' } }],
+])('a column shown as %s is written back unchanged: %j', (how, value) => {
+  const rules = [
+    { id: 'set', action: 'reject', unless: { null: of } },
+    { id: 'own', action: 'fix', fix: 'trim' },
+  ];
+  const column = { to: 'name', value, rules, lossy: 'rounded' };
+  expect(rowOf(column).how).toBe(how);
+  expect(columnOf(rowOf(column))).toEqual(column);
+});
+
+test('an untouched table keeps its shorthand, and no column is excluded without a reason', () => {
+  expect(edit(plain, {})).toEqual(plain);
+  expect(unusedColumns(pairOf(plain), columnsOf(pairOf(plain)))).toEqual(['memo']);
+});
+
+test('mapping an excluded column ends its exclusion, and writes out only that column', () => {
+  const excluded = edit(plain, {}, { unusedReason: 'unused' });
+  expect(excluded.exclude).toEqual([{ reason: 'unused', columns: ['item.memo'] }]);
+  expect(edit(excluded, { note: { from: 'memo' } }, { lossy: ['note'], lossyReason: 'shortened' })).toEqual({
+    version: 2,
+    plainTables: ['lot'],
+    irreversible: ['item.note'],
+    tables: [
+      {
+        name: 'item',
+        from: 'item',
+        to: 'item',
+        otherColumns: 'same-name',
+        columns: [{ to: 'note', value: { from: 'memo' }, lossy: 'shortened' }],
+      },
+    ],
+  });
+});
+
+test('a column that is cleared is no longer paired by its name', () => {
+  expect(columnsOf(pairOf(edit(plain, { name: { from: undefined } }))).map((one) => one.to)).toEqual(['id']);
+});
+
+test('an excluded table can be mapped again', () => {
+  const excluded = withoutTable({ ...plain, existingRows: ['item'] }, from, 'archived');
+  expect(excluded).toEqual({
+    version: 2,
+    plainTables: ['lot'],
+    exclude: [{ reason: 'archived', tables: ['item'] }],
+  });
+  expect(edit(excluded, {})).toMatchObject({
+    exclude: undefined,
+    tables: [{ columns: [{ to: 'id' }, { to: 'name' }] }],
+  });
+});

@@ -1,0 +1,192 @@
+/** Reads and changes the tables of a migration plan as it is written, with its shorthands. */
+import type { DatabaseTable } from '@perennial/client/client';
+import { isSameValue } from '@perennial/domain/input/yaml/edit';
+import { planName } from '@perennial/domain/migration/draft/plan-name';
+import { sameNameColumns } from '@perennial/domain/migration/plan/expand';
+import type { ColumnPlan, Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
+import { type ColumnRow, columnOf, columnsRead, rowOf } from './columns.ts';
+
+export type WrittenPlan = Omit<Plan, 'tables'> & { tables?: TablePlan[]; plainTables?: string[] };
+
+/** A source table with its entry in the plan, if it has one, and a target table. */
+export type Pair = {
+  plan: WrittenPlan;
+  entry?: TablePlan | undefined;
+  from: DatabaseTable;
+  to: DatabaseTable;
+};
+
+export type TableModel = {
+  columns?: ColumnRow[];
+  where?: string;
+  lossy?: string[];
+  lossyReason?: string;
+  unusedReason?: string;
+  keepRows?: boolean;
+  listed?: boolean;
+};
+
+const orNone = <T>(list: readonly T[] = []): T[] | undefined =>
+  list.length > 0 ? [...new Set(list)] : undefined;
+
+export const entriesOf = ({ tables = [], plainTables = [] }: WrittenPlan): TablePlan[] => [
+  ...tables,
+  ...plainTables.map(
+    (name): TablePlan => ({ name, from: name, to: name, columns: [], otherColumns: 'same-name' }),
+  ),
+];
+
+export const exclusionOf = (
+  { exclude }: WrittenPlan,
+  kind: 'tables' | 'columns',
+  name: string,
+): string | undefined => exclude?.find((one) => one[kind]?.includes(name))?.reason;
+
+const impliedColumns = ({ plan, entry, from, to }: Pair): ColumnPlan[] =>
+  entry?.to !== to.name || entry.otherColumns ? sameNameColumns(plan, from, to) : [];
+
+export const columnsOf = (pair: Pair): ColumnPlan[] => {
+  const written = pair.entry?.to === pair.to.name ? pair.entry.columns : [];
+  return [...written, ...impliedColumns(pair).filter(({ to }) => written.every((one) => one.to !== to))];
+};
+
+export const writtenColumns = ({ columns = [] }: TableModel): ColumnPlan[] =>
+  columns.flatMap((row) => columnOf(row) ?? []);
+
+/** The source columns that no entry reads and that are not excluded. */
+export const unusedColumns = ({ plan, entry, from }: Pair, columns: readonly ColumnPlan[]): string[] => {
+  const others = (plan.tables ?? []).filter((one) => one.from === from.name && one.name !== entry?.name);
+  const read = new Set(columnsRead([columns, entry?.splits, others.map((one) => [one.columns, one.splits])]));
+  return from.columns
+    .map(({ name }) => name)
+    .filter((name) => !read.has(name) && !exclusionOf(plan, 'columns', `${from.name}.${name}`));
+};
+
+export const tableModel = (pair: Pair): TableModel => {
+  const { plan, entry, to } = pair;
+  const columns = columnsOf(pair);
+  const open = to.columns.filter(
+    ({ name, generated }) => !generated && columns.every((one) => one.to !== name),
+  );
+  return {
+    columns: [...columns.map(rowOf), ...open.map(({ name }): ColumnRow => ({ to: name, how: 'from' }))],
+    where: entry?.where,
+    lossy: columns.filter(({ lossy }) => lossy).map((column) => column.to),
+    lossyReason: columns.find(({ lossy }) => lossy)?.lossy,
+    keepRows: plan.existingRows?.includes(to.name),
+    listed: entry?.back === 'listed',
+  };
+};
+
+const withoutExclusions = (
+  { exclude = [] }: WrittenPlan,
+  table: string,
+  columns: readonly string[],
+): NonNullable<Plan['exclude']> =>
+  exclude
+    .map((one) => ({
+      ...one,
+      tables: orNone(one.tables?.filter((name) => name !== table)),
+      columns: orNone(
+        one.columns?.filter((name) => !columns.some((column) => name === `${table}.${column}`)),
+      ),
+    }))
+    .filter(({ reason: _, ...lists }) => Object.values(lists).some(Boolean));
+
+const entryOf = (pair: Pair, model: TableModel, columns: readonly ColumnPlan[]): TablePlan => {
+  const { plan, entry, from, to } = pair;
+  const kept = entry?.to === to.name ? entry : undefined;
+  const implied = impliedColumns(pair);
+  // The shorthand would bring back a column that the user has removed.
+  const otherColumns = implied.every((one) => columns.some((column) => column.to === one.to))
+    ? kept?.otherColumns
+    : undefined;
+  const isImplied = (column: ColumnPlan): boolean =>
+    implied.some((one) => isSameValue(one, column)) && !kept?.columns.some((one) => one.to === column.to);
+  const ownBack = kept?.back === 'listed' ? undefined : kept?.back;
+  return {
+    ...kept,
+    name: entry?.name ?? planName(to.name, new Set(entriesOf(plan).map(({ name }) => name))),
+    from: from.name,
+    to: to.name,
+    where: model.where,
+    columns: columns.filter((column) => !(otherColumns && isImplied(column))),
+    otherColumns,
+    back: model.listed ? 'listed' : ownBack,
+  };
+};
+
+/** A draft that matched no table has a smoke check without one. */
+const withSmokeTable = (cutover: Plan['cutover'], table: string): Plan['cutover'] => {
+  const quoted = table
+    .split('.')
+    .map((part) => `"${part.replaceAll('"', '""')}"`)
+    .join('.');
+  const smoke = cutover?.smoke?.map((one) => ({
+    ...one,
+    sql: one.sql?.replace('FROM "" ', () => `FROM ${quoted} `),
+  }));
+  return cutover && { ...cutover, smoke };
+};
+
+export const withMapping = (pair: Pair, model: TableModel): WrittenPlan => {
+  const { plan, entry, from, to } = pair;
+  const { lossy = [], lossyReason, unusedReason, keepRows } = model;
+  const before = tableModel(pair);
+  const reasonOf = (column: ColumnPlan) =>
+    (lossyReason === before.lossyReason && column.lossy) || lossyReason;
+  const columns = writtenColumns(model).map((column) => ({
+    ...column,
+    lossy: lossy.includes(column.to) ? reasonOf(column) : undefined,
+  }));
+  const next = entryOf(pair, model, columns);
+  const { tables = [], existingRows = [], irreversible = [] } = plan;
+  const place = tables.findIndex(({ name }) => name === entry?.name);
+  const unused = unusedColumns(pair, columns).map((name) => `${from.name}.${name}`);
+  const inTarget = (names: readonly string[] = []): string[] => names.map((name) => `${to.name}.${name}`);
+  const exact = inTarget(before.lossy?.filter((name) => !lossy.includes(name)));
+  return {
+    ...plan,
+    ...(!isSameValue(next, entry) && {
+      plainTables: orNone(plan.plainTables?.filter((name) => name !== entry?.name)),
+      tables: place === -1 ? [...tables, next] : tables.with(place, next),
+    }),
+    exclude: orNone([
+      ...withoutExclusions(plan, from.name, columnsRead(columns)),
+      ...(unusedReason && unused.length > 0 ? [{ reason: unusedReason, columns: unused }] : []),
+    ]),
+    existingRows: orNone(
+      keepRows ? [...existingRows, to.name] : existingRows.filter((name) => name !== to.name),
+    ),
+    irreversible: orNone([...irreversible.filter((name) => !exact.includes(name)), ...inTarget(lossy)]),
+    cutover: withSmokeTable(plan.cutover, to.name),
+  };
+};
+
+export const withoutTable = (
+  plan: WrittenPlan,
+  { name, columns }: DatabaseTable,
+  reason: string,
+): WrittenPlan => {
+  const entries = entriesOf(plan);
+  const dropped = entries
+    .map(({ to }) => to)
+    .filter((to) => entries.every((one) => one.to !== to || one.from === name));
+  return {
+    ...plan,
+    plainTables: orNone(plan.plainTables?.filter((one) => one !== name)),
+    tables: orNone(plan.tables?.filter(({ from }) => from !== name)),
+    existingRows: orNone(plan.existingRows?.filter((table) => !dropped.includes(table))),
+    irreversible: orNone(
+      plan.irreversible?.filter((column) => !dropped.some((table) => column.startsWith(`${table}.`))),
+    ),
+    exclude: [
+      ...withoutExclusions(
+        plan,
+        name,
+        columns.map((column) => column.name),
+      ),
+      { reason, tables: [name] },
+    ],
+  };
+};

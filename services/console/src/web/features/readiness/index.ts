@@ -1,0 +1,1 @@
+export { Prerequisites, prerequisitesField, Readiness } from './readiness.tsx';

@@ -1,0 +1,42 @@
+import type { Release } from '@perennial/client/client';
+import { artefactLimits, releaseId } from '@perennial/domain/release/rules';
+import { deliveryMessages } from '@perennial/messages/delivery';
+import { useState } from 'react';
+import { api } from '../../api/client.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
+import { DialogButton } from '../../parts/form/dialog-button.tsx';
+import type { Field, Values } from '../../parts/form/fields.ts';
+
+/** Uploads a file that the release names, for delivery to its sites. An interrupted upload is resumed. */
+export const UploadArtefact = ({ release }: { release: Release }) => {
+  const [t, d] = [useT(), useMessages(deliveryMessages)];
+  const [file, onFile] = useState<File | null>(null);
+  const choices = release.artefacts.map(({ name, sha256 }) => ({ value: sha256, label: name }));
+  const fields: Field[] = [
+    { kind: 'pick', name: 'sha256', label: d('release.artefacts'), choices, initially: choices[0]?.value },
+    { kind: 'file', name: 'file', label: d('upload.choose'), accept: '', onFile },
+  ];
+  const send = async ({ sha256 = '' }: Values): Promise<void> => {
+    if (!file) throw new Error(t('common.chooseAFile'));
+    const params = { id: releaseId(release) };
+    const { items } = await api.get('/v1/releases/{id}/artefacts', { params });
+    let upload = items.find((one) => one.sha256 === sha256);
+    while (!upload?.complete) {
+      const offset: number = upload?.received ?? 0;
+      upload = await api.post('/v1/releases/{id}/artefacts', {
+        params,
+        query: { sha256, bytes: file.size, offset },
+        body: file.slice(offset, offset + artefactLimits.partBytes, 'application/octet-stream'),
+      });
+    }
+  };
+  return (
+    <DialogButton
+      label={d('release.uploadArtefact')}
+      form={{ fields, bodyOf: (values) => values }}
+      send={send}
+      answer={() => d('release.uploaded')}
+      changes={['releases']}
+    />
+  );
+};

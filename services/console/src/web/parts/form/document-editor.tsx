@@ -1,0 +1,124 @@
+/** Edits a file as a form, or as YAML. Both views work on the same text. */
+import { Alert, SegmentedControl, Stack, Textarea } from '@mantine/core';
+import type { FieldError } from '@perennial/client/client';
+import { documentEditorMessages } from '@perennial/messages/document-editor';
+import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useMessages, useT } from '../../i18n/hooks.ts';
+import { changeDraft, type DocumentForm, openDraft } from './document-draft.ts';
+import { FieldGrid, unplacedFaults } from './field-grid.tsx';
+import type { Field } from './fields.ts';
+
+const lineHeight = 20;
+const sourceStyle = {
+  fontFamily: 'var(--mantine-font-family-monospace), var(--font-text)',
+  fontSize: 12.5,
+  lineHeight: `${lineHeight}px`,
+};
+
+export type EditorHandle = { showLine: (line: number) => void };
+
+export type EditorProps = {
+  label: string;
+  value: string;
+  onChange: (text: string) => void;
+  faults?: readonly FieldError[];
+  /** Replaces the form while the text is empty. */
+  empty?: ReactNode;
+  ref?: Ref<EditorHandle>;
+};
+
+/** `children` are shown above the fields. */
+export const DocumentEditor = (props: EditorProps & { form: DocumentForm; children?: ReactNode }) => {
+  const { label, value, onChange, faults = [], empty, ref, form, children } = props;
+  const [t, s] = [useT(), useMessages(documentEditorMessages)];
+  const [view, setView] = useState('form');
+  const [draft, setDraft] = useState(() => openDraft(form, value));
+  // The text was typed, uploaded or drafted since the form last wrote it.
+  if (view === 'form' && draft.text !== value) setDraft(openDraft(form, value));
+  const source = useRef<HTMLTextAreaElement>(null);
+  useImperativeHandle(ref, () => ({
+    showLine: (line) => {
+      flushSync(() => setView('yaml'));
+      const lines = source.current?.value.split('\n') ?? [];
+      const start = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
+      source.current?.focus();
+      source.current?.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
+      source.current?.scrollTo({ top: (line - 6) * lineHeight, left: 0 });
+    },
+  }));
+  const shown = view === 'form' && 'values' in draft ? draft : undefined;
+  const fields = shown ? form.fieldsOf(shown.file) : [];
+  const elsewhere = unplacedFaults(fields, shown?.values ?? {}, faults);
+
+  const content = (): ReactNode => {
+    if (view === 'yaml')
+      return (
+        <Textarea
+          ref={source}
+          aria-label={s('source', { name: label })}
+          rows={26}
+          wrap="off"
+          spellCheck={false}
+          styles={{ input: sourceStyle }}
+          value={value}
+          onChange={({ currentTarget }) => onChange(currentTarget.value)}
+        />
+      );
+    if (!shown)
+      return (
+        <Alert color="orange" role="status">
+          {s('unreadable')}
+        </Alert>
+      );
+    if (empty && value.trim() === '') return empty;
+    const change = (name: string, text: string): void => {
+      const next = changeDraft(form, shown, { [name]: text });
+      setDraft(next);
+      onChange(next.text);
+    };
+    return (
+      <>
+        {children}
+        <FieldGrid fields={fields} values={shown.values} faults={faults} onChange={change} />
+      </>
+    );
+  };
+
+  return (
+    <Stack gap="sm">
+      <SegmentedControl
+        size="xs"
+        w="fit-content"
+        aria-label={s('view')}
+        value={view}
+        onChange={setView}
+        data={[
+          { value: 'form', label: s('form') },
+          { value: 'yaml', label: s('yaml') },
+        ]}
+      />
+      {content()}
+      {elsewhere.length === 0 ? null : (
+        <Alert color="red" role="alert">
+          {elsewhere.map(({ path, line, message }) => (
+            <div key={`${path} ${message}`}>
+              {shown ? message : line ? t('form.lineError', { line, what: message }) : `${path} ${message}`}
+            </div>
+          ))}
+        </Alert>
+      )}
+    </Stack>
+  );
+};
+
+/** A field named `document`, whose value is the YAML text. */
+export const documentField = (label: string, initially: string, form: DocumentForm): Field => ({
+  kind: 'document',
+  name: 'document',
+  label,
+  initially,
+  render: (input) => <DocumentEditor {...input} label={label} form={form} />,
+});
+
+export const yamlFile = (text = ''): Blob => new Blob([text], { type: 'application/yaml' });

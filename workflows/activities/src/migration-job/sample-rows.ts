@@ -1,0 +1,55 @@
+import { openSource } from '@perennial/connectors/database/open-source';
+import type { ReadSpec, SourcePort } from '@perennial/connectors/database/ports';
+import type { ResolveSecret } from '@perennial/connectors/database/resolve-connection';
+import { invalidField } from '@perennial/domain/errors';
+import type { Jobs } from '@perennial/domain/migration/job/rules';
+import type { Field } from '@perennial/domain/migration/row/rules';
+import { tableNamed } from '@perennial/domain/migration/schema-info/table-named';
+import { shorten } from '@perennial/domain/text/rules';
+import { msg } from '@perennial/messages/message';
+
+type Sample = Jobs['sample-rows'];
+
+const maxRows = 5;
+const maxLength = 200;
+const timeoutMs = 20_000;
+
+const textOf = (field: Field): string | null => {
+  if (field === null) return null;
+  const text =
+    typeof field === 'string'
+      ? field
+      : `\\x${Buffer.from(field.bytes.subarray(0, maxLength)).toString('hex')}`;
+  return shorten(text, maxLength);
+};
+
+const firstRows = async (source: SourcePort, spec: ReadSpec): Promise<Sample['answers']['rows']> => {
+  // With a key, the server reads only the rows that are needed.
+  const last = spec.key.length > 0 ? await source.upperBound(spec) : undefined;
+  const upTo = last && (await source.cut(spec, undefined, last, maxRows));
+  const rows: Sample['answers']['rows'] = [];
+  for await (const batch of source.read(spec, upTo ? { upTo } : {}, AbortSignal.timeout(timeoutMs))) {
+    for (let i = 0; i < batch.length && rows.length < maxRows; i += 1) rows.push(batch.row(i).map(textOf));
+    if (rows.length === maxRows) break;
+  }
+  return rows;
+};
+
+export const sampleRows = async (
+  asks: Sample['asks'],
+  resolve: ResolveSecret,
+): Promise<Sample['answers']> => {
+  const source = await openSource(asks.source, resolve);
+  try {
+    const table = tableNamed(
+      (await source.introspect([asks.table], ['sizes', 'objects'])).tables,
+      asks.table,
+    );
+    if (!table)
+      throw invalidField('/table', 'unknown', msg('migration.noSourceTable', { table: asks.table }));
+    const columns = table.columns.map(({ name }) => name);
+    return { columns, rows: await firstRows(source, { table: table.name, columns, key: table.primaryKey }) };
+  } finally {
+    await source.close();
+  }
+};
