@@ -1,0 +1,62 @@
+/** What the steps of the journey share. Each step starts and ends with the lead signed in. */
+import type { Role } from '@perennial/domain/scope/rules';
+import type { Locator, Page } from 'playwright-core';
+import { expect, vi } from 'vitest';
+import type { World } from './world.ts';
+
+/** For what a workflow does at a site. */
+export const longWait = { timeout: 180_000 };
+
+export const button = (root: Page | Locator, name: string): Locator =>
+  root.getByRole('button', { name, exact: true });
+
+export const openForm = async (page: Page, name: string): Promise<Locator> => {
+  await button(page, name).click();
+  return page.getByRole('dialog');
+};
+
+/** Picks options from a list, by the start of its label. */
+export const pick = async (root: Locator, label: string, ...options: string[]): Promise<void> => {
+  const list = root.getByRole('combobox', { name: new RegExp(`^${label}`) }).first();
+  for (const name of options) {
+    await list.fill(name);
+    await root.page().getByRole('option', { name }).first().click();
+  }
+  await list.blur();
+};
+
+/** Each person signs the approval whose number matches, once it waits for them. The lead then returns to the page. */
+export const sign = async (
+  { page, visits, call }: World,
+  approval: RegExp,
+  ...signers: Role[]
+): Promise<void> => {
+  const back = page.url();
+  for (const role of signers) {
+    await visits.become(role);
+    const { no } = await vi.waitFor(
+      async () => {
+        const { items } = await call('GET', '/v1/approvals?waitingFor=me');
+        return (
+          items.find((one: { no: string }) => approval.test(one.no)) ??
+          expect.fail(`${approval} does not wait for ${role}`)
+        );
+      },
+      { ...longWait, interval: 1_000 },
+    );
+    await visits.open(`/approvals/${no}`);
+    const sheet = await openForm(page, '下一步：确认签署内容');
+    await sheet.getByRole('textbox', { name: '密码' }).fill(visits.personOf(role).password);
+    await sheet.getByRole('textbox', { name: '动态验证码' }).fill(await visits.nextCodeOf(role));
+    await button(sheet, '签署').click();
+    await page.getByText(/^您已签署/).waitFor();
+  }
+  await visits.become('lead');
+  await page.goto(back);
+};
+
+export const haveChecksSigned = async (world: World): Promise<void> => {
+  await button(world.page, '请客户签署').click();
+  await world.page.getByText('检查清单等待客户签署').first().waitFor();
+  await sign(world, /^CS-/, 'customer-owner');
+};
