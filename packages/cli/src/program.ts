@@ -15,6 +15,7 @@ import { addChangeNotices } from './commands/change-notice/index.ts';
 import { addContracts } from './commands/contract/index.ts';
 import { addCredits } from './commands/credit/index.ts';
 import { addDeliveries } from './commands/delivery/index.ts';
+import { addAccount } from './commands/identity/account.ts';
 import { addLogin } from './commands/identity/login.ts';
 import { addAccess } from './commands/identity/matrix.ts';
 import { addKeys } from './commands/key/index.ts';
@@ -65,6 +66,7 @@ const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   addChangeNotices,
   ...services,
   addLogin,
+  addAccount,
   addPeople,
   addAccess,
   addKeys,

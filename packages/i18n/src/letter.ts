@@ -1,4 +1,4 @@
-/** Account emails: one-time links, and notifications of passkey changes. */
+/** Account emails: one-time links and codes, and notifications of passkey changes. */
 
 import { mailMessages } from '@perennial/messages/mail';
 import type { Locale } from '@perennial/messages/translate';
@@ -23,9 +23,12 @@ export type AccountFacts = {
   timeZone: string;
 };
 
-export const letterText = (locale: Locale, letter: LinkFacts | AccountFacts): NoticeText => {
+type CodeFacts = { kind: 'signInCode'; name: string; code: string; minutes: number };
+
+export const letterText = (locale: Locale, letter: LinkFacts | AccountFacts | CodeFacts): NoticeText => {
   const t = mailMessages(locale);
   const subject = t(`${letter.kind}.subject`);
+  if (letter.kind === 'signInCode') return { subject, text: t('signInCode.text', letter) };
   if ('url' in letter) {
     const { kind, name, url, expiresAt, timeZone } = letter;
     return { subject, text: t(`${kind}.text`, { name, url, until: formatInstant(expiresAt, timeZone) }) };

@@ -77,3 +77,7 @@ export const forbiddenBy = (wanted: Role, grants: readonly RoleGrant[], now: num
   exclusiveRoles.includes(wanted)
     ? grants.find((g) => isPending(g, now) && g.role !== wanted && exclusiveRoles.includes(g.role))?.role
     : undefined;
+
+/** Whether these roles neither sign, administer nor audit. */
+export const isUnprivileged = (held: readonly Role[]): boolean =>
+  held.length > 0 && held.every((role) => role === 'agent' || role === 'customer');

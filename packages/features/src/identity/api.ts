@@ -7,8 +7,10 @@ import { oidcExchangeRoute } from './api/routes/oidc-exchange.ts';
 import { passkeyRegisterRoutes } from './api/routes/passkey-register.ts';
 import { passkeySignInRoutes } from './api/routes/passkey-sign-in.ts';
 import { passkeyRoutes } from './api/routes/passkeys.ts';
+import { passwordRoute } from './api/routes/password.ts';
 import { preferredChannelRoutes } from './api/routes/preferred-channel.ts';
 import { identityProviderRoutes } from './api/routes/providers.ts';
+import { sentCodeRoutes } from './api/routes/sent-code.ts';
 import { sessionRoutes } from './api/routes/sessions.ts';
 import { signInRoute } from './api/routes/sign-in.ts';
 import { signOutRoute } from './api/routes/sign-out.ts';
@@ -18,6 +20,8 @@ export const signInRoutes: AuthRoutes[] = [
   acceptLinkRoute,
   signInRoute,
   twoFactorRoutes,
+  sentCodeRoutes,
+  passwordRoute,
   signOutRoute,
   oidcRoutes,
   oidcExchangeRoute,

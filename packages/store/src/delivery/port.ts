@@ -16,6 +16,7 @@ export type Letter =
       expiresAt: number;
       timeZone: string;
     }
+  | { kind: 'signInCode'; name: string; code: string; minutes: number }
   | { kind: 'passkeyAdded' | 'passkeyRemoved'; name: string; passkey: string; at: number; timeZone: string };
 
 export type DeliveryState = 'queued' | 'sent' | 'parked';
@@ -31,6 +32,7 @@ export type Delivery = Traced & {
     | EventKind
     | Letter['kind']
     | 'account-change'
+    | 'passwordChanged'
     | 'digest'
     | 'change-notice'
     | 'quarterly-report'

@@ -10,7 +10,15 @@ import { note } from './note.ts';
 import type { Login, LoginRepository } from './port.ts';
 import type { LoginRow } from './rows.ts';
 
-const viewOf = ({ _id, failures: _f, totpStep: _t, rev: _r, ...login }: LoginRow): Login => ({
+const viewOf = ({
+  _id,
+  failures: _f,
+  totpStep: _t,
+  usesCodes: _u,
+  codesSentAt: _c,
+  rev: _r,
+  ...login
+}: LoginRow): Login => ({
   account: _id,
   ...login,
 });
@@ -26,7 +34,7 @@ type Edit = {
   cause: Cause;
   action: string;
   set?: Partial<LoginRow>;
-  unset?: ('lockedUntil' | 'signingSuspended')[];
+  unset?: ('lockedUntil' | 'signingSuspended' | 'usesCodes')[];
   reason?: string;
 };
 
@@ -157,6 +165,7 @@ export const loginRepository = ({ rows, transact, now }: StoreContext): LoginRep
       await ofTenant(cause, account, () => ({
         cause,
         action: `login.${what}`,
+        unset: what === 'totpForgotten' ? ['usesCodes'] : [],
         ...(reason === undefined ? {} : { reason }),
       }));
     },

@@ -11,6 +11,7 @@ import { loginRepository } from './logins.ts';
 import { passkeyRepository } from './passkeys.ts';
 import type { IdentityStore } from './port.ts';
 import { providerRepository } from './providers.ts';
+import { sentCodeRepository } from './sent-codes.ts';
 import { sessionRepository } from './sessions.ts';
 import { trainingRepository } from './training.ts';
 
@@ -18,6 +19,7 @@ export const identityStore = (context: StoreContext): IdentityStore => ({
   vendors: guarded(vendorRepository(context)),
   logins: guarded(loginRepository(context)),
   sessions: guarded(sessionRepository(context)),
+  sentCodes: guarded(sentCodeRepository(context)),
   grants: guarded(grantRepository(context)),
   activation: guarded(activationRepository(context)),
   accountChanges: accountChangesOf(context),

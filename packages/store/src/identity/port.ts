@@ -25,7 +25,12 @@ export type Login = {
   signingSuspended?: { since: number; by: string; reason: string };
 };
 
-export type SecretChange = 'passwordChosen' | 'totpEnrolled' | 'totpForgotten' | 'passwordRevoked';
+export type SecretChange =
+  | 'passwordChosen'
+  | 'passwordChanged'
+  | 'totpEnrolled'
+  | 'totpForgotten'
+  | 'passwordRevoked';
 
 export type SignInFailure = 'wrong-password' | 'wrong-totp' | 'replayed-totp' | PasskeyFault;
 
@@ -41,7 +46,7 @@ export interface LoginRepository {
   ofPerson(tenant: string, person: string): Promise<Login[]>;
   list(scope: Scope): Promise<Login[]>;
   /** Counts towards the lock, which the `maxFailures`th sets; each is an event, the lock one of its own. */
-  failed(account: string, why: SignInFailure, requestId: string): Promise<Login | undefined>;
+  failed(account: string, why: SignInFailure | 'wrong-code', requestId: string): Promise<Login | undefined>;
   /** Signed in or signed with every factor: the count starts anew. */
   succeeded(account: string): Promise<void>;
   /** Ends a lockout early and clears the count of failures. */
@@ -64,6 +69,12 @@ export type KnownSession = {
   /** In force now, the one the person acts in first. */
   roles: readonly Role[];
   isFeeHidden?: true;
+  /** Opened with a sent code. */
+  byCode?: true;
+  /** The vendor accepts a sent code as this person's second factor. */
+  isCodeEnough?: true;
+  /** Only the password was given, and the account's second factor has so far been a sent code. */
+  needsCode?: true;
   enrolled: boolean;
   createdAt: number;
   seenAt: number;
@@ -85,8 +96,18 @@ export interface SessionRepository {
   revoke(cause: Cause, person: string, id: string, reason: string): Promise<boolean>;
   /** By its own token: signing out. */
   end(token: string, requestId: string): Promise<void>;
-  /** Every session of an account; answers how many. */
-  revokeAll(cause: Cause, account: string, reason: string): Promise<number>;
+  /** Ends every session of an account but `exceptId`, and returns their number. */
+  revokeAll(cause: Cause, account: string, reason: string, exceptId?: string): Promise<number>;
+}
+
+/** Second-factor codes that are sent to the user. Each belongs to the session whose token requested it. */
+export interface SentCodeRepository {
+  /** Replaces the session's earlier code. @throws DomainError `limit.rate` */
+  send(cause: Cause, token: string, to: PasskeyMail & { wecom?: string | undefined }): Promise<void>;
+  /** True once, for the right code within its lifetime. */
+  claim(cause: Cause, token: string, code: string): Promise<boolean>;
+  /** Marks a new session as opened with a claimed code. */
+  accept(cause: Cause, token: string): Promise<void>;
 }
 
 export type NewGrant = Omit<RoleGrant, 'id' | 'grantedBy' | 'revokedAt'>;
@@ -265,6 +286,7 @@ export type IdentityStore = {
   ceremonies: CeremonyRepository;
   logins: LoginRepository;
   sessions: SessionRepository;
+  sentCodes: SentCodeRepository;
   grants: GrantRepository;
   activation: ActivationRepository;
   /** The newest 200 changes that the vendor made to the accounts of customers' people, newest first. */

@@ -15,6 +15,10 @@ export type LoginRow = {
   lockedUntil?: number;
   /** The newest 30-second step whose TOTP code was used; nothing up to it is taken again. */
   totpStep?: number;
+  /** It has signed in with a sent code, so the password alone can no longer enrol an authenticator. */
+  usesCodes?: true;
+  /** When its latest codes were sent, oldest first. */
+  codesSentAt?: number[];
   /** Set by a reset of TOTP until a security administrator has confirmed the person. */
   signingSuspended?: { since: number; by: string; reason: string };
   rev: number;
@@ -29,6 +33,10 @@ export type SessionRow = {
   account: string;
   /** Whether the account had a second factor when it was opened. */
   enrolled: boolean;
+  /** The code that this sign-in waits for. The hash includes the token, so a copy of the store does not reveal it. */
+  pendingCode?: { hash: string; expiresAt: number };
+  /** Opened with a sent code. */
+  byCode?: true;
   createdAt: number;
   seenAt: number;
   /** The vendor's idle timeout. Absent from sessions of earlier releases. */

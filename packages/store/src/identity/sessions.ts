@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { rolesAt } from '@perennial/domain/people/roles';
+import { isUnprivileged, rolesAt } from '@perennial/domain/people/roles';
 import { idleMs, sessionMs } from '@perennial/domain/people/sign-in';
 import type { Cause } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -14,7 +14,14 @@ const seenEveryMs = 10_000;
 const keptMs = 30 * 86_400_000;
 
 const viewOf = (row: SessionRow): Omit<KnownSession, 'roles'> => {
-  const { _id: _hash, expiresAt, forgetAt: _f, idleMs: timeoutMs = idleMs, ...session } = row;
+  const {
+    _id: _hash,
+    expiresAt,
+    forgetAt: _f,
+    pendingCode: _c,
+    idleMs: timeoutMs = idleMs,
+    ...session
+  } = row;
   return { ...session, endsAt: Math.min(row.seenAt + timeoutMs, expiresAt) };
 };
 
@@ -81,8 +88,13 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
         training.map((t) => t.record),
         at,
       );
+      // Checked at every request, so that a sent code stops being enough as soon as the person gains a role.
+      const isCodeEnough =
+        !row.enrolled && isUnprivileged(roles) && (await readSettings(rows, tenant)).signInCodes;
       return {
         ...viewOf(row),
+        ...(isCodeEnough && { isCodeEnough, enrolled: row.byCode === true }),
+        ...(login.usesCodes && !row.enrolled && !row.byCode && { needsCode: true }),
         ...(login.customer === undefined ? {} : { customer: login.customer }),
         ...((await isFeeHidden(rows, tenant, roles)) && { isFeeHidden: true }),
         roles,
@@ -103,9 +115,10 @@ export const sessionRepository = ({ rows, transact, now }: StoreContext): Sessio
       const actor = { id: row.person, kind: 'person' } as const;
       await revokeRow({ tenant: row.tenant, actor, requestId }, row._id, 'signed out');
     },
-    async revokeAll(cause, account, reason) {
+    async revokeAll(cause, account, reason, exceptId) {
       const found = await rows.sessions.find({ tenant: cause.tenant, account }).toArray();
-      const done = await Promise.all(found.filter(isLive).map((row) => revokeRow(cause, row._id, reason)));
+      const ending = found.filter((row) => isLive(row) && row.id !== exceptId);
+      const done = await Promise.all(ending.map((row) => revokeRow(cause, row._id, reason)));
       return done.filter(Boolean).length;
     },
   };

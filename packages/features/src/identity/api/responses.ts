@@ -15,6 +15,7 @@ export const sessionSchema = model('Session', {
   createdAt: instant,
   seenAt: instant,
   endsAt: instant,
+  current: z.boolean().describe('Whether this request was made with it'),
 });
 
 export const passkeySchema = model('Passkey', {

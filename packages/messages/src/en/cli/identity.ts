@@ -35,4 +35,12 @@ export const identity = {
   'identity.secretEmpty': 'The value is empty. Nothing was saved.',
   'identity.inputEnded': 'The input ended before a value was given for: {question}',
   'identity.handedOver': 'Reassigned to {to}: {count}. Remaining: {remaining}.',
+  'identity.needsTerminal': 'This command prompts for a secret. Run it in a terminal.',
+  'identity.sentCode': 'The code that was sent to you',
+  'identity.newPassword': 'New password',
+  'identity.repeatPassword': 'Repeat the new password',
+  'identity.passwordsDiffer': 'The new passwords differ.',
+  'identity.passwordChanged': 'Password changed. Your other sessions have ended.',
+  'identity.thisSession': 'This session',
+  'identity.sessionEnded': 'Session {id} has ended.',
 } as const;

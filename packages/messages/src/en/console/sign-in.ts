@@ -152,4 +152,11 @@ export const signIn = {
   'error.state.alreadyApproved': 'The approval has already been granted.',
   'error.breakGlass.notAllowed': 'The policy does not allow emergency approval.',
   'error.review.none': 'There is nothing to review.',
+  'sendCodeIntro': 'To confirm that it is you, we will send you a six-digit code.',
+  'sendCode.email': 'Email me a code',
+  'sendCode.wecom': 'Send a code to WeCom',
+  'codeSent.email': 'Sent to your account’s email address. It is valid for 5 minutes.',
+  'codeSent.wecom': 'Sent to your WeCom. It is valid for 5 minutes.',
+  'resendCode': 'Send a new code',
+  'error.codeTooSoon': 'You can request one code a minute, and five an hour. Try again later.',
 } as const;

@@ -34,4 +34,10 @@ export const account = {
   'account.notSignedIn': 'You are not signed in.',
   'account.alreadyEnrolled': 'A second factor is already set up. An administrator can reset it.',
   'account.signInExpired': 'Sign-in expired. Enter your email and password again.',
+  'account.codeTooSoon':
+    'Too many codes were requested. Try again in {minutes, plural, one {# minute} other {# minutes}}.',
+  'account.codeUnavailable': 'This account cannot use a code sent that way. Use an authenticator app.',
+  'account.codeFirst': 'Verify a sent code before you set up an authenticator app.',
+  'account.wrongSentCode': 'The code is wrong or has expired. Check it, or request a new one.',
+  'account.samePassword': 'The new password must differ from the current one.',
 } as const;

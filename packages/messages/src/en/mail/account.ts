@@ -17,4 +17,10 @@ export const account = {
   'passkeyRemoved.subject': 'A passkey was removed from your Perennial account',
   'passkeyRemoved.text':
     'Hello {name},\n\nThe passkey “{passkey}” was removed from your account at {at} and can no longer be used.\n\nIf this was not you, contact your security administrator immediately.',
+  'signInCode.subject': 'Your Perennial sign-in code',
+  'signInCode.text':
+    'Hello {name},\n\nYour sign-in code is {code}. It works once, within {minutes} minutes. Do not share it.\n\nIf you are not signing in now, somebody knows your password. Change it at once.',
+  'passwordChanged.subject': 'Your Perennial password was changed',
+  'passwordChanged.text':
+    'Hello {name},\n\nYour password was changed, and your other sessions were ended.\n\nIf this was not you, contact an administrator at once.',
 } as const;

@@ -37,4 +37,12 @@ export const identity = {
   'identity.secretEmpty': '机密内容为空，未保存。',
   'identity.inputEnded': '输入已结束，未读取到：{question}',
   'identity.handedOver': '已移交给 {to} {count} 项，剩余 {remaining} 项。',
+  'identity.needsTerminal': '此命令需要交互输入，请在终端中运行。',
+  'identity.sentCode': '收到的验证码',
+  'identity.newPassword': '新密码',
+  'identity.repeatPassword': '再次输入新密码',
+  'identity.passwordsDiffer': '两次输入的新密码不一致。',
+  'identity.passwordChanged': '密码已修改，其他会话已结束。',
+  'identity.thisSession': '当前会话',
+  'identity.sessionEnded': '会话 {id} 已结束。',
 } satisfies Translation<typeof en>;

@@ -144,4 +144,11 @@ export const signIn = {
   'error.state.alreadyApproved': '审批已通过。',
   'error.breakGlass.notAllowed': '此审批策略不允许紧急批准。',
   'error.review.none': '没有需要复核的内容。',
+  'sendCodeIntro': '为确认是您本人，我们将向您发送六位验证码。',
+  'sendCode.email': '发送验证码到邮箱',
+  'sendCode.wecom': '发送验证码到企业微信',
+  'codeSent.email': '已发送至您的账号邮箱，5 分钟内有效',
+  'codeSent.wecom': '已发送至您的企业微信，5 分钟内有效',
+  'resendCode': '重新发送',
+  'error.codeTooSoon': '验证码每分钟可发送一次，每小时最多五次，请稍后重试。',
 } satisfies Translation<typeof en>;

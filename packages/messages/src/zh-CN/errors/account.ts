@@ -35,4 +35,9 @@ export const account = {
   'account.notSignedIn': '您尚未登录。',
   'account.alreadyEnrolled': '已设置双因素认证，如需更换请联系管理员重置。',
   'account.signInExpired': '登录已过期，请重新输入邮箱和密码。',
+  'account.codeTooSoon': '验证码发送过于频繁，请 {minutes} 分钟后重试。',
+  'account.codeUnavailable': '该账号不能通过此方式接收验证码，请使用身份验证器应用。',
+  'account.codeFirst': '请先通过邮件或企业微信验证码验证身份，再绑定身份验证器。',
+  'account.wrongSentCode': '验证码不正确或已过期，请核对或重新获取。',
+  'account.samePassword': '新密码不能与当前密码相同。',
 } satisfies Translation<typeof en>;

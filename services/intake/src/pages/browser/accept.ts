@@ -1,9 +1,9 @@
 /** Behind a mailed link: the password, and for a new account its second factor. */
 import { el } from './dom.ts';
-import { enrolTotp, offerPasskey } from './enrol.ts';
 import { form } from './form.ts';
 import { ask } from './http.ts';
 import { consoleLink, goTo, show, t } from './page.ts';
+import { chooseSecondFactor } from './sent-code.ts';
 import { startWith } from './start.ts';
 
 /** The secret is taken out of the address, so that neither history nor a screenshot keeps it. */
@@ -21,7 +21,7 @@ const choose = async (password: string): Promise<void> => {
   const opened = await ask<{ token?: string }>('POST', '/auth/sign-in/email', { email, password });
   // A second factor stands already: what is left is to sign in.
   if (opened.token === undefined) return finished('passwordSet');
-  await enrolTotp(password, () => offerPasskey((added) => finished(added ? 'passkeyAdded' : 'doneText')));
+  await chooseSecondFactor(password, (added) => finished(added ? 'passkeyAdded' : 'doneText'));
 };
 
 const refused = (word: 'tooShort' | 'passwordsDiffer'): HTMLElement =>

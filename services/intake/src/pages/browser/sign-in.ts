@@ -4,6 +4,7 @@ import { enrolTotp, offerPasskey } from './enrol.ts';
 import { action, codeField, form, passwordField } from './form.ts';
 import { ask, Problem } from './http.ts';
 import { consoleLink, goTo, show, t } from './page.ts';
+import { chooseSecondFactor, methods } from './sent-code.ts';
 import { askPasskey, hasPasskeys, type RequestOptions } from './webauthn.ts';
 
 const next = new URL(location.href).searchParams.get('next');
@@ -36,14 +37,29 @@ const listOf = ({ items }: Waiting): HTMLElement =>
         ),
       );
 
+/** For somebody who signed in with a sent code. */
+const enrolForm = (): void =>
+  show(() => ({
+    title: t('enrol'),
+    body: [
+      form({
+        fields: [passwordField()],
+        button: t('next'),
+        submit: ({ password = '' }) => enrolTotp(password, () => void home()),
+      }),
+    ],
+  }));
+
 const home = async (): Promise<void> => {
   if (next !== null) return goTo(next);
-  const found = await waiting();
+  const [found, { channels }] = await Promise.all([waiting(), methods()]);
   show(() => ({
     title: t('signedIn'),
     body: [
       ...(found ? [consoleLink(), el('h2', {}, t('waiting')), listOf(found)] : [el('p', {}, t('noRole'))]),
-      action(t('passkey'), async () => offerPasskey(() => void home()), 'plain'),
+      channels.length > 0
+        ? action(t('enrol'), async () => enrolForm(), 'plain')
+        : action(t('passkey'), async () => offerPasskey(() => void home()), 'plain'),
       action(t('signOut'), signOut, 'plain'),
     ],
   }));
@@ -83,7 +99,7 @@ const signInForm = (): void =>
         submit: async ({ email, password = '' }) => {
           const opened = await ask<{ token?: string }>('POST', '/auth/sign-in/email', { email, password });
           if (opened.token === undefined) return codeForm();
-          await enrolTotp(password, () => offerPasskey(() => void home()));
+          await chooseSecondFactor(password, () => void home());
         },
       }),
       ...(hasPasskeys()

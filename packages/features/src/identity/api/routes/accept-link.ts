@@ -8,12 +8,14 @@ import type { Cause } from '@perennial/store/identity/port';
 import { z } from 'zod';
 import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
 
+export const newPassword = z
+  .string()
+  .min(12, rule('input.minLength', { min: 12 }))
+  .max(128);
+
 const body = z.strictObject({
   token: z.string().min(20).max(200),
-  password: z
-    .string()
-    .min(12, rule('input.minLength', { min: 12 }))
-    .max(128),
+  password: newPassword,
 });
 
 const over = (): DomainError => new DomainError('auth.expired', msg('account.linkExpired'));

@@ -35,6 +35,11 @@ export const askingSession = async (
   return { session, token: credential.text };
 };
 
+/** Otherwise the password alone could replace a sent code with a new authenticator. */
+export const requireCodeFirst = ({ needsCode }: KnownSession): void => {
+  if (needsCode) throw new DomainError('auth.forbidden', msg('account.codeFirst'));
+};
+
 /** better-auth checks the cookie's signature afterwards; it alone is shown, so that both speak of the same account. */
 const pendingSignIn = async (c: Context<AppEnv>, { identity }: AuthDeps): Promise<Asker | undefined> => {
   for (const name of cookieNames) {
@@ -51,6 +56,8 @@ export const secondFactorAsker = async (c: Context<AppEnv>, deps: AuthDeps): Pro
   const pending = await pendingSignIn(c, deps);
   if (pending) return pending;
   const { session, token } = await askingSession(c, deps);
-  if (session.enrolled) throw new DomainError('identity.conflict', msg('account.alreadyVerified'));
+  requireCodeFirst(session);
+  if (session.enrolled && !session.byCode)
+    throw new DomainError('identity.conflict', msg('account.alreadyVerified'));
   return { account: session.account, shown: 'as-asked', enrolling: token };
 };

@@ -10,13 +10,17 @@ import type { AuthDeps } from './auth-routes.ts';
 
 export type Owner = { session: KnownSession; cause: Cause };
 
+export const ownerOf = (c: Context<AppEnv>, session: KnownSession): Owner => {
+  const { tenant, person, customer } = session;
+  const kind = customer === undefined ? 'person' : 'customer';
+  return { session, cause: { tenant, actor: { id: person, kind }, requestId: c.get('requestId') } };
+};
+
 /** @throws DomainError `auth.*` */
 export const passkeyOwner = async (c: Context<AppEnv>, deps: AuthDeps): Promise<Owner> => {
   const { session } = await askingSession(c, deps);
   if (!session.enrolled) throw new DomainError('auth.forbidden', msg('auth.secondFactorRequired'));
-  const { tenant, person, customer } = session;
-  const kind = customer === undefined ? 'person' : 'customer';
-  return { session, cause: { tenant, actor: { id: person, kind }, requestId: c.get('requestId') } };
+  return ownerOf(c, session);
 };
 
 /** The register says how to speak to the person; the address is the login's own, which the register does not change. */

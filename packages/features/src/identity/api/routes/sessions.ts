@@ -3,6 +3,7 @@
 import { DomainError, notFound } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
+import { credentialOf } from '@perennial/service-kit/credential';
 import { needReason } from '@perennial/service-kit/reason';
 import { list } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';
@@ -36,7 +37,8 @@ export const sessionRoutes: Routes = (app, { store }) => {
     handle: async (c) => {
       const { scope } = c.var;
       const found = await store.identity.sessions.list(scope, requirePerson(scope));
-      return c.json({ items: found.map(view) });
+      const own = await store.identity.sessions.find(credentialOf(c)?.text ?? '', true);
+      return c.json({ items: found.map((one) => ({ ...view(one), current: one.id === own?.id })) });
     },
   });
   route(app, {

@@ -1,10 +1,8 @@
 /** The second factor: enrolling an authenticator app, and its codes at sign-in. */
 
 import { DomainError } from '@perennial/domain/errors';
-import { rule } from '@perennial/domain/input/rule';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
-import type { Login } from '@perennial/store/identity/port';
 import { z } from 'zod';
 import { totpFault } from '../check-totp.ts';
 import { answerWith, forward, openedToken } from '../forward.ts';
@@ -12,29 +10,12 @@ import { qrOf } from '../qr.ts';
 import { refuseLocked } from '../refuse-locked.ts';
 import { sessionTokenSchema, totpSetupSchema } from '../responses.ts';
 import { totpCode } from '../totp.ts';
-import { askingSession, secondFactorAsker } from './asker.ts';
-import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
+import { askingSession, requireCodeFirst, secondFactorAsker } from './asker.ts';
+import { attempt, codeBody } from './attempt.ts';
+import type { AuthRoutes } from './auth-routes.ts';
 
 const enableBody = z.strictObject({ password: z.string().min(1).max(128) });
 const offeredShape = z.object({ totpURI: z.string(), backupCodes: z.array(z.string()).optional() });
-const codeBody = z.strictObject({ code: z.string().regex(/^\d{6}$/, rule('approval.codeFormat')) });
-
-/** One attempt of a person at a time, on the login as it then is. @throws DomainError `auth.locked` */
-const attempt = async <T>(
-  { store, now, identity }: AuthDeps,
-  account: string,
-  work: (login: Login) => Promise<T>,
-): Promise<T> => {
-  const { logins } = store.identity;
-  const known = await logins.get(account);
-  if (!known) throw new DomainError('auth.invalid', msg('account.noLogin'));
-  return identity.serially(`${known.tenant}/${known.person}`, async () => {
-    const login = (await logins.get(account)) ?? known;
-    refuseLocked(login, now());
-    return work(login);
-  });
-};
-
 /**
  * The code given was checked by then, once and by our clock. better-auth checks one as well, by its own clock, and
  * gets the one it wants at this instant: else a code taken at the end of its time would fail there.
@@ -58,6 +39,7 @@ export const twoFactorRoutes: AuthRoutes = (app, deps) => {
     handle: async (c, { readBody }) => {
       const given = await readBody();
       const { session } = await askingSession(c, deps);
+      requireCodeFirst(session);
       return attempt(deps, session.account, async ({ account }) => {
         if (!(await accounts.passwordFits(account, given.password))) {
           const failed = await logins.failed(account, 'wrong-password', c.get('requestId'));

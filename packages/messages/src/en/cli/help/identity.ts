@@ -65,4 +65,9 @@ export const identity = {
   'key authorise --withdraw': 'withdraw the authorisation',
   'user handover': 'list everything that a person owns, or reassign it with --to',
   'user handover --to': 'the ID of the successor',
+  'login --send-code': 'have a code sent to you, if the account has no authenticator',
+  'account': 'manage your own password and sessions',
+  'account password': 'change your password',
+  'account sessions': 'list your active sessions',
+  'account end-session': 'end one of your sessions',
 } as const;

@@ -66,4 +66,9 @@ export const identity = {
   'key authorise --withdraw': '撤销授权',
   'user handover': '列出某人负责的全部事项；加 --to 则全部移交',
   'user handover --to': '接手人的 ID',
+  'login --send-code': '账号未绑定身份验证器时，通过此渠道接收验证码',
+  'account': '管理本人的密码和会话',
+  'account password': '修改密码',
+  'account sessions': '列出当前有效的会话',
+  'account end-session': '结束指定会话',
 } satisfies Translation<typeof en>;

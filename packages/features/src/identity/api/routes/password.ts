@@ -1,0 +1,62 @@
+import { invalidField } from '@perennial/domain/errors';
+import { mailMessages } from '@perennial/messages/mail';
+import { msg } from '@perennial/messages/message';
+import { route } from '@perennial/service-kit/route';
+import { notify } from '@perennial/store/delivery/notify';
+import { z } from 'zod';
+import { refuseLocked } from '../refuse-locked.ts';
+import { newPassword } from './accept-link.ts';
+import { attempt } from './attempt.ts';
+import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
+import { mailOf, type Owner, passkeyOwner } from './passkey-owner.ts';
+
+const notifyOfChange = async (deps: AuthDeps, owner: Owner): Promise<void> => {
+  const { tenant, customer, person, account } = owner.session;
+  const { email, name, locale } = await mailOf(deps, owner);
+  const t = mailMessages(locale);
+  const deliveries = notify({
+    id: `password/${tenant}/${account}/${deps.now()}`,
+    tenant,
+    customer,
+    event: 'passwordChanged',
+    about: account,
+    now: deps.now(),
+    to: [{ id: person, locale, contacts: { email } }],
+    text: () => ({ subject: t('passwordChanged.subject'), text: t('passwordChanged.text', { name }) }),
+  });
+  await deps.store.deliveries.queue(deliveries);
+};
+
+export const passwordRoute: AuthRoutes = (app, deps) => {
+  const { logins, sessions } = deps.store.identity;
+  const { accounts } = deps.identity;
+  route(app, {
+    method: 'post',
+    path: '/auth/password',
+    permission: { public: 'judged by the session; the password is its own account’s' },
+    summary: 'Change your password',
+    description: 'Ends the account’s other sessions. A wrong password counts towards the lockout.',
+    tag: 'Sessions',
+    body: z.strictObject({ password: z.string().min(1).max(128), newPassword }),
+    response: z.object({ endedSessions: z.number() }),
+    handle: async (c, { readBody }) => {
+      const owner = await passkeyOwner(c, deps);
+      const { session, cause } = owner;
+      const given = await readBody();
+      const endedSessions = await attempt(deps, session.account, async ({ account }) => {
+        if (!(await accounts.passwordFits(account, given.password))) {
+          const failed = await logins.failed(account, 'wrong-password', cause.requestId);
+          if (failed) refuseLocked(failed, deps.now());
+          throw invalidField('/password', 'wrong-password', msg('account.wrongPassword'));
+        }
+        if (given.newPassword === given.password)
+          throw invalidField('/newPassword', 'unchanged', msg('account.samePassword'));
+        await accounts.setPassword(account, given.newPassword);
+        await logins.changed(cause, account, 'passwordChanged');
+        return sessions.revokeAll(cause, account, 'a new password', session.id);
+      });
+      await notifyOfChange(deps, owner);
+      return c.json({ endedSessions });
+    },
+  });
+};
