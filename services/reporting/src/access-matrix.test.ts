@@ -129,3 +129,16 @@ test.each([...procedures, ...routes])('$name answers as the policy says', async 
     expect([role, side, status]).toEqual([role, side, !may(scope, action) ? 403 : foreign ? 404 : 200]);
   }
 });
+
+test('a user from whom the fee is hidden gets no report that contains it', async () => {
+  const { app, putContract, stop } = routesFor({ ...scopeOf('customer', 'acme'), isFeeHidden: true });
+  putContract(aContract());
+  const priced = [...procedures, ...routes].filter(({ name }) =>
+    /quarterly|annual|statement|reports\.(earlier|evidence)/.test(name),
+  );
+  expect(priced.length).toBeGreaterThan(15);
+  for (const { name, url } of priced) expect([name, (await app.request(url)).status]).toEqual([name, 403]);
+  const sla = await app.request(procedures.find(({ name }) => name === 'sla.report')?.url ?? '');
+  expect((await sla.json()).result.data).toMatchObject({ credits: [], creditsWithheld: true });
+  stop.abort();
+});

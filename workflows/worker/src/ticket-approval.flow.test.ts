@@ -24,13 +24,14 @@ const veto = { verdict: 'reject', reason: 'no backup' } as const;
 const verifier = { id: 'mo', kind: 'person', role: 'agent' } as const;
 
 /** In work, and its first fix proposed by `li-wei`. */
-const proposed = async () => {
+const proposed = async ({ smallTeam = false } = {}) => {
   const { temporal, store, queues } = world;
   const terms = someTerms({ approval: { classes: ['code'], types: [], policy: 'two-of-three' } });
   const { record, event } = aTicket({ level: 'P3', terms });
   const { tenant, no } = record;
   const scope = { tenant, actor: verifier, requestId: 'test' };
   const workflowId = ticketWorkflowId(tenant, no);
+  await store.identity.vendors.changeSettings(scope, { smallTeam, reason: 'test' });
   await store.tickets.open(scope, { record, event, start: { workflowId, input: {} } });
   await startTicket(temporal.client, {
     workflowId,
@@ -136,4 +137,16 @@ test('signatures taken back before anybody checked undo the fix', async () => {
   await a.tell('revoke', 'qiu', ['qa'], { signature: signed?.id, reason: 'new facts' });
   await t.become('in-progress');
   expect(await a.handle.result()).toMatchObject({ state: 'expired' });
+});
+
+test('in a small team the author verifies what the others signed, and still cannot sign', async () => {
+  const t = await proposed({ smallTeam: true });
+  const a = await t.approval(1);
+  await expect(a.sign({ by: 'li-wei', role: 'lead' })).rejects.toMatchObject({ code: 'approval.refused' });
+  await a.sign(qa);
+  await a.sign(owner);
+  await t.become('verifying');
+  const verify = (id: string) => t.say('verify', allPassed, { actor: { ...verifier, id } });
+  await expect(verify('qiu')).rejects.toMatchObject({ code: 'approval.refused' });
+  expect((await verify('li-wei')).state).toBe('resolved');
 });

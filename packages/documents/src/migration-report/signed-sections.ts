@@ -4,6 +4,7 @@ import type {
   ReportApproval,
   ReportSignature,
 } from '@perennial/domain/migration/report/rules';
+import { withPresetName } from '@perennial/messages/signers';
 import type { Cell, Section } from '../page/model.ts';
 import type { Formatter } from './format.ts';
 
@@ -15,11 +16,12 @@ const signerOf = ({ by, onBehalfOf, reason }: ReportSignature, fmt: Formatter): 
 /** What a gate asks for may be part of its name: `rows-3898ecd49131`. */
 const gateOf = (gate: string): string => gate.replace(/^(rows|risk)-.*$/, '$1');
 
-const linesOf = ({ no, gate, state, record, signatures }: ReportApproval, fmt: Formatter): Cell[][] => {
-  const head: Cell = {
-    text: no,
-    note: `${fmt.name('gate', gateOf(gate))} · ${fmt.name('approvalState', state)} · ${record.slice(0, 12)}`,
-  };
+const linesOf = (
+  { no, gate, state, record, signatures, preset }: ReportApproval,
+  fmt: Formatter,
+): Cell[][] => {
+  const note = `${fmt.name('gate', gateOf(gate))} · ${fmt.name('approvalState', state)} · ${record.slice(0, 12)}`;
+  const head: Cell = { text: no, note: withPresetName(note, fmt.lang, preset) };
   if (signatures.length === 0) return [[head, fmt.t('unsigned'), '–', '–', '–']];
   return signatures.map((signature, i) => [
     i === 0 ? head : '',

@@ -2,6 +2,7 @@ import { metrics } from '@perennial/domain/metrics/dictionary';
 import type { MetricId } from '@perennial/domain/metrics/rules';
 import type { QuarterlyReport } from '@perennial/domain/quarterly-report/rules';
 import { preventionFacts } from '@perennial/i18n/quarterly-report/prevention';
+import { signerMessages } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { PrintedDocument, Section } from '../page/model.ts';
 import { concessionsSection } from './concessions.ts';
@@ -15,8 +16,9 @@ import { dictionarySection, measuresSection, textOf } from './measures.ts';
 import { attainmentSection, breachesSection } from './promises.ts';
 import { creditsSection, useSection, worthSection } from './services.ts';
 
-const signOff = (_: QuarterlyReport, fmt: Formatter): Section => ({
+const signOff = ({ smallTeamApprovals: count }: QuarterlyReport, fmt: Formatter): Section => ({
   title: fmt.t('signOff'),
+  ...(count !== undefined && { lead: signerMessages(fmt.lang)('quarter', { count }) }),
   together: true,
   blocks: [
     {

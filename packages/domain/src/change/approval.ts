@@ -2,16 +2,12 @@
 
 import { createHash } from 'node:crypto';
 import { statementOf } from '@perennial/messages/statement';
-import type { PolicyId } from '../approval/rules.ts';
 import { canonicalize } from '../signature/canonicalize.ts';
 import type { RecordRef, Statement } from '../signature/rules.ts';
-import { type ChangeRecord, policyOfRisk } from './rules.ts';
+import type { ChangeRecord } from './rules.ts';
 
 /** The gate a change is approved at. */
 export const changeGate = 'change';
-
-export const changePolicyOf = ({ model, risk }: Pick<ChangeRecord, 'model' | 'risk'>): PolicyId =>
-  model === undefined ? policyOfRisk[risk] : 'standard-change';
 
 export const changeRef = (record: ChangeRecord): RecordRef => {
   const { tenant, no, kind, risk, title, reason, sites, modules, items, impact, evidence, rollbackPlan } =

@@ -140,3 +140,6 @@ export const changeRefusals = {
   'person.executor': msg('change.executorVerifies'),
 } as const;
 export type ChangeRefusal = keyof typeof changeRefusals;
+
+export const changePolicyOf = ({ model, risk }: Pick<ChangeRecord, 'model' | 'risk'>): PolicyId =>
+  model === undefined ? policyOfRisk[risk] : 'standard-change';

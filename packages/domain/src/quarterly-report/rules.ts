@@ -131,6 +131,8 @@ export type QuarterFacts = {
   prevention?: Prevention | undefined;
   /** The signed changes to the past that concern the period. Absent if there are none. */
   concessions?: ConcessionFact[];
+  /** How many of the customer's approvals were requested under the small-team preset. Absent if none. */
+  smallTeamApprovals?: number;
 };
 
 /**
@@ -178,7 +180,7 @@ export type KeptBy = (typeof keptBy)[number];
 /** What a service was worth by the contract's own rate. */
 export type WorthLine = Omit<DrawFact, 'rate'> & { rate: number; amount: number };
 
-export type QuarterlyReport = Pick<QuarterFacts, 'corrects'> & {
+export type QuarterlyReport = Pick<QuarterFacts, 'corrects' | 'smallTeamApprovals'> & {
   v: 1;
   contract: QuarterFacts['contract'];
   period: QuarterFacts['period'];

@@ -1,5 +1,6 @@
 /** The annual review of a contract year, and the renewal that it proposes. Money is in minor units, instants are epoch ms. */
 
+import type { Preset } from '@perennial/domain/approval/rules';
 import type { Attainment } from '@perennial/domain/attainment/rules';
 import type { LevelTerms } from '@perennial/domain/contract/rules';
 import type { Corrects } from '@perennial/domain/correction/rules';
@@ -184,7 +185,7 @@ export const reviewStates = [
   'declined',
 ] as const;
 
-export type Signer = { name: string; role: string; at: number; id: string };
+export type Signer = { name: string; role: string; at: number; id: string; preset?: Preset | undefined };
 
 export type AnnualReview = {
   tenant: string;

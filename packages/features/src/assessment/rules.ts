@@ -1,4 +1,6 @@
 /** Architecture and process assessments (架构与流程评估) of one site. */
+
+import type { Preset } from '@perennial/domain/approval/rules';
 import type { Metering } from '@perennial/domain/entitlement/rules';
 
 export const assessmentSubject = 'assessment';
@@ -117,7 +119,7 @@ export type Assessment = Pick<Metering, 'serviceRequest'> & {
   version: number;
   hash?: string | undefined;
   approval?: string | undefined;
-  signature?: { id: string; name: string; at: number } | undefined;
+  signature?: { id: string; name: string; at: number; preset?: Preset | undefined } | undefined;
   /** Why the last submission was rejected. */
   rejection?: string | undefined;
   sentTo?: string | undefined;

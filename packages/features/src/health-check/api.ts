@@ -96,7 +96,12 @@ export const routes: Routes = (app, deps) => {
         customers: [customer],
       });
       const key = `request/${bodyHash([scope.actor.id, idempotencyKey(c) ?? randomUUID(), body])}`;
-      const opening = openHealthCheck(deps, scope, contract, { ...metering, key, sites: body.sites });
+      const opening = openHealthCheck(deps, scope, contract, {
+        ...metering,
+        key,
+        sites: body.sites,
+        reviewer: body.reviewer,
+      });
       return respond(of(await withinContracts(deps, scope, now(), opening)), 201);
     },
   });

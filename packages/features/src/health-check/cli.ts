@@ -12,7 +12,7 @@ import { formatTime, joined, paragraphs } from '@perennial/cli-kit/output/format
 import { facts, table } from '@perennial/cli-kit/output/table';
 import type { HealthCheck, HealthCheckPlan } from '@perennial/client/client';
 import { healthCheckMessages, itemName, resultText } from './messages.ts';
-import { actionKinds, healthCheckStates, intervals } from './rules.ts';
+import { actionKinds, healthCheckStates, intervals, reviewerRoles } from './rules.ts';
 
 const words = () => healthCheckMessages(locale());
 
@@ -58,9 +58,10 @@ export const commands: AddCommands = (program, cli) => {
     .argument('<contract>')
     .option('--site <id...>')
     .option('--ticket <no>')
-    .action((contract, { site, ticket }) =>
+    .addOption(choice('--reviewer <role>', reviewerRoles))
+    .action((contract, { site, ticket, reviewer }) =>
       cli.print(
-        cli.intake.post('/v1/health-checks', { body: { contract, sites: site, ticket } }),
+        cli.intake.post('/v1/health-checks', { body: { contract, sites: site, ticket, reviewer } }),
         checkSheet,
       ),
     );

@@ -7,7 +7,7 @@ import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
 import { resourceKinds } from '../capacity/rules.ts';
 import { defaultChecklist, defaultPlan } from './rules/checklist.ts';
-import { actionKinds, intervals, itemKinds, type PlanSettings } from './rules.ts';
+import { actionKinds, intervals, itemKinds, type PlanSettings, reviewerRoles } from './rules.ts';
 
 const itemId = z.string().regex(/^[a-z][a-z0-9-]{0,39}$/, rule('input.shortName'));
 
@@ -72,6 +72,7 @@ export const runBody = closed({
   contract: registerId,
   sites: z.array(registerId).min(1).max(200).optional().describe('Default: all of the customer’s'),
   ticket: serviceRequestNo,
+  reviewer: z.enum(reviewerRoles).optional().describe('The role that signs the report. Default: engineer'),
 });
 
 const responseMs = z

@@ -1,7 +1,9 @@
 /** The periodic health check (巡检): a checklist that runs at each site of a contract, and its signed report. */
 
+import type { Preset } from '@perennial/domain/approval/rules';
 import type { Metering } from '@perennial/domain/entitlement/rules';
 import type { Probe } from '@perennial/domain/probe/rules';
+import type { Role } from '@perennial/domain/scope/rules';
 import type { ResourceKind } from '../capacity/rules.ts';
 
 export const itemKinds = [
@@ -137,13 +139,24 @@ export type HealthCheck = {
   /** SHA-256 of the report, from the time when every site has a result. */
   hash?: string;
   approval?: string;
-  signature?: { id: string; name: string; at: number; reason?: string | undefined };
+  signature?: {
+    id: string;
+    name: string;
+    at: number;
+    reason?: string | undefined;
+    role?: Role;
+    preset?: Preset | undefined;
+  };
+  /** The role that signs the report. Default: an engineer. */
+  reviewer?: (typeof reviewerRoles)[number] | undefined;
   /** The customer, once the report is sent. */
   sentTo?: string;
   actions: FindingAction[];
   openedAt: number;
   rev: number;
 };
+
+export const reviewerRoles = ['engineer', 'qa', 'lead', 'project-manager'] as const;
 
 export const healthCheckSubject = 'healthcheck';
 

@@ -32,6 +32,7 @@ import { concessionRepository } from '../concession/repository.ts';
 import { bookingSpan } from '../contract/effective.ts';
 import { feeStepsOf, historyOf } from '../contract/history.ts';
 import type { StoreContext } from '../core/context.ts';
+import { positionAt } from '../core/reach.ts';
 import { readAhead } from '../core/read-ahead.ts';
 import { creditsIn } from '../credit/in-period.ts';
 import { holdingId } from '../entitlement/book.ts';
@@ -258,6 +259,14 @@ export const quarterFacts =
       bookingSpan(contract, period),
     );
     const credits = await creditsIn(deps.credits, scope, contract, period);
+    const smallTeamApprovals = await context.rows.approvals.countDocuments({
+      'tenant': scope.tenant,
+      // Both values, so that the index's next field bounds the scan.
+      'open': { $in: [true, false] },
+      'position': { $gte: positionAt(period.from), $lt: positionAt(until) },
+      'customer': contract.customer,
+      'record.policy.preset': 'small-team',
+    });
     return {
       v: 1,
       contract: termsOf(contract),
@@ -280,6 +289,7 @@ export const quarterFacts =
       changes: await changesOf(context, deps, of),
       actions: await actionsOf(deps, of),
       ...(concessions.length > 0 && { concessions }),
+      ...(smallTeamApprovals > 0 && { smallTeamApprovals }),
       reviews: await deps.oversight.reviews(scope, { contract: contract.id, period: period.name }),
       prevention: await deps.prevention(scope, contract, { from: period.from, to: until }),
       names: await namesOf(deps.registers, vendorOf(scope), contract.customer, tickets),

@@ -135,7 +135,9 @@ export const slaSheets = (report: SlaReport, lang: Locale, checkpoint?: PrintedC
   overview(report, lang),
   tableOf(lang, 'attainment', attainmentColumns, report.rows),
   tableOf(lang, 'breaches', breachColumns(report.contract.timeZone), report.breaches),
-  tableOf(lang, 'credits', creditColumns(report.contract.timeZone), report.credits),
+  ...(report.creditsWithheld
+    ? []
+    : [tableOf(lang, 'credits', creditColumns(report.contract.timeZone), report.credits)]),
   tableOf(lang, 'entitlements', entitlementColumns, report.entitlements),
   checkpointSheet(checkpoint, lang),
 ];

@@ -24,7 +24,7 @@ export const loadSlaReport = async (
   const inForce = (await store.contracts.versionAt(scope, contract.id, until)) ?? contract;
   const records = await store.reports.stories(scope, { contract, period: range, now });
   const hours = records.flatMap((record) => allRounds(record.clocks).map((clock) => clock.hours));
-  return slaReport({
+  const report = slaReport({
     contract: inForce,
     period: { name: input.period, ...range },
     records,
@@ -33,4 +33,5 @@ export const loadSlaReport = async (
     now,
     calendars: await store.calendars.lookup(scope.tenant, hours),
   });
+  return scope.isFeeHidden ? { ...report, creditsWithheld: true } : report;
 };

@@ -43,6 +43,8 @@ export type SlaReport = {
   breaches: SlaBreach[];
   /** For breaches due in the period. */
   credits: CreditLine[];
+  /** `credits` is empty because the reader may not see the fee. */
+  creditsWithheld?: true;
   /** Use of the services in their own periods that `asOf` lies in, or the end of this one. */
   entitlements: EntitlementUse[];
 };

@@ -6,6 +6,7 @@ import { facts, table } from '@perennial/cli-kit/output/table';
 import type { Approval, ApprovalDetail, SignatureManifest } from '@perennial/client/client';
 import { oneLine } from '@perennial/domain/text/rules';
 import { accountChangeMessages } from '@perennial/messages/account-change';
+import { signerMessages } from '@perennial/messages/signers';
 
 const missingText = ({ missing }: Approval): string =>
   missing.map(({ count, role }) => `${count} ${named('role', role)}`).join(', ');
@@ -64,6 +65,11 @@ export const approvalSheet = (approval: ApprovalDetail): string => {
       policy: versioned(approval.policy),
       author: approval.author.name,
       missingSignatures: missingText(approval),
+      blocked:
+        approval.unfillable &&
+        signerMessages(locale())('nobody', {
+          roles: approval.unfillable.map(({ role }) => named('role', role)).join(', '),
+        }),
       due: formatTime(approval.deadline),
       breakGlass: approval.breakGlass?.reason,
       review: emergency?.review?.by.name ?? dueText(emergency?.reviewDueAt),

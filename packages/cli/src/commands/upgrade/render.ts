@@ -1,5 +1,5 @@
 import { adviceOf } from '@perennial/cli-kit/files/plan';
-import { named, t } from '@perennial/cli-kit/language';
+import { locale, named, t } from '@perennial/cli-kit/language';
 import {
   formatDuration,
   formatTime,
@@ -25,6 +25,7 @@ import type {
 } from '@perennial/client/client';
 import { oneLine, withoutControls } from '@perennial/domain/text/rules';
 import { isRollingBack } from '@perennial/domain/upgrade/site/rules';
+import { withPresetName } from '@perennial/messages/signers';
 import { componentsText } from '../release/render.ts';
 import {
   awaitedWindow,
@@ -228,9 +229,9 @@ export const upgradeReportSheet = (report: UpgradeReport): string => {
     }),
     ...losses.map((loss) => lossText('discarded', loss.site, loss)),
     table(
-      report.approvals.map(({ no, state, planHash, signatures }) => ({
+      report.approvals.map(({ no, state, planHash, signatures, preset }) => ({
         no,
-        state: named('approvalState', state),
+        state: withPresetName(named('approvalState', state), locale(), preset),
         plan: shortHash(planHash),
         signatures: signatures.map(({ by, role }) => `${by.name} (${named('role', role)})`).join(', '),
       })),

@@ -46,6 +46,7 @@ const approvalOf = (record: ApprovalRecord, state: ReportApproval['state']): Rep
   gate: record.gate,
   state,
   policy: record.policy.id,
+  ...(record.policy.preset && { preset: record.policy.preset }),
   record: record.record.hash,
   signatures: record.signatures.map(
     ({ by, onBehalfOf, role, meaning, verdict, reason, authentication, at, void: gone }) => ({

@@ -3,6 +3,7 @@
  * milliseconds, counts of rows safe integers. Apart from the plan's business totals, it holds no values of rows.
  */
 
+import type { Preset } from '../../approval/rules.ts';
 import type { Authentication, Meaning, Person, Verdict as SignedVerdict } from '../../signature/rules.ts';
 import type { LaterWriteState } from '../back/rules.ts';
 import type { Caveats, Coverage, SequencePosition } from '../coverage/rules.ts';
@@ -215,6 +216,7 @@ export type ReportApproval = {
   gate: string;
   state: GateApproval['state'];
   policy: string;
+  preset?: Preset;
   /** What was signed: SHA-256 of the plan or of the risk. */
   record: string;
   signatures: ReportSignature[];

@@ -1,7 +1,7 @@
 /** The upgrade report: approvals and each site's outcome. Instants are epoch ms, durations ms. */
 
 import { english } from '@perennial/messages/message';
-import type { ApprovalRecord, Signed } from '../../approval/rules.ts';
+import type { ApprovalRecord, Preset, Signed } from '../../approval/rules.ts';
 import { dueOf } from '../../flow/phase-clock/rules.ts';
 import type { GateApproval, PhaseClock } from '../../flow/rules.ts';
 import type { Verdict } from '../../migration/verdict/rules.ts';
@@ -60,6 +60,7 @@ export type UpgradeReport = Pick<
     gate: string;
     state: string;
     planHash: string;
+    preset?: Preset | undefined;
     signatures: Pick<Signed, 'by' | 'role' | 'meaning' | 'verdict' | 'at'>[];
   }[];
   /** The warnings available to signers, for each plan version. */
@@ -161,13 +162,14 @@ export const approvalsOf = (record: UpgradeRecord, sites: readonly SiteUpgrade[]
 
 const reportApprovals = (
   approvals: readonly GateApproval<string>[],
-  signed: readonly Pick<ApprovalRecord, 'no' | 'signatures'>[],
+  signed: readonly Pick<ApprovalRecord, 'no' | 'signatures' | 'policy'>[],
 ): UpgradeReport['approvals'] =>
   approvals.map(({ no, gate, state, planHash }) => ({
     no,
     gate,
     state,
     planHash,
+    preset: signed.find((one) => one.no === no)?.policy.preset,
     signatures: (signed.find((one) => one.no === no)?.signatures ?? [])
       .filter((one) => one.void === undefined)
       .map(({ by, role, meaning, verdict, at }) => ({ by, role, meaning, verdict, at })),
@@ -182,7 +184,7 @@ const withDue = (clock: PhaseClock | undefined): { dueAt?: number } => {
 export const upgradeReport = (
   record: UpgradeRecord,
   sites: readonly SiteUpgrade[],
-  signed: readonly Pick<ApprovalRecord, 'no' | 'signatures'>[],
+  signed: readonly Pick<ApprovalRecord, 'no' | 'signatures' | 'policy'>[],
   warnings: readonly PlanWarnings[],
 ): UpgradeReport => {
   const { no, title, release, risk, planHash, planVersion, author, openedAt, outcome, noticeUntil } = record;

@@ -47,10 +47,10 @@ export const approvalOf = (review: AnnualReview): Omit<ApprovalDraft, 'openedAt'
   };
 };
 
-const signersOf = ({ signatures }: ApprovalRecord): Signer[] =>
+const signersOf = ({ signatures, policy: { preset } }: ApprovalRecord): Signer[] =>
   signatures
     .filter((one) => one.void === undefined)
-    .map(({ id, by, role, at }) => ({ id, name: by.name, role, at }));
+    .map(({ id, by, role, at }) => ({ id, name: by.name, role, at, ...(preset && { preset }) }));
 
 /** Both sides hear of a success; only the vendor of a refusal. */
 const deliveriesOf = async (

@@ -3,6 +3,7 @@ import { concessionsSection } from '@perennial/documents/quarterly-report/conces
 import { correctionSection } from '@perennial/documents/quarterly-report/correction';
 import { feeSection } from '@perennial/documents/quarterly-report/fee';
 import { labelOrId } from '@perennial/messages/labels';
+import { presetFacts } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import type { AnnualReport, AnnualReview, Signer } from '../rules.ts';
 import { annualFormatter, type SectionOf } from './context.ts';
@@ -94,6 +95,7 @@ export const annualDocument = ({ report, hash, review }: LoadedReport, lang: Loc
       facts: [
         [t('hash'), { text: hash, code: true }],
         ...signers.map((signer) => signed(a('signedBy'), signer)),
+        ...presetFacts(lang, signers[0]?.preset),
         ...(choice?.signer ? [signed(a('acceptedBy'), choice.signer)] : []),
       ],
     },

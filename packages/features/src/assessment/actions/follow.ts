@@ -78,7 +78,10 @@ const applyDecision = async (
   { approval, isApproved, signature: signed }: Decision,
 ): Promise<void> => {
   const { store } = deps;
-  const signature = isApproved && signed ? { id: signed.id, name: signed.by.name, at: signed.at } : undefined;
+  const signature =
+    isApproved && signed
+      ? { id: signed.id, name: signed.by.name, at: signed.at, preset: approval.policy.preset }
+      : undefined;
   const deliveries = signature ? await deliveriesOf(deps, scope, assessment) : [];
   await store.assessments.update(
     scope,

@@ -1,5 +1,6 @@
 import type { Block, Cell, PrintedDocument, Rich } from '@perennial/documents/page/model';
 import { localDate } from '@perennial/domain/contract/local-date';
+import { presetFacts } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import { assessmentMessages, figureText } from '../messages.ts';
 import { type Assessment, type Finding, figuresOf, paybackMonths, siteFigures, totalsOf } from '../rules.ts';
@@ -103,6 +104,7 @@ export const assessmentDocument = (of: Assessment, hash: string, lang: Locale): 
           t('signedBy'),
           signature ? { text: `${signature.name} · ${day(signature.at)}`, note: signature.id } : '–',
         ],
+        ...presetFacts(lang, signature?.preset),
         [t('hash'), { text: hash, code: true }],
       ],
     },

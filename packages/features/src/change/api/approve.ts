@@ -1,7 +1,7 @@
 import { policies } from '@perennial/domain/approval/policies';
-import { changeGate, changePolicyOf, changeRef, changeStatement } from '@perennial/domain/change/approval';
+import { changeGate, changeRef, changeStatement } from '@perennial/domain/change/approval';
 import { refusalOfStep, stepsFrom } from '@perennial/domain/change/machine';
-import { changeRefusals } from '@perennial/domain/change/rules';
+import { changePolicyOf, changeRefusals } from '@perennial/domain/change/rules';
 import { changeStepBodies } from '@perennial/domain/change/schema';
 import { DomainError } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';

@@ -33,6 +33,7 @@ export const revisionSchema = model('DocumentRevision', {
   causes: z.array(z.string()),
   retraining: z.boolean(),
   edited: stampSchema,
+  authors: z.array(z.string()).optional().describe('Everybody who has edited it. They cannot sign it'),
   review: signoff,
   approval: signoff,
   returned: stampSchema.optional().describe('Why it is a draft again'),

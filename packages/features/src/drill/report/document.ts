@@ -4,6 +4,7 @@ import { isoIn } from '@perennial/domain/calendar/iso';
 import { msOf } from '@perennial/domain/contract/duration/parse';
 import { formatDuration } from '@perennial/i18n/duration';
 import { labelOrId } from '@perennial/messages/labels';
+import { withPresetName } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import { recoveryTexts } from '../../protection/messages.ts';
 import type { DrillReport } from '../records.ts';
@@ -34,8 +35,11 @@ export const drillDocument = (
     ms: result[`${name}Ms`],
     target: targets[name],
   }));
-  const signers = ({ no: id, state, signatures }: ApprovalRecord): Cell[][] => {
-    const head = { text: id, note: labelOrId(lang, 'approvalState', state) };
+  const signers = ({ no: id, state, signatures, policy }: ApprovalRecord): Cell[][] => {
+    const head = {
+      text: id,
+      note: withPresetName(labelOrId(lang, 'approvalState', state), lang, policy.preset),
+    };
     const valid = signatures.filter((one) => !one.void);
     if (valid.length === 0) return [[head, t('report.unsigned'), '–', '–', '–']];
     return valid.map(({ by, onBehalfOf, role, meaning, at }) => [

@@ -24,14 +24,15 @@ export const drawOf = ({ tenant, no, customer, contract, openedAt, serviceReques
   work: { service: 'operations', kind: 'inspection' },
 });
 
-type Order = Pick<Metering, 'serviceRequest'> & { key: string; sites?: string[] | undefined };
+type Order = Pick<Metering, 'serviceRequest'> &
+  Pick<HealthCheck, 'reviewer'> & { key: string; sites?: string[] | undefined };
 
 /** Its job starts by itself. A person's request is refused if the contract has nothing left; a scheduled check never is. */
 export const openHealthCheck = async (
   { store, now }: Pick<UseCaseDeps, 'store' | 'now'>,
   scope: Scope,
   { id: contract, customer, timeZone }: Contract,
-  { key, sites: asked, serviceRequest }: Order,
+  { key, sites: asked, serviceRequest, reviewer }: Order,
 ): Promise<HealthCheck> => {
   const [known] = (await store.healthChecks.list(scope, { contract, key })).items;
   if (known) return known;
@@ -55,6 +56,7 @@ export const openHealthCheck = async (
       checklist,
       openedAt,
       serviceRequest,
+      reviewer,
       ...(sites.length < all.length && { partial: true }),
       state: 'running',
       from: openedAt - periodDays[every] * dayMs,

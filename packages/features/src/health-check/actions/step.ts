@@ -33,7 +33,7 @@ const approvalOf = (check: HealthCheck, openedAt: number): ApprovalDraft => {
       'en': healthCheckMessages('en')('statement', words),
     },
     record: { type: 'health-check', id: no, version: 1, hash },
-    policy: policies.engineer,
+    policy: { ...policies.engineer, seats: [{ role: check.reviewer ?? 'engineer', count: 1 }] },
     author: { id: systemActor.id, name: 'Perennial' },
   };
 };
@@ -63,11 +63,12 @@ const applyDecision = async (
   deps: HealthCheckDeps,
   scope: Scope,
   check: HealthCheck,
-  { isApproved, signature: signed }: Decision,
+  { approval, isApproved, signature: signed }: Decision,
 ): Promise<void> => {
   const { store } = deps;
   if (!signed) return;
-  const signature = { id: signed.id, name: signed.by.name, at: signed.at, reason: signed.reason };
+  const { id, by, at, reason, role } = signed;
+  const signature = { id, name: by.name, at, reason, role, preset: approval.policy.preset };
   const deliveries = isApproved ? await reportDeliveries(deps, scope, { ...check, signature }) : [];
   await store.healthChecks.update(
     scope,

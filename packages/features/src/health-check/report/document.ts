@@ -1,6 +1,8 @@
 import type { Cell, PrintedDocument, Section } from '@perennial/documents/page/model';
 import { tableOr } from '@perennial/documents/quarterly-report/blocks';
 import { formatter } from '@perennial/documents/quarterly-report/format';
+import { label } from '@perennial/messages/labels';
+import { presetFacts } from '@perennial/messages/signers';
 import type { Locale } from '@perennial/messages/translate';
 import { healthCheckMessages, itemName, resultText } from '../messages.ts';
 import { countOutcomes, type HealthCheck, type ItemResult, outcomes } from '../rules.ts';
@@ -76,7 +78,11 @@ export const healthCheckDocument = (check: HealthCheck, hash: string, lang: Loca
   const signed: PrintedDocument['facts'] =
     state === 'sent' && signature
       ? [
-          [t('engineer'), { text: signature.name, note: at(signature.at) }],
+          [
+            label(lang, 'role', signature.role ?? 'engineer'),
+            { text: signature.name, note: at(signature.at) },
+          ],
+          ...presetFacts(lang, signature.preset),
           [t('signatureId'), { text: signature.id, code: true }],
         ]
       : [[t('engineer'), t(`state.${state}`)]];

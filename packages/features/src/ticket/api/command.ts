@@ -9,6 +9,7 @@ import { idempotencyKey } from '@perennial/service-kit/idempotency';
 import { route } from '@perennial/service-kit/route';
 import { requestKeyDays } from '@perennial/store/core/expiry';
 import type { Routes } from '../../api-deps.ts';
+import { refuseOwnFix } from '../../approval/actions/fix-terms.ts';
 import { requirePerson } from '../../approval/api/index.ts';
 import { findTicket } from './find.ts';
 import { postedOf } from './posted.ts';
@@ -77,6 +78,8 @@ const commandRoute =
         const key = idempotencyKey(c);
         const posted = postedOf(name, await readBody());
         requireLive(archived);
+        if (posted.name === 'approve' && posted.body.verdict === 'approve')
+          await refuseOwnFix(store, scope, record);
         const prepared = await prepare(store, scope, posted);
         const after = await sendCommand(deps, { scope, receivedAt, key }, record, posted, prepared);
         const [reader, approval] = await Promise.all([

@@ -1,4 +1,4 @@
-import { policyIds } from '@perennial/domain/approval/rules';
+import { policyIds, presets } from '@perennial/domain/approval/rules';
 import { riskClasses } from '@perennial/domain/change/rules';
 import { rollbackParties } from '@perennial/domain/entitlement/rules';
 import { outcomes, runStates } from '@perennial/domain/migration/run/rules';
@@ -307,6 +307,7 @@ export const upgradeReportSchema = model('UpgradeReport', {
       state: z.string(),
       gate: z.string(),
       planHash: z.string(),
+      preset: z.enum(presets).optional(),
       signatures: z.array(z.object({ ...signatureSummarySchema.shape, meaning: z.enum(meanings) })),
     }),
   ),

@@ -7,6 +7,7 @@ export const admin = {
   'adminTab.deliveries': 'Deliveries',
   'adminTab.calendars': 'Calendars',
   'adminTab.audit': 'Audit log',
+  'adminTab.vendor': 'Vendor settings',
   'adminTab.system': 'System status',
 
   'people.grant': 'Grant role',
@@ -156,5 +157,7 @@ export const admin = {
   'form.clear': 'Clear {field}',
   'form.example': 'e.g. {text}',
   'delivery.invitation': 'Invitation',
+  'delivery.signInCode': 'Sign-in code',
+  'delivery.passwordChanged': 'Password changed',
   'delivery.reset': 'Password reset',
 } as const;

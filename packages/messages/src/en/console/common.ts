@@ -116,6 +116,7 @@ export const common = {
   'shell.menu': 'Menu',
   'shell.toggleTheme': 'Toggle dark mode',
   'shell.otherLanguage': '中文',
+  'shell.security': 'Password and sessions',
   'shell.account': 'Account and signatures',
   'shell.notifications': 'Notifications',
   'shell.signOut': 'Sign out',

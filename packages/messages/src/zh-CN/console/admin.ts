@@ -10,6 +10,7 @@ export const admin = {
   'adminTab.deliveries': '投递记录',
   'adminTab.calendars': '工作日历',
   'adminTab.audit': '审计日志',
+  'adminTab.vendor': '服务商设置',
   'adminTab.system': '系统状态',
 
   'people.grant': '授予角色',
@@ -157,5 +158,7 @@ export const admin = {
   'form.clear': '清除{field}',
   'form.example': '例如 {text}',
   'delivery.invitation': '邀请',
+  'delivery.signInCode': '登录验证码',
+  'delivery.passwordChanged': '密码已修改',
   'delivery.reset': '重置密码',
 } satisfies Translation<typeof en>;

@@ -119,6 +119,7 @@ export const common = {
   'shell.menu': '菜单',
   'shell.toggleTheme': '切换浅色/深色模式',
   'shell.otherLanguage': 'English',
+  'shell.security': '密码与登录设备',
   'shell.account': '账号与签名',
   'shell.notifications': '通知方式',
   'shell.signOut': '退出登录',

@@ -1,4 +1,4 @@
-import { approvalStates } from '@perennial/domain/approval/rules';
+import { approvalStates, presets } from '@perennial/domain/approval/rules';
 import { laterWriteStates } from '@perennial/domain/migration/back/rules';
 import { coveredKinds } from '@perennial/domain/migration/coverage/rules';
 import { phases } from '@perennial/domain/migration/plan/rules';
@@ -278,6 +278,7 @@ export const migrationDocumentSchema = model('MigrationDocument', {
       state: z.enum(['approved', 'rejected', 'executing', 'withdrawn', 'pending', 'expired']),
       gate: z.string(),
       policy: z.string(),
+      preset: z.enum(presets).optional(),
       record: z.string(),
       signatures: z.array(reportSignatureSchema),
     }),

@@ -1,0 +1,15 @@
+export const account = {
+  'password': 'Change password',
+  'password.current': 'Current password',
+  'password.new': 'New password',
+  'password.hint': 'At least 12 characters. Your other sessions will end.',
+  'password.repeat': 'Repeat the new password',
+  'password.differ': 'The new passwords differ.',
+  'password.changed': 'Your password was changed.',
+  'sessions': 'Where you are signed in',
+  'session.current': 'This device',
+  'session.other': 'Command line or other client',
+  'session.times': 'Signed in {since} · last active {seen}',
+  'session.end': 'End session',
+  'session.reason': 'Ended by the user',
+} as const;
