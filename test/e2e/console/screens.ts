@@ -122,7 +122,7 @@ export const screensOf = ({
     'administrator',
     [
       ...pages(
-        ...['people', 'channels', 'keys', 'webhooks', 'deliveries', 'audit', 'system', 'start'].map(
+        ...['people', 'vendor', 'channels', 'keys', 'webhooks', 'deliveries', 'audit', 'system', 'start'].map(
           (tab) => `/admin?tab=${tab}`,
         ),
       ),

@@ -19,6 +19,7 @@ import {
   IconContrast,
   IconKey,
   IconKeyboard,
+  IconLock,
   IconLogout,
   IconSearch,
   IconUserCircle,
@@ -45,6 +46,9 @@ const PreferredChannel = lazy(async () => ({
 const CustomerAccess = lazy(async () => ({
   default: (await import('./customer-access.tsx')).CustomerAccess,
 }));
+const AccountSecurity = lazy(async () => ({
+  default: (await import('./account-security.tsx')).AccountSecurity,
+}));
 
 const icon = { 'size': 17, 'stroke': 1.75, 'aria-hidden': true };
 
@@ -53,6 +57,7 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
   const me = useMe();
   const [choosing, choice] = useDisclosure();
   const [isAccessOpen, access] = useDisclosure();
+  const [isSecurityOpen, security] = useDisclosure();
   return (
     <Menu position="bottom-end">
       <Menu.Target>
@@ -60,6 +65,7 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
           variant="subtle"
           color="gray"
           size="compact-sm"
+          flex="none"
           translate="no"
           leftSection={<IconUserCircle {...icon} />}
         >
@@ -72,6 +78,9 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
         <Menu.Label>{me.roles.map((role) => t(`role.${role}`)).join(' · ')}</Menu.Label>
         <Menu.Item component="a" href="/sign-in" leftSection={<IconUserShield {...icon} />}>
           {t('shell.account')}
+        </Menu.Item>
+        <Menu.Item onClick={security.open} leftSection={<IconLock {...icon} />}>
+          {t('shell.security')}
         </Menu.Item>
         <Menu.Item onClick={choice.open} leftSection={<IconBell {...icon} />}>
           {t('shell.notifications')}
@@ -93,12 +102,44 @@ const AccountMenu = ({ onHelp }: { onHelp: () => void }) => {
           <CustomerAccess onClose={access.close} />
         </Suspense>
       ) : null}
+      {isSecurityOpen ? (
+        <Suspense>
+          <AccountSecurity onClose={security.close} />
+        </Suspense>
+      ) : null}
       {choosing ? (
         <Suspense>
           <PreferredChannel onClose={choice.close} />
         </Suspense>
       ) : null}
     </Menu>
+  );
+};
+
+/** Customers deal with the vendor, so they see its name and logo in place of the product's. */
+const Brand = () => {
+  const { customer, vendorName, logoUrl } = useMe();
+  if (customer !== undefined && (vendorName || logoUrl))
+    return (
+      <Link to="/" className={`${classes.brand} ${classes.vendor}`} translate="no">
+        {logoUrl ? <img src={logoUrl} alt="" height={28} /> : null}
+        <Text span inherit lineClamp={2}>
+          {vendorName ?? '常年 Perennial'}
+        </Text>
+      </Link>
+    );
+  return (
+    <>
+      <Link to="/" className={classes.brand} aria-label="常年 Perennial" translate="no">
+        <img src={logo} alt="" width={24} height={24} />
+        <Text span inherit visibleFrom="sm" w={157}>
+          常年 Perennial
+        </Text>
+      </Link>
+      <Text size="sm" fw={500} truncate visibleFrom="md" translate="no">
+        {vendorName}
+      </Text>
+    </>
   );
 };
 
@@ -128,15 +169,7 @@ export const Shell = () => {
             {t('shell.skip')}
           </Anchor>
           <Burger opened={opened} onClick={toggle} hiddenFrom="sm" size="sm" aria-label={t('shell.menu')} />
-          <Link to="/" className={classes.brand} aria-label="常年 Perennial" translate="no">
-            <img src={logo} alt="" width={24} height={24} />
-            <Text span inherit visibleFrom="sm" w={157}>
-              常年 Perennial
-            </Text>
-          </Link>
-          <Text size="sm" fw={500} truncate visibleFrom="md" translate="no">
-            {me.vendorName}
-          </Text>
+          <Brand />
           <UnstyledButton
             className={classes.search}
             ml="auto"
@@ -164,6 +197,7 @@ export const Shell = () => {
           <ActionIcon
             variant="subtle"
             color="gray"
+            visibleFrom={me.customer !== undefined && me.vendorName ? 'xs' : undefined}
             onClick={toggleColorScheme}
             aria-label={t('shell.toggleTheme')}
           >

@@ -6,6 +6,7 @@ import type { Action } from '@perennial/domain/access/matrix';
 import { setupMessages } from '@perennial/messages/setup';
 import {
   IconActivityHeartbeat,
+  IconAdjustments,
   IconArrowsExchange,
   IconBuilding,
   IconCalendar,
@@ -51,6 +52,7 @@ import {
 } from '../register/index.ts';
 import { Secrets } from '../secret/index.ts';
 import { System } from '../system/index.ts';
+import { VendorSettings } from '../vendor/index.ts';
 import { Webhooks } from '../webhook/index.ts';
 import classes from './page.module.css';
 import { type AdminTab, adminTabs } from './search.ts';
@@ -64,6 +66,7 @@ const parts: Record<AdminTab, Part> = {
   groups: ['team', 'register.read', IconUsersGroup, Groups],
   rotas: ['team', 'register.read', IconCalendarTime, Rotas],
   calendars: ['team', 'calendar.read', IconCalendar, Calendars],
+  vendor: ['team', 'vendor.read', IconAdjustments, VendorSettings],
   customers: ['customers', 'register.read', IconBuilding, Customers],
   sites: ['customers', 'register.read', IconMapPin, Sites],
   modules: ['customers', 'register.read', IconPuzzle, Modules],

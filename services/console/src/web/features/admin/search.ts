@@ -6,6 +6,7 @@ export const adminTabs = [
   'groups',
   'rotas',
   'calendars',
+  'vendor',
   'customers',
   'sites',
   'modules',

@@ -3,14 +3,16 @@
 import { Alert, Badge, Code, Grid, Stack } from '@mantine/core';
 import { policyIds } from '@perennial/domain/approval/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
+import { withPresetName } from '@perennial/messages/signers';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useNameOf } from '../../api/directory.ts';
-import { useMessages, useT } from '../../i18n/hooks.ts';
+import { useLocale, useMessages, useT } from '../../i18n/hooks.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Instant, useInstant } from '../../parts/instant.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
+import { NobodyCanSign } from '../../parts/signer-check.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { Basis } from './basis.tsx';
@@ -26,6 +28,7 @@ const { useParams } = getRouteApi('/approvals/$no');
 const About = ({ approval }: { approval: Approval }) => {
   const t = useT();
   const nameOf = useNameOf();
+  const locale = useLocale();
   const { subject, record, policy, window } = approval;
   const known = ([...policyIds, 'document-review', 'document-approval', 'data-loss'] as const).find(
     (id) => id === policy.id,
@@ -39,7 +42,14 @@ const About = ({ approval }: { approval: Approval }) => {
         [t('approval.requester'), approval.author.name],
         [t('common.record'), `${record.type} ${record.id} v${record.version}`],
         [t('common.recordHash'), <Code key="hash">{record.hash}</Code>],
-        [t('common.policy'), `${known ? t(`policy.${known}`) : policy.id} · v${policy.version}`],
+        [
+          t('common.policy'),
+          withPresetName(
+            `${known ? t(`policy.${known}`) : policy.id} · v${policy.version}`,
+            locale,
+            policy.preset,
+          ),
+        ],
         [t('approval.opened'), <Instant key="opened" at={approval.openedAt} />],
         [t('approval.deadline'), approval.deadline && <Instant key="deadline" at={approval.deadline} />],
         [
@@ -90,6 +100,7 @@ export const ApprovalPage = () => {
         </Badge>
       </PageTitle>
       <Emergency approval={approval} />
+      {approval.unfillable ? <NobodyCanSign seats={approval.unfillable} /> : null}
       <Grid>
         <Grid.Col span={{ base: 12, md: 7 }}>
           <Stack>

@@ -18,6 +18,7 @@ import { useMoney } from '../../parts/money.ts';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section as Part, Rows } from '../../parts/report-table.tsx';
 import { Section } from '../../parts/section.tsx';
+import { SignerCheck } from '../../parts/signer-check.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { changes, Decide, EditFinding, EditSummary, edit, noFields, RateTopic } from './forms.tsx';
@@ -223,7 +224,12 @@ export const AssessmentPage = () => {
           <DialogButton
             variant="filled"
             label={s('submit')}
-            intro={s('submit.about')}
+            intro={
+              <>
+                {s('submit.about')}
+                <SignerCheck policy="engineer" />
+              </>
+            }
             changes={changes}
             form={noFields}
             send={(body) => postForm('/v1/assessments/{no}/submit', { params, body })}

@@ -2,7 +2,7 @@
 import { Text } from '@mantine/core';
 import type { Change } from '@perennial/client/client';
 import { lastChecks } from '@perennial/domain/change/machine';
-import { rollbackResults } from '@perennial/domain/change/rules';
+import { changePolicyOf, rollbackResults } from '@perennial/domain/change/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
 import { deliveryMessages } from '@perennial/messages/delivery';
 import { useNavigate } from '@tanstack/react-router';
@@ -13,6 +13,7 @@ import { bind } from '../../parts/form/bind.ts';
 import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Field, type Form, given } from '../../parts/form/fields.ts';
+import { SignerCheck } from '../../parts/signer-check.tsx';
 import { evidenceField } from './fields.ts';
 
 const steps = [
@@ -28,7 +29,8 @@ const steps = [
 ] as const;
 type Step = (typeof steps)[number];
 
-const useForms = ({ sites }: Change): Record<Step, Form> => {
+const useForms = (change: Change): Record<Step, Form> => {
+  const { sites, customer, author } = change;
   const t = useT();
   const d = useMessages(deliveryMessages);
   const nameOf = useNameOf();
@@ -36,7 +38,12 @@ const useForms = ({ sites }: Change): Record<Step, Form> => {
   const reason: Field = { kind: 'text', name: 'reason', label: t('common.reason') };
   const results = choicesOf(['pass', 'fail'], (result) => t(`checkResult.${result}`));
   return {
-    approve: form(),
+    approve: form({
+      kind: 'slot',
+      name: 'signers',
+      label: '',
+      render: () => <SignerCheck policy={changePolicyOf(change)} customer={customer} authors={author.id} />,
+    }),
     execute: form(),
     close: form(),
     announce: form(),

@@ -119,18 +119,22 @@ export const YearPage = () => {
         actions={
           <>
             <OtherYears year={year} />
-            <ButtonLink to="/annual-reviews/$id" params={{ id }} size="xs" variant="default">
-              {y('kind.annual-review')}
-            </ButtonLink>
-            <ButtonLink
-              to="/statements/$id"
-              params={{ id: contract }}
-              search={{ period: `${from}..${to}` }}
-              size="xs"
-              variant="default"
-            >
-              {t('common.statement')}
-            </ButtonLink>
+            {me.can('fee.read') ? (
+              <>
+                <ButtonLink to="/annual-reviews/$id" params={{ id }} size="xs" variant="default">
+                  {y('kind.annual-review')}
+                </ButtonLink>
+                <ButtonLink
+                  to="/statements/$id"
+                  params={{ id: contract }}
+                  search={{ period: `${from}..${to}` }}
+                  size="xs"
+                  variant="default"
+                >
+                  {t('common.statement')}
+                </ButtonLink>
+              </>
+            ) : null}
             {me.can('contract-year.export') ? (
               <Button
                 component="a"

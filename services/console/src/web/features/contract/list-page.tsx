@@ -5,6 +5,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocale, useT } from '../../i18n/hooks.ts';
+import type { Column } from '../../parts/data-table.tsx';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
 import { ButtonLink, TextLink } from '../../parts/links.tsx';
 import { useMoney } from '../../parts/money.ts';
@@ -24,6 +25,10 @@ export const ContractsPage = () => {
   const { can } = useMe();
   const titleOf = ({ id, title, titleZh }: Contract): string =>
     (locale === 'zh-CN' ? (titleZh ?? title) : (title ?? titleZh)) ?? nameOf('contracts', id) ?? id;
+  const fee: Column<Contract> = [
+    t('contract.fee'),
+    ({ annualFee }) => annualFee && <span data-whole>{money(annualFee.amount, annualFee.currency)}</span>,
+  ];
   return (
     <Stack>
       <PageTitle title={t('page.contracts')} />
@@ -66,11 +71,7 @@ export const ContractsPage = () => {
               </span>
             ),
           ],
-          [
-            t('contract.fee'),
-            ({ annualFee }) =>
-              annualFee && <span data-whole>{money(annualFee.amount, annualFee.currency)}</span>,
-          ],
+          ...(can('fee.read') ? [fee] : []),
         ]}
       />
     </Stack>

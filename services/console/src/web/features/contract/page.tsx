@@ -49,9 +49,11 @@ export const ContractPage = () => {
                 {t('page.contractYears')}
               </ButtonLink>
             ) : null}
-            <ButtonLink to="/statements/$id" params={{ id }} size="xs" variant="default">
-              {t('common.statement')}
-            </ButtonLink>
+            {can('fee.read') ? (
+              <ButtonLink to="/statements/$id" params={{ id }} size="xs" variant="default">
+                {t('common.statement')}
+              </ButtonLink>
+            ) : null}
             {can('contract.write') ? (
               <ButtonLink to="/contracts/$id/amend" params={{ id }} size="xs" variant="default">
                 {t('contract.amend')}
@@ -77,7 +79,7 @@ export const ContractPage = () => {
               {t('contract.entitlements')}
             </Title>
             <EntitlementTable id={id} />
-            <Recalculations id={id} />
+            {can('fee.read') ? <Recalculations id={id} /> : null}
             {can('credit.read') ? (
               <>
                 <ContractConcessions id={id} />

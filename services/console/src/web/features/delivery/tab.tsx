@@ -135,7 +135,10 @@ export const Deliveries = () => {
           [
             t('delivery.event'), // An invitation or reset is about a link, whose UUID tells the reader nothing.
             ({ ticket, event }) =>
-              event === 'invitation' || event === 'reset'
+              event === 'invitation' ||
+              event === 'reset' ||
+              event === 'signInCode' ||
+              event === 'passwordChanged'
                 ? t(`delivery.${event}`)
                 : `${ticket} · ${eventName(event)}`,
           ],

@@ -11,6 +11,7 @@ import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { ButtonLink } from '../../parts/links.tsx';
+import { SignerCheck } from '../../parts/signer-check.tsx';
 import { standingsQuery } from '../../parts/standings.tsx';
 import { todayIn } from '../../parts/today.ts';
 import { useSettingsFields } from './settings.ts';
@@ -60,7 +61,7 @@ export const Settings = ({ document: { no, type, control, rev } }: Pick<Props, '
 export const Actions = ({ document: { no, rev, revisions }, revision }: Props) => {
   const t = useT();
   const s = useMessages(trainingPages);
-  const { can } = useMe();
+  const { can, id } = useMe();
   const { state, number, waitsFor, keepUntil = '9999', destruction } = revision;
   const reason: Field[] = [{ kind: 'text', name: 'reason', label: t('common.reason') }];
   const step = (name: Step, fields = reason, more = {}) => (
@@ -79,6 +80,19 @@ export const Actions = ({ document: { no, rev, revisions }, revision }: Props) =
   const signers: Field[] = [
     { kind: 'pick', name: 'reviewer', label: s('reviewer'), choices, initially: 'lead', half: true },
     { kind: 'pick', name: 'approver', label: s('approver'), choices, initially: 'qa', half: true },
+    {
+      kind: 'slot',
+      name: 'signers',
+      label: '',
+      render: ({ reviewer, approver }) =>
+        reviewer &&
+        approver && (
+          <SignerCheck
+            roles={`${reviewer},${approver}`}
+            authors={[id, ...(revision.authors ?? [])].join(',')}
+          />
+        ),
+    },
   ];
   const isSubmitted = (of = state) => of === 'in-review' || of === 'in-approval' || of === 'approved';
   const latest = revisions.at(-1)?.state;

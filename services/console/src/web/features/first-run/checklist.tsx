@@ -3,6 +3,7 @@ import { Box, Group, Paper, Progress, Stack, Text, ThemeIcon, Title, VisuallyHid
 import { IconCheck } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { useMe } from '../../api/me.ts';
 import { ButtonLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
@@ -16,13 +17,12 @@ import {
   useRegisterContext,
 } from '../register/index.ts';
 import { hasTicket } from './queries.ts';
-import { completedSteps, type Step, steps } from './steps.ts';
-
-const later = ['administrator', 'security'] as const;
+import { completedSteps, laterSteps, type Step, steps } from './steps.ts';
 
 export const FirstRun = () => {
   const context = useRegisterContext();
   const { s } = context;
+  const { hotline } = useMe();
   const queries = [
     useQuery(rowsQuery('customers')),
     useQuery(rowsQuery('sites')),
@@ -46,6 +46,7 @@ export const FirstRun = () => {
     contracts,
     people: people.items,
     hasTicket: ticket,
+    hotline,
   });
   const next = steps.find((step) => !done[step]);
   const count = steps.filter((step) => done[step]).length;
@@ -67,6 +68,14 @@ export const FirstRun = () => {
         {s('start.tickets')}
       </ButtonLink>
     ) : null,
+    lead: <AddPerson side="staff" firstRole="lead" label={s('start.addLead')} />,
+    qa: <AddPerson side="staff" firstRole="qa" label={s('start.addQa')} />,
+    owner: <AddPerson {...blocked} side="customer" firstRole="customer-owner" label={s('start.addOwner')} />,
+    branding: (
+      <ButtonLink {...look('branding')} to="/admin" search={{ tab: 'vendor' }}>
+        {context.t('adminTab.vendor')}
+      </ButtonLink>
+    ),
     administrator: <AddPerson side="staff" firstRole="administrator" label={s('start.addAdministrator')} />,
     security: <AddPerson side="staff" firstRole="security-administrator" label={s('start.addSecurity')} />,
   };
@@ -95,7 +104,9 @@ export const FirstRun = () => {
               {done[step] ? <VisuallyHidden>{s('start.done')}</VisuallyHidden> : null}
             </Text>
             <Text size="sm" c="dimmed">
-              {s(`start.${step}Hint`)}
+              {step === 'ticket'
+                ? s('start.ticketHint', { button: context.t('portal.newTicket') })
+                : s(`start.${step}Hint`)}
             </Text>
           </Box>
           {actions[step]}
@@ -120,7 +131,7 @@ export const FirstRun = () => {
       <Title order={2} size="h5" mt="sm">
         {s('start.recommended')}
       </Title>
-      {listOf(later, false)}
+      {listOf(laterSteps, false)}
     </Stack>
   );
 };

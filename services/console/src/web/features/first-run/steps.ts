@@ -3,7 +3,8 @@ import type { Contract, PersonOverview } from '@perennial/client/client';
 import { todayIn } from '../../parts/today.ts';
 
 export const steps = ['customer', 'site', 'contract', 'agent', 'user', 'ticket'] as const;
-export type Step = (typeof steps)[number] | 'administrator' | 'security';
+export const laterSteps = ['lead', 'qa', 'owner', 'branding', 'administrator', 'security'] as const;
+export type Step = (typeof steps | typeof laterSteps)[number];
 
 type Data = {
   customers: readonly { id: string }[];
@@ -11,6 +12,7 @@ type Data = {
   contracts: readonly Pick<Contract, 'customer' | 'from' | 'to' | 'timeZone'>[];
   people: readonly Pick<PersonOverview, 'customer' | 'status' | 'roles'>[];
   hasTicket: boolean;
+  hotline?: string | undefined;
 };
 
 export const completedSteps = ({
@@ -19,6 +21,7 @@ export const completedSteps = ({
   contracts,
   people,
   hasTicket,
+  hotline,
 }: Data): Record<Step, boolean> => {
   const holders = (...wanted: string[]) =>
     people.filter(
@@ -38,6 +41,10 @@ export const completedSteps = ({
       ({ customer = '' }) => served.length === 0 || served.includes(customer),
     ),
     ticket: hasTicket,
+    lead: holders('lead').length > 0,
+    qa: holders('qa').length > 0,
+    owner: holders('customer-owner').length > 0,
+    branding: hotline !== undefined,
     administrator: holders('administrator').length > 1,
     security: holders('security-administrator').length > 0,
   };

@@ -1,19 +1,22 @@
 import { Button, Group, Stack } from '@mantine/core';
 import { healthCheckMessages, healthCheckPages } from '@perennial/features/health-check/messages';
-import { outcomes } from '@perennial/features/health-check/rules';
+import { outcomes, reviewerRoles } from '@perennial/features/health-check/rules';
+import { signerMessages } from '@perennial/messages/signers';
 import { IconClipboardCheck } from '@tabler/icons-react';
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useMessages } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
 import { bind } from '../../parts/form/bind.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { linesOf, type Values } from '../../parts/form/fields.ts';
 import { useStart } from '../../parts/form/start.ts';
 import { Instant } from '../../parts/instant.tsx';
 import { Rows, Section } from '../../parts/report-table.tsx';
+import { SignerCheck } from '../../parts/signer-check.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import { SubjectLink } from '../../parts/subject-link.tsx';
 import { todayIn } from '../../parts/today.ts';
@@ -26,6 +29,8 @@ import { Plans } from './plans.tsx';
 const Run = () => {
   const s = useMessages(healthCheckPages);
   const r = useMessages(healthCheckMessages);
+  const t = useT();
+  const signers = useMessages(signerMessages);
   const [nameOf, navigate] = [useNameOf(), useNavigate()];
   const { data: contracts = [], isPending } = useQuery(contractsQuery);
   const sites = useQuery(rowsQuery('sites'));
@@ -66,6 +71,19 @@ const Run = () => {
             initially: forSite,
           },
           prerequisitesField('health-check', sitesOf),
+          {
+            kind: 'pick',
+            name: 'reviewer',
+            label: signers('reviewer'),
+            choices: choicesOf(reviewerRoles, (role) => t(`role.${role}`)),
+            initially: 'engineer',
+          },
+          {
+            kind: 'slot',
+            name: 'signers',
+            label: '',
+            render: ({ reviewer }) => reviewer && <SignerCheck roles={reviewer} />,
+          },
         ],
         undefined,
       )}

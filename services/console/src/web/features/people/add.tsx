@@ -2,14 +2,22 @@
 import type { ButtonProps } from '@mantine/core';
 import { requiredCourse } from '@perennial/domain/access/training';
 import { IconPlus } from '@tabler/icons-react';
-import { useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { useEntries } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { languages } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { type Field, given, type Values } from '../../parts/form/fields.ts';
-import { createRow, fetchRow, freeId, idField, patchRow, useRegisterContext } from '../register/index.ts';
+import {
+  createRow,
+  fetchRow,
+  freeId,
+  idField,
+  patchRow,
+  rowsQuery,
+  useRegisterContext,
+} from '../register/index.ts';
 import { dateIn, inOneYear, roleChoices } from './fields.ts';
 import { InvitationLink } from './invitation.tsx';
 import { grantRole, invite, peopleQuery, recordTraining } from './queries.ts';
@@ -32,6 +40,14 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
   const isStaff = side === 'staff';
   // If a later request fails, the retry updates the same person instead of adding a second one.
   const created = useRef<{ name: string; id: string }>(undefined);
+  const people = useQuery({ ...peopleQuery, enabled: mayManage && isStaff }).data?.items;
+  const groupRows = useQuery({ ...rowsQuery('groups'), enabled: mayManage && isStaff }).data?.items;
+  // A new vendor's group is led by its administrator until there is a lead.
+  const offersHandover = ({ role, group }: Values): boolean => {
+    const lead = groupRows?.find(({ id }) => id === group)?.lead;
+    const held = people?.find(({ id }) => id === lead)?.roles.map((grant) => grant.role) ?? [];
+    return role === 'lead' && held.includes('administrator') && !held.includes('lead');
+  };
 
   const access: Field[] = [
     {
@@ -61,6 +77,13 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
       when: takesTickets,
     },
     { kind: 'line', name: 'reason', label: t('common.reason'), initially: s(`person.reason.${side}`), half },
+    {
+      kind: 'flag',
+      name: 'leadsGroup',
+      label: s('person.takeOverGroup'),
+      initially: 'true',
+      when: offersHandover,
+    },
     { kind: 'flag', name: 'invite', label: s('invite.now'), initially: 'true' },
   ];
   const fields: Field[] = [
@@ -119,6 +142,8 @@ export const AddPerson = ({ side, label, firstRole, ...button }: Props) => {
     }
     if (isTrained) await recordTraining(id, given(values, 'date', 'expiresAt'));
     if (mayManage) await grantRole(id, { ...given(values, 'role', 'expiresAt'), reason });
+    if (values.group && values.leadsGroup && offersHandover(values))
+      await patchRow('groups', { id: values.group, lead: id }, reason);
     created.current = undefined;
     return invitation;
   };

@@ -3,6 +3,7 @@
 import { Alert, Badge, Button, Code, Grid, Group, Select, Stack, Text } from '@mantine/core';
 import { isPeriod } from '@perennial/domain/attainment/period';
 import { preventionFacts } from '@perennial/i18n/quarterly-report/prevention';
+import { signerMessages } from '@perennial/messages/signers';
 import { useMutation, usePrefetchQuery, useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useDirectory, useNameOf } from '../../api/directory.ts';
@@ -76,6 +77,11 @@ const Report = ({ of }: { of: Of }) => {
           )}
         </Text>
         {sealedAt === null ? null : <Code>{hash}</Code>}
+        {report.smallTeamApprovals ? (
+          <Text size="sm" c="dimmed">
+            {signerMessages(locale)('quarter', { count: report.smallTeamApprovals })}
+          </Text>
+        ) : null}
       </Group>
       {report.final && sealedAt === null && can('report.seal') ? <Seal of={of} /> : null}
       {sealedAt === null ? null : <ReportStanding contract={of.contract} report={of.period} />}
@@ -163,7 +169,7 @@ const Chosen = ({ contracts, first }: { contracts: readonly Contract[]; first: C
   const of = { contract: contract.id, period: periods.find((one) => one === period) ?? periods[0] ?? '' };
   return (
     <Stack>
-      <PageTitle title={t('page.reports')} actions={can('report.export') ? <Files of={of} /> : null} />
+      <PageTitle title={t('page.reports')} actions={can('fee.export') ? <Files of={of} /> : null} />
       <Group gap="xs">
         <Select
           size="xs"
