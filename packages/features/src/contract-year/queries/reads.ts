@@ -12,6 +12,7 @@ import { equal, placesOf } from '@perennial/store/archive-index/find';
 import { pageSize } from '@perennial/store/archive-index/row';
 import type { StoreContext } from '@perennial/store/core/context';
 import { reach } from '@perennial/store/core/reach';
+import { roleHolders } from '@perennial/store/identity/holders';
 import { ticketNo } from '@perennial/store/ticket/number';
 import { ticketKey } from '@perennial/store/ticket/row';
 import type { mongo } from 'mongoose';
@@ -36,7 +37,7 @@ const recordsOf = async <R, Row extends mongo.Document>(
 };
 
 /** Methods whose comment names no scope need one that is limited to a customer. */
-export const yearReads = ({ rows }: StoreContext) => {
+export const yearReads = ({ rows, now }: StoreContext) => {
   const heads = async (filter: object): Promise<YearHead[]> => {
     const found = await rows.contractYears
       .find(filter)
@@ -45,6 +46,13 @@ export const yearReads = ({ rows }: StoreContext) => {
     return found.map((row) => row['contract-year']);
   };
   const defaultOwner = async (tenant: string): Promise<string | undefined> => {
+    const staff = await roleHolders(rows, tenant, now(), '');
+    const [granted] = staff
+      .filter(({ role }) => role === 'lead')
+      .map(({ person }) => person)
+      .sort();
+    if (granted) return granted;
+    // A vendor that works by API keys names its leads only in the register.
     const leads = {
       tenant,
       register: 'people',

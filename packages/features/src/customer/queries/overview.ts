@@ -26,18 +26,23 @@ const timelineOf = async (reading: Reading, customer: string, site: string | und
 
 export const overviewOf = async (reading: Reading, customer: string, site: string | undefined) => {
   const { store, scope, locale, now } = reading;
-  const [row, sites, people, contracts, years, timeline] = await Promise.all([
+  const [row, sites, people, contracts, years, timeline, holders] = await Promise.all([
     store.registers.get(scope, 'customers', customer),
     sitesOf(store, scope, customer),
     everyItem((page) => store.registers.list(scope, 'people', { ...page, where: { customer } })),
     store.contracts.list({ ...vendorOf(scope), customer }),
     store.yearReads.portfolio(scope, { state: 'open', customer }),
     timelineOf(reading, customer, site),
+    store.identity.grants.holders(scope.tenant, now, customer),
   ]);
   if (!row) throw notFound(msg('record.notFound', { id: customer }));
   const users = people
     .filter(({ deactivatedAt }) => !deactivatedAt)
-    .map(({ name, roles, contacts }) => ({ name, roles, ...contacts }));
+    .map(({ id, name, contacts }) => ({
+      name,
+      roles: holders.filter(({ person }) => person === id).map(({ role }) => role),
+      ...contacts,
+    }));
   const others = row.contacts.filter(({ email }) => !email || !users.some((user) => user.email === email));
   return {
     id: customer,

@@ -25,7 +25,8 @@ export const findRecords = async (
       return records.flatMap((record) => entryOf(type, record, scope, locale) ?? []);
     }),
     ...numberedKinds
-      .filter((kind) => kind !== 'approval' || query.text?.includes('.'))
+      // Some approvals reveal the fee, and are hidden with it.
+      .filter((kind) => kind !== 'approval' || (query.text?.includes('.') && !scope.isFeeHidden))
       .map(async (kind) =>
         (await store.lookupReads.numbered(scope, kind, query)).map((one) => platformEntry(kind, one, locale)),
       ),

@@ -39,7 +39,7 @@ const pages = {
   customers: { to: '/customers', needs: 'customer.read', key: 'h', owns: ['/sites'] },
   contractYears: { to: '/contract-years', needs: 'contract-year.read', key: 'z', owns: ['/annual-reviews'] },
   contracts: { to: '/contracts', needs: 'contract.read', key: 's', owns: ['/statements'] },
-  reports: { to: '/reports', needs: 'report.read', key: 'q' },
+  reports: { to: '/reports', needs: 'fee.read', key: 'q' },
   dashboards: { to: '/dashboards', needs: 'dashboard.read', key: 'l' },
   records: { to: '/records', needs: 'report.read', key: 'r' },
   status: { to: '/prevention?tab=status', needs: 'availability.read', key: 'p' },

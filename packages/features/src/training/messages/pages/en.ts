@@ -111,6 +111,7 @@ export const pages = {
   'validMonths': 'Months valid',
   'sessions.none': 'No sessions',
   'session.add': 'Plan session',
+  'session.noCourse': 'There is no course yet. Add one first.',
   'session.about': 'The trainer and the attendees get a calendar invitation.',
   'session.customer': 'Leave it empty for the vendor’s staff.',
   'session.ticket': 'Service request that ordered it',

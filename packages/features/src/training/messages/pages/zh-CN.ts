@@ -109,6 +109,7 @@ export const pages = {
   'validMonths': '有效期（月）',
   'sessions.none': '暂无培训场次',
   'session.add': '安排培训',
+  'session.noCourse': '还没有课程，请先新建课程。',
   'session.about': '讲师和学员会收到日历邀请。',
   'session.customer': '内部培训请留空。',
   'session.ticket': '对应的服务请求',

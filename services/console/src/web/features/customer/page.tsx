@@ -12,6 +12,7 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { AddPerson } from '../people/index.ts';
+import { Readiness } from '../readiness/index.ts';
 import { AddRow, sites as siteEditor, useRegisterContext } from '../register/index.ts';
 import { Contracts } from './contracts.tsx';
 import { GradeBadge, HealthFigures } from './health.tsx';
@@ -89,6 +90,7 @@ export const CustomerPage = () => {
           <Grid.Col span={{ base: 12, md: 8 }}>
             <Stack>
               <OpenWork customer={id} />
+              <Readiness customer={id} />
               <Timeline entries={timeline} />
             </Stack>
           </Grid.Col>

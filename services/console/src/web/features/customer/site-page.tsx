@@ -13,6 +13,7 @@ import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { SiteCard, useStatus } from '../monitor/index.ts';
+import { Readiness } from '../readiness/index.ts';
 import { EditRow, fetchRow, sites, useRegisterContext } from '../register/index.ts';
 import { useOverview, versionOf, workFor } from './queries.ts';
 import { OpenWork, StartWork, Timeline } from './work.tsx';
@@ -73,6 +74,7 @@ const Content = ({ site }: { site: Site }) => {
         <Grid.Col span={{ base: 12, md: 8 }}>
           <Stack>
             <OpenWork customer={customer} site={id} />
+            <Readiness customer={customer} site={id} />
             <Timeline entries={data.timeline} />
           </Stack>
         </Grid.Col>

@@ -82,6 +82,7 @@ const AddCourse = () => {
   return (
     <DialogButton
       variant="filled"
+      start="course"
       label={s('course.add')}
       form={bind(
         [

@@ -14,11 +14,11 @@ import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import type { Field } from '../../parts/form/fields.ts';
 import { useInstant } from '../../parts/instant.tsx';
+import { TextLink } from '../../parts/links.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Section } from '../../parts/section.tsx';
 import { CertificateLink } from '../../parts/standings.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
-import { SubjectLink } from '../../parts/subject-link.tsx';
 import { ImportResults } from './import-results.tsx';
 import { SessionBadge, useSessionFields } from './sessions.tsx';
 
@@ -119,7 +119,18 @@ export const SessionPage = () => {
       <Section title={s('details')}>
         <Facts
           rows={[
-            [r('field.course'), <SubjectLink key="course" type="course" id={course} />],
+            [
+              r('field.course'),
+              <TextLink
+                key="course"
+                to="/training/courses/$id"
+                params={{ id: course }}
+                size="sm"
+                underline="always"
+              >
+                {title}
+              </TextLink>,
+            ],
             [r('field.customer'), nameOf('customers', customer) ?? s('audience.staff')],
             [s('startsAt'), instant(session.startsAt)],
             [r('field.minutes'), session.minutes],

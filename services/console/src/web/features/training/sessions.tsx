@@ -74,7 +74,15 @@ export const PlanSession = ({ course }: { course?: string }) => {
       variant="filled"
       start="training"
       label={s('session.add')}
-      intro={s('session.about')}
+      intro={
+        courses.length > 0 ? (
+          s('session.about')
+        ) : (
+          <TextLink to="/training" search={{ tab: 'courses', start: 'course' }} size="sm" underline="always">
+            {s('session.noCourse')}
+          </TextLink>
+        )
+      }
       form={bind(
         [
           { kind: 'pick', name: 'course', label: r('field.course'), choices, initially: course, half },
@@ -89,7 +97,7 @@ export const PlanSession = ({ course }: { course?: string }) => {
           },
           ...fields,
           { kind: 'line', name: 'ticket', label: s('session.ticket'), placeholder: 'T-1001', optional, half },
-          { kind: 'line', name: 'contract', label: s('session.contract'), optional, half },
+          { kind: 'entry', of: 'contracts', name: 'contract', label: s('session.contract'), optional, half },
         ],
         undefined,
       )}
