@@ -1,7 +1,8 @@
 /** The text of a ticket event, for emails and the console's timeline. */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
 import type { EventKind } from '@perennial/domain/notice/rules';
-import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
+import { isRule } from '@perennial/domain/scope/rules';
+import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
 import { firstDeadline } from '@perennial/domain/ticket/open';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { type LabelGroup, labelOrId } from '@perennial/messages/labels';
@@ -32,6 +33,11 @@ export type NameOf = (kind: 'people' | 'groups' | 'modules', id: string) => stri
 
 export type EventFacts = Pick<TicketEvent, 'kind' | 'actor' | 'reason'> & {
   data: Readonly<Record<string, unknown>>;
+};
+
+const actorName = ({ actor }: EventFacts, locale: Locale, nameOf: NameOf): string => {
+  const name = actor.name ?? nameOf('people', actor.id) ?? actor.id;
+  return isRule(actor) ? mailMessages(locale)('ticket.ruleActor', { name }) : name;
 };
 
 /** A missing value is the empty string. Dates come from the event, because the ticket's clocks may have moved since. */
@@ -67,7 +73,7 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
   return {
     no: record.no,
     level: text(data.level) || record.level,
-    actor: event.actor.name ?? named('people', event.actor.id),
+    actor: actorName(event, locale, nameOf),
     assignee: named('people', namesOwners ? text(data.assignee) : record.assignee),
     group: named('groups', namesOwners ? text(data.group) : record.group),
     reason: event.reason ?? '',
@@ -97,6 +103,16 @@ const factsOf = (event: EventFacts, record: TicketFacts, locale: Locale, nameOf:
     other: [text(data.linked ?? data.ticket), text(data.title)].filter(Boolean).join(' '),
     into: text(data.mergedInto),
     files: entries(attachmentsOf(event).map(({ name }) => name)),
+    answered: isAnswer(event) ? 'yes' : '',
+    types: [data.oldType, data.type]
+      .filter(Boolean)
+      .map((type) => labelOf('ticketType', type))
+      .join(' → '),
+    fields: entries(
+      list(data.fields).map((one) =>
+        t('format.pair', { name: text(field(one, 'label')), value: text(field(one, 'text')) || '–' }),
+      ),
+    ),
     byStaff: event.actor.role === 'qa' || event.actor.role === 'project-manager' ? 'yes' : '',
   };
 };
@@ -105,6 +121,7 @@ type Facts = ReturnType<typeof factsOf>;
 
 /** Some kinds of event have several sentences, depending on which values are present. */
 const headlineOf = (kind: EventKind, f: Facts) => {
+  if (f.answered) return 'answered';
   if (kind === 'triaged' && !f.category) return 'triagedLevelOnly';
   if (kind === 'assigned' && f.group) return f.assignee ? 'assignedInGroup' : 'transferred';
   if (kind === 'assigned' && !f.assignee) return 'unassigned';
@@ -132,6 +149,8 @@ type Detail =
   | 'added'
   | 'removed'
   | 'other'
+  | 'types'
+  | 'fields'
   | 'failure'
   | 'files';
 
@@ -161,6 +180,9 @@ const details: Partial<Record<ReturnType<typeof headlineOf>, readonly Detail[]>>
   'rollback-requested': ['words'],
   'rolled-back': ['words'],
   'rollback-failed': ['words'],
+  'answered': ['words', 'files'],
+  'retyped': ['types', 'reason'],
+  'fields-changed': ['fields'],
   'resolved': ['words'],
   'accepted': ['words'],
   'clock-stopped': ['words'],
@@ -191,6 +213,7 @@ export const eventText = (event: EventFacts, record: TicketFacts, locale: Locale
     t(`ticket.${headline}`, f),
     ...(details[headline] ?? []).map((name) => f[name] && t(`detail.${name}`, { value: f[name] })),
     kind === 'opened' && f.due && t('ticket.firstDeadline', { ...f, due: f.deadline }),
+    kind === 'assigned' && isRule(event.actor) && t('ticket.byRule', f),
     kind === 'resolved' && t('ticket.pleaseAccept'),
     kind === 'message-received' &&
       event.data.afterResolution === true &&
@@ -213,7 +236,7 @@ export const noticeText = (
   const data = event.kind === 'opened' ? { ...firstDeadline(record.clocks), ...event.data } : event.data;
   const module = nameOf('modules', record.module) ?? record.module;
   const footer = `${record.context.siteName} · ${module} · ${text(data.level) || record.level}\n${link}`;
-  const actor = event.actor.name ?? nameOf('people', event.actor.id) ?? event.actor.id;
+  const actor = actorName(event, locale, nameOf);
   const lead = mentioned ? `${mailMessages(locale)('ticket.mentioned', { actor })}\n\n` : '';
   const offer = outageLink ? `\n${mailMessages(locale)('outageLink.offer')}\n${outageLink}\n` : '';
   return {

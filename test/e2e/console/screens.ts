@@ -87,6 +87,7 @@ export const screensOf = ({
       ...pages('/reports', '/reports?figure=sla-attainment', `/approvals/${approval}`),
       ...pages('/upgrades', `/upgrades/${upgrade}`, '/upgrades?tab=versions', '/upgrades?tab=windows'),
       ...pages('/upgrades?tab=notices', '/admin?tab=calendars', '/admin?tab=import'),
+      ...['types', 'rules'].map((tab) => adding(`/saved-replies?tab=${tab}`)),
       above('/tickets/T-1005', '#content button'),
       above('/tickets/T-1004', '#content section button[aria-haspopup=dialog]'),
       above('/tickets/T-1004', '#content button[aria-haspopup=menu]'),

@@ -2,6 +2,7 @@
 
 import { approvalJourneys } from '../console/approvals.ts';
 import { articleJourneys } from '../console/articles.ts';
+import { automationJourneys } from '../console/automation.ts';
 import { phoneJourneys } from '../console/phone.ts';
 import { portalJourneys } from '../console/portal.ts';
 import { reportJourneys } from '../console/report.ts';
@@ -20,3 +21,4 @@ articleJourneys(its);
 reportJourneys(its);
 phoneJourneys(its);
 supportJourneys(its);
+automationJourneys(its);

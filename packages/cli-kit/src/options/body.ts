@@ -17,6 +17,8 @@ export type BodyOption = {
   choices?: readonly string[];
   /** The option may be given several times, and the field is a list. */
   repeat?: boolean;
+  /** With `repeat`: `parse` returns objects, which are merged into one. */
+  entries?: boolean;
   /** Throws `InvalidArgumentError`. By default the value is the text itself. */
   parse?: (text: string, now: number) => unknown;
 };
@@ -50,12 +52,13 @@ export const bodyOptions = <Body>(
   const fields = Object.entries<string | BodyOption | undefined>(specs).map(([path, spec = '']) => {
     const option = optionOf(typeof spec === 'string' ? { flags: spec } : spec, cli.now);
     command.addOption(option);
-    return { path, name: option.attributeName() };
+    return { path, name: option.attributeName(), entries: typeof spec !== 'string' && spec.entries };
   });
   return () => {
     const body: Record<string, unknown> = {};
-    for (const { path, name } of fields) {
-      const value = command.getOptionValue(name);
+    for (const { path, name, entries } of fields) {
+      const given = command.getOptionValue(name);
+      const value = entries && Array.isArray(given) ? Object.assign({}, ...given) : given;
       const [field = '', nested] = path.split('.');
       if (value !== undefined)
         body[field] = nested === undefined ? value : { ...Object(body[field]), [nested]: value };

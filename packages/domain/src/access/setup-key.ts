@@ -20,6 +20,7 @@ export const setupKeyActions: readonly Action[] = [
   'ticket.export',
   'ticket.bulk',
   'paging.read',
+  'automation.write',
   'saved-reply.read',
   'saved-reply.write',
   'major-incident.read',

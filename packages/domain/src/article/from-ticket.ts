@@ -2,6 +2,7 @@
 import { label } from '@perennial/messages/labels';
 import type { TicketEvent } from '../audit/rules.ts';
 import { markdownText, withoutControls } from '../text/rules.ts';
+import { isAnswer } from '../ticket/message/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
 import { type ArticleContent, maxBodyLength } from './rules.ts';
 
@@ -25,6 +26,7 @@ export const articleFromTicket = (
   const language = /\p{Script=Han}/u.test(title + description) ? 'zh-CN' : 'en';
   const change = changeRecord && 'what' in changeRecord ? changeRecord : undefined;
   const lastReply = events.findLast(({ kind }) => kind === 'update-posted')?.data.text;
+  const answer = fix ? undefined : events.findLast(isAnswer)?.data.summary;
   const pictures = images.map(({ sha256, name }) => `![${markdownText(name, 60)}](attachment:${sha256})`);
   const written = (...texts: unknown[]): string[] =>
     [...new Set(texts)].flatMap((text) =>
@@ -33,7 +35,7 @@ export const articleFromTicket = (
   const sections = [
     ['problem', [...written(description), ...pictures]],
     ['workaround', written(workaround?.what)],
-    ['solution', written(fix?.summary, change?.what, lastReply)],
+    ['solution', written(fix?.summary, change?.what, answer ?? lastReply)],
     ['prevention', written(change?.prevention)],
   ] as const;
   const body = sections

@@ -89,6 +89,8 @@ export const eventKinds = [
   'major-incident-changed',
   'merged',
   'delivery-failed',
+  'retyped',
+  'fields-changed',
 ] as const;
 export type EventKind = (typeof eventKinds)[number];
 
@@ -149,6 +151,8 @@ export const noticeTable: NoticeTable = {
   'major-incident-changed': {},
   'merged': { assignee: 'email', webhook: 'webhook' },
   'delivery-failed': { assignee: 'email' },
+  'retyped': { ...customer, ...staff },
+  'fields-changed': hook,
 };
 
 /**

@@ -1,8 +1,16 @@
 /**
  * Oversight 抽查: what can make figures look better than the service was is looked at by somebody who had no part in it.
  */
-export const markKinds = ['releveled', 'held', 'closed-late', 'reopened', 'merged', 'cancelled'] as const;
-/** Level changed; clock stopped; closed after a promise to the customer was broken; solution did not hold; ended unresolved. */
+export const markKinds = [
+  'releveled',
+  'held',
+  'closed-late',
+  'reopened',
+  'merged',
+  'cancelled',
+  'retyped',
+] as const;
+/** Level changed; clock stopped; closed after a promise to the customer was broken; solution did not hold; ended unresolved; type changed. */
 export type MarkKind = (typeof markKinds)[number];
 
 /** `at`: epoch ms of the event. */

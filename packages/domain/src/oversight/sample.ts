@@ -14,8 +14,9 @@ type Of = { contract: string; period: { name: string; from: number }; until: num
 const isHit = ({ contract, period }: Of, no: string, { kind, at }: Mark): boolean =>
   Number.parseInt(textHash(`${contract}/${period.name}/${kind}/${no}/${at}`).slice(0, 8), 16) % oneIn === 0;
 
-/** These end a ticket's clocks without a result, so every one is sampled. */
-const endsClocks = (kind: Mark['kind']): boolean => kind === 'merged' || kind === 'cancelled';
+/** These end a ticket's clocks without a result, or can spare it the six steps, so every one is sampled. */
+const isAlwaysSampled = (kind: Mark['kind']): boolean =>
+  kind === 'merged' || kind === 'cancelled' || kind === 'retyped';
 
 const numbers = new Intl.Collator('en', { numeric: true });
 const byNumber = ([a]: [string, unknown], [b]: [string, unknown]): number => numbers.compare(a, b);
@@ -35,10 +36,10 @@ export const sample = (of: Of, tickets: readonly Marked[], reviews: readonly Rev
   const found = markKinds
     .map((kind) => ({ kind, all: foundOf(of, tickets, kind) }))
     // Reports of earlier releases have no rows for them, and must be reproducible from their facts.
-    .filter(({ kind, all }) => all.length > 0 || !endsClocks(kind));
+    .filter(({ kind, all }) => all.length > 0 || !isAlwaysSampled(kind));
   const drawn = found.map(({ kind, all }) => ({
     kind,
-    all: all.filter(({ no, mark }, i) => i === 0 || endsClocks(kind) || isHit(of, no, mark)),
+    all: all.filter(({ no, mark }, i) => i === 0 || isAlwaysSampled(kind) || isHit(of, no, mark)),
   }));
   const marksOf = Map.groupBy(
     drawn.flatMap(({ all }) => all),

@@ -2,7 +2,7 @@
 import type { TicketEvent } from '../audit/rules.ts';
 import type { MarkKind } from '../oversight/rules.ts';
 import type { TicketRecord } from '../ticket/record/rules.ts';
-import { faultClasses, levels, ticketChannels } from '../ticket/rules.ts';
+import { faultClasses, levels, ticketChannels, ticketTypes } from '../ticket/rules.ts';
 import type { TicketFact } from './rules.ts';
 
 /** All that a fact is made of. */
@@ -24,6 +24,7 @@ export const factKinds: TicketEvent['kind'][] = [
   'closed',
   'clock-breached',
   'breach-withdrawn',
+  'retyped',
 ];
 export const factData = [
   'channel',
@@ -35,6 +36,9 @@ export const factData = [
   'kind',
   'clock',
   'mergedInto',
+  'answered',
+  'type',
+  'oldType',
 ];
 
 const oneOf = <T extends string>(all: readonly T[], value: unknown): T | undefined =>
@@ -46,6 +50,7 @@ const mark = (fact: TicketFact, broken: Set<string>, { kind, at, data }: TicketH
     fact.marks = [...(fact.marks ?? []), { kind: found, at }];
   };
   if (kind === 'releveled' || kind === 'held' || kind === 'reopened') add(kind);
+  if (kind === 'retyped' && data.oldType !== 'question') add(kind);
   if (kind === 'cancelled') add(data.mergedInto === undefined ? 'cancelled' : 'merged');
   if (kind === 'clock-breached' && data.kind === 'sla') broken.add(String(data.clock));
   if (kind === 'breach-withdrawn') broken.delete(String(data.clock));
@@ -63,6 +68,10 @@ const follow = (fact: TicketFact, { kind, at, data }: TicketHappening): void => 
     case 'releveled':
       fact.level = oneOf(levels, data.level) ?? fact.level;
       return;
+    case 'retyped':
+      fact.type = oneOf(ticketTypes, data.type) ?? fact.type;
+      if (fact.type === 'question') delete fact.class;
+      return;
     case 'responded':
       fact.respondedAt ??= at;
       return;
@@ -73,6 +82,7 @@ const follow = (fact: TicketFact, { kind, at, data }: TicketHappening): void => 
       if (data.on === 'customer') fact.waitedMs += Number(data.heldMs ?? 0);
       return;
     case 'resolved':
+      if (data.answered === true) fact.respondedAt ??= at;
       fact.solutions.push({ at });
       return;
     case 'accepted':
@@ -99,10 +109,11 @@ export type Told = Pick<TicketRecord, 'no' | 'type' | 'module' | 'level' | 'grou
 
 /** `undefined` for a ticket that was not there yet. `until` is not included. */
 export const ticketFact = (ticket: Told, until: number): TicketFact | undefined => {
-  const { no, type, module, group, openedAt, events } = ticket;
+  const { no, module, group, openedAt, events } = ticket;
   if (openedAt >= until) return undefined;
   const first = events.find((event) => event.kind === 'opened');
   const channel = oneOf(ticketChannels, first?.data.channel);
+  const type = oneOf(ticketTypes, events.find(({ kind }) => kind === 'retyped')?.data.oldType) ?? ticket.type;
   const fact: TicketFact = {
     no,
     type,

@@ -37,7 +37,10 @@ export const applyUpdate = <R extends StandardRecord>(
   if (isLocked(type, old))
     throw new DomainError('record.illegalTransition', msg('record.locked', { id: old.no }));
   const { closedAt: _, outcome: __, remindedAt: ___, ...kept } = old;
-  const record = { ...kept, ...fields } as R;
+  const values = Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [name, value ?? undefined]),
+  );
+  const record = { ...kept, ...values } as R;
   return {
     record: type.isOpen(record) ? record : { ...record, closedAt: now, outcome: reason },
     action: 'changed',

@@ -46,8 +46,15 @@ export const createBody = (type: StandardType): z.ZodType<Record<string, unknown
   closed(fieldsShape(type));
 
 export const updateBody = (type: StandardType): z.ZodType<RecordUpdate> => {
+  // Null removes an optional value.
+  const editableFields = Object.entries(type.fields)
+    .filter(([, { editable }]) => editable)
+    .map(([name, field]): [string, z.ZodType] => [
+      name,
+      field.optional ? schemaOf(field).nullable() : schemaOf(field),
+    ]);
   const changes = z
-    .object({ ...fieldsShape(type, (_, { editable }) => editable), state: z.enum(statesOf(type)) })
+    .object({ ...Object.fromEntries(editableFields), state: z.enum(statesOf(type)) })
     .partial().shape;
   return closed({ ...changes, reason: reasonText }).refine((body) => Object.keys(body).length > 1, {
     path: ['state'],

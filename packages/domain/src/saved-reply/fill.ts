@@ -22,3 +22,10 @@ export const fillReply = (text: string, values: ReplyValues): string =>
 
 export const unknownVariables = (text: string): string[] =>
   [...text.matchAll(placeholder)].flatMap(([whole, name = '']) => (variableNamed(name) ? [] : [whole]));
+
+/** Splits a list that was typed with Latin or Chinese commas. */
+export const commaSeparated = (text = ''): string[] =>
+  text
+    .split(/[,，]/)
+    .map((one) => one.trim())
+    .filter(Boolean);

@@ -1,4 +1,4 @@
-/** Saved replies (快捷回复): texts with variables that staff insert into a message. */
+/** Saved replies (快捷回复): texts with variables that staff insert into a message. One with actions is a macro. */
 import { savedReply as en } from '@perennial/messages/en/records/saved-reply';
 import { savedReply as zhCN } from '@perennial/messages/zh-CN/records/saved-reply';
 import { defineRecord } from '../record/define.ts';
@@ -10,6 +10,9 @@ export const savedReply = defineRecord({
   fields: {
     title: { kind: 'text', max: 100, editable: true },
     text: { kind: 'text', max: 8000, editable: true },
+    action: { kind: 'choice', values: ['answer', 'hold'], optional: true, editable: true },
+    assignee: { kind: 'person', optional: true, editable: true },
+    tags: { kind: 'text', max: 200, optional: true, editable: true },
   },
   title: 'title',
   transitions: { active: ['retired'], retired: ['active'] },

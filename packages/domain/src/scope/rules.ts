@@ -64,3 +64,14 @@ export const vendorOf = ({ tenant, requestId }: Pick<Scope, 'tenant' | 'requestI
   actor: systemActor,
   requestId,
 });
+
+const rulePrefix = 'rule:';
+
+/** A ticket rule acts under its own name. No person's id contains a colon. */
+export const ruleActor = ({ no, name }: { no: string; name: string }): Actor => ({
+  ...systemActor,
+  id: rulePrefix + no,
+  name,
+});
+
+export const isRule = ({ id }: { id: string }): boolean => id.startsWith(rulePrefix);

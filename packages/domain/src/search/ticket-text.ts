@@ -52,6 +52,7 @@ export const searchedFields = [
   'estimate',
   'tags',
   'imported',
+  'fields',
 ] as const;
 export type SearchedRecord = Pick<TicketRecord, (typeof searchedFields)[number]> & {
   context?: { dataScope?: string };
@@ -66,9 +67,10 @@ export const passagesOfRecord = ({
   changeRecord,
   fix,
   estimate,
+  fields,
   tags = [],
 }: SearchedRecord): Passage[] => [
-  ...[description, dataScope, levelReason, ...typedIn([changeRecord, requester])]
+  ...[description, dataScope, levelReason, ...typedIn([fields, changeRecord, requester])]
     .filter((text) => text !== '')
     .map((text) => ({ text, internal: false })),
   ...[...typedIn([fix?.rollback, estimate]), ...tags].map((text) => ({ text, internal: true })),

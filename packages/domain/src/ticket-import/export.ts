@@ -78,6 +78,8 @@ export const exchangeTicketOf = (exported: Exported): ExchangeTicket => {
     requester: name === '' ? contacts : requester,
     ...(assignee === undefined ? {} : { assignee }),
     tags: record.tags ?? [],
+    ...(record.requestType && { requestType: record.requestType.name }),
+    ...(record.fields && { fields: record.fields }),
     ...(rating === undefined ? {} : { rating }),
     openedAt: iso(imported?.openedAt ?? record.openedAt),
     ...(closedAt === undefined ? {} : { closedAt: iso(closedAt) }),

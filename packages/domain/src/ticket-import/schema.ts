@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/id.ts';
+import { fieldKey } from '../request-type/schema.ts';
 import { maxAttachments } from '../ticket/message/rules.ts';
 import { impacts, levels, ticketChannels, ticketStates, ticketTypes, urgencies } from '../ticket/rules.ts';
 import { maxTags, tag } from '../ticket/schema.ts';
@@ -73,6 +74,12 @@ export const exchangeTicket = z
       .default({}),
     assignee: line(254).optional().describe('A person’s ID, email address or name'),
     tags: z.array(tag).max(maxTags).default([]),
+    requestType: line(100).optional().describe('The name of its request type'),
+    fields: z
+      .array(z.strictObject({ key: fieldKey, label: line(100), text: line(1_000) }))
+      .max(100)
+      .optional()
+      .describe('Values of custom fields'),
     rating: z.int().min(1).max(5).optional(),
     openedAt: time,
     closedAt: time.optional(),

@@ -6,6 +6,10 @@
 export const ticketTypes = ['incident', 'request', 'question', 'change', 'alert'] as const;
 export type TicketType = (typeof ticketTypes)[number];
 
+/** The types that a person can give a ticket afterwards, or a request type. Alerts come from monitoring. */
+export const selectableTypes = ['incident', 'request', 'question', 'change'] as const satisfies TicketType[];
+export type SelectableType = (typeof selectableTypes)[number];
+
 /** As an `assignee` filter, selects the open tickets that have none. No person's id starts with a hyphen. */
 export const nobody = '-';
 
@@ -114,6 +118,9 @@ export const commandNames = [
   'merge',
   'absorb',
   'delivery-failed',
+  'answer',
+  'retype',
+  'set-fields',
 ] as const;
 export type CommandName = (typeof commandNames)[number];
 
@@ -139,6 +146,8 @@ const auxiliaryCommands: ReadonlySet<CommandName> = new Set<CommandName>([
   'merge',
   'absorb',
   'delivery-failed',
+  'retype',
+  'set-fields',
 ]);
 
 export const maxBulkTickets = 100;
@@ -184,6 +193,9 @@ export const legalFrom: Record<CommandName, readonly TicketStateName[]> = {
   // The target may have closed since the other ticket was merged into it.
   'absorb': ticketStates,
   'delivery-failed': ticketStates,
+  'answer': ['new', 'triaged', 'responded', 'in-progress', 'waiting'],
+  'retype': ['new', 'triaged', 'responded', 'in-progress'],
+  'set-fields': ticketStates,
 };
 
 /** The fields of a ticket that decide which commands it takes. */
@@ -191,10 +203,17 @@ type Facts = {
   state: TicketStateName;
   type: TicketType;
   milestones: Partial<Record<'acknowledgedAt' | 'acceptedAt' | 'archivedAt', number>>;
+  level: Level;
+  outageAt?: number;
+  fix?: object;
   unreadSince?: number;
   pendingRollback?: object;
   pendingApproval?: { no?: string };
 };
+
+/** A proposed fix must be verified, and a confirmed outage is not a question, whatever the ticket's type says. */
+export const isAnswerable = ({ type, fix, level, outageAt }: Facts): boolean =>
+  type === 'question' && fix === undefined && (outageAt === undefined || level !== 'P1');
 
 /** Conditions beyond the state; a command without a row has none. */
 const guards: Partial<Record<CommandName, (ticket: Facts) => boolean>> = {
@@ -205,6 +224,7 @@ const guards: Partial<Record<CommandName, (ticket: Facts) => boolean>> = {
   'rollback': (t) => t.pendingRollback !== undefined,
   'accept': (t) => t.milestones.acceptedAt === undefined,
   'mark-read': (t) => t.unreadSince !== undefined,
+  'answer': isAnswerable,
   'alert-ended': (t) => t.type === 'alert',
 };
 

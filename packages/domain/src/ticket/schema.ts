@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { rule } from '../input/rule.ts';
 import { registerId } from '../register/schema.ts';
+import { fieldValues, requestTypeNumber } from '../request-type/schema.ts';
 import type { CommandBodies } from './commands/rules.ts';
 import { maxAttachments } from './message/rules.ts';
 import { planFault } from './plan-statement.ts';
@@ -17,6 +18,7 @@ import {
   nobody,
   type PostedCommand,
   requestKinds,
+  selectableTypes,
   ticketChannels,
   ticketTypes,
   urgencies,
@@ -63,10 +65,16 @@ export const openTicket = z
     requestKind: z.enum(requestKinds).optional(),
     estimate: z.strictObject({ hours: z.int().min(1).max(10_000), note: line(500).optional() }).optional(),
     attachments: z.array(sha256).max(maxAttachments).default([]),
+    requestType: requestTypeNumber.optional().describe('Sets `type` and `requestKind`, and defines `fields`'),
+    fields: fieldValues.optional(),
   })
   .refine((t) => t.level === undefined || t.levelReason !== undefined, {
     path: ['levelReason'],
     ...rule('ticket.levelDiffers'),
+  })
+  .refine((t) => t.requestType === undefined || (t.type ?? t.requestKind) === undefined, {
+    path: ['type'],
+    ...rule('requestType.setsType'),
   })
   .transform(({ type, ...ticket }) => ({
     type: type ?? (ticket.requestKind === undefined ? 'incident' : 'request'),
@@ -113,6 +121,8 @@ const seenSeq = z
     'The `seq` of the last event you have read. If somebody else has written since, the response is 409',
   );
 
+const mentions = z.array(registerId).max(20).optional().describe('Ids of staff to notify');
+
 const listChange = (item: z.ZodType<string, string>, max: number) =>
   z
     .strictObject({ add: z.array(item).max(max).optional(), remove: z.array(item).max(max).optional() })
@@ -122,7 +132,11 @@ const listChange = (item: z.ZodType<string, string>, max: number) =>
     });
 
 /** A command's body as it is posted. Intake looks up the attachments before the workflow gets it. */
-export type PostedBody<N extends PostedCommand> = N extends 'updates' | 'messages' | 'record-customer-message'
+export type PostedBody<N extends PostedCommand> = N extends
+  | 'answer'
+  | 'updates'
+  | 'messages'
+  | 'record-customer-message'
   ? Omit<CommandBodies[N], 'attachments'> & { attachments?: AttachmentRef[] }
   : CommandBodies[N];
 
@@ -174,11 +188,17 @@ export const commandBodies = {
       path: ['none'],
       ...rule('ticket.interimConflict'),
     }),
+  'answer': message(8000, { mentions, seenSeq }),
+  'retype': z.strictObject({ type: z.enum(selectableTypes), reason: line(500) }),
+  'set-fields': z.strictObject({
+    requestType: requestTypeNumber.optional().describe('Default: the ticket’s. It does not change `type`'),
+    fields: fieldValues.default({}),
+  }),
   'start': z.strictObject({}),
   'workaround': z.strictObject({ what: statement, confirmedBy: line(120) }),
   'updates': message(8000, {
     visibility: z.enum(['public', 'internal']).default('public'),
-    mentions: z.array(registerId).max(20).optional().describe('Ids of staff to notify'),
+    mentions,
     seenSeq,
   }),
   'messages': message(20_000, {}),

@@ -13,8 +13,10 @@ afterAll(() => t.close());
 const hits = async (as, q) => (await t.get(as, `lookup?limit=50&q=${encodeURIComponent(q)}`)).json.items;
 const find = async (as, q) => (await hits(as, q)).map(({ no }) => no);
 
-test('every type of record that has numbers can be found', () => {
-  expect(allRecordTypes.filter(([, type]) => type.prefix && !type.page).map(([name]) => name)).toEqual([]);
+test('every type of record that has numbers can be found, except saved views, which are private', () => {
+  expect(allRecordTypes.filter(([, type]) => type.prefix && !type.page).map(([name]) => name)).toEqual([
+    'savedViews',
+  ]);
 });
 
 test('staff find customers, sites and people by a part of the name; customers do not', async () => {

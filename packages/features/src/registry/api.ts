@@ -9,6 +9,7 @@ import { routes as assessmentRoutes } from '../assessment/api.ts';
 import { routes as attachmentRoutes } from '../attachment/api.ts';
 import { routes as auditRoutes } from '../audit/api.ts';
 import { routes as auditGrantRoutes } from '../audit-grant/api.ts';
+import { routes as automationRoutes } from '../automation/api.ts';
 import { routes as backupPolicyRoutes } from '../backup-policy/api.ts';
 import { routes as biRoutes } from '../bi/api.ts';
 import { routes as calendarRoutes } from '../calendar/api.ts';
@@ -83,6 +84,7 @@ export const routes = [
   attachmentRoutes,
   auditRoutes,
   auditGrantRoutes,
+  automationRoutes,
   backupPolicyRoutes,
   biRoutes,
   calendarRoutes,

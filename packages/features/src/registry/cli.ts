@@ -2,6 +2,7 @@
 import { commands as advisoryCommands } from '../advisory/cli.ts';
 import { commands as annualReviewCommands } from '../annual-review/cli.ts';
 import { commands as assessmentCommands } from '../assessment/cli.ts';
+import { commands as automationCommands } from '../automation/cli.ts';
 import { commands as backupPolicyCommands } from '../backup-policy/cli.ts';
 import { commands as biCommands } from '../bi/cli.ts';
 import { commands as capacityCommands } from '../capacity/cli.ts';
@@ -26,6 +27,7 @@ export const commands = [
   advisoryCommands,
   annualReviewCommands,
   assessmentCommands,
+  automationCommands,
   backupPolicyCommands,
   biCommands,
   capacityCommands,

@@ -2,6 +2,7 @@
 import { help as advisoryHelp } from '../advisory/messages/en.ts';
 import { help as annualReviewHelp } from '../annual-review/messages/en.ts';
 import { help as assessmentHelp } from '../assessment/messages/en.ts';
+import { help as automationHelp } from '../automation/messages/en.ts';
 import { help as backupPolicyHelp } from '../backup-policy/messages/en.ts';
 import { help as biHelp } from '../bi/messages/en.ts';
 import { help as capacityHelp } from '../capacity/messages/en.ts';
@@ -26,6 +27,7 @@ export const help = {
   ...advisoryHelp,
   ...annualReviewHelp,
   ...assessmentHelp,
+  ...automationHelp,
   ...backupPolicyHelp,
   ...biHelp,
   ...capacityHelp,

@@ -2,6 +2,7 @@
 import { help as advisoryHelp } from '../advisory/messages/zh-CN.ts';
 import { help as annualReviewHelp } from '../annual-review/messages/zh-CN.ts';
 import { help as assessmentHelp } from '../assessment/messages/zh-CN.ts';
+import { help as automationHelp } from '../automation/messages/zh-CN.ts';
 import { help as backupPolicyHelp } from '../backup-policy/messages/zh-CN.ts';
 import { help as biHelp } from '../bi/messages/zh-CN.ts';
 import { help as capacityHelp } from '../capacity/messages/zh-CN.ts';
@@ -26,6 +27,7 @@ export const help = {
   ...advisoryHelp,
   ...annualReviewHelp,
   ...assessmentHelp,
+  ...automationHelp,
   ...backupPolicyHelp,
   ...biHelp,
   ...capacityHelp,

@@ -2,6 +2,7 @@
 import { jobs as advisoryJobs } from '../advisory/jobs.ts';
 import { jobs as annualReviewJobs } from '../annual-review/jobs.ts';
 import { jobs as assessmentJobs } from '../assessment/jobs.ts';
+import { jobs as automationJobs } from '../automation/jobs.ts';
 import { jobs as backupPolicyJobs } from '../backup-policy/jobs.ts';
 import { jobs as biJobs } from '../bi/jobs.ts';
 import { jobs as capacityJobs } from '../capacity/jobs.ts';
@@ -21,6 +22,7 @@ export const jobs = [
   advisoryJobs,
   annualReviewJobs,
   assessmentJobs,
+  automationJobs,
   backupPolicyJobs,
   biJobs,
   capacityJobs,

@@ -2,6 +2,7 @@
 import { records as advisoryRecords } from '../advisory/records.ts';
 import { records as annualReviewRecords } from '../annual-review/records.ts';
 import { records as assessmentRecords } from '../assessment/records.ts';
+import { records as automationRecords } from '../automation/records.ts';
 import { records as backupPolicyRecords } from '../backup-policy/records.ts';
 import { records as biRecords } from '../bi/records.ts';
 import { records as capacityRecords } from '../capacity/records.ts';
@@ -24,6 +25,7 @@ export const records = {
   ...advisoryRecords,
   ...annualReviewRecords,
   ...assessmentRecords,
+  ...automationRecords,
   ...backupPolicyRecords,
   ...biRecords,
   ...capacityRecords,

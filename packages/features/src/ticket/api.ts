@@ -1,8 +1,10 @@
 import type { Routes } from '../api-deps.ts';
+import { applyReplyRoute } from './api/apply-reply.ts';
 import { bulkRoutes } from './api/bulk.ts';
 import { clocksRoute } from './api/clocks.ts';
 import { commandRoutes } from './api/command.ts';
 import { explainRoute } from './api/explain.ts';
+import { exportTableRoute } from './api/export-table.ts';
 import { listRoute } from './api/list.ts';
 import { openRoute } from './api/open.ts';
 import { showRoute } from './api/show.ts';
@@ -17,4 +19,6 @@ export const routes: Routes[] = [
   explainRoute,
   commandRoutes,
   bulkRoutes,
+  applyReplyRoute,
+  exportTableRoute,
 ];

@@ -4,7 +4,10 @@ import type { mongo } from 'mongoose';
 import { indexesOf } from '../record/row.ts';
 import type { Rows } from './collections.ts';
 
-type Index = [Record<string, 1 | -1>, { sparse?: boolean; unique?: boolean; expireAfterSeconds?: number }?];
+type Index = [
+  Record<string, 1 | -1>,
+  { partialFilterExpression?: object; sparse?: boolean; unique?: boolean; expireAfterSeconds?: number }?,
+];
 
 /** For `leaseRowsFairly`. */
 const fairQueue = { state: 1, tenant: 1, dueAt: 1, _id: 1 } as const;
@@ -21,6 +24,14 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ 'record.followUpOf': 1 }, { sparse: true }],
   ],
   archive: [
+    [
+      { tenant: 1, 'record.requestType.no': 1, number: -1 },
+      { partialFilterExpression: { 'record.requestType.no': { $exists: true } } },
+    ],
+    [
+      { tenant: 1, 'record.fields.text': 1, number: -1 },
+      { partialFilterExpression: { 'record.fields.text': { $exists: true } } },
+    ],
     [{ tenant: 1, 'record.requester.name': 1 }],
     [{ tenant: 1, number: -1 }],
     [{ tenant: 1, openedAt: 1 }],

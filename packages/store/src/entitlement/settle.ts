@@ -28,6 +28,7 @@ import { heldUse, hoursOf, isExempt, type Use, unitsForeseen, unitsUsed, useOf }
 
 const kinds: ReadonlySet<string> = new Set([
   'triaged',
+  'retyped',
   'closed',
   'cancelled',
 ] satisfies TicketEvent['kind'][]);

@@ -20,6 +20,7 @@ import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import { type FlushCache, flushCache, type LastWrite } from './flush-cache.ts';
 import { positionAt } from './position.ts';
+import { queueRules } from './queue-rules.ts';
 import { restamp } from './restamp.ts';
 import type { TicketRow } from './row.ts';
 import { rowOf, ticketKey } from './row.ts';
@@ -183,6 +184,7 @@ const writeAll = (
         }));
       if (notices.length > 0) await rows.notices.insertMany(notices, { session });
       await followTickets(store, session, events);
+      await queueRules(store, session, events);
       const entries = done.flatMap(({ flush: { record, workflowId, runId }, missing }) =>
         entriesOf(record, missing, { workflowId, runId }),
       );

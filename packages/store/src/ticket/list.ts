@@ -24,6 +24,8 @@ type Query = {
   tests: Test[];
   opened: Opened | undefined;
   states: readonly string[] | undefined;
+  /** Conditions on the record itself. Custom values may be personal data, so the archive index has none. */
+  custom: Record<string, unknown>;
 };
 
 /** Customers get only their own tickets. Filtering by another customer returns nothing. */
@@ -37,6 +39,10 @@ const queryOf = (scope: Scope, f: TicketFilter): Query | undefined => {
     tenant: own.tenant,
     opened: scope.period,
     states: f.state,
+    custom: {
+      ...(f.requestType && { 'record.requestType.no': f.requestType }),
+      ...(f.field && { 'record.fields.text': f.field.text, 'record.fields': { $elemMatch: f.field } }),
+    },
     tests: [
       ...equal('customer', own.customer),
       ...equal('customer', f.customer),
@@ -77,14 +83,19 @@ const filterFields = {
 
 type Found = { number: number /** Of its last change; none once it is archived. */; position?: number };
 
-/** Queries only indexed fields, because other conditions would cause a scan. */
+/** The range of numbers bounds the scan. */
 const openIn = async (
   { tickets }: StoreContext['rows'],
-  { tenant, tests, opened, states }: Query,
+  { tenant, tests, opened, states, custom }: Query,
   { from, to }: Window,
 ): Promise<Found[]> => {
   const found = await tickets
-    .find({ tenant, ...(states ? { state: { $in: states } } : {}), number: { $gte: from, $lt: to } })
+    .find({
+      tenant,
+      ...custom,
+      ...(states ? { state: { $in: states } } : {}),
+      number: { $gte: from, $lt: to },
+    })
     .project<Asked & Pick<TicketRow, 'number' | 'openedAt' | 'position'>>(filterFields)
     .toArray();
   return found
@@ -97,17 +108,22 @@ const openIn = async (
 };
 
 const archivedIn = async (
-  { archiveIndex }: StoreContext['rows'],
-  { tenant, tests, opened }: Query,
+  { archive, archiveIndex }: StoreContext['rows'],
+  { tenant, tests, opened, custom }: Query,
   { from, to }: Window,
 ): Promise<number[]> => {
   const pages = await archiveIndex
     .find({ tenant, page: { $gte: indexPageOf(from), $lte: indexPageOf(to - 1) } })
     .project<ArchiveIndexRow>(withoutReported)
     .toArray();
-  return pages
+  const numbers = pages
     .flatMap((page) => placesOf(page, tests, opened).map((place) => page.page * pageSize + place))
     .filter((number) => from <= number && number < to);
+  if (Object.keys(custom).length === 0) return numbers;
+  const matching = new Set(
+    await archive.distinct('number', { tenant, ...custom, number: { $gte: from, $lt: to } }),
+  );
+  return numbers.filter((number) => matching.has(number));
 };
 
 /** Searches the newest numbers first, widening the range by this factor each time. */

@@ -15,6 +15,7 @@ import { queueTickets } from '../search/queue.ts';
 import { entriesOf } from './audit-entry.ts';
 import type { KnownContracts } from './known-contracts.ts';
 import { positionAt } from './position.ts';
+import { queueRules } from './queue-rules.ts';
 import { restamp } from './restamp.ts';
 import type { TicketRow } from './row.ts';
 import { rowOf, ticketKey } from './row.ts';
@@ -142,11 +143,9 @@ const openFresh = async (
     ({ write: { record } }) => !reserved.refused.has(ticketKey(record.tenant, record.no)),
   );
   const opened = accepted.length === 0 ? [] : await insertAll(store, session, accepted, reserved.entries);
-  await followTickets(
-    store,
-    session,
-    accepted.map(({ write }) => write),
-  );
+  const writes = accepted.map(({ write }) => write);
+  await followTickets(store, session, writes);
+  await queueRules(store, session, writes);
   return { reserved, opened };
 };
 

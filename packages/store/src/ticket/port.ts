@@ -1,4 +1,5 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import type { FieldFilter } from '@perennial/domain/request-type/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { ClockState } from '@perennial/domain/sla/rules';
 import type { MessageAttachment } from '@perennial/domain/ticket/message/rules';
@@ -17,6 +18,8 @@ export type TicketFilter = {
   module?: string;
   assignee?: string;
   tag?: string;
+  requestType?: string;
+  field?: FieldFilter;
   majorIncident?: string;
   /** Tickets with at least one clock in this state. */
   sla?: ClockState;

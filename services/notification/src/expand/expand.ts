@@ -8,7 +8,7 @@ import {
   withFollowers,
 } from '@perennial/domain/notice/rules';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { attachmentsOf } from '@perennial/domain/ticket/message/rules';
+import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules';
 import type { Store } from '@perennial/features/store';
 import { noticeText } from '@perennial/i18n/notice';
 import { notify } from '@perennial/store/delivery/notify';
@@ -62,7 +62,9 @@ export const expandNotice = async (deps: ExpandDeps, row: NoticeRow): Promise<De
   const json = webhookBody(row, `${deps.intakeUrl}/v1/tickets/${record.no}`);
   // Only the vendor's public replies take their files along.
   const attachments =
-    event.kind === 'update-posted' && event.visibility !== 'internal' ? attachmentsOf(event) : [];
+    (event.kind === 'update-posted' || isAnswer(event)) && event.visibility !== 'internal'
+      ? attachmentsOf(event)
+      : [];
   const table = withFollowers(event.kind, (await tableFor(deps, scope, row))[event.kind]);
   // By destination: a person in several audiences is notified once, as a member of the first.
   const deliveries: Delivery[] = [];

@@ -4,6 +4,7 @@ import { cuts } from '@perennial/domain/attainment/rules';
 import { periodName } from '@perennial/domain/attainment/schema';
 import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
+import { fieldFilter, requestTypeNumber } from '@perennial/domain/request-type/schema';
 import { clockKinds } from '@perennial/domain/sla/policy/rules';
 import { clockNames, clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
@@ -23,6 +24,8 @@ const narrowing = {
   module: registerId.optional(),
   assignee: assigneeFilter.optional(),
   tag: tag.optional(),
+  requestType: requestTypeNumber.optional(),
+  field: fieldFilter.optional(),
   majorIncident: z.string().min(1).max(40).optional(),
 };
 

@@ -4,13 +4,23 @@
  */
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
 import type { Actor } from '@perennial/domain/scope/rules';
+import { isRule } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, ListChange } from '@perennial/domain/ticket/commands/rules';
-import { legalFrom, listLimits, nextCommands, requestKinds } from '@perennial/domain/ticket/rules';
+import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
+import {
+  isAnswerable,
+  legalFrom,
+  listLimits,
+  nextCommands,
+  requestKinds,
+  type SelectableType,
+} from '@perennial/domain/ticket/rules';
 import { type Message, msg } from '@perennial/messages/plain';
-import { signedUnder } from './approval-due.ts';
+import { approvalDue, signedUnder } from './approval-due.ts';
 import { clockNamed, isLive, openDuties } from './clocks.ts';
 import { changed, type ListName } from './commands/lists.ts';
 import { hasOthersAfter } from './last-writers.ts';
+import { clocksEndedBy } from './retarget.ts';
 import type { TicketState } from './state.ts';
 
 export type Refusal = Message & { code: ErrorCode; details: ErrorDetails };
@@ -68,6 +78,28 @@ const overLimit = ({ record }: TicketState, list: ListName, change: ListChange):
         msg('ticket.listFull', { list, max: listLimits[list] }),
       )
     : undefined;
+
+/** A new type must not free a ticket from an approval or a verification that it already owes. */
+const ofRetype = (state: TicketState, type: SelectableType): Refusal | undefined => {
+  const { record, terms } = state;
+  if (type === record.type) return invalid('/type', 'unchanged', msg('ticket.typeUnchanged'));
+  if (record.type === 'alert' || (record.run ?? record.fingerprint) !== undefined)
+    return illegal(state, msg('ticket.retypeSystem'));
+  if (approvalDue(state) && (type === 'question' || !approvalDue({ record: { ...record, type }, terms })))
+    return illegal(state, msg('ticket.retypeApproval'));
+  const isFault = record.level === 'P1' || record.fix !== undefined || record.workaround !== undefined;
+  return type === 'question' && isFault ? illegal(state, msg('ticket.retypeFault')) : undefined;
+};
+
+/** A rule may only tag, write internal notes, and assign in a way that ends no clock. */
+const ofRule = (state: TicketState, { name, body }: AnyEnvelope): Refusal | undefined => {
+  if (name === 'tag' || (name === 'updates' && body.visibility === 'internal')) return undefined;
+  if (name !== 'assign') return { code: 'auth.forbidden', ...msg('ticket.ruleForbidden'), details: {} };
+  const clock = body.group === undefined ? [] : clocksEndedBy(state, body.group);
+  return clock.length === 0
+    ? undefined
+    : { code: 'auth.forbidden', ...msg('ticket.ruleEndsClock', { clock }), details: {} };
+};
 
 /** Preconditions of individual commands, besides the ticket's state. */
 const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefined => {
@@ -135,11 +167,11 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
       return record.pendingRollback ? undefined : illegal(state, msg('ticket.noRollbackPending'));
     case 'accept':
       if (record.milestones.acceptedAt !== undefined) return illegal(state, msg('ticket.alreadyAccepted'));
-      return record.changeRecord ? overDuties(state) : undefined;
+      return lacksChangeRecord(record) ? undefined : overDuties(state);
     case 'mark-read':
       return record.unreadSince === undefined ? illegal(state, msg('ticket.noUnread')) : undefined;
     case 'close':
-      return (command.body.changeRecord ?? record.changeRecord)
+      return command.body.changeRecord || !lacksChangeRecord(record)
         ? overDuties(state)
         : missing(state, ['changeRecord'], msg('ticket.changeRecordRequired'));
     case 'alert-ended':
@@ -175,8 +207,13 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
       return (record.work?.length ?? 0) < maxWorkEntries
         ? undefined
         : invalid('/from', 'tooMany', msg('ticket.tooMuchWork', { max: maxWorkEntries }));
+    case 'retype':
+      return ofRetype(state, command.body.type);
+    case 'answer':
     case 'respond':
     case 'updates': {
+      if (command.name === 'answer' && !isAnswerable(record))
+        return illegal(state, msg('ticket.notAnswerable'));
       const { seenSeq } = command.body;
       return seenSeq !== undefined && hasOthersAfter(state.lastWriters ?? [], command.actor.id, seenSeq)
         ? { code: 'ticket.writtenMeanwhile', ...msg('ticket.writtenMeanwhile'), details: {} }
@@ -196,6 +233,7 @@ const ofCommand = (state: TicketState, command: AnyEnvelope): Refusal | undefine
         ? invalid('/into', 'merged', msg('ticket.mergeAbsorbed', { into }))
         : overDuties(state);
     }
+    case 'set-fields':
     case 'unlink':
     case 'major-incident':
     case 'absorb':
@@ -227,7 +265,7 @@ export const refusal = (state: TicketState, command: AnyEnvelope): Refusal | und
     command.name === 'log-work' && command.body.source !== undefined && record.state === 'closed';
   if (!legalFrom[command.name].includes(record.state) && !isLateWork)
     return illegal(state, msg('ticket.notAllowedNow', { command: command.name, ticketState: record.state }));
-  return ofCommand(state, command);
+  return (isRule(command.actor) ? ofRule(state, command) : undefined) ?? ofCommand(state, command);
 };
 
 /** A repeated command gets a response, but is not applied again. */

@@ -35,8 +35,18 @@ export const isMissed = ({ toPlan }: TicketState, clock: Clock, at: number): boo
   wasBreachedBy(clock, at) &&
   (clock.breachFired || clock.stoppedAt !== undefined || !toPlan.some(({ name }) => name === clock.name));
 
+/** A question that is answered in time needs no triage. Its clock counts neither as met nor as breached. */
+const isSkippedTriage = (clock: Clock, { record: { milestones } }: TicketState): boolean =>
+  clock.goal === 'triage' &&
+  milestones.triagedAt === undefined &&
+  milestones.answeredAt !== undefined &&
+  clock.stoppedAt === undefined &&
+  !clock.breachFired &&
+  milestones.answeredAt <= (clock.dueAt ?? Infinity);
+
 /** Applies stops and pauses to the clocks, and marks the changed ones for replanning. */
 export const syncClocks = (state: TicketState, cause?: Cause): void => {
+  cancelClocks(state, (clock) => isSkippedTriage(clock, state));
   for (const clock of state.record.clocks) {
     if (clock.state === 'cancelled') continue;
     const stoppedAt = stopOf(clock, state.record) ?? stopAtEnd(clock, state);

@@ -1,6 +1,7 @@
 /** A ticket's deadlines, and what happens when one is reached. */
 import { fire, nextInstant, stepsDue, warningsDue } from '@perennial/domain/sla/clock/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
+import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { isEnded } from '@perennial/domain/ticket/rules';
 import { queueCall } from './calls.ts';
 import { openDuties } from './clocks.ts';
@@ -92,7 +93,7 @@ export const fireBreaches = (draft: Draft): void => {
 const autoClose = (draft: Draft, at: number): void => {
   const { state } = draft;
   const { record } = state;
-  if (record.changeRecord === undefined) {
+  if (lacksChangeRecord(record)) {
     state.recordAskedFor = record.milestones.resolvedAt;
     draft.emit({ kind: 'record-missing', at });
     return;

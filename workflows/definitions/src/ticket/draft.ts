@@ -47,6 +47,8 @@ const publicKinds: ReadonlySet<EventKind> = new Set<EventKind>([
   'terms-changed',
   'cc-changed',
   'merged',
+  'retyped',
+  'fields-changed',
 ]);
 
 const present = (data: Emission['data']): TicketEvent['data'] =>

@@ -1,13 +1,14 @@
 /** Detects that somebody else has written while a message was being composed. */
 import type { TicketEvent } from '@perennial/domain/audit/rules';
-import { isMessage } from '@perennial/domain/ticket/message/rules';
+import { isRule } from '@perennial/domain/scope/rules';
+import { isWriting } from '@perennial/domain/ticket/message/rules';
 
 /** The last message of each of the last two authors, oldest first: one of them is always somebody else's. */
 export type LastWriters = { by: string; seq: number }[];
 
 export const lastWritersAfter = (before: LastWriters, events: readonly TicketEvent[]): LastWriters =>
   events
-    .filter(({ kind }) => isMessage(kind) || kind === 'responded')
+    .filter((event) => isWriting(event) && !isRule(event.actor))
     .reduce(
       (writers, { actor: { id }, seq }) =>
         [...writers.filter(({ by }) => by !== id), { by: id, seq }].slice(-2),

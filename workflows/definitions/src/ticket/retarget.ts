@@ -4,7 +4,16 @@ import { beginClock, type Cause, restartClock, retargetClock } from '@perennial/
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
 import { policyRefOf, startsWith } from '@perennial/domain/sla/policy/start/rules';
 import type { Clock } from '@perennial/domain/sla/rules';
-import { cancelClocks, causeOf, clockNamed, isMissed, markClock, putClock, syncClocks } from './clocks.ts';
+import {
+  cancelClocks,
+  causeOf,
+  clockNamed,
+  isLive,
+  isMissed,
+  markClock,
+  putClock,
+  syncClocks,
+} from './clocks.ts';
 import type { Draft } from './draft.ts';
 import { syncUpdateClock } from './recurring-clocks.ts';
 import type { TicketState } from './state.ts';
@@ -73,6 +82,14 @@ export const catchUp = (draft: Draft, cause: Cause): void => {
     markClock(state, policy.name, cause);
   }
 };
+
+/** The running OLAs of other groups, which a transfer to `group` would end. */
+export const clocksEndedBy = (state: TicketState, group: string): string[] =>
+  policiesOf(state)
+    .filter((policy) => !holdsFor(policy, group))
+    .flatMap(({ name }) => clockNamed(state, name) ?? [])
+    .filter(isLive)
+    .map(({ name }) => name);
 
 /** Starts and ends group OLAs after a reassignment. */
 export const regroupClocks = (draft: Draft, at: number): void => {

@@ -1,5 +1,9 @@
+import type { Command } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
+import { writeOut } from '@perennial/cli-kit/files/write';
 import type { BodyOf } from '@perennial/cli-kit/http/api';
+import { targetOf } from '@perennial/cli-kit/http/api';
+import { open as openRequest } from '@perennial/cli-kit/http/send';
 import { t } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, required } from '@perennial/cli-kit/options/body';
 import { choice, pagedCommand, time } from '@perennial/cli-kit/options/common';
@@ -17,7 +21,7 @@ import {
 import { addBulk } from './bulk.ts';
 import { explanationSheet } from './explain.ts';
 import { clocksTable, ticketSheet, ticketsTable, timelineTable } from './render.ts';
-import { addTicketSteps } from './steps.ts';
+import { addTicketSteps, customFieldOptions } from './steps.ts';
 
 const openOptions: BodyOptions<BodyOf<'/v1/tickets'>> = {
   'title': required('--title <text>'),
@@ -38,7 +42,21 @@ const openOptions: BodyOptions<BodyOf<'/v1/tickets'>> = {
   'estimate.hours': { flags: '--hours <n>', parse: wholeNumber },
   'estimate.note': '--estimate-note <text>',
   'attachments': { flags: '--attach <sha256>', repeat: true },
+  ...customFieldOptions,
 };
+
+const withFilters = (command: Command) =>
+  command
+    .addOption(choice('--state <state>', ticketStates))
+    .addOption(choice('--level <level>', levels))
+    .option('--customer <id>')
+    .option('--module <id>')
+    .option('--assignee <person>')
+    .option('--tag <tag>')
+    .option('--major-incident <no>')
+    .addOption(choice('--sla <state>', clockStates))
+    .option('--request-type <no>')
+    .option('--field <key=value>');
 
 export const addTickets: AddCommands = (program, cli) => {
   const { intake } = cli;
@@ -52,16 +70,9 @@ export const addTickets: AddCommands = (program, cli) => {
     if (reply.status === 202) cli.err(`${t('ticket.deferred')}\n`);
   });
 
-  pagedCommand(ticket, 'list')
-    .addOption(choice('--state <state>', ticketStates))
-    .addOption(choice('--level <level>', levels))
-    .option('--customer <id>')
-    .option('--module <id>')
-    .option('--assignee <person>')
-    .option('--tag <tag>')
-    .option('--major-incident <no>')
-    .addOption(choice('--sla <state>', clockStates))
-    .action((query) => cli.printPage(intake.get('/v1/tickets', { query }), ticketsTable));
+  withFilters(pagedCommand(ticket, 'list')).action((query) =>
+    cli.printPage(intake.get('/v1/tickets', { query }), ticketsTable),
+  );
 
   ticket
     .command('show')
@@ -86,6 +97,27 @@ export const addTickets: AddCommands = (program, cli) => {
     .addOption(time('--as-of <instant>', cli))
     .action((no, query) =>
       cli.print(intake.get('/v1/tickets/{no}/explain', { no, query }), explanationSheet),
+    );
+
+  withFilters(ticket.command('export'))
+    .requiredOption('--out <file>')
+    .action(async ({ out, ...query }) => {
+      const response = await openRequest({
+        ...targetOf(cli, 'intake'),
+        path: '/v1/ticket-export/table',
+        query,
+      });
+      // `text()` would drop the byte order mark, which Excel needs.
+      await writeOut(cli, out, Buffer.from(await response.arrayBuffer()).toString());
+    });
+
+  ticket
+    .command('apply-reply')
+    .argument('<no>')
+    .requiredOption('--reply <no>')
+    .option('--text <text>')
+    .action((no, options) =>
+      cli.print(intake.post('/v1/tickets/{no}/apply-reply', { no, body: options }), ticketSheet),
     );
 
   addTicketSteps(ticket, cli);

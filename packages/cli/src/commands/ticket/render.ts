@@ -76,6 +76,10 @@ export const ticketSheet = (ticket: Ticket): string =>
       mergedFrom: ticket.mergedFrom?.join(', '),
       opened: formatTime(ticket.openedAt),
       description: ticket.description,
+      requestType: ticket.requestType?.name,
+      customFields: Object.entries(ticket.fields ?? {})
+        .map(([key, text]) => labelled(ticket.fieldLabels?.[key] ?? key, text))
+        .join('; '),
       preliminaryPlan: ticket.plan?.plan,
       onHold: ticket.hold && labelled(named('holdTarget', ticket.hold.on), ticket.hold.reason),
       unreadMessage: formatTime(ticket.unreadSince),

@@ -65,6 +65,13 @@ const table: [name: (typeof postedCommands)[number], argv: string[], body: objec
     ['record-customer-message', '--text', '还是空的', '--from', '王芳'],
     { text: '还是空的', from: '王芳' },
   ],
+  ['answer', ['answer', '--text', 'Use Export'], { text: 'Use Export' }],
+  ['retype', ['retype', '--type', 'question', '--reason', 'usage'], { type: 'question', reason: 'usage' }],
+  [
+    'set-fields',
+    ['set-fields', '--field', 'lot=A=1', '--field', 'udi='],
+    { fields: { lot: 'A=1', udi: '' } },
+  ],
   ['mark-read', ['mark-read'], {}],
   ['messages', ['message', '--text', '还是空的'], { text: '还是空的' }],
   ['hold', ['hold', '--on', 'customer', '--reason', 'log wanted'], { on: 'customer', reason: 'log wanted' }],

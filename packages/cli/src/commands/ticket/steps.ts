@@ -4,6 +4,7 @@ import type { BodyOf } from '@perennial/cli-kit/http/api';
 import { t } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, keysOf, required } from '@perennial/cli-kit/options/body';
 import { barSeparated, checkResult, instant, wholeNumber } from '@perennial/cli-kit/options/parse';
+import { parseFieldFilter } from '@perennial/domain/request-type/rules';
 import {
   faultClasses,
   holdTargets,
@@ -11,6 +12,7 @@ import {
   messageChannels,
   type PostedCommand,
   requestKinds,
+  selectableTypes,
 } from '@perennial/domain/ticket/rules';
 import { ticketSheet } from './render.ts';
 
@@ -18,6 +20,17 @@ const nextStep = (text: string, now: number) => {
   const [what, owner, by, ...rest] = barSeparated(text);
   if (what && owner && by && rest.length === 0) return { what, owner, by: instant(by, now) };
   throw new InvalidArgumentError(t('ticket.nextStepFormat'));
+};
+
+const fieldValue = (pair: string): Record<string, string> => {
+  if (!pair.includes('=')) throw new InvalidArgumentError(t('ticket.fieldFormat'));
+  const { key, text } = parseFieldFilter(pair);
+  return { [key]: text };
+};
+
+export const customFieldOptions = {
+  requestType: '--request-type <no>',
+  fields: { flags: '--field <key=value>', repeat: true, entries: true, parse: fieldValue },
 };
 
 const reason = required('--reason <text>');
@@ -62,6 +75,9 @@ export const ticketSteps: { [Name in PostedCommand]: BodyOptions<BodyOf<`/v1/tic
     none: '--none <why>',
     nextSteps: required('--next <step>', { repeat: true, parse: nextStep }),
   },
+  'answer': { ...message, seenSeq: { flags: '--seen <seq>', parse: wholeNumber } },
+  'retype': { type: required('--type <type>', { choices: selectableTypes }), reason },
+  'set-fields': customFieldOptions,
   'start': {},
   'workaround': { what: required('--what <text>'), confirmedBy: required('--confirmed-by <name>') },
   'updates': {

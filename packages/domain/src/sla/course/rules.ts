@@ -17,14 +17,15 @@ export const stopOf = (
     case 'acknowledge':
       return m.acknowledgedAt;
     case 'triage':
-      return m.triagedAt;
+      // An answer ends the overrun of a missed triage. The workflow cancels a clock that is still in time.
+      return earliest(m.triagedAt, m.answeredAt);
     case 'response':
       return m.respondedAt;
     case 'workaround':
       return earliest(m.workaroundAt, m.resolvedAt);
     case 'resolution':
-      // P3 needs both the solution and its change record.
-      if (clock.level !== 'P3') return m.resolvedAt;
+      // P3 needs both the solution and its change record. An answer has no change record.
+      if (clock.level !== 'P3' || m.answeredAt !== undefined) return m.resolvedAt;
       return m.resolvedAt === undefined || m.recordedAt === undefined
         ? undefined
         : Math.max(m.resolvedAt, m.recordedAt);

@@ -4,6 +4,7 @@ import type { ContractTerms } from '../../contract/rules.ts';
 import type { Targeted } from '../../flow/identity/rules.ts';
 import type { InboundChannel } from '../../inbound/rules.ts';
 import type { NoticeChannel } from '../../notice/rules.ts';
+import type { FieldValue } from '../../request-type/rules.ts';
 import type { Actor } from '../../scope/rules.ts';
 import type { Clock } from '../../sla/rules.ts';
 import type { TicketContext } from '../context/rules.ts';
@@ -16,6 +17,7 @@ import type {
   Level,
   MessageChannel,
   RequestKind,
+  SelectableType,
 } from '../rules.ts';
 
 export type NextStep = { what: string; owner: string; by: number };
@@ -65,6 +67,15 @@ export type CommandBodies = {
     none?: string;
     nextSteps: NextStep[];
   } & Seen;
+  /** Replies to a question and resolves it. */
+  'answer': Message & Seen & { mentions?: string[] };
+  'retype': { type: SelectableType; reason: string };
+  'set-fields': {
+    requestType?: string;
+    fields: Record<string, string>;
+    /** Added by intake. An empty text removes a value. `keys`: all fields of the request type. */
+    validated?: { requestType: { no: string; name: string }; values: FieldValue[]; keys: string[] };
+  };
   'start': Record<never, never>;
   'workaround': { what: string; confirmedBy: string };
   'updates': Message & Seen & { visibility: 'public' | 'internal'; mentions?: string[] };

@@ -10,6 +10,16 @@ export const messageKinds = [
 
 export const isMessage = (kind: string): boolean => messageKinds.some((one) => one === kind);
 
+type KindAndData = { kind: string; data: Readonly<Record<string, unknown>> };
+
+/** The reply that resolved a question. Its text is `data.summary`. */
+export const isAnswer = ({ kind, data }: KindAndData): boolean =>
+  kind === 'resolved' && data.answered === true;
+
+/** Whether somebody who is composing a reply should read this event first. */
+export const isWriting = (event: KindAndData): boolean =>
+  isMessage(event.kind) || event.kind === 'responded' || isAnswer(event);
+
 export const maxAttachments = 20;
 
 /** The name belongs to the message: the same bytes may be attached elsewhere under another. */

@@ -3,6 +3,7 @@
 import type { PolicyId } from '../../approval/rules.ts';
 import type { ContractTerms } from '../../contract/rules.ts';
 import type { NoticeChannel } from '../../notice/rules.ts';
+import type { CustomValues } from '../../request-type/rules.ts';
 import type { Clock } from '../../sla/rules.ts';
 import type { ChangeRecord, Estimate, NextStep, Rollback } from '../commands/rules.ts';
 import type { TicketContext } from '../context/rules.ts';
@@ -86,31 +87,32 @@ export type TicketOrigin = {
 };
 
 /** Everything fixed at opening. Later changes live in `TicketRecord`. */
-export type TicketSnapshot = TicketOrigin & {
-  cc?: string[];
-  tenant: string;
-  no: string;
-  /** Position of the ticket in the tenant, for paging. */
-  number: number;
-  customer: string;
-  site: string;
-  module: string;
-  type: TicketType;
-  title: string;
-  description: string;
-  channel: TicketChannel;
-  impact: Impact;
-  urgency: Urgency;
-  requester: Requester;
-  attachments: string[];
-  /** The alert's id at its source, for tickets opened by an alert. */
-  fingerprint?: string;
-  /** The migration or version plan that owns the ticket and tracks its time. It consumes no entitlement. */
-  run?: string;
-  context: TicketContext;
-  terms: ContractTerms;
-  openedAt: number;
-};
+export type TicketSnapshot = TicketOrigin &
+  CustomValues & {
+    cc?: string[];
+    tenant: string;
+    no: string;
+    /** Position of the ticket in the tenant, for paging. */
+    number: number;
+    customer: string;
+    site: string;
+    module: string;
+    type: TicketType;
+    title: string;
+    description: string;
+    channel: TicketChannel;
+    impact: Impact;
+    urgency: Urgency;
+    requester: Requester;
+    attachments: string[];
+    /** The alert's id at its source, for tickets opened by an alert. */
+    fingerprint?: string;
+    /** The migration or version plan that owns the ticket and tracks its time. It consumes no entitlement. */
+    run?: string;
+    context: TicketContext;
+    terms: ContractTerms;
+    openedAt: number;
+  };
 
 export type Hold = { on: HoldTarget; reason: string; since: number; from: TicketStateName };
 
@@ -120,6 +122,8 @@ export type Milestones = {
   respondedAt?: number;
   workaroundAt?: number;
   resolvedAt?: number;
+  /** Equals `resolvedAt` if an answer resolved the ticket: nothing was fixed or verified. */
+  answeredAt?: number;
   recordedAt?: number;
   acceptedAt?: number;
   closedAt?: number;
@@ -129,80 +133,90 @@ export type Milestones = {
 };
 
 /** The read model of a ticket: what the workflow flushes and what lists, boards and `GET` show. */
-export type TicketRecord = TicketOrigin & {
-  tenant: string;
-  no: string;
-  number: number;
-  customer: string;
-  site: string;
-  module: string;
-  type: TicketType;
-  state: TicketStateName;
-  level: Level;
-  levelReason?: string;
-  title: string;
-  description: string;
-  channel: TicketChannel;
-  impact: Impact;
-  urgency: Urgency;
-  requester: Requester;
-  attachments: string[];
-  fingerprint?: string;
-  run?: string;
-  /** For staff only. Lower case, sorted, and absent when there are none. */
-  tags?: string[];
-  /** Staff who are notified of its messages and main steps. */
-  watchers?: string[];
-  /** Email addresses that get the requester's mail. */
-  cc?: string[];
-  /** Related tickets, of any customer. For staff only. */
-  links?: string[];
-  /** For staff only. */
-  majorIncident?: string;
-  /** A merged ticket is `cancelled`. */
-  merged?: {
-    into: string;
-    at: number;
-    /** The names of the SLA clocks that were still running or paused. */
-    clocks?: string[];
+export type TicketRecord = TicketOrigin &
+  CustomValues & {
+    tenant: string;
+    no: string;
+    number: number;
+    customer: string;
+    site: string;
+    module: string;
+    type: TicketType;
+    state: TicketStateName;
+    level: Level;
+    levelReason?: string;
+    title: string;
+    description: string;
+    channel: TicketChannel;
+    impact: Impact;
+    urgency: Urgency;
+    requester: Requester;
+    attachments: string[];
+    fingerprint?: string;
+    run?: string;
+    /** For staff only. Lower case, sorted, and absent when there are none. */
+    tags?: string[];
+    /** Staff who are notified of its messages and main steps. */
+    watchers?: string[];
+    /** Email addresses that get the requester's mail. */
+    cc?: string[];
+    /** Related tickets, of any customer. For staff only. */
+    links?: string[];
+    /** For staff only. */
+    majorIncident?: string;
+    /** A merged ticket is `cancelled`. */
+    merged?: {
+      into: string;
+      at: number;
+      /** The names of the SLA clocks that were still running or paused. */
+      clocks?: string[];
+    };
+    mergedFrom?: string[];
+    /** The person who opened it, if it was one. */
+    openedBy?: string;
+    /** Where an imported ticket comes from: its old numbers, when it was opened there, and when it was imported. */
+    imported?: { source: string; id: string; aliases?: string[]; openedAt: number; at: number };
+    class?: FaultClass;
+    requestKind?: RequestKind;
+    estimate?: Estimate;
+    assignee?: string;
+    group?: string;
+    context: TicketContext;
+    contract: { id: string; version: number };
+    plan?: FirstPlan;
+    workaround?: { what: string; confirmedBy: string; at: number };
+    fix?: Fix;
+    changeRecord?: ChangeRecord;
+    hold?: Hold;
+    pendingApproval?: PendingApproval;
+    pendingRollback?: { instructions: string; since: number };
+    /** When the first unread customer message on the resolved ticket arrived. Automatic closing is suspended meanwhile. */
+    unreadSince?: number;
+    /** How long automatic closing has been suspended since the ticket was resolved. */
+    autoCloseSuspendedMs?: number;
+    /** Hours spent, as they were logged. */
+    work?: { from: number; to: number; by: string; note?: string; source?: string }[];
+    /** Satisfaction given on acceptance, from 1 (very dissatisfied) to 5 (very satisfied). */
+    rating?: number;
+    alertEndedAt?: number;
+    escalation?: { step: number; to?: string };
+    milestones: Milestones;
+    clocks: Clock[];
+    next: CommandName[];
+    nextDeadline?: number;
+    openedAt: number;
+    updatedAt: number;
+    /** Number of the last event; grows by one per event. */
+    seq: number;
+    /** Version of this record; grows with every flush that changes it and survives continue-as-new. */
+    rev: number;
   };
-  mergedFrom?: string[];
-  /** The person who opened it, if it was one. */
-  openedBy?: string;
-  /** Where an imported ticket comes from: its old numbers, when it was opened there, and when it was imported. */
-  imported?: { source: string; id: string; aliases?: string[]; openedAt: number; at: number };
-  class?: FaultClass;
-  requestKind?: RequestKind;
-  estimate?: Estimate;
-  assignee?: string;
-  group?: string;
-  context: TicketContext;
-  contract: { id: string; version: number };
-  plan?: FirstPlan;
-  workaround?: { what: string; confirmedBy: string; at: number };
-  fix?: Fix;
-  changeRecord?: ChangeRecord;
-  hold?: Hold;
-  pendingApproval?: PendingApproval;
-  pendingRollback?: { instructions: string; since: number };
-  /** When the first unread customer message on the resolved ticket arrived. Automatic closing is suspended meanwhile. */
-  unreadSince?: number;
-  /** How long automatic closing has been suspended since the ticket was resolved. */
-  autoCloseSuspendedMs?: number;
-  /** Hours spent, as they were logged. */
-  work?: { from: number; to: number; by: string; note?: string; source?: string }[];
-  /** Satisfaction given on acceptance, from 1 (very dissatisfied) to 5 (very satisfied). */
-  rating?: number;
-  alertEndedAt?: number;
-  escalation?: { step: number; to?: string };
-  milestones: Milestones;
-  clocks: Clock[];
-  next: CommandName[];
-  nextDeadline?: number;
-  openedAt: number;
-  updatedAt: number;
-  /** Number of the last event; grows by one per event. */
-  seq: number;
-  /** Version of this record; grows with every flush that changes it and survives continue-as-new. */
-  rev: number;
-};
+
+/** An answer changes nothing at the site, so it needs no change record. */
+export const lacksChangeRecord = ({
+  changeRecord,
+  milestones,
+}: {
+  changeRecord?: object;
+  milestones: { answeredAt?: number | string };
+}): boolean => changeRecord === undefined && milestones.answeredAt === undefined;

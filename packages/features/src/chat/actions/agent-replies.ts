@@ -9,13 +9,13 @@ export type AgentReply = { id: string; at: number; text: string; name?: string |
 
 const textOf = (no: string, event: TicketEvent, t: ChatTranslate): string | undefined => {
   const { kind, data, reason = '' } = event;
+  const names = attachmentsOf(event)
+    .map(({ name }) => name)
+    .join(', ');
+  const withFiles = (text: unknown): string => `${text}\n${names && t('files', { names })}`.trim();
   switch (kind) {
-    case 'update-posted': {
-      const names = attachmentsOf(event)
-        .map(({ name }) => name)
-        .join(', ');
-      return `${data.text}\n${names && t('files', { names })}`.trim();
-    }
+    case 'update-posted':
+      return withFiles(data.text);
     case 'responded':
       return String(data.plan);
     case 'workaround-applied':
@@ -23,7 +23,7 @@ const textOf = (no: string, event: TicketEvent, t: ChatTranslate): string | unde
     case 'held':
       return data.on === 'customer' ? t('waitsForYou', { no, text: reason }) : undefined;
     case 'resolved':
-      return t('resolved', { no, text: String(data.summary) });
+      return t('resolved', { no, text: withFiles(data.summary) });
     case 'cancelled':
       return t('cancelled', { no, text: reason });
     default:

@@ -56,6 +56,8 @@ export const recordOf = (
     attachments: [...new Set(ticket.attachments.map(({ sha256 }) => sha256))],
     ...(tags.length > 0 ? { tags: [...new Set(tags)].sort() } : {}),
     ...(assignee === undefined ? {} : { assignee }),
+    ...(ticket.requestType === undefined ? {} : { requestType: { name: ticket.requestType } }),
+    ...(ticket.fields && { fields: ticket.fields }),
     imported: { source, id, ...(aliases.length > 0 ? { aliases } : {}), openedAt: times.openedAt, at: now },
     seq: 1,
     rev: 1,

@@ -20,6 +20,7 @@ import { withFixPolicy } from '../../approval/actions/fix-terms.ts';
 import type { UseCaseDeps } from '../../deps.ts';
 import { askOverdraw } from '../../entitlement/actions/ask-overdraw.ts';
 import { exhausted } from '../../entitlement/actions/exhausted.ts';
+import { withRequestType } from './custom-fields.ts';
 import { gatherContext, placeOf } from './gather-context.ts';
 import { lapsedContract, uncoveredNotices } from './uncovered.ts';
 
@@ -110,9 +111,10 @@ export const openTicket = async (
   // Anybody can forge a sender's address, so an unverified message never makes a P1.
   const level =
     request.level ?? (request.unverified && !request.confirmed && byMatrix === 'P1' ? 'P2' : byMatrix);
+  const typed = await withRequestType(store, scope, request);
   const number = await store.tickets.nextNumber(scope.tenant);
   const no = ticketNo(number);
-  const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = request;
+  const { dataScope, level: _, confirmed: __, levelReason, requestKind, estimate, ...facts } = typed;
   const [context, calendars] = await Promise.all([
     gatherContext(store, scope, place, dataScope),
     store.calendars.lookup(scope.tenant, hoursIn(terms)),

@@ -14,7 +14,8 @@ const unknown = (path: string, what: string, id: string, register: string): Fiel
 /** The staff that a command names, each with its JSON pointer. */
 const staffIn = ({ name, body }: Posted): [path: string, id: string][] => {
   if (name === 'assign') return body.assignee === undefined ? [] : [['/assignee', body.assignee]];
-  if (name === 'updates') return (body.mentions ?? []).map((id, i) => [`/mentions/${i}`, id]);
+  if (name === 'updates' || name === 'answer')
+    return (body.mentions ?? []).map((id, i) => [`/mentions/${i}`, id]);
   return name === 'watch' ? (body.add ?? []).map((id, i) => [`/add/${i}`, id]) : [];
 };
 

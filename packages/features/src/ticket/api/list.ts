@@ -1,4 +1,5 @@
 import { registerId } from '@perennial/domain/register/schema';
+import { fieldFilter, requestTypeNumber } from '@perennial/domain/request-type/schema';
 import { clockStates } from '@perennial/domain/sla/rules';
 import { levels, ticketStates } from '@perennial/domain/ticket/rules';
 import { assigneeFilter, tag } from '@perennial/domain/ticket/schema';
@@ -17,7 +18,7 @@ const anyOf = <const T extends readonly [string, ...string[]]>(values: T) =>
     .transform((text) => text.split(','))
     .pipe(z.array(z.enum(values)).min(1));
 
-const query = z.strictObject({
+export const ticketFilters = z.strictObject({
   state: anyOf(ticketStates).optional(),
   level: anyOf(levels).optional(),
   customer: registerId.optional(),
@@ -25,8 +26,13 @@ const query = z.strictObject({
   module: registerId.optional(),
   assignee: assigneeFilter.optional(),
   tag: tag.optional(),
+  requestType: requestTypeNumber.optional(),
+  field: fieldFilter.optional(),
   majorIncident: z.string().min(1).max(40).optional(),
   sla: z.enum(clockStates).optional(),
+});
+
+const query = ticketFilters.extend({
   limit: z.coerce.number().int().min(1).max(200).default(50),
   cursor: z.string().max(200).optional(),
 });

@@ -39,6 +39,12 @@ const checkIncident = async (store: Store, scope: Scope, no: string): Promise<vo
     throw invalidField('/incident', 'resolved', msg('ticket.incidentResolved', { no }));
 };
 
+const selfAssignment = async (store: Store, scope: Scope): Promise<Pick<Prepared, 'selfAssign'>> => {
+  const { id, kind } = scope.actor;
+  const isPerson = kind === 'person' && (await store.registers.get(scope, 'people', id)) !== undefined;
+  return isPerson ? { selfAssign: true } : {};
+};
+
 export const prepare = async (store: Store, scope: Scope, posted: Posted): Promise<Prepared> => {
   await checkNames(store, scope, posted);
   switch (posted.name) {
@@ -55,11 +61,14 @@ export const prepare = async (store: Store, scope: Scope, posted: Posted): Promi
       return { name: posted.name, body: await withFiles(store, scope, posted.body) };
     case 'acknowledge':
     case 'respond':
-    case 'start': {
-      const { id, kind } = scope.actor;
-      const isPerson = kind === 'person' && (await store.registers.get(scope, 'people', id)) !== undefined;
-      return isPerson ? { ...posted, selfAssign: true } : posted;
-    }
+    case 'start':
+      return { ...posted, ...(await selfAssignment(store, scope)) };
+    case 'answer':
+      return {
+        name: posted.name,
+        body: await withFiles(store, scope, posted.body),
+        ...(await selfAssignment(store, scope)),
+      };
     case 'major-incident':
       if (posted.body.incident !== undefined) await checkIncident(store, scope, posted.body.incident);
       return posted;

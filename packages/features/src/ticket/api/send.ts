@@ -6,6 +6,7 @@ import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { IntakeDeps } from '../../api-deps.ts';
+import { withValidatedFields } from '../actions/custom-fields.ts';
 import { envelopeOf } from '../actions/envelope.ts';
 import { giveCommand } from '../actions/give-command.ts';
 import { withPlace } from '../actions/move.ts';
@@ -40,6 +41,8 @@ export const sendCommand = async (
     if (envelope.name === 'link' || envelope.name === 'unlink')
       return await linkTickets(deps, scope, record, envelope);
     if (envelope.name === 'triage') envelope.body = await withPlace(deps.store, scope, record, envelope.body);
+    if (envelope.name === 'set-fields')
+      envelope.body = await withValidatedFields(deps.store, scope, record, envelope.body);
     return await giveCommand(deps, record, envelope);
   } catch (e) {
     if (key !== undefined && isRefusal(e)) await tickets.releaseKey(...claim);

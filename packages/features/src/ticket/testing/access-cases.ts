@@ -2,6 +2,14 @@
 import type { TenancyRow } from '../../testing/tenancy-row.ts';
 
 export const tenancyRows: TenancyRow[] = [
+  { route: 'GET /v1/ticket-export/table', path: () => '/v1/ticket-export/table', bohai: [403], other: [200] },
+  {
+    route: 'POST /v1/tickets/:no/apply-reply',
+    path: ({ no }) => `/v1/tickets/${no}/apply-reply`,
+    call: { body: { reply: 'SR-1001' } },
+    bohai: [403],
+    other: [404],
+  },
   { route: 'GET /v1/ticket-tags', path: () => '/v1/ticket-tags', bohai: [200], other: [200] },
   {
     route: 'POST /v1/tickets/bulk',
@@ -18,3 +26,7 @@ export const tenancyRows: TenancyRow[] = [
     other: [404],
   },
 ];
+
+export const reasons = {
+  'POST /v1/tickets/:no/apply-reply': { none: 'it only sends ordinary ticket commands' },
+};

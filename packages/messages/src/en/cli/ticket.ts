@@ -44,4 +44,7 @@ export const ticket = {
   'heading.majorIncident': 'Major incident',
   'heading.mergedInto': 'Merged into',
   'heading.mergedFrom': 'Merged from',
+  'heading.requestType': 'Request type',
+  'heading.customFields': 'Fields',
+  'ticket.fieldFormat': 'Use key=value, such as lot=A2603.',
 } as const;

@@ -230,7 +230,8 @@ export const ticket = {
   'page.contractYears': 'Contract year',
   'page.prevention': 'Prevention',
   'page.onCall': 'On-call',
-  'page.savedReplies': 'Saved replies',
+  'page.savedReplies': 'Automation',
+  'savedReply.title': 'Saved replies',
   'page.majorIncidents': 'Major incidents',
   'savedReply.manage': 'Manage saved replies…',
   'savedReply.noneFound': 'No matching saved replies',
@@ -267,4 +268,8 @@ export const ticket = {
   'ticketList.moreFilters': 'More filters',
   'ticketPending.uncovered':
     'The contract had ended when this ticket was opened, so it has no SLA. The account manager has been notified.',
+  'ticketCommand.retype': 'Change type',
+  'ticketForm.retypeHint': 'The customer is notified. Unless it is a question now, QA reviews the change.',
+  'newTicket.requestType': 'What is it about?',
+  'newTicket.general': 'General issue',
 } as const;

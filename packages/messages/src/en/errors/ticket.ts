@@ -39,4 +39,22 @@ export const ticket = {
     'The message names “{name}”, but goes to other customers too. Remove the name, or reply on that ticket alone.',
   'ticket.mergeWithoutSla':
     '{no} has an SLA and {into} has none. Merge {into} into {no} instead, or link them.',
+  'requestType.numberFormat': 'Use the number of a request type, such as RT-1001.',
+  'requestType.keyFormat':
+    'A key starts with a letter and has up to 40 letters, digits, hyphens or underscores.',
+  'requestType.filterFormat': 'Use key=value, such as lot=A2603.',
+  'requestType.required': '{label} is required.',
+  'requestType.notNumber': '{label} must be a number, such as 12.5.',
+  'requestType.notDate': '{label} must be a date, as YYYY-MM-DD.',
+  'requestType.notChoice': '{label} must be one of: {choices}.',
+  'requestType.unknownField': 'The request type “{name}” has no field {key}.',
+  'requestType.setsType': 'The request type sets type and requestKind. Leave them out.',
+  'requestType.missing': 'Custom fields need a request type. Choose one.',
+  'requestType.unavailable': 'Request type {no} does not exist or is disabled. Choose another one.',
+  'ticket.exportTooLarge': 'More than {max} tickets match. Narrow the filters and export again.',
+  'ticket.replyUnavailable': 'Saved reply {no} does not exist or is retired.',
+  'ticket.replyTags':
+    'Nothing was sent: the tags of “{title}” do not fit. A ticket holds {max} tags of up to 40 characters.',
+  'ticket.replyCannotHold':
+    'Nothing was sent: “{title}” puts the ticket on hold, which is not possible while it is {ticketState}. Triage a new ticket first, or send the text without the actions.',
 } as const;

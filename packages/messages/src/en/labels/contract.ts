@@ -70,4 +70,5 @@ export const contract = {
   'creditEvidence.clause': 'Clause',
   'creditEvidence.fee': 'Fee',
   'creditEvidence.cap': 'Cap',
+  'reviewTrigger.retyped': 'Type changed (all sampled)',
 } as const;

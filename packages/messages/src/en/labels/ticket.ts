@@ -116,4 +116,6 @@ export const ticket = {
   'ticketEvent.merged': 'Merged',
   'channel.chatbot': 'Chatbot',
   'channel.self-diagnosis': 'Self-diagnosis',
+  'ticketEvent.retyped': 'Type changed',
+  'ticketEvent.fields-changed': 'Fields changed',
 } as const;

@@ -5,4 +5,9 @@ export const savedReply = {
   'field.text': 'Text',
   'state.active': 'Active',
   'state.retired': 'Retired',
+  'field.action': 'Action',
+  'field.assignee': 'Assign to',
+  'field.tags': 'Tags to add',
+  'action.answer': 'Resolve the question',
+  'action.hold': 'Wait for the customer',
 } as const;

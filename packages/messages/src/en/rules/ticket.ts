@@ -36,4 +36,13 @@ export const ticket = {
     'Somebody else has written on this ticket since you last read it. Read the new message, then send again.',
   'ticket.listFull': 'A ticket holds at most {max} entries in `{list}`. Remove one first.',
   'ticket.mergeAbsorbed': '{into} was merged into this ticket. Choose another one.',
+  'ticket.notAnswerable':
+    'Only a question with no proposed fix and no confirmed outage can be resolved by an answer. Propose a fix and verify it.',
+  'ticket.typeUnchanged': 'The ticket already has this type.',
+  'ticket.retypeSystem': 'The type of an alert, or of a ticket that the system opened, cannot be changed.',
+  'ticket.retypeApproval':
+    'The contract requires approval for this ticket, and the new type would avoid it. Complete or cancel the ticket instead.',
+  'ticket.retypeFault': 'A P1, or a ticket with a workaround or a proposed fix, cannot become a question.',
+  'ticket.ruleForbidden': 'A rule can only assign, tag and add internal notes.',
+  'ticket.ruleEndsClock': 'The transfer would end the clock {clock}, so a person must make it.',
 } as const;

@@ -47,4 +47,7 @@ export const ticket = {
   'heading.majorIncident': '重大事件',
   'heading.mergedInto': '已合并到',
   'heading.mergedFrom': '合并自',
+  'heading.requestType': '请求类型',
+  'heading.customFields': '自定义字段',
+  'ticket.fieldFormat': '请使用 key=value 格式，如 lot=A2603。',
 } satisfies Translation<typeof en>;

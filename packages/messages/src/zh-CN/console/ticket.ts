@@ -231,7 +231,8 @@ export const ticket = {
   'page.contractYears': '合同年度',
   'page.prevention': '预防性维护',
   'page.onCall': '值班',
-  'page.savedReplies': '快捷回复',
+  'page.savedReplies': '自动化',
+  'savedReply.title': '快捷回复',
   'page.majorIncidents': '重大事件',
   'savedReply.manage': '管理快捷回复…',
   'savedReply.noneFound': '没有匹配的快捷回复',
@@ -265,4 +266,8 @@ export const ticket = {
   'savedReply.search': '搜索快捷回复',
   'ticketList.moreFilters': '更多筛选',
   'ticketPending.uncovered': '提交时合同已到期，本工单不计 SLA。已通知客户经理。',
+  'ticketCommand.retype': '更改类型',
+  'ticketForm.retypeHint': '客户会收到通知。原类型不是咨询的，还将列入质量复核。',
+  'newTicket.requestType': '请求类型',
+  'newTicket.general': '一般问题',
 } satisfies Translation<typeof en>;

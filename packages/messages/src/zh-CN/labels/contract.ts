@@ -73,4 +73,5 @@ export const contract = {
   'creditEvidence.clause': '条款',
   'creditEvidence.fee': '服务费',
   'creditEvidence.cap': '上限',
+  'reviewTrigger.retyped': '更改类型（全部复核）',
 } satisfies Translation<typeof en>;

@@ -8,4 +8,9 @@ export const savedReply = {
   'field.text': '内容',
   'state.active': '启用',
   'state.retired': '已停用',
+  'field.action': '发送后',
+  'field.assignee': '指派给',
+  'field.tags': '添加标签',
+  'action.answer': '解决咨询',
+  'action.hold': '挂起等待客户',
 } satisfies Translation<typeof en>;

@@ -32,4 +32,12 @@ export const ticket = {
   'ticket.writtenMeanwhile': '您上次查看后，有人在此工单中发了新消息。请先阅读，再重新发送。',
   'ticket.listFull': '每张工单的 `{list}` 最多 {max} 项，请先移除部分内容。',
   'ticket.mergeAbsorbed': '{into} 已合并到本工单，请选择其他工单。',
+  'ticket.notAnswerable':
+    '只有未提交过修复方案、也未确认系统中断的咨询工单才能直接答复解决。请提交修复方案并验证。',
+  'ticket.typeUnchanged': '工单已是该类型。',
+  'ticket.retypeSystem': '告警工单和系统创建的工单不能更改类型。',
+  'ticket.retypeApproval': '按照合同，该工单须经审批，不能通过更改类型免除。请按原流程处理或取消工单。',
+  'ticket.retypeFault': 'P1 工单以及已有临时措施或修复方案的工单不能改为咨询。',
+  'ticket.ruleForbidden': '规则只能指派、添加标签和内部备注。',
+  'ticket.ruleEndsClock': '转组会终止时限“{clock}”，须由人工操作。',
 } satisfies Translation<typeof en>;

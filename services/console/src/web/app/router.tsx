@@ -163,7 +163,8 @@ const majorIncident = createRoute({
 const savedReplies = createRoute({
   getParentRoute: () => root,
   path: '/saved-replies',
-  component: lazyRouteComponent(() => import('../features/saved-reply/page.tsx'), 'SavedRepliesPage'),
+  validateSearch: ({ tab }: Record<string, unknown>) => textIn({ tab }),
+  component: lazyRouteComponent(() => import('../features/automation/page.tsx'), 'AutomationPage'),
 });
 
 const onCall = createRoute({

@@ -1,3 +1,4 @@
+import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import type { Handler } from './handler.ts';
 
 /** Closes the ticket, unless staff still owe its change record. */
@@ -6,7 +7,7 @@ export const accept: Handler<'accept'> = ({ state, emit }, { note, rating }, at)
   if (rating !== undefined) record.rating = rating;
   record.milestones.acceptedAt = at;
   emit({ kind: 'accepted', at, data: { note, rating } });
-  if (record.changeRecord === undefined) {
+  if (lacksChangeRecord(record)) {
     state.recordAskedFor = record.milestones.resolvedAt;
     emit({ kind: 'record-missing', at });
     return;

@@ -4,6 +4,7 @@ import type { Draft } from '../draft.ts';
 import { accept } from './accept.ts';
 import { acknowledge } from './acknowledge.ts';
 import { alertEnded } from './alert-ended.ts';
+import { answer } from './answer.ts';
 import { approve } from './approve.ts';
 import { assign } from './assign.ts';
 import { attachClock } from './attach-clock.ts';
@@ -21,7 +22,9 @@ import { reopen } from './reopen.ts';
 import { respond } from './respond.ts';
 import { resume } from './resume.ts';
 import { retarget } from './retarget.ts';
+import { retype } from './retype.ts';
 import { rollback } from './rollback.ts';
+import { setFields } from './set-fields.ts';
 import { start } from './start.ts';
 import { stopClock } from './stop-clock.ts';
 import { triage } from './triage.ts';
@@ -34,6 +37,9 @@ const handlers: { [N in CommandName]: Handler<N> } = {
   'triage': triage,
   'assign': assign,
   'respond': respond,
+  'answer': answer,
+  'retype': retype,
+  'set-fields': setFields,
   'start': start,
   'workaround': workaround,
   'updates': updates,

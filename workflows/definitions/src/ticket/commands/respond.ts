@@ -5,7 +5,7 @@ import type { Handler } from './handler.ts';
 export const respond: Handler<'respond'> = (draft, { seenSeq: _, ...plan }, at) => {
   const { record } = draft.state;
   record.milestones.acknowledgedAt ??= at;
-  record.milestones.respondedAt = at;
+  record.milestones.respondedAt ??= at;
   record.plan = { ...plan, at, by: draft.actor.id };
   record.state = 'responded';
   const { nextSteps, ...words } = plan;

@@ -45,7 +45,7 @@ export const tagsQuery = queryOptions({
   queryFn: ({ signal }) => api.get('/v1/ticket-tags', { signal }).then(({ items }) => items),
 });
 
-type Command = { command: PostedCommand; body: object; key: string };
+type Command = { command: PostedCommand | 'apply-reply'; body: object; key: string };
 
 export const useTicketCommand = (no: string) => {
   const client = useQueryClient();

@@ -6,6 +6,28 @@ import { allPassed, propose, toResolved, toWork } from '../steps.ts';
 
 export const life: Path[] = [
   {
+    name: 'retyped-and-answered',
+    shows: [
+      'retyped',
+      'fields-changed',
+      { kind: 'resolved', data: { answered: true } },
+      'closed',
+      'archived',
+    ],
+    play: async (stage) => {
+      const ticket = await openTicket(stage, { level: 'P3' });
+      await ticket.say('retype', { type: 'question', reason: 'nothing is broken' });
+      const values = [{ key: 'lot', label: 'Lot', text: 'A2603' }];
+      const validated = { requestType: { no: 'RT-1001', name: 'Lot' }, values, keys: ['lot'] };
+      await ticket.say('set-fields', { fields: { lot: 'A2603' }, validated });
+      await ticket.say('answer', { text: 'Use Export on the stock count page' });
+      await ticket.say('accept', {}, { actor: customer });
+      await ticket.skipTime();
+      await ticket.until('archived');
+      return ticket;
+    },
+  },
+  {
     name: 'life-to-archive',
     shows: [
       'acknowledged',

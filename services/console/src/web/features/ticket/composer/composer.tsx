@@ -1,13 +1,18 @@
 /** Writes a reply, an internal note or, for the requester, a message. */
-import { Alert, Button, Group, SegmentedControl, Text } from '@mantine/core';
-import { isMessage } from '@perennial/domain/ticket/message/rules';
-import { IconLock, IconSend2 } from '@tabler/icons-react';
+import { Alert, Button, CloseButton, Group, SegmentedControl, Text } from '@mantine/core';
+import type { SavedReply } from '@perennial/client/client';
+import { isRule } from '@perennial/domain/scope/rules';
+import { isWriting } from '@perennial/domain/ticket/message/rules';
+import { automationPages } from '@perennial/features/automation/messages';
+import { IconCircleCheck, IconLock, IconSend2 } from '@tabler/icons-react';
+import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { problemOf } from '../../../api/client.ts';
 import { useEntries } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
-import { useT } from '../../../i18n/hooks.ts';
+import { useMessages, useT } from '../../../i18n/hooks.ts';
 import { errorText } from '../../../parts/state.tsx';
+import { hasActions, MacroActions, savedRepliesQuery } from '../../automation/index.ts';
 import { useAuthorOf } from '../detail/names.ts';
 import { AttachButton, PendingFiles } from '../files/attach.tsx';
 import fileClasses from '../files/files.module.css';
@@ -22,6 +27,7 @@ import { isBlank, useDraft } from './use-draft.ts';
 
 export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: readonly TimelineEvent[] }) => {
   const t = useT();
+  const s = useMessages(automationPages);
   const me = useMe();
   const authorOf = useAuthorOf(ticket.no);
   const isAgent = me.can('command:updates');
@@ -33,26 +39,34 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
   const [draft, edit] = useDraft(ticket.no, lastSeq);
   const { text, isNote, files, seenSeq, key } = draft;
   const uploads = useUploads(files.length, (file) => edit((old) => ({ files: withFile(old.files, file) })));
-  const { mutateAsync, isPending, error, reset } = useTicketCommand(ticket.no);
+  const { mutateAsync, isPending, error, reset, variables } = useTicketCommand(ticket.no);
   const mentioned = mentionsIn(text, people, draft.picked);
   const unseen = events.filter(
-    ({ seq, kind, actor }) =>
-      seq > seenSeq && actor.id !== me.id && (isMessage(kind) || kind === 'responded'),
+    (event) => event.seq > seenSeq && event.actor.id !== me.id && !isRule(event.actor) && isWriting(event),
   );
   const isOvertaken = isAgent && !isBlank(draft) && unseen.length > 0;
   const isReady = mayWrite && !isBlank(draft) && uploads.pending === 0;
 
-  const send = (seen: number): void => {
+  const { data: replies } = useQuery({ ...savedRepliesQuery, enabled: isAgent });
+  // A note never runs a macro, which would send it to the customer.
+  const macro = isNote ? undefined : replies?.find(({ no }) => no === draft.macro);
+  const mayAnswer = ticket.next.includes('answer') && !isNote && !macro;
+  const usual = macro ? 'apply-reply' : 'updates';
+  const wasAnswer = mayAnswer && error !== null && variables?.command === 'answer';
+
+  const send = (seen: number, command: 'updates' | 'answer' | 'apply-reply' = usual): void => {
     if (!isReady || isPending) return;
     const message = { text, attachments: files.map(({ sha256, name }) => ({ sha256, name })) };
     // A restored draft can be sent before the names have loaded.
     const ids = staff.length > 0 ? mentioned.map(({ id }) => id) : draft.picked;
     const mentions = ids.length > 0 ? ids : undefined;
+    const extra = {
+      'updates': { visibility: isNote ? 'internal' : 'public' },
+      'answer': {},
+      'apply-reply': { reply: macro?.no },
+    };
     const request = isAgent
-      ? ({
-          command: 'updates',
-          body: { ...message, visibility: isNote ? 'internal' : 'public', mentions, seenSeq: seen },
-        } as const)
+      ? { command, body: { ...message, ...extra[command], mentions, seenSeq: seen } }
       : ({ command: 'messages', body: message } as const);
     // Not `mutate`'s callback, which is dropped if the user leaves the page meanwhile. A failure is shown from `error`.
     mutateAsync({ ...request, key }).then(
@@ -60,16 +74,17 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
         edit((now) => ({
           text: '',
           picked: [],
+          macro: undefined,
           files: now.files.filter((file) => !files.some((sent) => sent.sha256 === file.sha256)),
         })),
       () => input.current?.focus(),
     );
   };
-  const insert = (reply: string): void => {
+  const insert = (filled: string, reply: SavedReply): void => {
     const area = input.current;
     if (!area) return;
-    area.setRangeText(reply, area.selectionStart, area.selectionEnd, 'end');
-    edit(() => ({ text: area.value }));
+    area.setRangeText(filled, area.selectionStart, area.selectionEnd, 'end');
+    edit(() => ({ text: area.value, ...(hasActions(reply) && { macro: reply.no }) }));
     area.focus();
   };
 
@@ -82,7 +97,12 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
         <Alert color="orange" bg={noticeBackground} py={6} px="sm" mb="xs">
           <Group justify="space-between" gap="xs">
             {t('composer.writtenMeanwhile', { names: [...new Set(unseen.map(authorOf))].join(', ') })}
-            <Button size="compact-xs" variant="default" disabled={!isReady} onClick={() => send(lastSeq)}>
+            <Button
+              size="compact-xs"
+              variant="default"
+              disabled={!isReady}
+              onClick={() => send(lastSeq, wasAnswer ? 'answer' : usual)}
+            >
               {t('composer.sendAnyway')}
             </Button>
           </Group>
@@ -126,6 +146,18 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
           }}
         />
         <PendingFiles files={files} uploads={uploads} onChange={(rest) => edit(() => ({ files: rest }))} />
+        {macro ? (
+          <Group gap={4} px={4}>
+            <MacroActions reply={macro} />
+            <CloseButton
+              size={24}
+              iconSize={13}
+              aria-label={s('macro.remove')}
+              title={s('macro.remove')}
+              onClick={() => edit(() => ({ macro: undefined }))}
+            />
+          </Group>
+        ) : null}
         {mentioned.length > 0 ? (
           <Text size="xs" c="dimmed" px={4}>
             {t('composer.notifies', { names: mentioned.map(({ name }) => name).join(', ') })}
@@ -145,15 +177,25 @@ export const Composer = ({ ticket, events }: { ticket: TicketDetail; events: rea
             </Text>
             <Button
               size="xs"
-              variant={isNote ? 'light' : 'filled'}
+              variant={isNote ? 'light' : mayAnswer ? 'default' : 'filled'}
               color={isNote ? 'yellow' : undefined}
               disabled={!isReady}
               loading={isPending}
               leftSection={isNote ? <IconLock {...icon} /> : <IconSend2 {...icon} />}
               onClick={() => send(seenSeq)}
             >
-              {t(`composer.${mode}Send`)}
+              {macro ? s('macro.send') : t(`composer.${mode}Send`)}
             </Button>
+            {mayAnswer ? (
+              <Button
+                size="xs"
+                disabled={!isReady || isPending}
+                leftSection={<IconCircleCheck {...icon} />}
+                onClick={() => send(seenSeq, 'answer')}
+              >
+                {s('answer')}
+              </Button>
+            ) : null}
           </Group>
         </Group>
       </div>

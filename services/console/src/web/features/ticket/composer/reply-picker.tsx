@@ -1,5 +1,6 @@
 /** Chooses a saved reply, and fills in its variables for this ticket. */
 import { Button, Combobox, Text, useCombobox } from '@mantine/core';
+import type { SavedReply } from '@perennial/client/client';
 import { fillReply } from '@perennial/domain/saved-reply/fill';
 import { IconMessageBolt } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
@@ -9,13 +10,15 @@ import { useNameOf } from '../../../api/directory.ts';
 import { useMe } from '../../../api/me.ts';
 import { useT } from '../../../i18n/hooks.ts';
 import { errorText } from '../../../parts/state.tsx';
-import { savedRepliesQuery } from '../../saved-reply/index.ts';
+import { savedRepliesQuery } from '../../automation/index.ts';
 import { icon } from '../look.ts';
 import type { TicketDetail } from '../queries.ts';
 
 const manage = 'manage';
 
-export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: (text: string) => void }) => {
+type Props = { ticket: TicketDetail; onPick: (text: string, reply: SavedReply) => void };
+
+export const ReplyPicker = ({ ticket, onPick }: Props) => {
   const t = useT();
   const me = useMe();
   const nameOf = useNameOf();
@@ -27,8 +30,10 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
   });
   const { data = [], error } = useQuery(savedRepliesQuery);
   const replies = data.filter(
-    ({ state, title, text }) =>
-      state === 'active' && `${title} ${text}`.toLowerCase().includes(search.toLowerCase()),
+    ({ state, title, text, action }) =>
+      state === 'active' &&
+      (action !== 'answer' || ticket.next.includes('answer')) &&
+      `${title} ${text}`.toLowerCase().includes(search.toLowerCase()),
   );
   const values = {
     requester: ticket.requester.name,
@@ -42,7 +47,7 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
   const submit = (no: string): void => {
     combobox.closeDropdown();
     const reply = replies.find((one) => one.no === no);
-    if (reply) onPick(fillReply(reply.text, values));
+    if (reply) onPick(fillReply(reply.text, values), reply);
     else void navigate({ to: '/saved-replies' });
   };
   return (
@@ -66,7 +71,7 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
           leftSection={<IconMessageBolt {...icon} />}
           onClick={() => combobox.toggleDropdown()}
         >
-          {t('page.savedReplies')}
+          {t('savedReply.title')}
         </Button>
       </Combobox.Target>
       <Combobox.Dropdown>
@@ -85,7 +90,7 @@ export const ReplyPicker = ({ ticket, onPick }: { ticket: TicketDetail; onPick: 
             {error ? errorText(error, t) : t('savedReply.noneFound')}
           </Text>
         ) : null}
-        <Combobox.Options mah={300} style={{ overflowY: 'auto' }} aria-label={t('page.savedReplies')}>
+        <Combobox.Options mah={300} style={{ overflowY: 'auto' }} aria-label={t('savedReply.title')}>
           {replies.map(({ no, title, text }) => (
             <Combobox.Option key={no} value={no}>
               <Text size="sm" fw={500} truncate>

@@ -8,6 +8,8 @@ export type Draft = {
   files: MessageAttachment[];
   /** Ids that were chosen from the list of colleagues. */
   picked: string[];
+  /** The saved reply whose actions run when the reply is sent. */
+  macro?: string | undefined;
   /** The last event that was on the page when the writing began. */
   seenSeq: number;
   /** The idempotency key. A retry reuses it, even after a reload; an edit makes a new one. */

@@ -1,13 +1,15 @@
 /** A ticket's description, messages and events, oldest first. */
 
 import { Button } from '@mantine/core';
-import { attachmentsOf, isMessage } from '@perennial/domain/ticket/message/rules';
+import { isRule } from '@perennial/domain/scope/rules';
+import { attachmentsOf, isAnswer, isMessage } from '@perennial/domain/ticket/message/rules';
 import { messageChannels, ticketChannels } from '@perennial/domain/ticket/rules';
+import { automationPages } from '@perennial/features/automation/messages';
 import { eventText } from '@perennial/i18n/notice';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useMe } from '../../../api/me.ts';
-import { useLocale, useT } from '../../../i18n/hooks.ts';
+import { useLocale, useMessages, useT } from '../../../i18n/hooks.ts';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { Original } from '../../inbound/index.ts';
 import { useAuthorOf, useNamesOn } from '../detail/names.ts';
@@ -46,6 +48,7 @@ const Merged = ({ no }: { no: string }) => {
 
 export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
+  const s = useMessages(automationPages);
   const locale = useLocale();
   const nameOf = useNamesOn(ticket.no);
   const authorOf = useAuthorOf(ticket.no);
@@ -88,6 +91,13 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
         </Message>
       );
     }
+    if (isAnswer(event))
+      return (
+        <Message key={seq} {...head} caption={s('answered')}>
+          <LinkedText text={textIn(event, 'summary')} />
+          <Files no={no} files={attachmentsOf(event)} />
+        </Message>
+      );
     if (kind === 'merged')
       return (
         <Message key={seq} {...head} caption={t('ticketEvent.merged')}>
@@ -107,7 +117,7 @@ export const Conversation = ({ ticket }: { ticket: TicketDetail }) => {
   };
   const textOf = (event: TimelineEvent): string => {
     const lines = eventText(
-      { ...event, actor: { ...event.actor, name: authorOf(event) } },
+      isRule(event.actor) ? event : { ...event, actor: { ...event.actor, name: authorOf(event) } },
       ticket,
       locale,
       nameOf,

@@ -1,6 +1,7 @@
 /** The ticket's next step as the primary button, and every other command in a menu. */
 
 import { Button, Group, Menu, Stack, Text } from '@mantine/core';
+import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { checkKinds, faultClasses, legalFrom, requestKinds } from '@perennial/domain/ticket/rules';
 import { IconChevronDown } from '@tabler/icons-react';
 import { Fragment, useState } from 'react';
@@ -10,7 +11,7 @@ import { errorText } from '../../../parts/state.tsx';
 import { icon } from '../look.ts';
 import { type TicketDetail, useTicketCommand } from '../queries.ts';
 import { CommandDialog, type DialogCommand } from './command-dialog.tsx';
-import { nextStepOf } from './progress.ts';
+import { awaitsAnswer, nextStepOf } from './progress.ts';
 
 const direct = ['acknowledge', 'start', 'resume', 'mark-read'] as const;
 type Direct = (typeof direct)[number];
@@ -18,14 +19,15 @@ type Command = Direct | DialogCommand;
 const isDirect = (command: Command): command is Direct => direct.some((one) => one === command);
 
 const menu: readonly (readonly Command[])[] = [
-  ['acknowledge', 'triage', 'respond', 'workaround', 'hold', 'accept', 'close', 'reopen'],
-  ['assign', 'priority', 'record-customer-message', 'log-work', 'attach-clock', 'stop-clock'],
+  ['acknowledge', 'triage', 'respond', 'workaround', 'propose-fix', 'hold', 'accept', 'close', 'reopen'],
+  ['assign', 'priority', 'retype', 'record-customer-message', 'log-work', 'attach-clock', 'stop-clock'],
   ['link', 'major-incident', 'merge'],
   ['cancel'],
 ];
 
 /** These do not move a ticket on, so `next` does not list them. */
 const asides: readonly Command[] = [
+  'retype',
   'log-work',
   'attach-clock',
   'stop-clock',
@@ -47,6 +49,7 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
     else setOpen(command);
   };
   const isOffered = (command: Command): boolean => {
+    if (command === 'retype' && ticket.type === 'alert') return false;
     if (!asides.includes(command)) return ticket.next.includes(command);
     if (
       command === 'stop-clock' &&
@@ -58,7 +61,7 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
     );
   };
   const next = nextStepOf(ticket);
-  const closesAtOnce = next === 'close' && ticket.changeRecord !== undefined;
+  const closesAtOnce = next === 'close' && !lacksChangeRecord(ticket);
   const groups = menu
     .map((group) => group.filter((command) => (command !== next || closesAtOnce) && isOffered(command)))
     .filter((group) => group.length > 0);
@@ -97,7 +100,11 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
           </Menu>
         ) : null}
         {next && shortcuts().length === 0 ? (
-          <Button loading={isPending} onClick={() => (closesAtOnce ? send(next) : start(next))}>
+          <Button
+            variant={awaitsAnswer(ticket) ? 'default' : 'filled'}
+            loading={isPending}
+            onClick={() => (closesAtOnce ? send(next) : start(next))}
+          >
             {t(`ticketCommand.${next}`)}
           </Button>
         ) : null}

@@ -14,6 +14,7 @@ const formsOf = (isRequest: boolean): Record<FormCommand, Form> =>
     ticket: {
       type: isRequest ? 'request' : 'incident',
       level: 'P3',
+      milestones: {},
       clocks: [{ name: 'adverse-event', goal: 'manual' } as Clock],
     },
     me: 'Li Wei',

@@ -1,5 +1,6 @@
 /** The forms of ticket commands. */
 
+import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import {
   checkKinds,
   faultClasses,
@@ -8,6 +9,7 @@ import {
   messageChannels,
   type PostedCommand,
   requestKinds,
+  selectableTypes,
 } from '@perennial/domain/ticket/rules';
 import type { Translate } from '../../../i18n/hooks.ts';
 import {
@@ -23,7 +25,7 @@ import type { TicketDetail } from '../queries.ts';
 export type FormContext = {
   ticket: Pick<
     TicketDetail,
-    'type' | 'site' | 'module' | 'clocks' | 'changeRecord' | 'assignee' | 'group' | 'level'
+    'type' | 'site' | 'module' | 'clocks' | 'changeRecord' | 'milestones' | 'assignee' | 'group' | 'level'
   >;
   /** The user's name. */
   me: string;
@@ -234,6 +236,22 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings }: Form
       ],
       bodyOf: (values) => given(values, 'level', 'reason'),
     },
+    'retype': {
+      fields: [
+        {
+          kind: 'choice',
+          name: 'type',
+          label: t('newTicket.type'),
+          hint: t('ticketForm.retypeHint'),
+          choices: choicesOf(
+            selectableTypes.filter((one) => one !== ticket.type),
+            (one) => t(`ticketType.${one}`),
+          ),
+        },
+        { kind: 'line', name: 'reason', label: t('common.reason') },
+      ],
+      bodyOf: (values) => given(values, 'type', 'reason'),
+    },
     'propose-fix': {
       fields: [
         { kind: 'text', name: 'summary', label: t('ticketForm.fixSummary') },
@@ -284,7 +302,7 @@ export const formsFor = (t: Translate, { ticket, me, clockName, siblings }: Form
     },
     'close': {
       fields: [
-        ...(ticket.changeRecord ? [] : changeFields(t, false)),
+        ...(lacksChangeRecord(ticket) ? changeFields(t, false) : []),
         { kind: 'line', name: 'note', label: t('common.note'), optional: true },
       ],
       bodyOf: (values) => ({ ...changeOf(values), ...given(values, 'note') }),

@@ -1,6 +1,7 @@
 /** What the ticket waits for, and what is missing before its next step. */
 
 import { Alert, Stack } from '@mantine/core';
+import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import { checkKinds } from '@perennial/domain/ticket/rules';
 import type { ReactNode } from 'react';
 import { useMe } from '../../../api/me.ts';
@@ -29,7 +30,7 @@ const ApprovalWait = ({ approval }: { approval: NonNullable<TicketDetail['pendin
 export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
   const t = useT();
   const isCustomer = useMe().customer !== undefined;
-  const { state, hold, pendingApproval, pendingRollback, fix, changeRecord, next } = ticket;
+  const { state, hold, pendingApproval, pendingRollback, fix, next } = ticket;
   const passed = fix?.checks.filter(({ result }) => result === 'pass').map(({ kind }) => kind) ?? [];
   const open = checkKinds.filter((kind) => !passed.includes(kind));
   const lines: [string, ReactNode][] = [];
@@ -66,7 +67,7 @@ export const Waits = ({ ticket }: { ticket: TicketDetail }) => {
     lines.push(['unread', isCustomer ? t('ticketPending.sent') : t('ticketPending.unread')]);
   if (state === 'resolved' && ticket.milestones.acceptedAt)
     lines.push(['accepted', t('ticketPending.accepted')]);
-  if (next.includes('close') && changeRecord === undefined)
+  if (next.includes('close') && lacksChangeRecord(ticket))
     lines.push(['record', t('ticketPending.changeRecord')]);
   if (next.includes('accept') && !next.includes('close'))
     lines.push(['accept', t('ticketPending.pleaseAccept')]);

@@ -35,5 +35,10 @@ const onward = {
   'cancelled': [],
 } as const satisfies Record<TicketStateName, readonly PostedCommand[]>;
 
-export const nextStepOf = ({ state, next }: Pick<TicketDetail, 'state' | 'next'>) =>
-  onward[state].find((command) => next.includes(command));
+/** A question without a plan is resolved from the composer. The six steps remain available in the menu. */
+export const awaitsAnswer = ({ next, plan }: TicketDetail): boolean => next.includes('answer') && !plan;
+
+export const nextStepOf = (ticket: TicketDetail) =>
+  (awaitsAnswer(ticket) ? (['acknowledge', 'resume'] as const) : onward[ticket.state]).find((command) =>
+    ticket.next.includes(command),
+  );

@@ -9,12 +9,14 @@ import classes from './page.module.css';
 import { PagingHistory } from './paging.tsx';
 import { People } from './people.tsx';
 import { Surroundings } from './related.tsx';
+import { RequestDetails } from './request-details.tsx';
 
 export const SidePanel = ({ ticket }: { ticket: TicketDetail }) => {
   const isStaff = useMe().customer === undefined;
   return (
     <div className={classes.side}>
       <Clocks ticket={ticket} />
+      <RequestDetails ticket={ticket} />
       <People ticket={ticket} />
       <PagingHistory ticket={ticket} />
       <SupportPanel ticket={ticket} />

@@ -18,6 +18,8 @@ import { TicketFilters } from '../filters.tsx';
 import { clockMs, useLiveTickets } from '../live.ts';
 import { NewTicketButton } from '../new-button.tsx';
 import { TicketTable } from '../table.tsx';
+import { CustomFilters } from './custom-filters.tsx';
+import { ExportButton } from './export-button.tsx';
 import type { TicketsSearch } from './search.ts';
 
 const { useSearch, useNavigate } = getRouteApi('/tickets');
@@ -61,6 +63,7 @@ export const TicketsPage = () => {
         title={t('page.tickets')}
         actions={
           <>
+            <ExportButton search={search} />
             <SavedViews />
             <NewTicketButton />
           </>
@@ -105,6 +108,10 @@ export const TicketsPage = () => {
               replace: true,
             });
           }}
+        />
+        <CustomFilters
+          filter={filter}
+          onChange={(change) => void navigate({ search: { ...filter, ...kept, ...change }, replace: true })}
         />
       </Group>
       {error ? <Failed error={error} retry={() => void refetch()} /> : null}

@@ -1,8 +1,11 @@
 /** The form of a new ticket. The contract derives its level from impact and urgency. */
 
+import type { RequestType } from '@perennial/client/client';
 import { requestKinds } from '@perennial/domain/ticket/rules';
 import type { ReactNode } from 'react';
 import type { Translate } from '../../../i18n/hooks.ts';
+import { customInputs, customValues, typeChoices } from '../../../parts/form/custom-fields.ts';
+import type { Field, Values } from '../../../parts/form/fields.ts';
 import { type Choice, type Form, given } from '../../../parts/form/fields.ts';
 
 type Options = {
@@ -11,6 +14,8 @@ type Options = {
   /** The site and module, where there is only one to choose. */
   site?: string;
   module?: string;
+  /** The vendor's enabled request types. */
+  types?: readonly RequestType[];
   /** Shown below the description. */
   files: ReactNode;
   suggest?: (text: string) => ReactNode;
@@ -19,8 +24,37 @@ type Options = {
 const choices = (...pairs: [value: string, label: string][]): Choice[] =>
   pairs.map(([value, label]) => ({ value, label }));
 
-export const newTicketForm = (t: Translate, { requester, site, module, files, suggest }: Options): Form => ({
+const general = 'general';
+const isGeneral = ({ requestType = general }: Values): boolean => requestType === general;
+
+/** More would push the form off a phone's screen. */
+const maxRadios = 5;
+
+const requestTypeFields = (t: Translate, types: readonly RequestType[]): Field[] => [
+  {
+    kind: types.length > maxRadios ? 'pick' : 'radios',
+    name: 'requestType',
+    label: t('newTicket.requestType'),
+    choices: [{ value: general, label: t('newTicket.general') }, ...typeChoices(types)],
+    initially: general,
+    when: () => types.length > 0,
+  },
+  ...types.map(
+    ({ no, description = '' }): Field => ({
+      kind: 'note',
+      name: no,
+      label: description,
+      when: ({ requestType }) => requestType === no && description !== '',
+    }),
+  ),
+];
+
+export const newTicketForm = (
+  t: Translate,
+  { requester, site, module, files, suggest, types = [] }: Options,
+): Form => ({
   fields: [
+    ...requestTypeFields(t, types),
     {
       kind: 'choice',
       name: 'type',
@@ -31,6 +65,7 @@ export const newTicketForm = (t: Translate, { requester, site, module, files, su
         ['question', t('ticketType.question')],
       ),
       initially: 'incident',
+      when: isGeneral,
     },
     {
       kind: 'choice',
@@ -38,9 +73,10 @@ export const newTicketForm = (t: Translate, { requester, site, module, files, su
       label: t('newTicket.requestKind'),
       choices: requestKinds.map((value) => ({ value, label: t(`category.${value}`) })),
       optional: true,
-      when: ({ type }) => type === 'request',
+      when: (values) => isGeneral(values) && values.type === 'request',
     },
     { kind: 'line', name: 'title', label: t('common.title') },
+    ...customInputs(types),
     { kind: 'text', name: 'description', label: t('newTicket.description') },
     { kind: 'slot', name: 'attachments', label: t('newTicket.attachments'), render: () => files },
     {
@@ -82,7 +118,7 @@ export const newTicketForm = (t: Translate, { requester, site, module, files, su
       ),
       initially: 'normal',
     },
-    { kind: 'line', name: 'dataScope', label: t('newTicket.dataScope'), optional: true },
+    { kind: 'line', name: 'dataScope', label: t('newTicket.dataScope'), optional: true, when: isGeneral },
     {
       kind: 'choice',
       name: 'channel',
@@ -117,17 +153,17 @@ export const newTicketForm = (t: Translate, { requester, site, module, files, su
   bodyOf: (values) => ({
     ...given(
       values,
-      'type',
       'title',
       'description',
       'site',
       'module',
       'impact',
       'urgency',
-      'dataScope',
+      ...(isGeneral(values) ? ['dataScope'] : []),
       'channel',
     ),
-    ...(values.type === 'request' ? given(values, 'requestKind') : {}),
+    ...(customValues(types, values) ??
+      given(values, 'type', ...(values.type === 'request' ? ['requestKind'] : []))),
     requester: { name: (values.name ?? '').trim(), ...given(values, 'email', 'phone') },
   }),
 });

@@ -11,6 +11,7 @@ import { FieldsForm } from '../../../parts/form/form.tsx';
 import { PageTitle } from '../../../parts/page-title.tsx';
 import { Failed, Loading } from '../../../parts/state.tsx';
 import { SuggestedArticles } from '../../article/index.ts';
+import { requestTypesQuery } from '../../automation/index.ts';
 import { AttachButton, PendingFiles } from '../files/attach.tsx';
 import fileClasses from '../files/files.module.css';
 import { useUploads, withFile } from '../files/use-uploads.ts';
@@ -24,12 +25,16 @@ export const NewTicketPage = () => {
   const navigate = useNavigate();
   const client = useQueryClient();
   const { data: directory, error } = useQuery(queries.tickets.directory.queryOptions());
+  const types = useQuery(requestTypesQuery);
   const [files, setFiles] = useState<MessageAttachment[]>([]);
   const uploads = useUploads(files.length, (file) => setFiles((all) => withFile(all, file)));
   if (!directory) return error ? <Failed error={error} /> : <Loading />;
+  // If the request types fail to load, a general ticket can still be opened.
+  if (types.isPending) return <Loading />;
   const site = onlyOne(directory.sites);
   const form = newTicketForm(t, {
     requester: can('command:updates') ? undefined : { name, email, phone },
+    types: types.data?.filter(({ active }) => active),
     site: site?.id,
     module: onlyOne(site?.modules ?? []) ?? onlyOne(directory.modules)?.id,
     suggest: (text) => <SuggestedArticles text={text} />,

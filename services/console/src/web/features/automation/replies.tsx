@@ -2,14 +2,17 @@
 import { Badge, Button, Card, Group, SimpleGrid, Stack, Text, Title } from '@mantine/core';
 import type { SavedReply } from '@perennial/client/client';
 import { replyVariables, unknownVariables } from '@perennial/domain/saved-reply/fill';
+import { automationPages } from '@perennial/features/automation/messages';
 import { IconMessageBolt } from '@tabler/icons-react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { postForm } from '../../api/client.ts';
-import { useT } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
+import { choicesOf } from '../../parts/form/choices.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
 import { given } from '../../parts/form/fields.ts';
-import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
+import { TabHead } from './definitions.tsx';
+import { MacroActions } from './macro-actions.tsx';
 import { savedRepliesQuery } from './queries.ts';
 
 const changes = ['saved-replies'];
@@ -17,6 +20,7 @@ const changes = ['saved-replies'];
 /** Adds a reply, or edits this one. */
 const EditButton = ({ reply }: { reply?: SavedReply }) => {
   const t = useT();
+  const s = useMessages(automationPages);
   const variables = replyVariables.map((name) => `{{${name}}} ${t(`replyVariable.${name}`)}`).join(' · ');
   const send = async (body: Record<string, string>) => {
     const unknown = unknownVariables(body.text ?? '');
@@ -24,7 +28,7 @@ const EditButton = ({ reply }: { reply?: SavedReply }) => {
     return reply
       ? postForm('/v1/saved-replies/{no}', {
           params: { no: reply.no },
-          body: { ...body, reason: t('savedReply.edited') },
+          body: { action: null, assignee: null, tags: null, ...body, reason: t('savedReply.edited') },
         })
       : postForm('/v1/saved-replies', { body });
   };
@@ -43,8 +47,34 @@ const EditButton = ({ reply }: { reply?: SavedReply }) => {
             initially: reply?.text,
             hint: t('savedReply.variables', { variables }),
           },
+          {
+            kind: 'choice',
+            name: 'action',
+            label: s('macro.after'),
+            choices: choicesOf(['none', 'answer', 'hold'], (one) => s(`macro.${one}`)),
+            initially: reply?.action ?? 'none',
+          },
+          {
+            kind: 'entry',
+            of: 'people',
+            name: 'assignee',
+            label: s('assignTo'),
+            initially: reply?.assignee,
+            optional: true,
+            half: true,
+          },
+          {
+            kind: 'line',
+            name: 'tags',
+            label: s('addTags'),
+            hint: s('commas'),
+            initially: reply?.tags,
+            optional: true,
+            half: true,
+          },
         ],
-        bodyOf: (values) => given(values, 'title', 'text'),
+        bodyOf: (values) =>
+          given(values, 'title', 'text', 'assignee', 'tags', ...(values.action === 'none' ? [] : ['action'])),
       }}
       send={send}
       changes={changes}
@@ -86,6 +116,7 @@ const ReplyCard = ({ reply }: { reply: SavedReply }) => {
       <Text size="sm" c="dimmed" lineClamp={5} translate="no" style={{ whiteSpace: 'pre-wrap' }}>
         {reply.text}
       </Text>
+      <MacroActions reply={reply} />
       <Group gap="xs" mt="auto">
         <EditButton reply={reply} />
         <Button size="xs" variant="subtle" loading={isPending} onClick={() => mutate()}>
@@ -97,13 +128,16 @@ const ReplyCard = ({ reply }: { reply: SavedReply }) => {
   );
 };
 
-export const SavedRepliesPage = () => {
+export const SavedReplies = () => {
+  const s = useMessages(automationPages);
   const t = useT();
   const { data, error, refetch } = useQuery(savedRepliesQuery);
   if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
   return (
     <Stack>
-      <PageTitle title={t('page.savedReplies')} actions={<EditButton />} />
+      <TabHead intro={s('macro.intro')}>
+        <EditButton />
+      </TabHead>
       {data.length === 0 ? (
         <Empty icon={IconMessageBolt} title={t('savedReply.empty')}>
           {t('savedReply.emptyHint')}

@@ -1,0 +1,124 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { invalidField } from '@perennial/domain/errors';
+import { reasonText } from '@perennial/domain/reason/schema';
+import type { Scope } from '@perennial/domain/scope/rules';
+import { meetsConditions, ruleLimits, type TicketRule } from '@perennial/domain/ticket-rule/rules';
+import { addAction } from '@perennial/feature-kit/record/actions';
+import { addReadRoutes, tagOf } from '@perennial/feature-kit/record/read-routes';
+import { msg } from '@perennial/messages/message';
+import { model } from '@perennial/service-kit/response';
+import { route } from '@perennial/service-kit/route';
+import { ruleCacheMs } from '@perennial/store/ticket/queue-rules';
+import { z } from 'zod';
+import type { Routes } from '../../api-deps.ts';
+import type { Store } from '../../store.ts';
+import { checkRoom, replacement } from '../actions/save.ts';
+import { ruleActions, ruleBody, ruleConditions } from '../model.ts';
+import { ticketRule } from '../records.ts';
+
+const schema = model('TicketRule', {
+  no: z.string(),
+  ...ruleBody.shape,
+  conditions: ruleConditions,
+  actions: ruleActions,
+  active: z.boolean(),
+});
+
+const previewSchema = model('TicketRulePreview', {
+  examined: z.number().describe('How many of the newest tickets were examined'),
+  items: z.array(z.object({ no: z.string(), title: z.string() })),
+});
+
+const validate = async (
+  store: Store,
+  scope: Scope,
+  rule: Omit<TicketRule, 'no'>,
+  no?: string,
+): Promise<void> => {
+  const { conditions, actions } = rule;
+  if (Object.keys(actions).length === 0)
+    throw invalidField('/actions', 'required', msg('automation.noAction'));
+  // A rule can always be disabled, even if it names somebody who has left.
+  if (!rule.active) return;
+  const { registers, requestTypes } = store;
+  const isStaff = async (id: string): Promise<boolean> => {
+    const person = await registers.get(scope, 'people', id);
+    return person !== undefined && person.customer === undefined && person.deactivatedAt === undefined;
+  };
+  const isField = async (key: string): Promise<boolean> =>
+    (await requestTypes.list(scope)).items.some(({ fields }) => fields.some((field) => field.key === key));
+  const references: [
+    path: string,
+    ids: string | string[] | undefined,
+    find: (id: string) => Promise<unknown>,
+  ][] = [
+    ['/conditions/customers', conditions.customers, (id) => registers.get(scope, 'customers', id)],
+    ['/conditions/modules', conditions.modules, (id) => registers.get(scope, 'modules', id)],
+    ['/conditions/requestTypes', conditions.requestTypes, (id) => requestTypes.get(scope, id)],
+    ['/conditions/field/key', conditions.field?.key, isField],
+    ['/actions/group', actions.group, (id) => registers.get(scope, 'groups', id)],
+    ['/actions/assignee', actions.assignee, isStaff],
+    ['/actions/notify', actions.notify, isStaff],
+  ];
+  for (const [path, ids = [], find] of references)
+    for (const id of [ids].flat())
+      if (!(await find(id))) throw invalidField(path, 'unknown', msg('automation.unknownReference', { id }));
+  await checkRoom(store.ticketRules, scope, { ...rule, no }, ruleLimits.rules);
+};
+
+export const ruleRoutes: Routes = (app, { store, now }) => {
+  const records = store.ticketRules;
+  const view = { schema, of: (record: TicketRule) => record };
+  const shared = { method: 'post', permission: 'automation.write', tag: tagOf(ticketRule) } as const;
+  /** Other processes may have cached that the vendor has no rules. Waits, so that the rule applies once it is confirmed. */
+  const around = async <R extends TicketRule>(scope: Scope, save: () => Promise<R>): Promise<R> => {
+    const { items } = await records.list(scope, { active: true, limit: 1 });
+    const saved = await save();
+    if (saved.active && items.length === 0) await wait(ruleCacheMs);
+    return saved;
+  };
+  addReadRoutes(app, ticketRule, records, view);
+  route(app, {
+    ...shared,
+    path: '/v1/ticket-rules',
+    summary: 'Add a ticket rule',
+    body: ruleBody,
+    response: schema,
+    statuses: { 201: 'The rule' },
+    handle: async (c, { readBody, respond }) => {
+      const { scope } = c.var;
+      const rule = await readBody();
+      await validate(store, scope, rule);
+      return respond(await around(scope, () => records.create(scope, { ...rule, openedAt: now() })), 201);
+    },
+  });
+  addAction(
+    app,
+    { type: ticketRule, records, view, around },
+    {
+      name: 'replace',
+      summary: 'Replace a ticket rule',
+      body: ruleBody.extend({ reason: reasonText }),
+      apply: async (old, { reason, ...rule }, scope) => {
+        await validate(store, scope, rule, old.no);
+        return replacement(old, rule, reason);
+      },
+    },
+  );
+  route(app, {
+    ...shared,
+    path: '/v1/ticket-rules/preview',
+    summary: `List those of the newest ${ruleLimits.previewTickets} tickets that meet a rule’s conditions`,
+    description: 'Tickets are compared as they are now, whatever the triggers. Nothing is changed.',
+    body: ruleBody.partial({ name: true, on: true }),
+    response: previewSchema,
+    handle: async (c, { readBody, respond }) => {
+      const { conditions } = await readBody();
+      const { items } = await store.tickets.list(c.var.scope, { limit: ruleLimits.previewTickets });
+      return respond({
+        examined: items.length,
+        items: items.filter((ticket) => meetsConditions(ticket, conditions)),
+      });
+    },
+  });
+};

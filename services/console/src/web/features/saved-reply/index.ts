@@ -1,1 +1,0 @@
-export { savedRepliesQuery } from './queries.ts';
