@@ -176,6 +176,15 @@ test('one person with two roles is one signature', () => {
   expect(found({}, { holders: [...both, { person: 'qian', role: 'qa' }] })).toEqual([]);
 });
 
+test.each(['normal', 'major', 'emergency'])(
+  'the only lead’s %s plan passes under the small-team preset',
+  (risk) => {
+    const holders = ['lead', 'qa', 'project-manager'].map((role) => ({ person: role, role }));
+    expect(found({ risk }, { holders, author: 'lead' })).toContain('error /approvals/plan role');
+    expect(found({ risk }, { holders, author: 'lead', smallTeam: true })).toEqual([]);
+  },
+);
+
 test('warns if no reviewer is left besides the signers of an emergency', () => {
   const holders = theFacts().holders.filter(({ role }) => role !== 'security-administrator');
   const warned = ['warning /approvals/plan review'];

@@ -75,7 +75,7 @@ export const texts = {
   'outcome.failed': '异常',
   'outcome.inconclusive': '无法判定',
   'state.running': '巡检中',
-  'state.awaitingSignature': '待工程师签署',
+  'state.awaitingSignature': '待签署',
   'state.sent': '已签署并发送',
   'state.rejected': '已驳回',
   'action.ticket': '工单',

@@ -70,4 +70,5 @@ export const identity = {
   'account password': 'change your password',
   'account sessions': 'list your active sessions',
   'account end-session': 'end one of your sessions',
+  'account end-session <id>': 'the session’s id, from `account sessions`',
 } as const;

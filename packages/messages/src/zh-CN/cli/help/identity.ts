@@ -71,4 +71,5 @@ export const identity = {
   'account password': '修改密码',
   'account sessions': '列出当前有效的会话',
   'account end-session': '结束指定会话',
+  'account end-session <id>': '会话 ID，见 `account sessions`',
 } satisfies Translation<typeof en>;
