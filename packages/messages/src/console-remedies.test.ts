@@ -7,7 +7,7 @@ import { catalogue, msg } from './message.ts';
 import { type Catalogue, format, locales } from './translate.ts';
 
 const command =
-  /\bperennial [a-z]|\/v1\/|(?<![\w-])--[a-z]|`(migrate|upgrade|monitor|site) [a-z]|\bCLI\b|command line|命令行|API[:：]/;
+  /\bperennial [a-z]|\/v1\/|(?<![\w-])--[a-z]|`(migrate|upgrade|monitor|site) [a-z]|\bCLI\b|command line|(用|在|通过)命令行|API[:：]/;
 
 /** Only the CLI imports tickets, and only the holder of such a key gets these errors. */
 const neverInConsole = /^(ticketImport\.|auth\.setupKey$|email\.keyOnly$)/;

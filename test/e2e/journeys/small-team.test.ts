@@ -7,8 +7,12 @@ import {
   addMapping,
   checkUnconnectedSite,
   planVersion,
+  recordBackup,
   refuseDrill,
+  revokeAgent,
+  startSecurityReview,
   switchViews,
+  uploadArtefact,
 } from '../small-team/forms.ts';
 import { completeHealthCheck } from '../small-team/health-check.ts';
 import { completeMigration } from '../small-team/migration.ts';
@@ -53,6 +57,18 @@ test.for<[string, string, (world: World) => Promise<void>]>([
   ['a drill is set up, run and signed', `/prevention?tab=drills&start=drill&${forSite}`, completeDrill],
   ['a migration is mapped, signed and cut over', `/migrations/new?${forSite}`, completeMigration],
   ['an upgrade is planned, signed and installed', `/upgrades/new?${forSite}`, completeUpgrade],
+  [
+    'a security review leads through its policy',
+    `/prevention?tab=reviews&start=security-review&${forSite}`,
+    startSecurityReview,
+  ],
+  [
+    'a backup policy is corrected, and a backup recorded',
+    `/prevention?tab=backups&site=${sites.production.id}`,
+    recordBackup,
+  ],
+  ['only the file that a release names is accepted', '/releases', uploadArtefact],
+  ['a revoked agent is missed', `/sites/${sites.production.id}/connect`, revokeAgent],
 ])('%s', { timeout: 600_000 }, async ([, path, step]) => {
   const { visits } = its();
   await visits.become('lead');

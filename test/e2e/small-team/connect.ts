@@ -52,7 +52,9 @@ export const connectByAgent = async (world: World): Promise<void> => {
   await button(page, '开始测试').click();
   // An agent reads the tables only once an upgrade is signed.
   await page.getByText(/失败 0 项，未测试 1 项/).waitFor();
+  await page.getByRole('row', { name: '监控 · 数据库连接 通过' }).waitFor();
   await inspect('site-test');
+  expect(await page.getByRole('region', { name: '站点测试' }).textContent()).not.toMatch(/ [a-z]+ [a-z\d]/);
 };
 
 /** Connects the staging site without an agent. The product must exist. */

@@ -6,6 +6,7 @@ import type { World } from './world.ts';
 export const amendContract = async (world: World): Promise<void> => {
   const { page, inspect } = world;
   const form = page.locator('#content');
+  await button(form, '服务计划').click();
   await pick(form, '灾备演练 · 频率', '每半年');
   await pick(form, '功能版本 · 单位', '秒');
   await fillIn(form, { 年费: '120000', 各站点目标: '99.5', 功能版本: '1' });

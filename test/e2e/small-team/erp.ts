@@ -22,7 +22,7 @@ const schemas = {
 };
 
 type Database = keyof typeof schemas;
-export type Installation = 'production' | 'staging';
+type Installation = 'production' | 'staging';
 
 export const startErp = async () => {
   const server = await startSystemPostgres(['-c', 'wal_level=logical']);
@@ -66,5 +66,3 @@ export const startErp = async () => {
     },
   };
 };
-
-export type Erp = Awaited<ReturnType<typeof startErp>>;

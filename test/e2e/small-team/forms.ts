@@ -1,6 +1,7 @@
+import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
 import { fillIn, submit } from '../console/setup.ts';
-import { button, pick } from './steps.ts';
+import { button, openForm, pick } from './steps.ts';
 import { customer, sites, type World } from './world.ts';
 
 export const checkUnconnectedSite = async ({ page, inspect }: World): Promise<void> => {
@@ -62,4 +63,64 @@ export const addMapping = async ({ page, call, inspect }: World): Promise<void> 
   expect((await call('GET', '/v1/metric-mappings')).items).toEqual([]);
   await submit(form);
   await page.getByRole('cell', { name: /^75.*%/ }).waitFor();
+};
+
+export const startSecurityReview = async ({ page }: World): Promise<void> => {
+  const form = page.getByRole('dialog');
+  await form.getByRole('link', { name: '设置安全策略' }).click();
+  await submit(page.getByRole('dialog', { name: '安全策略' }));
+  await page.goBack();
+  await form.getByRole('link', { name: '提请签署' }).waitFor();
+  await submit(form);
+  await page.waitForURL(/SR-\d+/);
+};
+
+export const recordBackup = async ({ page }: World): Promise<void> => {
+  const form = await openForm(page, '编辑策略');
+  await fillIn(form, { 恢复点: '一天', 原因: '放宽目标' });
+  await button(form, '编辑策略').click();
+  await form.getByLabel('恢复点').and(form.locator('[aria-invalid=true]')).waitFor();
+  await fillIn(form, { 恢复点: '72h' });
+  await submit(form);
+  await fillIn(await openForm(page, '登记备份'), {
+    完成时间: new Date(Date.now() - 86_400_000).toISOString().slice(0, 16),
+  });
+  await submit(form);
+  await page.getByRole('cell', { name: '人工登记' }).waitFor();
+};
+
+export const uploadArtefact = async ({ page, call, visits }: World): Promise<void> => {
+  const [name, buffer] = ['erp.tar', Buffer.alloc(5_000_000, 'a')];
+  const artefacts = [{ name, sha256: createHash('sha256').update(buffer).digest('hex') }];
+  await call('POST', '/v1/releases', {
+    product: 'erp',
+    version: '9.0',
+    kind: 'feature',
+    from: '*',
+    title: '新版',
+    notes: '新版',
+    artefacts,
+  });
+  await visits.open('/releases/erp@9.0');
+  const form = await openForm(page, '上传交付物');
+  const upload = async (content: Buffer): Promise<void> => {
+    await form
+      .locator('input[type=file]')
+      .setInputFiles({ name, mimeType: 'application/x-tar', buffer: content });
+    await button(form, '上传交付物').click();
+  };
+  await upload(Buffer.from('another file'));
+  await form.locator('[role=alert], [aria-invalid=true]').first().waitFor();
+  await upload(buffer);
+  await form.getByText('文件已上传').waitFor();
+};
+
+export const revokeAgent = async ({ page, visits, inspect }: World): Promise<void> => {
+  const form = await openForm(page, '吊销代理');
+  await fillIn(form, { 原因: '更换服务器' });
+  await submit(form);
+  await button(page, '登记站点代理').waitFor();
+  await visits.open(`/upgrades/new?forSite=${sites.production.id}`);
+  await page.getByText('站点代理不在线').waitFor();
+  await inspect('agent-offline');
 };

@@ -39,6 +39,9 @@ export const completeMigration = async (world: World): Promise<void> => {
   await inspect('migration-plan');
   await button(page, '启动迁移').click();
   await page.waitForURL(/M-\d+/);
+  await openForm(page, '修改方案');
+  await form.getByRole('row', { name: 't_wl item 已映射 2 列' }).waitFor();
+  await button(form, '返回').click();
   await sign(world, /^M-\d+\.load/, 'qa', 'customer-owner');
   await sign(world, /^M-\d+\.go/, 'qa', 'customer-owner');
   await openForm(page, '开始割接');

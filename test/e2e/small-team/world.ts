@@ -103,6 +103,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     inspect: async (name: string): Promise<void> => {
       const folder = environment.JOURNEY_PICTURES;
       const fullPage = (await page.getByRole('dialog').count()) === 0;
+      if (folder && fullPage) await page.evaluate('scrollTo(0, 0)');
       if (folder) await page.screenshot({ path: join(folder, `${name}.png`), fullPage });
       expect.soft(await barriersOn(page), name).toEqual([]);
     },

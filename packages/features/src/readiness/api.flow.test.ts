@@ -18,7 +18,10 @@ const call = async (method, path, body?) => {
   return json;
 };
 const putSite = (row) =>
-  call('PUT', 'registers/sites', { rows: [{ id: 'plant', name: 'Plant', customer: 'kangda', ...row }] });
+  call('PUT', 'registers/sites', {
+    rows: [{ id: 'plant', name: 'Plant', customer: 'kangda', ...row }],
+    reason: 'test',
+  });
 const read = () => call('GET', 'customers/kangda/readiness');
 const missingFor = async (service) =>
   (await read()).gaps
@@ -28,10 +31,11 @@ const missingFor = async (service) =>
 test('each gap is listed until it is closed', async () => {
   await call('PUT', 'registers/customers', { rows: [{ id: 'kangda', name: '康达' }] });
   expect(await missingFor('desk')).toEqual(['contract', 'site']);
-  const from = new Date(Date.now() - 86_400_000).toISOString().slice(0, 10);
+  const from = '2026-01-01';
   const contract = standardContract({ customer: 'kangda', customerName: '康达', from, timeZone: 'UTC' });
   await call('POST', 'contracts', {
     ...contract,
+    to: '2030-12-31',
     services: { ...contract.services, migration: { included: false } },
   });
   await putSite({});
@@ -86,8 +90,8 @@ test('each gap is listed until it is closed', async () => {
   expect(await missingFor('drill')).toEqual(['checksPending']);
 
   await putSite({ ...connected, checkAgent: 'plant' });
-expect(await missingFor('health-check')).toContain('healthPlan');
-await call('PUT', `health-check-plans/${contract.id}`, {});
+  expect(await missingFor('health-check')).toContain('healthPlan');
+  await call('PUT', `health-check-plans/${contract.id}`, {});
   for (const service of querying)
     expect(await missingFor(service), service).toEqual(['agent', 'checksUnsigned']);
 });

@@ -313,8 +313,7 @@ export const setup = {
 
   'terms.amendTitle': 'Amend contract {id}',
   'terms.newHint': 'Prefilled with the standard contract. You review it before it is saved.',
-  'terms.amendHint':
-    'Clauses that this form does not show, such as escalation steps and fee adjustment, are kept. To change them, download the file, edit it and upload it.',
+  'terms.amendHint': 'Clauses that the form does not show are kept, and can be changed in the YAML view.',
   'terms.download': 'Download file',
   'terms.upload': 'Upload file',
   'terms.effectiveFrom': 'Amendment effective from',

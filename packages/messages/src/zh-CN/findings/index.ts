@@ -20,6 +20,7 @@ import { loadOnly } from './load-only.ts';
 import { lookup } from './lookup.ts';
 import { mapping } from './mapping.ts';
 import { plan } from './plan.ts';
+import { probe } from './probe.ts';
 import { proof } from './proof.ts';
 import { quarantine } from './quarantine.ts';
 import { remedy } from './remedy.ts';
@@ -62,6 +63,7 @@ export const findings = {
   ...lookup,
   ...mapping,
   ...plan,
+  ...probe,
   ...proof,
   ...quarantine,
   ...remedy,

@@ -307,8 +307,7 @@ export const setup = {
 
   'terms.amendTitle': '修订合同 {id}',
   'terms.newHint': '已按标准合同预填，保存前可以先核对。',
-  'terms.amendHint':
-    '本表单未显示的条款（如上报规则、年费调整）保持不变。如需修改，请下载合同文件，编辑后上传。',
+  'terms.amendHint': '表单未显示的条款保持不变，可在 YAML 视图中修改。',
   'terms.download': '下载文件',
   'terms.upload': '上传文件',
   'terms.effectiveFrom': '修订生效日期',

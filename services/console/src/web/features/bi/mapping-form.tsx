@@ -5,6 +5,7 @@ import { yamlOf } from '@perennial/domain/input/yaml/edit';
 import { biMessages, biPages, figureNotes, valueText } from '@perennial/features/bi/messages';
 import { type ErpMetricId, erpMetricIds, metricOf } from '@perennial/features/bi/rules';
 import { useMutation, useQuery } from '@tanstack/react-query';
+import { useEffect, useRef } from 'react';
 import { api, problemOf, reasonHeader } from '../../api/client.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { choicesOf, databaseEngines } from '../../parts/form/choices.ts';
@@ -113,6 +114,10 @@ const putMapping = (
 const TrialRun = ({ id, values }: { id: string; values: Values }) => {
   const [s, r] = [useMessages(biPages), useMessages(biMessages)];
   const { mutate, data, error, isPending } = useMutation({ mutationFn: () => putMapping(id, values, true) });
+  const result = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (data || error) result.current?.scrollIntoView({ block: 'center' });
+  }, [data, error]);
   const faults = problemOf(error)?.errors?.map(({ line: _, ...fault }) => {
     const metric = erpMetricIds.find((one) => fault.path.startsWith(`/metrics/${one}`));
     return metric ? { ...fault, message: `${r(`${metric}.name`)}: ${fault.message}` } : fault;
@@ -123,7 +128,7 @@ const TrialRun = ({ id, values }: { id: string; values: Values }) => {
         {s('try')}
       </Button>
       {error ? <Refusal error={error} elsewhere={faults} /> : null}
-      <div role="status">
+      <div ref={result} role="status">
         {data ? (
           <Rows
             none={s('form.noTrial')}
@@ -158,7 +163,7 @@ export const EditMapping = ({ mapping, taken = [] }: Props) => {
     ...new Set(sites.flatMap(({ installed = [] }) => installed.map(({ product }) => product))),
   ];
   const product = sites.find((site) => site.id === forSite)?.installed?.[0]?.product ?? products[0];
-  const id = mapping?.id ?? freeId('', 'mapping', taken);
+  const id = mapping?.id ?? freeId(products.length === 1 ? (product ?? '') : '', 'mapping', taken);
   const fields: Field[] = [
     documentField(
       s('tab.mappings'),

@@ -66,7 +66,7 @@ export const EnrolAgent = ({ site, ...button }: SiteProps & ButtonProps) => {
   const fields: Field[] = [
     ...fieldsNamed(/^url$/),
     { kind: 'line', name: 'folder', label: s('sites.folder'), placeholder: '/srv/erp', half: true },
-    databaseField(c, 'reader', true),
+    databaseField(c, 'reader', false),
     databaseField(c, 'owner', true),
     variablesField(c, 'env'),
     {

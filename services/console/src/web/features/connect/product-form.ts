@@ -44,7 +44,11 @@ export const newProduct = (c: ConnectTranslate, product = 'erp'): string =>
   yamlOf({
     product,
     engine: 'postgresql',
-    monitors: [{ id: 'web', name: c('homePage'), probe: { how: 'http', url: 'site:/' } }],
+    monitors: [
+      { id: 'web', name: c('homePage'), probe: { how: 'http', url: 'site:/' } },
+      // At a site with an agent, this is how the site test tries the read-only connection.
+      { id: 'database', name: c('item.connection'), probe: { how: 'sql', query: 'SELECT 1' } },
+    ],
   });
 
 export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): DocumentForm => {
@@ -92,6 +96,7 @@ export const productForm = (t: Translate, c: ConnectTranslate, isNew: boolean): 
           when: isPage,
         },
         { kind: 'line', name: 'probe.expectText', label: c('expectText'), optional, when: isPage },
+        { kind: 'script', name: 'probe.query', label: c('query'), when: (row) => row['probe.how'] === 'sql' },
       ],
     },
     { kind: 'heading', name: 'upgrade', label: c('upgradeCommands'), hint: c('upgradeCommandsHint') },

@@ -1,5 +1,6 @@
 import { Alert, Badge, Button, Text } from '@mantine/core';
 import type { SiteTest } from '@perennial/client/client';
+import { stateOf } from '@perennial/domain/site-test/rules';
 import { biMessages } from '@perennial/features/bi/messages';
 import { erpMetricIds } from '@perennial/features/bi/rules';
 import { itemName } from '@perennial/features/health-check/messages';
@@ -79,7 +80,7 @@ const Results = ({ site, state, items }: SiteTest) => {
               <Badge key="outcome" variant="light" color={colors[outcome]} miw="max-content">
                 {c(`outcome.${outcome}`)}
               </Badge>,
-              <Text key="evidence" size="sm" style={{ overflowWrap: 'anywhere' }}>
+              <Text key="evidence" size="sm" style={{ whiteSpace: 'pre-line', overflowWrap: 'anywhere' }}>
                 {explain(evidence)}
               </Text>,
             ],
@@ -89,14 +90,17 @@ const Results = ({ site, state, items }: SiteTest) => {
   );
 };
 
-export const TestStep = ({ site: { id } }: SiteProps) => {
+export const TestStep = ({ site: { id, target } }: SiteProps) => {
   const c = useConnectT();
   const mayTest = useMe().can('site.test');
   const { mutate, data, error, isPending } = useMutation({
     mutationFn: () => api.post('/v1/sites/{id}/test', { params: { id } }),
   });
+  // An agent reads the tables only for a signed upgrade, so nothing on this page can complete that item.
+  const items = data?.items.filter((item) => target?.kind !== 'agent' || item.id !== 'upgrade/tables');
+  const isDone = stateOf(items ?? []) === 'passed';
   return (
-    <Step name="test" isDone={data?.state === 'passed'} hint={c('testHint')}>
+    <Step name="test" isDone={isDone} hint={c('testHint')}>
       {mayTest ? (
         <Button size="xs" w="fit-content" loading={isPending} onClick={() => mutate()}>
           {c('test')}

@@ -49,7 +49,10 @@ const cutoverFields = (t: Translate, p: PlanFormTranslate): Field[] => {
       label: p('smoke'),
       hint: p('smokeHint'),
       add: p('addCheck'),
-      columns: [{ kind: 'script', name: 'sql', label: p('query') }],
+      columns: [
+        { kind: 'script', name: 'sql', label: p('query') },
+        { kind: 'line', name: 'role', label: p('smokeRole'), optional },
+      ],
     },
   ];
 };

@@ -1,6 +1,6 @@
 import { Group, SimpleGrid, Stack, Text } from '@mantine/core';
-import type { Body, Result } from '@perennial/client/client';
-import { readYaml, yamlOf } from '@perennial/domain/input/yaml/edit';
+import type { Result } from '@perennial/client/client';
+import { editYaml, yamlOf } from '@perennial/domain/input/yaml/edit';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
 import { useMe } from '../../api/me.ts';
@@ -8,7 +8,7 @@ import { BackLink } from '../../parts/back-link.tsx';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
-import { documentField } from '../../parts/form/document-editor.tsx';
+import { documentField, yamlFile } from '../../parts/form/document-editor.tsx';
 import { Instant } from '../../parts/instant.tsx';
 import { TextLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
@@ -74,7 +74,7 @@ const SiteBackups = ({ id }: { id: string }) => {
             send={({ document = '', reason }) =>
               api.put('/v1/sites/{id}/backup-policy', {
                 params: { id },
-                body: { ...readYaml(document), reason } as Body<'put', '/v1/sites/{id}/backup-policy'>,
+                body: yamlFile(editYaml(document, {}, { reason })),
               })
             }
             changes={[]}

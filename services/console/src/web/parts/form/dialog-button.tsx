@@ -26,6 +26,8 @@ export type FormAction<B extends object, T> = {
 
 type DialogProps<B extends object, T> = FormAction<B, T> & { onClose: () => void };
 
+const isLarge = ({ fields }: Form): boolean => fields.some(({ kind }) => kind === 'document');
+
 /** A separate component, so that its state resets whenever the dialog opens. */
 const Content = <B extends object, T>(props: DialogProps<B, T>) => {
   const { label, submit = label, intro, send, answer, changes, onClose } = props;
@@ -37,6 +39,7 @@ const Content = <B extends object, T>(props: DialogProps<B, T>) => {
       intro={intro}
       send={send}
       form={props.form}
+      sticky={isLarge(props.form)}
       button={submit}
       onBack={onClose}
       onDone={(response) => {
@@ -58,7 +61,7 @@ export const FormDialog = <B extends object, T>({
     opened={opened}
     onClose={props.onClose}
     title={props.title ?? props.label}
-    size={props.form.fields.some(({ kind }) => kind === 'document') ? 'xl' : 'lg'}
+    size={isLarge(props.form) ? 'xl' : 'lg'}
     closeOnClickOutside={false}
   >
     <Content {...props} />

@@ -1,5 +1,5 @@
 /** Edits a file as a form, or as YAML. Both views work on the same text. */
-import { Alert, SegmentedControl, Stack, Textarea } from '@mantine/core';
+import { Alert, Anchor, Group, SegmentedControl, Stack, Textarea } from '@mantine/core';
 import type { FieldError } from '@perennial/client/client';
 import { documentEditorMessages } from '@perennial/messages/document-editor';
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from 'react';
@@ -8,6 +8,7 @@ import { useMessages, useT } from '../../i18n/hooks.ts';
 import { changeDraft, type DocumentForm, openDraft } from './document-draft.ts';
 import { FieldGrid, unplacedFaults } from './field-grid.tsx';
 import type { Field } from './fields.ts';
+import { shownOf } from './fields.ts';
 
 const lineHeight = 20;
 const sourceStyle = {
@@ -26,6 +27,40 @@ export type EditorProps = {
   /** Replaces the form while the text is empty. */
   empty?: ReactNode;
   ref?: Ref<EditorHandle>;
+};
+
+/** A form with fewer sections is short enough to scroll. */
+const minSections = 6;
+
+const SectionLinks = ({ headings }: { headings: readonly Field[] }) => {
+  const links = useRef<HTMLDivElement>(null);
+  const show = (label: string): void => {
+    const heading = [...(links.current?.parentElement?.querySelectorAll('h2') ?? [])].find(
+      (one) => one.textContent === label,
+    );
+    heading?.setAttribute('tabindex', '-1');
+    heading?.focus();
+    heading?.scrollIntoView({ block: 'center' });
+  };
+  if (headings.length < minSections) return null;
+  return (
+    <Group ref={links} gap={4}>
+      {headings.map(({ name, label }) => (
+        <Anchor
+          component="button"
+          type="button"
+          key={name}
+          size="sm"
+          py={2}
+          mr="sm"
+          ta="left"
+          onClick={() => show(label)}
+        >
+          {label}
+        </Anchor>
+      ))}
+    </Group>
+  );
 };
 
 /** `children` are shown above the fields. */
@@ -79,6 +114,7 @@ export const DocumentEditor = (props: EditorProps & { form: DocumentForm; childr
     };
     return (
       <>
+        <SectionLinks headings={shownOf(fields, shown.values).filter(({ kind }) => kind === 'heading')} />
         {children}
         <FieldGrid fields={fields} values={shown.values} faults={faults} onChange={change} />
       </>

@@ -40,7 +40,7 @@ const Sample = (body: { source: object; table: string }) => {
   if (!data) return error ? <Failed error={error} retry={() => void refetch()} /> : <Loading />;
   const rows = data.rows.map((row, i) => ({ key: `${i}`, cells: row.map((cell) => cell ?? p('null')) }));
   return (
-    <div translate="no">
+    <div translate="no" style={{ whiteSpace: 'pre-wrap' }}>
       <Rows headings={data.columns} rows={rows} none={p('noRows')} minWidth={120 * data.columns.length} />
     </div>
   );

@@ -1,0 +1,16 @@
+/** What probes and signed scripts report, also from agents. The English must match their output to be translated. */
+export const probe = {
+  'probe.page': 'GET {url} returned {status}',
+  'probe.otherStatus': 'GET {url} returned {status}, expected {expected}',
+  'probe.textMissing': 'GET {url} returned {status} without the text "{text}"',
+  'probe.portOpen': '{address} accepts connections',
+  'probe.query': 'The query returned {value}',
+  'probe.script': 'The script exited with {code}',
+  'probe.timeout': 'No result within {ms} ms',
+  'probe.certificate': 'The certificate of {host} is valid until {until}',
+  'probe.notDatabaseUrl': 'The connection must be a postgres:// or mysql:// URL',
+  'probe.mayWrite': 'The database role {privilege}. Use a role that can only read.',
+  'probe.serverSpace': 'Not checked: the database server needs {size} MB free for a test restore.',
+  'probe.backupFolder': 'Backups can be written to {folder}.',
+  'probe.noDataFolder': 'The data folder {folder} does not exist.',
+} as const;

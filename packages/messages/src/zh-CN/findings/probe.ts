@@ -1,0 +1,18 @@
+import type { probe as en } from '../../en/findings/probe.ts';
+import type { Translation } from '../../translate.ts';
+
+export const probe = {
+  'probe.page': '访问 {url}，返回状态码 {status}',
+  'probe.otherStatus': '访问 {url}，返回状态码 {status}，应为 {expected}',
+  'probe.textMissing': '访问 {url}，返回状态码 {status}，但页面中没有“{text}”',
+  'probe.portOpen': '{address} 可以连接',
+  'probe.query': '查询结果为 {value}',
+  'probe.script': '脚本退出码为 {code}',
+  'probe.timeout': '{ms} 毫秒内没有返回结果',
+  'probe.certificate': '{host} 的证书有效期至 {until}',
+  'probe.notDatabaseUrl': '连接串须以 postgres:// 或 mysql:// 开头',
+  'probe.mayWrite': '该数据库账号有写权限（{privilege}），请改用只读账号。',
+  'probe.serverSpace': '未检查：数据库服务器须有 {size} MB 可用空间，用于试恢复。',
+  'probe.backupFolder': '备份可写入 {folder}。',
+  'probe.noDataFolder': '数据目录 {folder} 不存在。',
+} satisfies Translation<typeof en>;
