@@ -98,7 +98,7 @@ export const SimilarRecords = ({ no, solved }: { no: string; solved: boolean }) 
       <Articles hits={articles} ticket={no} />
       {tickets.map((hit) => (
         <Item key={hit.no} symbol={<IconCircleCheck {...icon} />} snippet={hit.snippet}>
-          <TextLink to="/tickets/$no" params={{ no: hit.no }} size="sm">
+          <TextLink to="/tickets/$no" params={{ no: hit.no }} size="sm" display="block" mih={24}>
             {hit.no} {hit.title}
           </TextLink>
         </Item>
