@@ -98,7 +98,7 @@ export const setupJourneys = (its: Its): void => {
     await dialog.locator('button[type=submit]').dblclick();
     await dialog.waitFor({ state: 'detached' });
     await visits.open('/contracts/new');
-    await choose(page, page.getByRole('combobox', { name: 'Customer' }), 'Kangda');
+    await choose(page, page.getByRole('combobox', { name: 'Customer', exact: true }), 'Kangda');
     await fillIn(page, { ID: 'kangda-care' });
     await page.getByRole('button', { name: 'Review' }).click();
     await submit(dialog);

@@ -1,8 +1,7 @@
-import { submit } from '../console/setup.ts';
-import { sign } from './steps.ts';
-import type { World } from './world.ts';
-import { button, haveChecksSigned } from './steps.ts';
 import { expect } from 'vitest';
+import { submit } from '../console/setup.ts';
+import { button, haveChecksSigned, sign } from './steps.ts';
+import type { World } from './world.ts';
 
 /** Starts in the open “立即巡检” dialog, with its contract chosen. The production site has an agent, and no plan yet. */
 export const completeHealthCheck = async (world: World): Promise<void> => {

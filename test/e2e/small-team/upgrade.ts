@@ -17,8 +17,8 @@ const publishRelease = async ({ page }: World): Promise<void> => {
   });
   await button(page, '保存草稿').click();
   const form = await openForm(page, '发布');
-await fillIn(form, { 原因: '测试通过' });
-await submit(form);
+  await fillIn(form, { 原因: '测试通过' });
+  await submit(form);
 };
 
 /** Starts on “新建升级” for the production site. Both sites are connected, and `amendContract` has shortened the notice. */

@@ -18,7 +18,7 @@ const shared = {
   tag: 'Products',
   response: model('Readiness', {
     customer: z.string(),
-contract: z.string().optional().describe('The one in force'),
+    contract: z.string().optional().describe('The one in force'),
     services: serviceList.describe('The services that were checked: those that the contract includes'),
     gaps: z.array(
       z.object({

@@ -1,3 +1,5 @@
 import { defineFeature } from '@perennial/feature-kit/define';
 
-export const meta = defineFeature({ uses: ['backup-policy', 'bi', 'drill', 'health-check', 'monitor', 'security-review'] });
+export const meta = defineFeature({
+  uses: ['backup-policy', 'bi', 'drill', 'health-check', 'monitor', 'security-review'],
+});

@@ -32,7 +32,7 @@ export const readinessOf = async (
     .filter((service) => contract?.services?.[termsOf[service].key].included ?? true)
     .filter((service) => !site?.staging || service === 'upgrade');
   const stagingSites = allSites.filter(({ staging }) => staging);
-const lacksHealthPlan = contract !== undefined && !(await store.healthCheckPlans.get(scope, contract.id));
+  const lacksHealthPlan = contract !== undefined && !(await store.healthCheckPlans.get(scope, contract.id));
   const facts = { store, scope, now: now(), products, mappings, releases, stagingSites, lacksHealthPlan };
   const seats = covered.flatMap((service) =>
     termsOf[service].policies.flatMap((id) =>
@@ -53,7 +53,7 @@ const lacksHealthPlan = contract !== undefined && !(await store.healthCheckPlans
     ...(await inParallel(sites, sitesAtOnce, (one) => siteGaps(facts, one))).flat(),
   ];
   return {
-contract: contract?.id,
+    contract: contract?.id,
     services: covered,
     gaps: gaps
       .map((gap) => ({ ...gap, services: covered.filter((service) => gap.services.includes(service)) }))

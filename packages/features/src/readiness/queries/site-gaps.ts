@@ -21,8 +21,8 @@ type SharedFacts = {
   mappings: readonly MetricMapping[];
   releases: readonly Release[];
   stagingSites: readonly Site[];
-/** The contract in force has no health-check plan. */
-lacksHealthPlan: boolean;
+  /** The contract in force has no health-check plan. */
+  lacksHealthPlan: boolean;
 };
 
 const querying: Service[] = ['health-check', 'security-review', 'dashboards'];
@@ -99,8 +99,8 @@ export const siteGaps = async (facts: SharedFacts, site: Site): Promise<Gap[]> =
     gap('agent', [...when(noChecks, 'monitoring', ...querying), ...when(noScripts, ...scripted)]),
     ...upgradeNeeds(facts, site).map((need) => gap(need, ['upgrade'])),
     gap('monitor', when(!monitors.some(({ settings }) => settings.enabled), 'monitoring')),
-// An agent runs only signed checks, and the built-in ones enter the check set with the plan.
-gap('healthPlan', when(facts.lacksHealthPlan && checkAgent !== undefined, 'health-check')),
+    // An agent runs only signed checks, and the built-in ones enter the check set with the plan.
+    gap('healthPlan', when(facts.lacksHealthPlan && checkAgent !== undefined, 'health-check')),
     gap('backupPolicy', when(!backup, 'drill')),
     gap('drillSettings', when(lacksDrill, 'drill')),
     gap('securityPolicy', when(!security, 'security-review')),

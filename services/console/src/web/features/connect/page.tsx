@@ -3,6 +3,7 @@ import { Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { useMe } from '../../api/me.ts';
+import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { weekdayChoices } from '../../parts/form/choices.ts';
@@ -15,7 +16,6 @@ import { ConnectionStep } from './connection.tsx';
 import { ProductStep } from './product.tsx';
 import { TestStep } from './site-test.tsx';
 import { type SiteProps, Step, useConnectT, useSiteEditor } from './step.tsx';
-import { BackLink } from '../../parts/back-link.tsx';
 
 const { useParams } = getRouteApi('/sites/$id/connect');
 
@@ -78,7 +78,9 @@ export const ConnectPage = () => {
   if (!site) return error ? <Failed error={error} /> : <Loading />;
   return (
     <Stack maw={860}>
-<BackLink to="/sites/$id" params={{ id }}>{site.name}</BackLink>
+      <BackLink to="/sites/$id" params={{ id }}>
+        {site.name}
+      </BackLink>
       <PageTitle title={c('title', { site: site.name })} />
       <Text size="sm" c="dimmed" mt={-8}>
         {c(can('register.write') ? 'about' : 'byLead')}

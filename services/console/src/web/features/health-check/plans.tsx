@@ -62,7 +62,8 @@ const EditPlan = ({ id, plan }: { id: string; plan: HealthCheckPlan | undefined 
     <DialogButton
       size="compact-xs"
       label={s(plan ? 'plan.edit' : 'plan.add')}
-      submit={s('save')} start={`plan-${id}`}
+      submit={s('save')}
+      start={`plan-${id}`}
       form={bind(fields, { enabled, every, day, hour, graceDays, checklist })}
       send={({ reason, ...body }) =>
         api.put('/v1/health-check-plans/{id}', {

@@ -1,7 +1,8 @@
 /** The form that closes each gap, and the permission that it needs. */
+
+import type { Readiness } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import type { Gap } from '@perennial/features/readiness/rules';
-import { type Readiness } from '@perennial/client/client';
 
 type FormLink = { needs: Action; to: string; search?: Record<string, string | undefined> };
 
@@ -28,8 +29,12 @@ export const formFor = ({ need, site }: Gap, { customer: forCustomer, contract }
       return { needs: 'release.write', to: '/releases/new' };
     case 'monitor':
       return { needs: 'monitor.write', to: '/prevention', search: { tab: 'monitors', site } };
-case 'healthPlan':
-return { needs: 'health-check.write', to: '/prevention', search: { tab: 'healthChecks', start: `plan-${contract}` } };
+    case 'healthPlan':
+      return {
+        needs: 'health-check.write',
+        to: '/prevention',
+        search: { tab: 'healthChecks', start: `plan-${contract}` },
+      };
     case 'backupPolicy':
     case 'drillSettings':
       return {

@@ -1,5 +1,6 @@
 /** What is still to be set up, each with a link to its form. */
 import { Alert, Anchor, Button, Group, Stack, Text } from '@mantine/core';
+import type { Readiness as Result } from '@perennial/client/client';
 import type { Gap, Service } from '@perennial/features/readiness/rules';
 import { readinessMessages } from '@perennial/messages/readiness';
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query';
@@ -13,7 +14,6 @@ import { type Field, linesOf, type Values } from '../../parts/form/fields.ts';
 import { Section } from '../../parts/section.tsx';
 import { Failed, Loading } from '../../parts/state.tsx';
 import { formFor } from './links.ts';
-import { type Readiness as Result } from '@perennial/client/client';
 
 const shownAtFirst = 6;
 
@@ -113,7 +113,8 @@ export const Prerequisites = ({ service, sites }: { service: Service; sites: rea
   const lines = new Map(
     results
       .flatMap(({ data }) => data ?? [])
-      .flatMap((of) => of.gaps
+      .flatMap((of) =>
+        of.gaps
           .filter((gap) => gap.services.includes(service))
           .map((gap) => [keyOf(gap), { gap, of }] as const),
       ),

@@ -57,7 +57,7 @@ const Actions = ({ id, release }: Props) => {
   if (release.state === 'withdrawn') return null;
   return (
     <>
-{can('release.write') && release.artefacts.length > 0 ? <UploadArtefact release={release} /> : null}
+      {can('release.write') && release.artefacts.length > 0 ? <UploadArtefact release={release} /> : null}
       {step('withdraw', (reason) =>
         postForm('/v1/releases/{id}/withdraw', { params: { id }, body: { reason } }),
       )}
