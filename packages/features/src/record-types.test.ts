@@ -38,24 +38,24 @@ test.each([
   ['documents', { owner: 'ann', reviewOn: day, revisions: [{ state: 'withdrawn' }] }, []],
   ['visits', { state: 'disputed', engineer: 'ann' }, [ann('report')]],
   ['remoteSessions', { state: 'stopped', engineer: 'ann' }, [ann('end')]],
-  ['trainingSessions', { state: 'planned', trainer: 'ann', startsAt: 7 }, [ann('teach', 7)]],
   [
-    'patchStatuses',
-    { exposures: [{ dueAt: 7 }, { dueAt: 8, closedAt: 1 }] },
-    [{ action: 'patch', dueAt: 7 }],
+    'trainingSessions',
+    { state: 'planned', trainer: 'ann', startsAt: 7, attendees: [{ person: 'bo' }] },
+    [ann('teach', 7), { action: 'attend', owner: 'bo', dueAt: 7 }],
   ],
   [
     'regulations',
     { effectiveOn: '2027-03-15', documents: [{ owner: 'ann' }, { done: {} }] },
     [ann('update-document', midnightInChina)],
   ],
-  [
-    'contractYears',
-    {
-      obligations: [{ state: 'open', kind: 'drill', owner: 'ann', dueOn: day }, { state: 'done' }],
-    },
-    [ann('drill', day)],
-  ],
 ])('the tasks of %s: %j', (collection, record, tasks) => {
   expect(recordTypes[collection].tasks(record)).toEqual(tasks);
+});
+
+test('a contract year belongs to the owners of its pending obligations', () => {
+  const obligations = [
+    { state: 'open', owner: 'ann' },
+    { state: 'done', owner: 'bo' },
+  ];
+  expect(recordTypes.contractYears.ownership.owners({ obligations })).toEqual(['ann']);
 });

@@ -109,6 +109,7 @@ afterAll(() => world.close());
 /** What stands for each parameter, by the path it is in. */
 const samples = (): Record<string, string> => ({
   '/v1/tickets/:no': acme.no,
+  '/v1/customers/:id': 'acme',
   '/v1/check-sets/:no': acme.checkSet,
   '/v1/inbound/:id': acme.inbound.message,
   '/v1/senders/:id': acme.inbound.sender,

@@ -197,7 +197,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   articleVotes: ids,
   chatTurns: ofChatTurn,
   diagnoses: texts,
-  inboxMarks: { sweep: (row, { person }) => (row.person === person ? undefined : row) },
+  inboxMarks: ids,
   searchMisses: {
     sweep: (row, { person, terms }) => (row.by === person || holds(row, terms) ? undefined : row),
   },
