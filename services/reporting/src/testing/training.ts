@@ -81,6 +81,7 @@ export const withTraining = (store) => {
       training: { get: repository([record]).get, find: async (scope) => own(scope, [record]) },
     },
     registers: {
+      ...store.registers,
       get: async (scope, _, id) => own(scope, [person]).find((one) => one.id === id),
       list: (scope, name, page) =>
         name === 'people' && scope.actor.kind === 'system'

@@ -4,14 +4,14 @@ import type { ApprovalRecord } from '@perennial/domain/approval/rules';
 import type { Article } from '@perennial/domain/article/rules';
 import type { ChangeRecord } from '@perennial/domain/change/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
+import type { Scope } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { openStates } from '@perennial/domain/ticket/rules';
 import type { StoreContext } from '@perennial/store/core/context';
-import type { WorkQuery } from '../../hooks.ts';
 import type { Head } from '../../lookup/queries/platform-entry.ts';
 
-type Query = Pick<WorkQuery, 'scope' | 'person' | 'customer'>;
+type Query = { scope: Scope; person: string | undefined; customer: string | undefined };
 
 export type TicketHead = Head &
   Pick<TicketRecord, 'state' | 'level' | 'assignee' | 'pendingApproval' | 'unreadSince'> & {
