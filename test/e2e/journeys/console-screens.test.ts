@@ -87,6 +87,8 @@ test('every word is translated, and nothing is cut off or too wide when words gr
 const asIntended = [
   // The synonyms pair Chinese terms with English ones.
   /tab=synonyms (id|English): /,
+  // A role that the demo's contract defines has no other name, and is spelled like one of its modules.
+  / id: 角色：quality$/,
   // A document that is signed cites its contract by id, because titles need not be unique.
   /\/(annual-reviews|statements)\/.* id: (公式来源: )?acme-service(, 版本 \d+)?$/,
 ];

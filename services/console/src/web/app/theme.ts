@@ -62,7 +62,8 @@ export const theme = createTheme({
   },
   components: {
     Modal: { defaultProps: { radius: 'lg', overlayProps: { backgroundOpacity: 0.4 } } },
-    Menu: { defaultProps: { shadow: 'md' } },
+    // The focus placeholder is a child that ARIA does not allow in a menu.
+    Menu: { defaultProps: { shadow: 'md', withInitialFocusPlaceholder: false } },
   },
   cursorType: 'pointer',
   respectReducedMotion: true,

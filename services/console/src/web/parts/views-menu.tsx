@@ -91,7 +91,7 @@ export const ViewsMenu = () => {
           {errorText(error, t)}
         </Text>
       ) : null}
-      <Menu position="bottom-end" withInitialFocusPlaceholder={false}>
+      <Menu position="bottom-end">
         <Menu.Target>
           <Button size="xs" variant="default" translate={current && 'no'}>
             {current?.name ?? t('views.title')}

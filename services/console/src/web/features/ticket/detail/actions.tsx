@@ -82,7 +82,7 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
     <Stack gap={4} align="flex-end">
       <Group gap="xs">
         {next && shortcuts().length > 0 ? (
-          <Menu position="bottom-end" withInitialFocusPlaceholder={false}>
+          <Menu position="bottom-end">
             <Menu.Target>
               <Button loading={isPending} rightSection={chevron}>
                 {t(`ticketCommand.${next}`)}
@@ -114,7 +114,7 @@ export const Actions = ({ ticket }: { ticket: TicketDetail }) => {
           </Button>
         ) : null}
         {more.length > 0 ? (
-          <Menu position="bottom-end" width={230} withInitialFocusPlaceholder={false}>
+          <Menu position="bottom-end" width={230}>
             <Menu.Target>
               <Button variant="default" rightSection={chevron}>
                 {t('ticket.moreActions')}
