@@ -91,7 +91,7 @@ export const applyReplyRoute: Routes = (app, deps) => {
     path: '/v1/tickets/:no/apply-reply',
     permission: 'command:updates',
     summary: 'Send a saved reply to the customer, and run its actions',
-    description: 'With an Idempotency-Key, a retry runs only the actions that are missing.',
+    description: 'With an Idempotency-Key, a retry is safe for 30 days, and runs only the missing actions.',
     tag: 'Ticket commands',
     keyed: true,
     body,
