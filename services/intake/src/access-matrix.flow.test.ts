@@ -1,6 +1,7 @@
 /** Procedure x role x tenant, generated from the routes: what HTTP answers is what the policy says. */
 import { randomBytes } from 'node:crypto';
 import { type Action, type Asker, may } from '@perennial/domain/access/policy';
+import { customerRow } from '@perennial/domain/register/schema';
 import { isCustomerRole, type Role, roles, systemActor } from '@perennial/domain/scope/rules';
 import { sealOnce } from '@perennial/features/audit/actions/sealer';
 import { type Acme, seedAcme } from '@perennial/features/testing/acme';
@@ -87,6 +88,13 @@ const bound = (role: Role, side: Side): { tenant: string; customer?: string } =>
 beforeAll(async () => {
   world = await openWorld(() => ({ master }));
   acme = await seedAcme(world, 'only-for-acme');
+  // Both vendors have a customer named acme.
+  await world.store.registers.put(
+    world.scopeOf('lead'),
+    'customers',
+    [customerRow.parse({ id: 'north-only', name: 'North only' })],
+    undefined,
+  );
   for (const role of roles)
     for (const side of sides) {
       const { tenant, ...customer } = bound(role, side);
@@ -109,7 +117,7 @@ afterAll(() => world.close());
 /** What stands for each parameter, by the path it is in. */
 const samples = (): Record<string, string> => ({
   '/v1/tickets/:no': acme.no,
-  '/v1/customers/:id': 'acme',
+  '/v1/customers/:id': 'north-only',
   '/v1/check-sets/:no': acme.checkSet,
   '/v1/inbound/:id': acme.inbound.message,
   '/v1/senders/:id': acme.inbound.sender,
