@@ -42,7 +42,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
   const people: Partial<Record<Role, DemoPerson>> = {};
   const visits = visitsTo({ ...stack.ready, people }, page);
 
-  /** Calls the API as whoever is signed in. */
+  /** Calls the API as the signed-in user. */
   const call = async (method: string, path: string, data?: object) => {
     const { console: origin } = stack.ready;
     const response = await page.request.fetch(`${origin}${path}`, {

@@ -47,7 +47,7 @@ const quorums = (record, people) =>
         .flatMap((one) => quorums(signedBy(record, one), people));
 
 test.each(cases)(
-  'three staff complete $standard.id for customer $customer, whoever wrote it',
+  'three staff complete $standard.id for customer $customer, with any author',
   ({ standard, customer }) => {
     for (const holders of teams)
       for (const author of ['founder', 'second', 'third', 'perennial']) {
@@ -87,7 +87,7 @@ test.each(cases)(
   },
 );
 
-test('nobody stands in for the customer, and one colleague cannot give two signatures', () => {
+test('nobody substitutes for the customer, and one colleague cannot give two signatures', () => {
   const unfillable = (id, holders, customer) => {
     const candidates = { holders, customer, excluded: ['second'] };
     return unfillableSeats(smallTeamPolicy(policies[id], candidates), candidates).map(({ role }) => role);

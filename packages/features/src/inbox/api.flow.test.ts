@@ -24,7 +24,7 @@ const whoMust = async (no) => {
 };
 const inDays = (days) => new Date(t.clock.now + days * day).toISOString();
 
-test('a ticket is with whoever must act on it next', async () => {
+test('a ticket is listed for those who must act on it next', async () => {
   const { no, write, clocks } = await storedTicket(t, 'P2');
   expect(await whoMust(no)).toEqual({ ann: 'take', mei: 'take', lei: 'take' });
   await write({ assignee: 'ann' });

@@ -125,7 +125,6 @@ export type Rows = Record<RecordCollection, RecordRow> &
       state: DeliveryState;
       dueAt: number;
     };
-    /** `{tenant}/{register}/{id}`. */
     /** `{tenant}/{person}/{key}`: a snoozed or dismissed item of the inbox. */
     inboxMarks: {
       _id: string;
@@ -136,6 +135,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
       until?: number;
       expiresAt: Date;
     };
+    /** `{tenant}/{register}/{id}`. */
     registers: {
       _id: string;
       tenant: string;
