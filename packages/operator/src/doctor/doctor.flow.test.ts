@@ -6,6 +6,7 @@ import { setUp } from '@perennial/devstack/set-up';
 import { chinaYears } from '@perennial/domain/calendar/china/index';
 import { calendarOf } from '@perennial/domain/calendar/holiday-set/resolve';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { recordBackup } from '@perennial/store/backup/last-backup';
 import { taskQueues } from '@perennial/temporal/task-queues';
 import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { bareDatabase, freshName, temporalAddress } from '@perennial/testkit/stack/fresh';
@@ -14,7 +15,8 @@ import mongoose from 'mongoose';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { checkDisk } from './disk.ts';
 import { diagnose, type Report, reportText } from './doctor.ts';
-import { checkHolidays, withStore } from './store.ts';
+import { ok } from './finding.ts';
+import { checkBackup, checkHolidays, withStore } from './store.ts';
 import { checkWorkers } from './temporal.ts';
 
 const smtp = await smtpFarSide({ login: { user: 'desk', password: 'hunter2' } });
@@ -51,11 +53,15 @@ const poll = (name: string): Promise<unknown> =>
     });
 
 const run = (env: Record<string, string> = {}, now?: () => number): Promise<Report> =>
-  diagnose({ cwd: tmpdir(), env: { ...healthy, ...env } }, now);
+  diagnose({ cwd: tmpdir(), env: { ...healthy, ...env } }, now, async () =>
+    ok('printing is tested in host.server.test.ts'),
+  );
 
-/** The checks that did not pass, as `name: status`. */
+/** The checks that did not pass, as `name: status`. The kernel is left out, because it depends on the machine. */
 const problems = ({ checks }: Report): Record<string, string> =>
-  Object.fromEntries(checks.flatMap(({ name, status }) => (status === 'ok' ? [] : [[name, status]])));
+  Object.fromEntries(
+    checks.flatMap(({ name, status }) => (status === 'ok' || name === 'kernel' ? [] : [[name, status]])),
+  );
 
 /** The address of a server of this test that has stopped. */
 const stoppedServer = async (): Promise<string> => {
@@ -64,7 +70,15 @@ const stoppedServer = async (): Promise<string> => {
   return `127.0.0.1:${server.port}`;
 };
 
-beforeAll(() => setUp({ temporal, mongodb: healthy.MONGODB_URI }, (line) => said.push(line)));
+beforeAll(async () => {
+  const uri = healthy.MONGODB_URI;
+  await setUp({ temporal, mongodb: uri }, (line) => said.push(line));
+  // As the first service does, which makes this key the store's.
+  await withStore({ uri, masterKey: Buffer.from(healthy.PERENNIAL_MASTER_KEY, 'base64') }, (store) =>
+    store.checkSetUp(),
+  );
+  await recordBackup(uri, Date.now());
+});
 afterAll(async () => {
   polling.abort();
   await Promise.all([connection.close(), smtp.close()]);
@@ -78,7 +92,7 @@ test('set-up creates the namespace once', async () => {
   ]);
 });
 
-test('a queue without a worker fails and names the process; with it, all ten checks pass', async () => {
+test('a queue without a worker fails and names the process; with it, all checks pass', async () => {
   for (const name of [taskQueues.flow, taskQueues.io]) void poll(name);
   const without = await run();
   expect(problems(without)).toEqual({ workers: 'failed' });
@@ -89,7 +103,7 @@ test('a queue without a worker fails and names the process; with it, all ten che
   void poll(taskQueues.copy);
   const report = await run();
   expect(problems(report)).toEqual({});
-  expect(report.checks).toHaveLength(10);
+  expect(report.checks).toHaveLength(14);
   expect(report.ok).toBe(true);
   expect(JSON.stringify(report)).not.toContain('hunter2');
 });
@@ -106,6 +120,8 @@ const needStore = {
   'clock': 'unknown',
   'holidays': 'unknown',
   'disk': 'unknown',
+  'open-files': 'unknown',
+  'backup': 'unknown',
 };
 
 test.each<[string, Record<string, string>, Record<string, string>, string]>([
@@ -203,5 +219,14 @@ test('a disk with less than 1 GiB fails, also when another could not be read', (
   expect(checkDisk({ '/data': 2 ** 29, '/anchors': 2 ** 31, 'MongoDB': undefined })).toMatchObject({
     status: 'failed',
     detail: 'only 0.5 GiB free for /data',
+  });
+});
+
+test('a backup that is missing or 36 hours old is a warning', async () => {
+  const after = (hours: number) => checkBackup(healthy.MONGODB_URI, Date.now() + hours * 3_600_000);
+  expect([(await after(35)).status, (await after(36)).status]).toEqual(['ok', 'warning']);
+  expect(await checkBackup(bareDatabase(), 0)).toMatchObject({
+    status: 'warning',
+    detail: expect.stringContaining('no backup'),
   });
 });

@@ -1,13 +1,23 @@
-/** `perennial doctor`: runs every check, also after one has failed. */
+/** `perennial doctor`: runs every check, also after one has failed. No check may change the installation. */
 import { environment, temporalOf } from '@perennial/devstack/env';
 import { redact } from '@perennial/devstack/redact';
 import { serverFreeBytes } from '@perennial/store/local/free-space';
+import { serverHost } from '@perennial/store/local/server-host';
 import { locateTarget, type TargetOptions } from '../target.ts';
 import { checkDisk, freeBytesAt } from './disk.ts';
 import { type Finding, failed, messageOf, unknown } from './finding.ts';
+import { checkKernel, checkOpenFiles, checkPdf, orOwnKernel } from './host.ts';
 import { checkSmtp } from './smtp.ts';
 import { checkSources } from './sources.ts';
-import { checkClock, checkHolidays, checkIndexes, checkMasterKey, checkStore, withStore } from './store.ts';
+import {
+  checkBackup,
+  checkClock,
+  checkHolidays,
+  checkIndexes,
+  checkMasterKey,
+  checkStore,
+  withStore,
+} from './store.ts';
 import { checkTemporal, checkWorkers } from './temporal.ts';
 
 /** `ok`: no check failed, and every check could be made. */
@@ -26,7 +36,11 @@ const after = async (
   );
 };
 
-export const diagnose = async (options: TargetOptions, now: () => number = Date.now): Promise<Report> => {
+export const diagnose = async (
+  options: TargetOptions,
+  now: () => number = Date.now,
+  checkPrinting: typeof checkPdf = checkPdf,
+): Promise<Report> => {
   const { env = environment } = options;
   const { dir, ready, mongodb: uri = '', masterKey, anchors, ...target } = locateTarget(options);
   const notRunning = (setting: string): Finding =>
@@ -41,7 +55,10 @@ export const diagnose = async (options: TargetOptions, now: () => number = Date.
   const store = uri ? checkStore(uri) : Promise.resolve(notRunning('MONGODB_URI'));
   const server =
     target.temporal || uri ? checkTemporal(temporal) : Promise.resolve(notRunning('TEMPORAL_ADDRESS'));
-  const local = ready && { worker: ready.worker, copyWorker: ready.copyWorker };
+  const local = ready && {
+    worker: ready.worker,
+    ...(ready.pids.copyWorker ? { copyWorker: ready.copyWorker } : {}),
+  };
   const disk = async (): Promise<Finding> => {
     const folders = [dir, anchors].filter((path) => path !== undefined);
     // An unreadable size is reported as unknown.
@@ -65,7 +82,14 @@ export const diagnose = async (options: TargetOptions, now: () => number = Date.
     'disk': disk().catch((error: unknown) =>
       unknown(`not checked: ${messageOf(error)}`, 'run this as the user that runs Perennial'),
     ),
+    'open-files': after('the store', store, () => serverHost(uri).then(checkOpenFiles)),
+    'kernel': after('the store', store, () => serverHost(uri).then(checkKernel)).then(orOwnKernel),
+    'backup': after('the store', store, () => checkBackup(uri, now())),
   };
+  // Last, because loading the browser blocks this process, and the other checks have timeouts.
+  findings.pdf = Promise.allSettled(Object.values(findings)).then(() =>
+    checkPrinting(env.CHROMIUM_PATH || undefined),
+  );
   const checks = await Promise.all(
     Object.entries(findings).map(async ([name, pending]) => {
       const finding = await pending;

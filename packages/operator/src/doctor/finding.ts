@@ -5,6 +5,7 @@ export type Finding =
 
 export const ok = (detail: string): Finding => ({ status: 'ok', detail });
 export const failed = (detail: string, remedy: string): Finding => ({ status: 'failed', detail, remedy });
+export const warning = (detail: string, remedy: string): Finding => ({ status: 'warning', detail, remedy });
 export const unknown = (detail: string, remedy: string): Finding => ({ status: 'unknown', detail, remedy });
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -2,9 +2,11 @@
 
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
+import { lastBackupAt } from '@perennial/store/backup/last-backup';
 import { holidayDataEnds } from '@perennial/store/holiday/data-end';
+import { inspectMasterKey, inspectStore } from '@perennial/store/set-up/inspect';
 import { StoreNotUsable } from '@perennial/store/set-up/not-usable';
-import { type Finding, failed, failedWith, ok } from './finding.ts';
+import { type Finding, failed, failedWith, ok, warning } from './finding.ts';
 
 const maxSkewMs = 5_000;
 
@@ -21,7 +23,7 @@ export const withStore = async <T>(
 };
 
 export const checkStore = (uri: string): Promise<Finding> =>
-  withStore({ uri }, (store) => store.checkSetUp()).then(
+  inspectStore(uri).then(
     () => ok(uri),
     failedWith(`MongoDB at ${uri} is not usable`, 'start it, or correct MONGODB_URI and its credentials'),
   );
@@ -35,8 +37,10 @@ export const checkMasterKey = async (uri: string, key: string | undefined): Prom
       'set it to the key that the services use',
     );
   try {
-    await withStore({ uri, masterKey }, (store) => store.checkSetUp());
-    return ok('matches the store');
+    const isBound = await inspectMasterKey(uri, masterKey);
+    return ok(
+      isBound ? 'matches the store' : 'the store has no key yet, and adopts that of the first service',
+    );
   } catch (error) {
     if (error instanceof StoreNotUsable && error.kind === 'masterKey')
       return failed(error.message, error.remedy);
@@ -78,4 +82,17 @@ export const checkHolidays = async (store: Store, now: number): Promise<Finding>
       .join('; '),
     remedy: `import the official notice: perennial calendar import holidays-${first.missingYear}.csv --calendar ${first.calendar} --reason "..."`,
   };
+};
+
+/** A daily backup may take some hours. */
+const maxBackupAgeHours = 36;
+
+/** Never fails, because the store may be backed up with other tools. */
+export const checkBackup = async (uri: string, now: number): Promise<Finding> => {
+  const at = await lastBackupAt(uri);
+  const remedy = 'run `perennial backup` daily, and copy its file off this machine';
+  if (at === undefined) return warning('no backup of this store is recorded', remedy);
+  const hours = Math.max(0, Math.floor((now - at) / 3_600_000));
+  const detail = `the last backup was taken ${hours} h ago, at ${new Date(at).toISOString()}`;
+  return hours < maxBackupAgeHours ? ok(detail) : warning(detail, remedy);
 };

@@ -55,16 +55,20 @@ export const checkWorkers = async (
         `${name} is not ready at ${url}`,
         `read log/${name}.log in the data folder, then run \`perennial down\` and \`perennial up\``,
       );
+  const isCopyOnDemand = 'worker' in local && !('copyWorker' in local);
   const unpolled = () =>
     withConnection(temporal, async (connection) =>
       (await listWorkers({ connection, namespace: temporal.namespace }))
         // No process serves the report queue, and nothing is scheduled on it.
         .filter(({ queue }) => queue !== 'report')
+        .filter(({ queue }) => queue !== 'copy' || !isCopyOnDemand)
         .filter(({ lastSeenAt = 0 }) => now() - lastSeenAt > maxSilenceMs)
         .map(({ queue }) => queue),
     );
   // A worker reports ready just before its first poll.
   const idle = (await unpolled()).length === 0 ? [] : await sleep(1_500).then(unpolled);
+  if (idle.length === 0 && isCopyOnDemand)
+    return ok('the worker polls its task queues; the copy worker starts with the next migration');
   if (idle.length === 0) return ok(`every task queue was polled in the last ${maxSilenceMs / 1000} s`);
   const commands = new Set(
     idle.map((queue) => `\`perennial serve ${queue === 'copy' ? 'copy-worker' : 'worker'}\``),

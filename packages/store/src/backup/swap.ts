@@ -22,9 +22,12 @@ export const liveCollections = async (db: mongo.Db): Promise<string[]> =>
 const stagedCollections = async (db: mongo.Db): Promise<string[]> =>
   (await collectionsIn(db)).filter((name) => name.startsWith(stagingPrefix));
 
+export const isRestoreUnfinished = async (db: mongo.Db): Promise<boolean> =>
+  (await db.collection(marker).findOne()) !== null;
+
 /** Does nothing unless a restore was committed. Several processes may run it at once. */
 export const finishRestore = async (db: mongo.Db): Promise<void> => {
-  if (!(await db.collection(marker).findOne())) return;
+  if (!(await isRestoreUnfinished(db))) return;
   await Promise.all(
     (await stagedCollections(db)).map((name) =>
       db

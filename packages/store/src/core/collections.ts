@@ -90,6 +90,7 @@ export type Rows = Record<RecordCollection, RecordRow> &
     storeInfo: {
       _id: 'store';
       format: number;
+      lastBackupAt?: number;
       oldestCompatible?: number;
       keyCheck?: string;
       jobBackfills?: string[];

@@ -40,7 +40,7 @@ const wrappedValues = async ({ rows }: StoreContext, wrapper: Wrapper): Promise<
   return [[checkBinding, (await rows.storeInfo.findOne({ _id: 'store' }))?.keyCheck ?? '']];
 };
 
-const checkMasterKey = async (context: StoreContext, wrapper: Wrapper): Promise<void> => {
+export const checkMasterKey = async (context: StoreContext, wrapper: Wrapper): Promise<void> => {
   const opens = ([binding, value]: Wrapped): boolean => {
     try {
       wrapper.unwrap(binding, value);
@@ -58,11 +58,7 @@ const checkMasterKey = async (context: StoreContext, wrapper: Wrapper): Promise<
   );
 };
 
-export const checkSetUp = async (
-  db: mongo.Db,
-  context: StoreContext,
-  { uri, wrapper }: { uri: string; wrapper: Wrapper | undefined },
-): Promise<void> => {
+export const checkedFormat = async (db: mongo.Db, context: StoreContext): Promise<number> => {
   await checkServer(db);
   const format = await formatOf(context);
   if (format === undefined)
@@ -71,6 +67,15 @@ export const checkSetUp = async (
       `The database "${db.databaseName}" at MONGODB_URI was never set up`,
       'run `perennial setup`, or correct the database name in MONGODB_URI',
     );
+  return format;
+};
+
+export const checkSetUp = async (
+  db: mongo.Db,
+  context: StoreContext,
+  { uri, wrapper }: { uri: string; wrapper: Wrapper | undefined },
+): Promise<void> => {
+  const format = await checkedFormat(db, context);
   // A new record type needs no new format: older builds ignore its collection.
   const missing = await missingIndexes(db, { ...recordLayouts, jobs: true });
   if (format < storeFormat || missing.length > 0 || (await needsJobBackfill(context)))
