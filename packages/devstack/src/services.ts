@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { answersReady } from './daemons/probe.ts';
 import type { Environment } from './env.ts';
 import type { Given } from './given-settings.ts';
-import { entryPoint } from './here.ts';
+import { entryPoint, installed } from './here.ts';
 import type { Place } from './place.ts';
 import type { PortName, Ports } from './ports.ts';
 import type { ChildSpec } from './process/supervised.ts';
@@ -85,8 +85,8 @@ export const consoleProxyEnv = (
 export const nodeEnv = (root: string): Record<string, string> => ({
   // glibc would keep freed memory in a separate arena for each thread.
   MALLOC_ARENA_MAX: '2',
-  // Saves time at each start, and the memory of the type stripper.
-  NODE_COMPILE_CACHE: join(root, '.devstack', 'compiled'),
+  // Saves a checkout the time and memory of the type stripper. The package has no types, so there it only costs memory.
+  ...(installed ? {} : { NODE_COMPILE_CACHE: join(root, '.devstack', 'compiled') }),
 });
 
 export const serviceSpec = (

@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { demoErp } from './demo/erp.ts';
-import { type Environment, remoteStore } from './env.ts';
+import { type Environment, remoteStore, remoteTemporal } from './env.ts';
 import { entryPoint, toolsRoot } from './here.ts';
 import { masterKeyOf } from './master-key.ts';
 import type { StartOptions } from './options.ts';
@@ -64,6 +64,7 @@ export const openSetUp = (
       pingStore: (uri) => call('pingStore', uri),
       prepare: async ({ mongodb }, temporal) => {
         await Promise.all([call('setUpTemporal', temporal), call('setUpStore', mongodb)]);
+        if (!remoteTemporal(env)) await call('extendRetention', temporal);
       },
       seed,
     },

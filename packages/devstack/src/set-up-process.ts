@@ -9,7 +9,7 @@ import { type DemoTarget, seedDemo } from './demo/seed.ts';
 import { whyNoDemo } from './demo/wanted.ts';
 import { connectDemoErp } from './demo/year/dashboards.ts';
 import { exchangeCalls } from './process/calls.ts';
-import { pingStore, setUpStore, setUpTemporal } from './setup-remote.ts';
+import { extendRetention, pingStore, setUpStore, setUpTemporal } from './setup-remote.ts';
 
 /** The supervisor owns the demo ERP, which outlives this process. */
 export type SupervisorCalls = {
@@ -24,6 +24,7 @@ const erp = async (): Promise<DemoErp | undefined> => {
 
 const steps = {
   becomePrimary,
+  extendRetention,
   pingStore,
   setUpStore,
   setUpTemporal,

@@ -89,3 +89,18 @@ export const setUpTemporal = async (temporal: RemoteTemporal): Promise<{ namespa
     await connection.close();
   }
 };
+
+/** Temporal's development server creates its namespace with 24 hours. A retention above ours is kept. */
+export const extendRetention = async ({ connection: options, namespace }: RemoteTemporal): Promise<void> => {
+  const connection = await Connection.connect({ ...(options as ConnectionOptions), connectTimeout: 8_000 });
+  try {
+    const { config } = await connection.workflowService.describeNamespace({ namespace });
+    if (Number(config?.workflowExecutionRetentionTtl?.seconds ?? 0) >= retentionDays * 86_400) return;
+    await connection.workflowService.updateNamespace({
+      namespace,
+      config: { workflowExecutionRetentionTtl: msToTs(retentionDays * 86_400_000) },
+    });
+  } finally {
+    await connection.close();
+  }
+};

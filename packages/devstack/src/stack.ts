@@ -10,12 +10,13 @@ import { authSecret } from './auth-secret.ts';
 import { mailSpec } from './daemons/mail.ts';
 import type { MongodOptions } from './daemons/mongod.ts';
 import { prepareStore, storeFolders } from './daemons/store.ts';
-import { temporalSpec } from './daemons/temporal.ts';
+import { hasOpenMigration, temporalSpec } from './daemons/temporal.ts';
 import { temporalUiSpec } from './daemons/temporal-ui.ts';
 import { type Environment, type RemoteTemporal, remoteStore, remoteTemporal, temporalOf } from './env.ts';
 import { type StackDetails, withGiven } from './given.ts';
 import type { Given } from './given-settings.ts';
 import { masterKeyOf } from './master-key.ts';
+import { movedOutFile, refuseIfMovedOut } from './moved-out.ts';
 import type { Place } from './place.ts';
 import { choosePorts, isFree, type Ports, wantedPorts } from './ports.ts';
 import { awaitReady, StartFailure } from './process/await-ready.ts';
@@ -23,8 +24,10 @@ import { claim, release } from './process/claim.ts';
 import { newFamily } from './process/family.ts';
 import { readJson, removeFile, writeJson } from './process/files.ts';
 import type { Identity } from './process/identity.ts';
+import { runOnDemand } from './process/on-demand.ts';
 import { type PortClaims, portClaims } from './process/port-claims.ts';
 import { removeRegistry } from './process/registry.ts';
+import { shareProcess } from './process/shared.ts';
 import { ensureProgram } from './programs.ts';
 import { type Addresses, addressesOf, type Demo, type Ready, readyFile, writeReady } from './ready.ts';
 import { redact } from './redact.ts';
@@ -54,6 +57,11 @@ export type StackOptions = {
   /** Workflow history need not outlast a power cut, which makes Temporal faster. Default: it must. */
   disposable?: boolean;
   services: NodeProcess[];
+  /**
+   * Saves memory: the console's process also serves the mail viewer and Temporal UI's proxy, and the copy worker runs only
+   * while a migration is open. `services` must include the console.
+   */
+  compact?: boolean;
   /** Given to services on top of the addresses, e.g. shorter intervals in tests. */
   serviceEnv?: Record<string, string>;
   /** Own process groups, so that Ctrl-C reaches only the supervisor. */
@@ -86,6 +94,7 @@ const data = [
   'mail',
   'log',
   'demo.json',
+  movedOutFile,
   'mail-gateway.json',
 ];
 
@@ -144,7 +153,9 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
   if (!claimed.taken) throw new AlreadyRunning(claimed.by);
   const family = newFamily(place.dir, options.detached);
   const claims = portClaims();
+  let stopOnDemand: (() => Promise<void>) | undefined;
   const stop = async () => {
+    await stopOnDemand?.();
     removeFile(readyFile(place.dir));
     await family.stop();
     removeRegistry(place.dir);
@@ -159,6 +170,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     }
     if (store) await reachable('MONGODB_URI', redact(store), async () => hooks.pingStore?.(store));
     if (options.fresh) wipe(place.dir);
+    refuseIfMovedOut(place.dir);
     mkdirSync(join(place.dir, 'mail'), { recursive: true });
     const ports = await portsFor(place.dir, options.portBase, claims);
     const where = {
@@ -180,15 +192,16 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
           port: ports.store,
           parameters: options.storeParameters ?? [],
         });
-    const started = [
-      ...(temporal ? [] : [family.add(temporalSpec(place, ports, options.disposable, intakeUrl))]),
-      ...(localStore ? [family.add(localStore)] : []),
-      ...(options.mail && !given.smtp ? [family.add(mailSpec(place, ports))] : []),
+    const viewers = [
+      ...(options.mail && !given.smtp ? [mailSpec(place, ports)] : []),
       // Nobody looks at Temporal where none of our services runs.
-      ...(temporal || options.services.length === 0
-        ? []
-        : [family.add(temporalUiSpec(place, ports, intakeUrl))]),
+      ...(temporal || options.services.length === 0 ? [] : [temporalUiSpec(place, ports, intakeUrl)]),
     ];
+    const started = [
+      ...(temporal ? [] : [temporalSpec(place, ports, options.disposable, intakeUrl)]),
+      ...(localStore ? [localStore] : []),
+      ...(options.compact ? [] : viewers),
+    ].map(family.add);
     await Promise.all(started.map((child) => awaitReady(child, signal)));
     await hooks.prepare?.(addresses, temporal ?? temporalOf(addresses));
     signal.throwIfAborted();
@@ -210,9 +223,21 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     const secret = {
       AUTH_SECRET: env.AUTH_SECRET || authSecret(place.dir),
     };
-    const running = options.services.map((s) =>
-      family.add(serviceSpec(s, place, ports, s.name === 'intake' ? { ...shared, ...secret } : shared)),
+    const specs = options.services.map((s) =>
+      serviceSpec(s, place, ports, s.name === 'intake' ? { ...shared, ...secret } : shared),
     );
+    // `perennial promote` needs a poller on every queue, and an external Temporal may have no HTTP API.
+    const canDefer = options.compact && !temporal && !env.WORKER_BUILD_ID;
+    const deferred = specs.find(({ name }) => canDefer && name === 'copyWorker');
+    const running = specs
+      .filter((spec) => spec !== deferred)
+      .map((spec) => (options.compact && spec.name === 'console' ? shareProcess(spec, viewers) : spec))
+      .map(family.add);
+    if (deferred)
+      stopOnDemand = runOnDemand(family, deferred, {
+        isNeeded: () => hasOpenMigration(ports, addresses.namespace),
+        log: options.log,
+      });
     await Promise.all(running.map((child) => awaitReady(child, signal)));
     const demo = (await unlessAborted(signal, hooks.seed?.(addresses))) ?? {};
     const ready = (): Ready => ({ ...addresses, ...demo, pids: family.pids() });

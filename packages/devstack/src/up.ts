@@ -45,6 +45,7 @@ const runInForeground = async (options: UpOptions, env: Environment, signal: Abo
     fresh: options.fresh,
     mail: true,
     services,
+    compact: true,
     detached: true,
     log: say,
     signal,

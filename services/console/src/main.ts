@@ -1,6 +1,7 @@
 import { serve } from '@hono/node-server';
 import { linkPath } from '@perennial/domain/upgrade/agent/rules';
 import { withClientAddress } from '@perennial/service-kit/client-address';
+import { releaseStartUpMemory } from '@perennial/service-kit/collect-garbage';
 import { createLogger } from '@perennial/service-kit/logger';
 import { startTracing, stopTracing } from '@perennial/service-kit/tracing';
 import {
@@ -31,6 +32,7 @@ server.once('error', (error) => {
   process.stderr.write(`console failed to listen on ${host}:${port}: ${error.message}\n`);
   process.exit(1);
 });
+releaseStartUpMemory();
 // Live boards keep their connections open indefinitely.
 process.on('SIGTERM', () => {
   closeLinks();

@@ -20,7 +20,7 @@ const sampleEveryMs = 5_000;
 const node = (args: string[], env = environment) => promisify(execFile)(process.execPath, args, { env });
 
 const measure =
-  (name: string, flag: string, program = 'packages/cli/bin/perennial.mjs'): Part<undefined> =>
+  (name: string, flag: string, target = 1_200, program = 'packages/cli/bin/perennial.mjs'): Part<undefined> =>
   async (_, reps, say) => {
     const dir = await mkdtemp(join(tmpdir(), 'perennial-memory-'));
     // The package then finds the checkout's MongoDB and Temporal, and downloads nothing.
@@ -42,7 +42,7 @@ const measure =
         ([process, pid]) => `${process} ${proportionalMb(pid).toFixed(0)}`,
       );
       say(`${name}, in MB: ${each.join(', ')}`);
-      return [resultOf(name, totals, 'MB', { op: '<=', target: 1_200 })];
+      return [resultOf(name, totals, 'MB', { op: '<=', target })];
     } finally {
       await cli('down');
       await rm(dir, { recursive: true, force: true });
@@ -51,7 +51,7 @@ const measure =
 
 const packaged: Part<undefined> = async (...args) => {
   await node([join(rootOf(), 'packages/operator/src/pack/main.ts')]);
-  return measure('idle_package', '--no-demo', 'dist/packages/cli/src/main.js')(...args);
+  return measure('idle_package', '--no-demo', 800, 'dist/packages/cli/src/main.js')(...args);
 };
 
 export const memory = (reps: number, say: Say): Promise<Measured> =>

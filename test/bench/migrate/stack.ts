@@ -122,7 +122,7 @@ export const startProduct = async (connections: Record<string, string>) => {
     },
     /** Peak resident memory of the copy worker since it started, in MB. Linux only. */
     copyWorkerPeakMb: (): number => {
-      const status = readFileSync(`/proc/${ready.pids.copyWorker}/status`, 'utf8');
+      const status = readFileSync(`/proc/${readReady(join(dir, 'stack'))?.pids.copyWorker}/status`, 'utf8');
       return Number(/VmHWM:\s*(\d+)/.exec(status)?.[1]) / 1_000;
     },
     stop: async (): Promise<void> => {

@@ -13,7 +13,7 @@ import { connectTemporal } from '@perennial/temporal/connect';
 import { taskQueues } from '@perennial/temporal/task-queues';
 import { sized } from '@perennial/testkit/env';
 import proto from '@temporalio/proto';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
 const dir = mkdtempSync(join(tmpdir(), 'perennial-journey-'));
 const starts: ChildProcess[] = [];
@@ -89,20 +89,33 @@ test('start, look, start again, stop; then once more with the same data, ended b
     first.ready.mailUi,
   ];
   for (const page of pages) expect((await fetch(page)).status, page).toBe(200);
-  const { intake, notification, reporting, worker, copyWorker } = first.ready;
-  for (const service of [intake, notification, reporting, worker, copyWorker])
+  const { intake, notification, reporting, worker } = first.ready;
+  for (const service of [intake, notification, reporting, worker])
     expect((await fetch(`${service}/readyz`)).status, service).toBe(200);
   const { pids } = first.ready;
   // The server knows of a worker once that has asked for work.
   await vi.waitFor(async () => {
-    expect(await pollersOf(first.ready, taskQueues.copy)).toEqual([pids.copyWorker]);
+    expect(await pollersOf(first.ready, taskQueues.copy)).toEqual([]);
     expect(await pollersOf(first.ready, taskQueues.io)).toEqual([pids.worker]);
   }, 40_000);
+
+  const { client, connection, namespace } = await connectTemporal({
+    address: first.ready.temporal.replace('localhost', '127.0.0.1'),
+  });
+  onTestFinished(() => connection.close());
+  const { config } = await connection.workflowService.describeNamespace({ namespace });
+  expect(Number(config?.workflowExecutionRetentionTtl?.seconds)).toBe(30 * 86_400);
+  // An open migration starts the copy worker. No worker polls this one's queue, so it stays open.
+  await client.workflow.start('migration', { workflowId: 'open-migration', taskQueue: 'unused' });
+  await vi.waitFor(async () => {
+    expect(await pollersOf(first.ready, taskQueues.copy)).toEqual([readReady(dir)?.pids.copyWorker]);
+    expect((await fetch(`${first.ready.copyWorker}/readyz`)).status).toBe(200);
+  }, 90_000);
   expect(Object.keys(first.ready.keys ?? {}).sort()).toEqual(
     ['agent', 'customer', 'customerBohai', 'engineer', 'lead', 'otherTenant'].sort(),
   );
-  const running = processes(first.ready);
-  expect(running).toHaveLength(11);
+  const running = processes(readReady(dir) ?? first.ready);
+  expect(running).toHaveLength(9);
 
   const second = npm('start', '--port-base', `${base}`);
   expect(await second.exit).toBe(0);

@@ -59,3 +59,15 @@ export const temporalSpec = (
     return (await fetch(url, { signal: AbortSignal.timeout(2_000) })).ok;
   },
 });
+
+/** Uses the local server's HTTP API, which keeps Temporal's client out of the supervisor. */
+export const hasOpenMigration = async (ports: Ports, namespace: string): Promise<boolean> => {
+  const query = new URLSearchParams({
+    query: "WorkflowType IN ('migration', 'copy-table') AND ExecutionStatus = 'Running'",
+  });
+  const url = `http://127.0.0.1:${ports.temporalHttp}/api/v1/namespaces/${namespace}/workflow-count?${query}`;
+  const response = await fetch(url, { signal: AbortSignal.timeout(10_000) });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`Temporal returned ${response.status}: ${text}`);
+  return Number(JSON.parse(text).count ?? 0) > 0;
+};

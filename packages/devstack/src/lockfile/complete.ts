@@ -15,6 +15,13 @@ export type Entry = {
   os?: string[];
   cpu?: string[];
   libc?: string[];
+  name?: string;
+  integrity?: string;
+  license?: string;
+  peer?: boolean;
+  dependencies?: Record<string, string>;
+  peerDependencies?: Record<string, string>;
+  peerDependenciesMeta?: Record<string, { optional?: boolean }>;
   optionalDependencies?: Record<string, string>;
 };
 export type Lock = { packages: Record<string, Entry> };
@@ -60,7 +67,7 @@ export const platformOf = (name: string): Pick<Entry, 'os' | 'cpu' | 'libc'> | u
 };
 
 /** Where npm looks for `name` from the package at `path`, nearest first. */
-const placesFor = (path: string, name: string): string[] => {
+export const placesFor = (path: string, name: string): string[] => {
   const parts = path.split('node_modules/');
   return parts
     .map((_, depth) => `${parts.slice(0, depth + 1).join('node_modules/')}`)

@@ -3,15 +3,19 @@ import { readdir, readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { simpleParser } from 'mailparser';
+import type { ParsedMail, SimpleParserOptions } from 'mailparser';
 import { readGateway, submit } from './gateway.ts';
 import { listPage, type MailLine, mailPage, sentPage, writePage } from './pages.ts';
 
 const nameOf = /^\d{8}T\d{9}Z-[0-9a-f]{8}\.eml$/;
 const newest = 200;
 
+/** The parser is loaded on first use, because it is larger than the rest of the viewer. */
+const parseMail = async (raw: Buffer, options?: SimpleParserOptions): Promise<ParsedMail> =>
+  (await import('mailparser')).simpleParser(raw, options);
+
 const lineOf = async (folder: string, name: string): Promise<MailLine> => {
-  const mail = await simpleParser(await readFile(join(folder, name)), { skipHtmlToText: true });
+  const mail = await parseMail(await readFile(join(folder, name)), { skipHtmlToText: true });
   const to = [mail.to ?? []].flat().map((a) => a.text);
   return {
     name,
@@ -66,7 +70,7 @@ export const mailViewer = (folder: string, urls: { intake: string; console: stri
   const show = async (kind: string, name: string, search: string, res: ServerResponse) => {
     const raw = await readFile(join(folder, name));
     if (kind === 'raw') return send(res, 200, 'text/plain', raw);
-    const mail = await simpleParser(raw);
+    const mail = await parseMail(raw);
     if (kind !== 'file')
       return send(res, 200, 'text/html', kind === 'm' ? mailPage(name, mail) : writePage(gateway(), mail));
     const file = mail.attachments[Number(search.slice(1))];

@@ -7,6 +7,8 @@ export type Family = {
   /** By name; `supervisor` is this process. */
   pids: () => Record<string, number>;
   add: (spec: ChildSpec) => Supervised;
+  /** Stops one child for good. */
+  remove: (child: Supervised) => Promise<void>;
   /** Calls `write` now and after every birth from now on. */
   onChange: (write: () => void) => void;
   stop: () => Promise<void>;
@@ -43,6 +45,11 @@ export const newFamily = (dir: string, detached: boolean): Family => {
       children.push(child);
       record();
       return child;
+    },
+    remove: async (child) => {
+      await child.stop();
+      children.splice(children.indexOf(child), 1);
+      record();
     },
     onChange: (write) => {
       publish = write;

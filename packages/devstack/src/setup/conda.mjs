@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { env } from './env.mjs';
 import { SetupFailure } from './failure.mjs';
 import { pip, setupFile } from './pip.mjs';
 import { run } from './run.mjs';
@@ -15,12 +16,13 @@ export const installConda = (pin, { machine, scratch, into, final }) => {
     );
   const hash = pin.conda.sha256[machine];
   const spec = `${pin.conda.name}==${pin.version}${hash ? `[sha256=${hash}]` : ''}`;
-  const args = [setupFile('conda-install.py'), library, spec, into, final, join(scratch, 'cache')];
+  const channel = env.PERENNIAL_CONDA_MIRROR || 'conda-forge';
+  const args = [setupFile('conda-install.py'), library, spec, into, final, join(scratch, 'cache'), channel];
   const installed = run('python3', args);
   if (!installed.ok)
     throw new SetupFailure(
       `no build of ${pin.name} ${pin.version} for ${machine} could be installed from conda-forge`,
-      `check the network and free disk space and run again, or ${pin.remedy}`,
+      `check the network and free disk space and run again, set PERENNIAL_CONDA_MIRROR to a mirror that you can reach, or ${pin.remedy}`,
       installed.output,
     );
 };
