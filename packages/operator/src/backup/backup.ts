@@ -28,7 +28,7 @@ const addFile = async (archive: ArchiveWriter, name: FileName, path: string): Pr
 };
 
 /** A folder gets a file named after the time. */
-const pathFor = async (given: string | undefined, cwd: string): Promise<string> => {
+export const pathFor = async (given: string | undefined, cwd: string): Promise<string> => {
   const path = resolve(cwd, given ?? '.');
   const isFolder = given?.endsWith('/') || (existsSync(path) && (await stat(path)).isDirectory());
   const time = new Date().toISOString().replace(/[-:]|\.\d+/g, '');

@@ -71,6 +71,7 @@ export const restartTicket: Restart<TicketRecord> = async (
 /** The workflow that waits for the approval's outcome. One that does not wait ignores it. */
 const parentOf = ({ tenant, subject, record }: ApprovalRecord): string | undefined => {
   if (record.type === 'quarterly-report') return `quarterly-report/${tenant}/${record.id}`;
+  if (record.type === 'drill') return `drill/${tenant}/${record.id}`;
   if (record.type === lossRecordType) return `site-upgrade/${tenant}/${record.id}`;
   return ['ticket', 'migration', 'upgrade'].includes(subject.type)
     ? `${subject.type}/${tenant}/${subject.id}`

@@ -37,6 +37,13 @@ export const addBackup: AddCommands = (program, cli) => {
       );
     });
 
+  dataCommand(program, 'move-out')
+    .argument('[file]')
+    .action(async (file) => {
+      const { moveOut, moveOutLines } = await import('@perennial/operator/move/move-out');
+      cli.printResult(await moveOut({ ...common(), file }), (result) => moveOutLines(result).join('\n'));
+    });
+
   dataCommand(program, 'reconcile')
     .option('--dry-run')
     .option('--vendor <id>')
