@@ -7,14 +7,18 @@ x-container: &container
   tmpfs: ["/tmp:mode=1777"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+  # Docker 29 gives a container 1,024, and MongoDB aborts when it runs out.
+  ulimits:
+    nofile: 64000
   logging:
     driver: local
 
 x-perennial: &perennial
   <<: *container
-  image: ${PERENNIAL_IMAGE:-perennial:0.1.0}
+  image: ${PERENNIAL_IMAGE:-perennial:0.2.0}
   # The image is in no public registry, so a missing one must fail instead of being looked up there.
   pull_policy: ${PERENNIAL_PULL_POLICY:-never}
+  platform: linux/amd64
   env_file:
     - path: settings.env
       required: false
@@ -66,7 +70,7 @@ x-workflow-process: &workflow-process
 services:
   proxy:
     <<: *container
-    image: caddy:2.11.2
+    image: ${IMAGE_REGISTRY:-docker.io}/library/caddy:2.11.2
     # DAC_OVERRIDE lets it read a private key in ./tls that belongs to you.
     cap_add: [NET_BIND_SERVICE, DAC_OVERRIDE]
     ports: ["80:80", "443:443", "8443:8443"]
@@ -181,12 +185,13 @@ services:
 
   mongodb:
     <<: *container
-    image: mongo:8.3.11
+    image: ${IMAGE_REGISTRY:-docker.io}/library/mongo:${MONGODB_VERSION:-8.3.11}
     user: mongodb
     hostname: mongodb
     entrypoint: [sh, /scripts/start.sh]
     command: [--dbpath, /data/db, --bind_ip_all, --wiredTigerCacheSizeGB, "${MONGODB_CACHE_GB:-1}"]
     environment:
+      MONGODB_SNAPSHOT_WINDOW_S: ${MONGODB_SNAPSHOT_WINDOW_S:-}
       MONGODB_REPLICA_KEY: ${MONGODB_REPLICA_KEY:?run ./configure.sh}
     volumes: ["./mongodb:/scripts:ro", "mongodb:/data/db"]
     healthcheck:
@@ -198,7 +203,7 @@ services:
 
   mongodb-setup:
     <<: *container
-    image: mongo:8.3.11
+    image: ${IMAGE_REGISTRY:-docker.io}/library/mongo:${MONGODB_VERSION:-8.3.11}
     user: mongodb
     restart: "no"
     # Before its first user exists, MongoDB accepts commands from localhost only.
@@ -217,7 +222,7 @@ services:
 
   postgres:
     <<: *container
-    image: postgres:18.6
+    image: ${IMAGE_REGISTRY:-docker.io}/library/postgres:18.6
     user: postgres
     tmpfs: ["/tmp:mode=1777", "/var/run/postgresql:mode=1777"]
     shm_size: 256m
@@ -235,7 +240,7 @@ services:
 
   temporal-schema:
     <<: *container
-    image: temporalio/admin-tools:1.32.0
+    image: ${IMAGE_REGISTRY:-docker.io}/temporalio/admin-tools:1.32.0
     restart: "no"
     command: [sh, /scripts/schema.sh]
     environment:
@@ -252,7 +257,7 @@ services:
 
   temporal:
     <<: *container
-    image: temporalio/server:1.32.0
+    image: ${IMAGE_REGISTRY:-docker.io}/temporalio/server:1.32.0
     environment:
       DB: postgres12
       POSTGRES_SEEDS: postgres
@@ -281,7 +286,7 @@ services:
   # Publishes no port: the proxy admits only staff who are signed in to Perennial.
   temporal-ui:
     <<: *container
-    image: temporalio/ui:2.54.1
+    image: ${IMAGE_REGISTRY:-docker.io}/temporalio/ui:2.54.1
     environment:
       TEMPORAL_ADDRESS: temporal:7233
       TEMPORAL_DEFAULT_NAMESPACE: perennial

@@ -13,7 +13,7 @@ cd "$(dirname "$0")"
 [ ! -e .env ] || fail '.env already exists. Edit it instead: with new secrets, the stored data could not be read.'
 
 case $1 in
-  '' | *[!A-Za-z0-9.-]* | [.-]* | *[.-] | *..*) fail "DOMAIN must be a host name such as desk.example.com, without scheme or port: $1" ;;
+  '' | *[!A-Za-z0-9.-]* | [.-]* | *[.-] | *..*) fail "DOMAIN must be a host name such as desk.example.com or an IPv4 address, without scheme or port: $1" ;;
 esac
 case $2 in
   internal) tls=internal ;;
@@ -24,6 +24,23 @@ case $2 in
   *[!A-Za-z0-9@._+-]*) fail "TLS is not a valid email address: $2" ;;
   ?*@?*) tls=$2 ;;
   *) fail "TLS must be an email address, \"files\" or \"internal\": $2" ;;
+esac
+
+case $1 in
+  *[!0-9.]*) ;;
+  *)
+    case $tls in *@*) fail 'For an IP address, TLS must be "internal" or "files".' ;; esac
+    echo 'Passkeys do not work at an IP address. Users need an authenticator app instead.' >&2
+    ;;
+esac
+
+# MongoDB 8's memory allocator is incompatible with these kernels (SERVER-121912).
+kernel=$(uname -r)
+case ${MONGODB_VERSION:-8}/$kernel- in
+  7*) ;;
+  */6.19[!0-9]* | */7.0.[0-9][!0-9]* | */7.0.1[0-3][!0-9]*)
+    fail "MongoDB 8 does not start on Linux $kernel. Install kernel 7.0.14 or newer, or run this again with MONGODB_VERSION=7.0."
+    ;;
 esac
 
 # Hexadecimal needs no escaping in a connection string.
@@ -48,6 +65,7 @@ MONGODB_ROOT_PASSWORD='$(secret)'
 MONGODB_REPLICA_KEY='$(secret)'
 POSTGRES_PASSWORD='$(secret)'
 EOF
+[ -z "${MONGODB_VERSION:-}" ] || echo "MONGODB_VERSION='$MONGODB_VERSION'" >>.env
 # Here and not in compose.yaml, so that an upgrade does not stop an existing installation's plans.
 for setting in PERENNIAL_SOURCE_FOLDERS=/srv/exports PERENNIAL_DATABASE_HOSTS=public; do
   grep -qs "^${setting%=*}=" settings.env || printf '\n%s\n' "$setting" >>settings.env

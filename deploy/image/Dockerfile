@@ -1,16 +1,19 @@
 # In the root of a checkout:
-#   npm pack && docker build -f deploy/image/Dockerfile -t perennial:0.1.0 .
+#   npm pack && docker build -f deploy/image/Dockerfile -t perennial:0.2.0 .
 # For linux/amd64: the browser that prints PDFs is built for it alone.
 ARG NODE_IMAGE=node:24.21.0-bookworm-slim
 
-FROM ${NODE_IMAGE} AS install
+FROM --platform=linux/amd64 ${NODE_IMAGE} AS install
 ARG NPM_CONFIG_REGISTRY=https://registry.npmjs.org/
-COPY deploy/image/install.sh perennial-*.tgz /build/
-RUN sh /build/install.sh /build/perennial-*.tgz /opt/perennial
+ARG VERSION=0.2.0
+COPY deploy/image/install.sh perennial-${VERSION}.tgz /build/
+RUN sh /build/install.sh /build/perennial-${VERSION}.tgz /opt/perennial
 
-FROM ${NODE_IMAGE}
+FROM --platform=linux/amd64 ${NODE_IMAGE}
+ARG APT_MIRROR=http://deb.debian.org
 # The browser needs NSS, Expat and one system font. tini reaps its processes and forwards signals.
-RUN apt-get update \
+RUN sed -i "s|http://deb.debian.org|${APT_MIRROR}|" /etc/apt/sources.list.d/debian.sources \
+ && apt-get update \
  && apt-get install -y --no-install-recommends ca-certificates fontconfig-config fonts-dejavu-core libexpat1 libnss3 tini \
  && rm -rf /var/lib/apt/lists/* \
  && groupadd --gid 10001 perennial \

@@ -239,6 +239,13 @@ test('the commands and settings of the systemd units, as plain processes', { tim
   await runAsUser(rootOf(), ['deploy/image/install.sh', tarball, prefix], {
     PATH: `${dirname(process.execPath)}:${userEnv().PATH}`,
   });
+  const installed = join(prefix, 'lib/node_modules/perennial');
+  const jsonAt = (path: string) => JSON.parse(readFileSync(join(installed, path), 'utf8'));
+  const { components } = jsonAt('dist/sbom.cdx.json');
+  for (const folder of Object.keys(jsonAt('node_modules/.package-lock.json').packages)) {
+    const { name, version } = jsonAt(`${folder}/package.json`);
+    expect(components).toContainEqual(expect.objectContaining({ name, version }));
+  }
   symlinkSync(process.execPath, join(prefix, 'bin/node'));
   for (const folder of ['lib', 'backups'])
     mkdirSync(join(root, 'var', folder, 'perennial'), { recursive: true });

@@ -16,8 +16,13 @@ try {
 }
 admin.auth('root', MONGODB_ROOT_PASSWORD);
 
+// `doctor` reads the server's file limit and kernel, and `backup` its snapshot window.
+const role = 'readServerSettings';
+const privileges = [{ resource: { cluster: true }, actions: ['hostInfo', 'getParameter'] }];
+if (!admin.getRole(role)) admin.createRole({ role, privileges, roles: [] });
+
 const store = db.getSiblingDB('perennial');
-const account = { pwd: MONGODB_PASSWORD, roles: ['readWrite'] };
+const account = { pwd: MONGODB_PASSWORD, roles: ['readWrite', { role, db: 'admin' }] };
 if (store.getUser('perennial')) store.updateUser('perennial', account);
 else store.createUser({ user: 'perennial', ...account });
 print('replica set and users: in place');

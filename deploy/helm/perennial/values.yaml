@@ -1,4 +1,5 @@
-# See docs/operate/deployment-kubernetes.md. Required: image.repository, host, existingSecret, mailFrom and temporal.address.
+# See docs/operate/deployment-kubernetes.md. Required: image.repository, host, existingSecret, mailFrom, temporal.address
+# and networkPolicy.ingressFrom.
 
 image:
   # Where you pushed the image of deploy/image/Dockerfile.
@@ -67,7 +68,8 @@ processes:
     # Uploaded source files are read from /tmp.
     tmpSize: 10Gi
     resources:
-      requests: { cpu: 250m, memory: 640Mi }
+      # The memory request sets WORKER_CACHED_WORKFLOWS: 5 for each MiB above 368, so 2,000 here.
+      requests: { cpu: 250m, memory: 768Mi }
       limits: { memory: 2Gi }
   copy-worker:
     replicas: 1
@@ -100,10 +102,10 @@ ingress:
 
 networkPolicy:
   enabled: true
-  # Peers that may reach the console and Temporal UI.
-  ingressFrom:
-    - namespaceSelector:
-        matchLabels: { kubernetes.io/metadata.name: ingress-nginx }
+  # Required: the peers that may reach the console and Temporal UI, usually your ingress controller.
+  # ingressFrom:
+  #   - namespaceSelector:
+  #       matchLabels: { kubernetes.io/metadata.name: traefik }
   # Peers that may scrape /metrics. It shares its port with the API.
   metricsFrom:
     - namespaceSelector:

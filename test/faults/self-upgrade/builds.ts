@@ -37,8 +37,8 @@ const replaceIn = async (file: string, pattern: RegExp, replacement: string): Pr
   await writeFile(file, text.replace(pattern, replacement));
 };
 
-/** This build with what a release may bring: a patch in the ticket workflow, and a higher, compatible store format. */
-export const nextBuild = async (): Promise<string> => {
+/** This build with a higher, compatible store format. */
+export const compatibleBuild = async (): Promise<string> => {
   const folder = await newFolder();
   // The links to the workspaces are relative, so in the copy they lead to the copy.
   await shell(
@@ -53,6 +53,12 @@ export const nextBuild = async (): Promise<string> => {
     folder,
   );
   await replaceIn(join(folder, 'packages/store/src/set-up/format.ts'), /(const storeFormat = \d+)/, '$1 + 1');
+  return folder;
+};
+
+/** The same with a patch in the ticket workflow, after which there is no rollback. */
+export const nextBuild = async (): Promise<string> => {
+  const folder = await compatibleBuild();
   const workflows = join(folder, 'workflows/definitions/src/workflows.ts');
   await replaceIn(workflows, /export \{ ticket \}/, 'import { ticket as before }');
   await appendFile(

@@ -1,11 +1,12 @@
-/** From commit 4d4da4a, with its embedded store, to this build: stop, migrate, start. */
+/** From both releases that report version 0.1.0 to this build: stop, migrate, start. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { environment, inherited } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
 import { randomBase } from '@perennial/devstack/ports';
-import { readReady } from '@perennial/devstack/ready';
-import { onTestFinished, test } from 'vitest';
+import { type Ready, readReady } from '@perennial/devstack/ready';
+import { connectTemporal } from '@perennial/temporal/connect';
+import { expect, onTestFinished, test } from 'vitest';
 import { buildOf } from './builds.ts';
 import { runScenario } from './scenario.ts';
 
@@ -37,27 +38,46 @@ const startIn = async (cwd: string, dir: string, portBase: number, settings: Rec
   return { ready, stop };
 };
 
-test('what commit 4d4da4a began, this build finishes', { timeout: 1_200_000 }, async () => {
-  const old = await buildOf('4d4da4a');
-  const [dir, portBase] = [join(old, 'data'), await randomBase()];
-  let settings: Record<string, string> = {};
-  let stopOld = async (): Promise<void> => {};
-  await runScenario({
-    plans: {
-      demoPlan: (await import(join(old, 'deploy/demo-erp/src/demo/plan.ts'))).demoPlan,
-      planFor: (await import(join(old, 'deploy/demo-site/src/demo/plan-for.ts'))).planFor,
-    },
-    async start(given) {
-      settings = given;
-      const { ready, stop } = await startIn(old, dir, portBase, settings);
-      stopOld = stop;
-      return ready;
-    },
-    async replace(front) {
-      await stopOld();
-      const { ready } = await startIn(rootOf(), dir, portBase, settings);
-      front.releaseSigners();
-      return ready.mongodb;
-    },
-  });
-});
+const retentionDays = async ({ temporal: address, namespace }: Ready): Promise<number> => {
+  const { connection } = await connectTemporal({ address, namespace });
+  const { config } = await connection.workflowService
+    .describeNamespace({ namespace })
+    .finally(() => connection.close());
+  return Number(config?.workflowExecutionRetentionTtl?.seconds) / 86_400;
+};
+
+const releases = [
+  { format: 1, commit: '4d4da4a' },
+  { format: 6, commit: 'a8d01b63' },
+];
+
+test.for(releases)(
+  'this build finishes the work of store format $format',
+  { timeout: 1_200_000 },
+  async ({ commit }) => {
+    const old = await buildOf(commit);
+    const [dir, portBase] = [join(old, 'data'), await randomBase()];
+    let settings: Record<string, string> = {};
+    let stopOld = async (): Promise<void> => {};
+    await runScenario({
+      plans: {
+        demoPlan: (await import(join(old, 'deploy/demo-erp/src/demo/plan.ts'))).demoPlan,
+        planFor: (await import(join(old, 'deploy/demo-site/src/demo/plan-for.ts'))).planFor,
+      },
+      async start(given) {
+        settings = given;
+        const { ready, stop } = await startIn(old, dir, portBase, settings);
+        stopOld = stop;
+        expect(await retentionDays(ready)).toBe(1);
+        return ready;
+      },
+      async replace(front) {
+        await stopOld();
+        const { ready } = await startIn(rootOf(), dir, portBase, settings);
+        expect(await retentionDays(ready)).toBe(30);
+        front.releaseSigners();
+        return ready.mongodb;
+      },
+    });
+  },
+);

@@ -18,15 +18,19 @@ import { connectTemporal } from '@perennial/temporal/connect';
 import { listWorkers } from '@perennial/temporal/workers';
 import { startStack } from '@perennial/testkit/stack/start';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { nextBuild } from './builds.ts';
+import { insist, openTicket, steps } from '../driver.ts';
+import { compatibleBuild, nextBuild } from './builds.ts';
+import type { Front } from './front.ts';
 import { runScenario } from './scenario.ts';
 
 /** Not the console, which holds no state and only forwards requests. */
 const others = ['notification', 'reporting', 'intake'];
 const workers = ['worker', 'copyWorker'];
 
-test('two versioned builds replace each other under load', { timeout: 1_200_000 }, async () => {
-  const roots = { one: rootOf(), two: await nextBuild() };
+test('under load, a build is rolled out and rolled back, and another replaces it', {
+  timeout: 1_200_000,
+}, async () => {
+  const roots = { one: rootOf(), compatible: await compatibleBuild(), two: await nextBuild() };
   const stack = await startStack({ mail: true });
   onTestFinished(stack.stop, 60_000);
   const { ready, dir } = stack;
@@ -73,6 +77,38 @@ test('two versioned builds replace each other under load', { timeout: 1_200_000 
       expect([name, child.deaths()]).toEqual([name, 0]);
     }
   };
+  /** A rollback takes the steps in reverse, so that a new intake never meets an old worker. */
+  const switchTo = async (build: keyof typeof roots, front: Front, isRollback = false): Promise<void> => {
+    const started: typeof old = [];
+    const replaceWorkers = async (): Promise<void> => {
+      for (const name of workers) started.push(await launch(build, name));
+      if (build === 'two') front.releaseSigners();
+      await cli('promote', build);
+      for (const name of workers) await retire(name);
+    };
+    if (!isRollback) await replaceWorkers();
+    for (const name of others) {
+      const next = await launch(build, name);
+      started.push(next);
+      if (name === 'intake') front.target = `http://127.0.0.1:${next.port}`;
+      await retire(name);
+    }
+    if (isRollback) await replaceWorkers();
+    old = started;
+  };
+  const { connection, namespace } = await connectTemporal({
+    address: ready.temporal,
+    namespace: ready.namespace,
+  });
+  onTestFinished(() => connection.close());
+  const buildOfRun = async (workflowId: string) => {
+    const { workflowExecutionInfo } = await connection.workflowService.describeWorkflowExecution({
+      namespace,
+      execution: { workflowId },
+    });
+    return workflowExecutionInfo?.versioningInfo?.deploymentVersion?.buildId;
+  };
+  let key = '';
 
   await runScenario({
     plans: { demoPlan, planFor },
@@ -82,35 +118,32 @@ test('two versioned builds replace each other under load', { timeout: 1_200_000 
       const portOf = (name: string) => (name === 'intake' ? Number(new URL(ready.intake).port) : undefined);
       old = await Promise.all([...workers, ...others].map((name) => launch('one', name, portOf(name))));
       await cli('promote', 'one');
-      return { ...ready, ...(await seedDemo({ ...ready, dir, stories: false })) };
+      const demo = await seedDemo({ ...ready, dir, stories: false });
+      key = demo.keys.agent;
+      return { ...ready, ...demo };
     },
     async replace(front) {
-      // The first of them raises the store's format under the old processes.
-      for (const name of workers) await launch('two', name);
-      front.releaseSigners();
-      await cli('promote', 'two');
-      for (const name of workers) await retire(name);
-      for (const name of others) {
-        const { port } = await launch('two', name);
-        if (name === 'intake') front.target = `http://127.0.0.1:${port}`;
-        await retire(name);
-      }
+      // Its first process raises the store's format under the old ones.
+      await switchTo('compatible', front);
+      const { no } = await openTicket(ready.intake, key, 'across the rollback');
+      const send = async (commands: ReturnType<typeof steps>, build: string): Promise<void> => {
+        for (const [command, body] of commands)
+          await insist(`${ready.intake}/v1/tickets/${no}/${command}`, key, body);
+        await vi.waitFor(
+          async () => expect(await buildOfRun(`ticket/demo-vendor/${no}`)).toBe(build),
+          60_000,
+        );
+      };
+      await send(steps().slice(0, 3), 'compatible');
+      await switchTo('one', front, true);
+      await send(steps().slice(3), 'one');
+      await switchTo('two', front);
       return ready.mongodb;
     },
   });
 
-  const { connection, namespace } = await connectTemporal({
-    address: ready.temporal,
-    namespace: ready.namespace,
-  });
-  onTestFinished(() => connection.close());
-  for (const workflowId of ['ticket/demo-vendor/T-1001', 'migration/demo-vendor/M-1001']) {
-    const { workflowExecutionInfo } = await connection.workflowService.describeWorkflowExecution({
-      namespace,
-      execution: { workflowId },
-    });
-    expect(workflowExecutionInfo?.versioningInfo?.deploymentVersion?.buildId, workflowId).toBe('two');
-  }
+  for (const workflowId of ['ticket/demo-vendor/T-1001', 'migration/demo-vendor/M-1001'])
+    expect(await buildOfRun(workflowId), workflowId).toBe('two');
   const pollers = await listWorkers({ connection, namespace });
   expect(
     pollers

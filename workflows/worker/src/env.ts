@@ -69,6 +69,14 @@ export const settings = {
     .describe(
       "Turns on Temporal's worker versioning. Give the worker and the copy worker of a release the same value. They get no tasks until `perennial promote` has been run with it.",
     ),
+  WORKER_CACHED_WORKFLOWS: z.coerce
+    .number()
+    .int()
+    .min(100)
+    .default(2_000)
+    .describe(
+      'Workflows that the worker keeps in memory, at least 100. Allow 368 MiB plus 1 MiB for every 5. Any other workflow is replayed before its next step.',
+    ),
   PERENNIAL_COMMANDS: commandTable.describe(
     'Programs that checks and rollback steps of kind `command` may run, as JSON: `{"name":{"file":"/usr/bin/check","args":["{site}"]}}`.',
   ),

@@ -15,6 +15,8 @@ export type WorkerDeps = {
   buildId?: string | undefined;
   /** How payloads are encrypted; only recorded histories go without. */
   dataConverter?: DataConverter;
+  /** Workflows kept in memory; any other is replayed before its next task. Default 2000. */
+  maxCachedWorkflows?: number;
   store: Store;
   connectors: ConnectorHost;
   /** For migrations. Without it there are only secrets, and connections are direct. */

@@ -89,6 +89,7 @@ export const runProcess = async (
   const workers = await create({
     connection,
     namespace,
+    maxCachedWorkflows: env.WORKER_CACHED_WORKFLOWS,
     buildId: env.WORKER_BUILD_ID,
     dataConverter,
     store,

@@ -32,8 +32,6 @@ export type FlowDeps = WorkerDeps & {
   logger: Logger;
   queues: { flow: string; io: string };
   workflowBundle: WorkflowBundleOption;
-  /** Runs kept in memory; one that is not has to be replayed before it goes on. Default 2000. */
-  maxCachedWorkflows?: number;
 };
 
 /** One thread runs them in order of arrival. A backlog must stay on the server, which serves the vendors in turns. */

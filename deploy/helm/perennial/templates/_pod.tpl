@@ -10,6 +10,14 @@ setup: [MONGODB_URI, PERENNIAL_MASTER_KEY, TEMPORAL_API_KEY]
 backup: [MONGODB_URI, PERENNIAL_MASTER_KEY, AUTH_SECRET]
 {{- end }}
 
+{{/* How many workflows fit into a worker's memory request. Takes a quantity, such as 768Mi. */}}
+{{- define "perennial.cachedWorkflows" -}}
+{{- $unit := regexFind "[A-Za-z]+$" . }}
+{{- $factor := get (dict "k" 1e3 "M" 1e6 "G" 1e9 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824) $unit | default 1 }}
+{{- $mib := divf (mulf (trimSuffix $unit .) $factor) 1048576 | int }}
+{{- sub $mib 368 | mul 5 | max 100 }}
+{{- end }}
+
 {{/* The settings that are not secret, as a map. Takes (list $ COMPONENT). */}}
 {{- define "perennial.settings" -}}
 {{- $root := first . }}
@@ -24,6 +32,11 @@ TEMPORAL_UI_URL: {{ . | quote }}
 {{- end }}
 {{- with get $ports $component }}
 PORT: {{ . }}
+{{- end }}
+{{- if eq $component "worker" }}
+{{- with dig "requests" "memory" "" $values.processes.worker.resources }}
+WORKER_CACHED_WORKFLOWS: {{ include "perennial.cachedWorkflows" (toString .) }}
+{{- end }}
 {{- end }}
 {{- if eq $component "console" }}
 {{- range list "intake" "notification" "reporting" }}

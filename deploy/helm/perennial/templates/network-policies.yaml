@@ -18,6 +18,9 @@ matchExpressions:
 
 {{- with .Values.networkPolicy }}
 {{- if .enabled }}
+{{- if not (kindIs "slice" .ingressFrom) }}
+{{- fail "networkPolicy.ingressFrom is required: select the namespace of your ingress controller, as shown in values.yaml" }}
+{{- end }}
 {{- $services := list "intake" "notification" "reporting" }}
 {{ include "perennial.policy" (dict "root" $ "name" "default" "pods" list) }}
   # Denies everything but DNS. The policies below add to it.

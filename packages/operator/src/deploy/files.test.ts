@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { breaksMongoDb8 } from '../doctor/host.ts';
+import { composeImages } from '../pack/compose-images.ts';
 import { planServe } from '../run/plan.ts';
 import { processNames } from '../run/processes.ts';
 import { composeCopy, filledIn, readDeployFile } from './testing/files.ts';
@@ -23,6 +25,7 @@ test('every deployment starts every process through `perennial serve`, which add
 test('the image, Compose and the chart name the versions of package.json', () => {
   const { version, devDependencies } = JSON.parse(readDeployFile('../package.json'));
   expect(readDeployFile('image/Dockerfile')).toContain(`NODE_IMAGE=node:${devDependencies.node}-`);
+  expect(readDeployFile('image/Dockerfile')).toContain(`ARG VERSION=${version}\n`);
   expect(services.intake.image).toContain(`perennial:${version}}`);
   expect(parse(readDeployFile('helm/perennial/Chart.yaml')).appVersion).toBe(version);
 });
@@ -55,6 +58,7 @@ test('configure.sh writes private secrets once, and never replaces them', () => 
 
 test.each([
   [[], 'usage'],
+  [['192.0.2.10', 'ops@example.com'], 'For an IP address'],
   [['https://desk.example.com', 'internal'], 'must be a host name'],
   [['desk.example.com:443', 'internal'], 'must be a host name'],
   [['desk.example.com', 'files'], 'tls/cert.pem'],
@@ -64,4 +68,30 @@ test.each([
   const { folder, configure } = composeCopy();
   expect(configure(...args)).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
   expect(existsSync(join(folder, '.env'))).toBe(false);
+});
+
+test.each([
+  ['6.1.19', false],
+  ['6.18.9-arch1', false],
+  ['6.19.0', true],
+  ['7.0.0-14-generic', true],
+  ['7.0.13', true],
+  ['7.0.14', false],
+  ['7.0.100', false],
+  ['7.1.5', false],
+])('configure.sh and doctor agree on whether Linux %s breaks MongoDB 8', (kernel, breaks) => {
+  expect(breaksMongoDb8(kernel)).toBe(breaks);
+  expect(composeCopy(kernel).configure('desk.example.com', 'internal').status).toBe(breaks ? 2 : 0);
+  const { folder, configure } = composeCopy(kernel, { MONGODB_VERSION: '7.0' });
+  configure('desk.example.com', 'internal');
+  expect(parseEnv(readFileSync(join(folder, '.env'), 'utf8')).MONGODB_VERSION).toBe('7.0');
+});
+
+test('every stage of the image is for x64, and names one tarball', () => {
+  expect(readDeployFile('image/Dockerfile')).not.toMatch(/^FROM (?!--platform=linux\/amd64)|\*\.tgz/m);
+});
+
+test('the offline bundle gets all six other images', () => {
+  const pinned = expect.stringMatching(/^docker\.io\/[\w/-]+:[\d.]+$/);
+  expect(composeImages(readDeployFile('compose/compose.yaml'))).toEqual(Array(6).fill(pinned));
 });

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureProgram } from '@perennial/devstack/programs';
 import { afterAll, expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { planServe } from '../run/plan.ts';
 import { processNames } from '../run/processes.ts';
 import { startApiServer } from './testing/api-server.ts';
-import { deployPath, filledIn } from './testing/files.ts';
+import { deployPath, filledIn, readDeployFile } from './testing/files.ts';
 
 type Variable = { name: string; value?: string };
 
@@ -22,6 +22,9 @@ const required = {
   existingSecret: 'perennial',
   mailFrom: filledIn.MAIL_FROM,
   temporal: { address: 'temporal:7233' },
+  networkPolicy: {
+    ingressFrom: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'traefik' } } }],
+  },
 };
 const everything = {
   env: { MIGRATION_HEARTBEAT_MS: 60_000, OTEL_EXPORTER_OTLP_ENDPOINT: 'http://collector:4318' },
@@ -59,12 +62,33 @@ test('the chart passes lint, and gives every process valid settings', () => {
 
 test.each([
   [{ host: 'https://desk.example.com' }, '/host'],
+  [{ networkPolicy: {} }, 'networkPolicy.ingressFrom is required'],
   [{ existingSecret: '' }, '/existingSecret'],
   [{ env: { AUTH_SECRET: 'in clear' } }, '/env/AUTH_SECRET'],
   [{ processes: { intake: { replica: 3 } } }, 'replica'],
   [{ temporalUi: { enabled: true, host: 'temporal.example.com' } }, '/temporalUi/oidc'],
 ])('the chart refuses %j', (values, message) => {
   expect(() => render(values)).toThrow(message);
+});
+
+test.each([
+  [{}, '2000'],
+  [{ resources: { requests: { memory: '1.5Gi' } } }, '5840'],
+  [{ resources: { requests: { memory: 805_306_368 } } }, '2000'],
+  [{ resources: { requests: { memory: '256M' } } }, '100'],
+  [{ env: { WORKER_CACHED_WORKFLOWS: 300 } }, '300'],
+])('a worker with %j caches %s workflows', (worker, value) => {
+  const { spec } = render({ processes: { worker } }).find(
+    ({ kind, metadata }) => kind === 'Deployment' && metadata.name === 'perennial-worker',
+  );
+  expect(spec.template.spec.containers[0].env).toContainEqual({ name: 'WORKER_CACHED_WORKFLOWS', value });
+});
+
+test("the chart accepts the manual's values", () => {
+  const [, example = ''] =
+    /```yaml\n(.*?)```/s.exec(readDeployFile('../docs/operate/deployment-kubernetes.md')) ?? [];
+  expect(Object.keys(parse(example))).toEqual(expect.arrayContaining(Object.keys(required)));
+  expect(render(parse(example)).map(({ metadata }) => metadata.name)).toContain('perennial-public');
 });
 
 test('an empty list of peers admits nobody', () => {

@@ -82,6 +82,8 @@ export const bundle = async (root: string, out: string): Promise<Bundled> => {
       chunkFileNames: 'chunks/[name]-[hash].js',
       keepNames: true,
       comments: false,
+      // V8 keeps each source in memory, with two bytes per character if it contains a single Chinese one.
+      charset: 'ascii',
     },
   });
   copyAssets(root, out, [...referenced]);

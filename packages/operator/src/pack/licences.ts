@@ -11,9 +11,13 @@ const sectionOf = (folder: string): string => {
   return [`## ${name} ${version} (${license ?? 'see below'})`, ...texts].join('\n\n');
 };
 
+/** The folders of the npm packages that these modules belong to. All paths are absolute. */
+export const packageFolders = (modules: string[]): string[] => [
+  ...new Set(modules.flatMap((path) => /^\/.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? [])),
+];
+
 /** The licence texts of the packages that these modules, given as absolute paths, belong to. */
 export const licencesOf = (modules: string[]): string => {
-  const folders = modules.flatMap((path) => /^\/.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
-  const sections = [...new Set([...new Set(folders)].map(sectionOf))].sort();
+  const sections = [...new Set(packageFolders(modules).map(sectionOf))].sort();
   return `# Licences of bundled packages\n\nThose of the console are in services/console/dist/licences.md.\n\n${sections.join('\n\n')}\n`;
 };

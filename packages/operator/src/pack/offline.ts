@@ -16,6 +16,7 @@ import {
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { rootOf } from '@perennial/devstack/here';
+import { composeImages } from './compose-images.ts';
 import { siteAgentFile } from './site-agent.ts';
 
 const root = rootOf();
@@ -49,7 +50,7 @@ const addRuntime = (bundle: string): void => {
 const addImages = (bundle: string): void => {
   const own = `perennial:${version}`;
   const compose = readFileSync(join(bundle, 'deploy/compose/compose.yaml'), 'utf8');
-  const others = new Set(compose.match(/(?<=^ +image: )[\w/.:-]+$/gm));
+  const others = composeImages(compose);
   run(bundle, 'docker', 'build', '--platform=linux/amd64', '-f', 'deploy/image/Dockerfile', '-t', own, '.');
   for (const image of others) run(bundle, 'docker', 'pull', '--platform=linux/amd64', image);
   run(bundle, 'docker', 'save', '--output', 'images.tar', own, ...others);

@@ -23,6 +23,9 @@ export const cliSettings = {
   ),
   PERENNIAL_KEY: optional('API key, like `--key`.'),
   PERENNIAL_PASSWORD: optional('Password for `perennial login` in scripts.'),
+  PERENNIAL_CONDA_MIRROR: optional(
+    'URL of a mirror of the conda-forge channel, from which MongoDB is downloaded.',
+  ),
   XDG_CONFIG_HOME: z
     .string()
     .default('~/.config')

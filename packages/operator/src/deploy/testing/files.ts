@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { rootOf } from '@perennial/devstack/here';
@@ -21,12 +21,14 @@ export const filledIn = {
 };
 
 /** An unconfigured copy of deploy/compose, deleted after the test. */
-export const composeCopy = () => {
+export const composeCopy = (kernel = '6.12.0', settings: Record<string, string> = {}) => {
   const folder = mkdtempSync(join(tmpdir(), 'compose-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const filter = (path: string): boolean => !/\.(env|pem)$/.test(path);
   cpSync(deployPath('compose'), folder, { recursive: true, filter });
+  writeFileSync(join(folder, 'uname'), `#!/bin/sh\necho ${kernel}\n`, { mode: 0o755 });
+  const env = { PATH: `${folder}:/usr/bin:/bin`, ...settings };
   const configure = (...args: string[]) =>
-    spawnSync(join(folder, 'configure.sh'), args, { encoding: 'utf8' });
+    spawnSync(join(folder, 'configure.sh'), args, { encoding: 'utf8', env });
   return { folder, configure };
 };
