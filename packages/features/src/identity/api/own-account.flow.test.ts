@@ -162,3 +162,15 @@ test('changing the password needs both factors and the old one, and ends the oth
   await change(token);
   expect(await change(token)).toBe(429);
 });
+
+test('a common password keeps signing in, but cannot be chosen', async () => {
+  const { token } = await world.enrol(email);
+  const refused = await post('password', token, { password, newPassword: 'Password1234' });
+  expect(refused).toMatchObject({
+    status: 422,
+    json: { errors: [{ path: '/newPassword', code: 'common' }] },
+  });
+  const { account } = await world.store.identity.logins.byEmail(email);
+  await world.identity.accounts.setPassword(account, 'Password1234');
+  expect((await post('sign-in/email', undefined, { email, password: 'Password1234' })).status).toBe(200);
+});

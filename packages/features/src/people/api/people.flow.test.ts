@@ -108,6 +108,8 @@ test('a link works once, in its time, and only with a password of some length', 
   const { id, email } = await register();
   await invite(id);
   const link = await linkOf(email);
+  for (const common of ['qwertyuiop123', email])
+    expect(await accept(link, common)).toMatchObject({ status: 422, json: { errors: [{ code: 'common' }] } });
   expect(await accept(link, 'too short')).toMatchObject({ status: 422, json: { code: 'request.invalid' } });
   expect((await accept(link)).status).toBe(200);
   expect(await accept(link)).toMatchObject({ status: 401, json: { code: 'auth.expired' } });

@@ -39,5 +39,7 @@ export const account = {
   'account.codeUnavailable': 'This account cannot use a code sent that way. Use an authenticator app.',
   'account.codeFirst': 'Verify a sent code before you set up an authenticator app.',
   'account.wrongSentCode': 'The code is wrong or has expired. Check it, or request a new one.',
+  'account.commonPassword':
+    'This password is too common or too easy to guess. Choose another, such as several unrelated words.',
   'account.samePassword': 'The new password must differ from the current one.',
 } as const;

@@ -39,5 +39,6 @@ export const account = {
   'account.codeUnavailable': '该账号不能通过此方式接收验证码，请使用身份验证器应用。',
   'account.codeFirst': '请先通过邮件或企业微信验证码验证身份，再绑定身份验证器。',
   'account.wrongSentCode': '验证码不正确或已过期，请核对或重新获取。',
+  'account.commonPassword': '该密码过于常见或容易被猜到，请换一个，例如用几个互不相关的词组成。',
   'account.samePassword': '新密码不能与当前密码相同。',
 } satisfies Translation<typeof en>;

@@ -6,6 +6,7 @@ import { route } from '@perennial/service-kit/route';
 import type { Link } from '@perennial/store/identity/link';
 import type { Cause } from '@perennial/store/identity/port';
 import { z } from 'zod';
+import { refuseCommonPassword } from '../common-password.ts';
 import type { AuthDeps, AuthRoutes } from './auth-routes.ts';
 
 export const newPassword = z
@@ -90,6 +91,7 @@ export const acceptLinkRoute: AuthRoutes = (app, deps) => {
       const given = await readBody();
       const link = await store.identity.links.find(given.token);
       if (!link || link.usedAt !== undefined || link.expiresAt <= now()) throw over();
+      await refuseCommonPassword('/password', given.password, link);
       const { tenant, person, customer } = link;
       const cause: Cause = {
         tenant,

@@ -4,6 +4,7 @@ import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import { notify } from '@perennial/store/delivery/notify';
 import { z } from 'zod';
+import { refuseCommonPassword } from '../common-password.ts';
 import { refuseLocked } from '../refuse-locked.ts';
 import { newPassword } from './accept-link.ts';
 import { attempt } from './attempt.ts';
@@ -43,7 +44,8 @@ export const passwordRoute: AuthRoutes = (app, deps) => {
       const owner = await passkeyOwner(c, deps);
       const { session, cause } = owner;
       const given = await readBody();
-      const endedSessions = await attempt(deps, session.account, async ({ account }) => {
+      const endedSessions = await attempt(deps, session.account, async (login) => {
+        const { account } = login;
         if (!(await accounts.passwordFits(account, given.password))) {
           const failed = await logins.failed(account, 'wrong-password', cause.requestId);
           if (failed) refuseLocked(failed, deps.now());
@@ -51,6 +53,7 @@ export const passwordRoute: AuthRoutes = (app, deps) => {
         }
         if (given.newPassword === given.password)
           throw invalidField('/newPassword', 'unchanged', msg('account.samePassword'));
+        await refuseCommonPassword('/newPassword', given.newPassword, login);
         await accounts.setPassword(account, given.newPassword);
         await logins.changed(cause, account, 'passwordChanged');
         return sessions.revokeAll(cause, account, 'a new password', session.id);
