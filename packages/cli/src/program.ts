@@ -21,6 +21,7 @@ import { addAccess } from './commands/identity/matrix.ts';
 import { addKeys } from './commands/key/index.ts';
 import { addMigrations } from './commands/migration/index.ts';
 import { addBackup } from './commands/operate/backup.ts';
+import { addRotateKeys } from './commands/operate/rotate-keys.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addVendor } from './commands/operate/vendor.ts';
 import { addPeople } from './commands/people/index.ts';
@@ -44,6 +45,7 @@ const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   addStack,
   addVendor,
   addBackup,
+  addRotateKeys,
   addTickets,
   addBoard,
   addSearch,

@@ -1,11 +1,14 @@
 /** The key that tenants' keys and secrets are wrapped with: made once per data folder, and kept with it. */
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readKeyFiles } from '@perennial/store/master-key/file';
 
-/** 32 bytes in base64. Without the file of a folder, what its store holds encrypted can never be read again. */
+export const masterKeyFile = (dir: string): string => join(dir, 'master-key');
+
+/** As a value of PERENNIAL_MASTER_KEY. Without the file, the folder's encrypted data can never be read again. */
 export const masterKeyOf = (dir: string): string => {
-  const file = join(dir, 'master-key');
+  const file = masterKeyFile(dir);
   if (!existsSync(file)) writeFileSync(file, randomBytes(32).toString('base64'), { mode: 0o600, flag: 'wx' });
-  return readFileSync(file, 'utf8').trim();
+  return readKeyFiles(file).join(',');
 };

@@ -49,7 +49,9 @@ export const openSetUp = (
     }
     if (stories) void demoErp();
     const seeded = await call('seedDemo', { ...addresses, dir, stories, history: stories });
-    const master = Buffer.from(env.PERENNIAL_MASTER_KEY || masterKeyOf(dir), 'base64');
+    // During a rotation there are two. The services have both, and only the first one stays.
+    const [newest = ''] = (env.PERENNIAL_MASTER_KEY || masterKeyOf(dir)).split(',');
+    const master = Buffer.from(newest, 'base64');
     await call('seedMailGateway', mongodb, dir, master);
     // The start does not wait for a slow download of PostgreSQL, and does not fail with it.
     if (stories) erpConnected = call('connectDemoErp', mongodb, master).catch(sayErpFailed);

@@ -15,7 +15,7 @@ import { temporalUiSpec } from './daemons/temporal-ui.ts';
 import { type Environment, type RemoteTemporal, remoteStore, remoteTemporal, temporalOf } from './env.ts';
 import { type StackDetails, withGiven } from './given.ts';
 import type { Given } from './given-settings.ts';
-import { masterKeyOf } from './master-key.ts';
+import { masterKeyFile, masterKeyOf } from './master-key.ts';
 import { movedOutFile, refuseIfMovedOut } from './moved-out.ts';
 import type { Place } from './place.ts';
 import { choosePorts, isFree, type Ports, wantedPorts } from './ports.ts';
@@ -209,6 +209,7 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
       ...serviceEnv(addresses, !temporal, given),
       ...consoleProxyEnv(addresses, env),
       PERENNIAL_MASTER_KEY: env.PERENNIAL_MASTER_KEY || masterKeyOf(place.dir),
+      ...(env.PERENNIAL_MASTER_KEY ? {} : { PERENNIAL_MASTER_KEY_FILE: masterKeyFile(place.dir) }),
       AUDIT_ANCHORS: anchors,
       PERENNIAL_PRIVATE_FOLDER: place.dir,
       AUDIT_SEALER:

@@ -12,6 +12,7 @@ import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules'
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import type { App } from '@perennial/service-kit/app';
 import type { Anchors } from '@perennial/store/audit/anchors';
+import type { MasterKey } from '@perennial/store/master-key/ring';
 import type { QueueWorkers } from '@perennial/temporal/workers';
 import type { Identity } from './identity/api/identity.ts';
 import type { VerifyStepUp } from './identity/api/step-up.ts';
@@ -72,7 +73,7 @@ export type IntakeDeps = InboundDeps & {
   /** Starts a run of checks once, and waits this long for it. Without it, every diagnosis is inconclusive. */
   runDiagnosis?: (run: CheckRun, waitMs: number) => Promise<RunResult | undefined>;
   /** The master key, 32 bytes. Without it the audit log cannot be signed or fully verified. */
-  master?: Uint8Array;
+  master?: MasterKey;
   /** Looks up DKIM keys. Without it, no mail is verified by its signature. */
   resolveTxt?: ResolveTxt;
   /** The newest audit checkpoints that are kept outside the store. */

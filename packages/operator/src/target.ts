@@ -1,5 +1,3 @@
-/** Which installation an operator command works on: a local data folder, or what environment variables name. */
-import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import {
   type Environment,
@@ -10,17 +8,20 @@ import {
 } from '@perennial/devstack/env';
 import type { StackDetails } from '@perennial/devstack/given';
 import { findDataDir } from '@perennial/devstack/here';
+import { masterKeyFile } from '@perennial/devstack/master-key';
 import { readJson } from '@perennial/devstack/process/files';
 import { type Ready, readReady } from '@perennial/devstack/ready';
 import { defaultAnchors } from '@perennial/intake/env';
+import { readKeyFiles } from '@perennial/store/master-key/file';
+import type { MasterKey } from '@perennial/store/master-key/ring';
+import { parseMasterKey } from '@perennial/store/master-key/ring';
 import { OperatorFailure } from './failure.ts';
 
 export type Target = {
   /** The data folder; absent when only environment variables name the installation. */
   dir?: string;
   mongodb: string;
-  /** 32 bytes. */
-  masterKey: Uint8Array;
+  masterKey: MasterKey;
   temporal?: RemoteTemporal;
   authSecret?: string;
   /** Folder of the audit anchors. */
@@ -31,10 +32,7 @@ export type Target = {
 
 export type TargetOptions = { data?: string; cwd: string; env?: Environment };
 
-const readText = (file: string): string | undefined =>
-  existsSync(file) ? readFileSync(file, 'utf8').trim() : undefined;
-
-/** A target of which parts may be missing. `masterKey` is in base64 and not validated. */
+/** A target of which parts may be missing. `masterKey` is a value of PERENNIAL_MASTER_KEY, not validated. */
 export type Located = Omit<Target, 'mongodb' | 'masterKey'> & {
   mongodb?: string;
   masterKey?: string;
@@ -61,7 +59,7 @@ export const locateTarget = (options: TargetOptions): Located => {
     dir,
     ready,
     mongodb,
-    masterKey: env.PERENNIAL_MASTER_KEY || (dir && readText(join(dir, 'master-key'))),
+    masterKey: env.PERENNIAL_MASTER_KEY || (dir && readKeyFiles(masterKeyFile(dir)).join(',')) || undefined,
     temporal: remoteTemporal(env) ?? (ready && temporalOf(ready)),
     authSecret:
       env.AUTH_SECRET || (dir && readJson<{ secret: string }>(join(dir, 'auth-secret.json'))?.secret),
@@ -79,8 +77,8 @@ export const resolveTarget = (options: TargetOptions): Target => {
       `Perennial is not running in ${rest.dir}`,
       'start it with `perennial up`, name its folder with --data, or set MONGODB_URI',
     );
-  const masterKey = Buffer.from(key ?? '', 'base64');
-  if (masterKey.length !== 32)
+  const masterKey = parseMasterKey(key);
+  if (!masterKey)
     throw new OperatorFailure(
       'The master key is missing or is not 32 bytes in base64',
       'set PERENNIAL_MASTER_KEY to the key that the services use',

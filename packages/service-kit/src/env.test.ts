@@ -90,7 +90,7 @@ test('a process with faulty settings ends with 2 and a line per fault, before it
 test('a master key is 32 bytes in base64, or the setting and the remedy are named', () => {
   const key = randomBytes(32);
   const parsed = parseEnv(masterKeySetting, { PERENNIAL_MASTER_KEY: key.toString('base64') });
-  expect(parsed).toMatchObject({ ok: true, env: { PERENNIAL_MASTER_KEY: key, PAYLOAD_ENCRYPTION: 'on' } });
+  expect(parsed).toMatchObject({ ok: true, env: { PERENNIAL_MASTER_KEY: [key], PAYLOAD_ENCRYPTION: 'on' } });
   for (const bad of [undefined, '', 'secret', randomBytes(16).toString('base64'), key.toString('hex')])
     expect(parseEnv(masterKeySetting, { PERENNIAL_MASTER_KEY: bad })).toMatchObject({
       ok: false,

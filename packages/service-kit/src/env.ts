@@ -170,14 +170,22 @@ export const siteSetting = {
   ),
 };
 
-/** 32 bytes in base64 that the tenants' keys and secrets are wrapped with; all services share it. */
+const masterKeyHint = 'needs 32 bytes in base64: openssl rand -base64 32';
+
+/** The key that the tenants' keys and secrets are wrapped with; all services share it. */
 export const masterKeySetting = {
   PERENNIAL_MASTER_KEY: z
-    .base64({ error: 'needs 32 bytes in base64: openssl rand -base64 32' })
-    .transform((text) => Buffer.from(text, 'base64'))
-    .refine((bytes) => bytes.length === 32, 'needs 32 bytes in base64: openssl rand -base64 32')
+    .string({ error: masterKeyHint })
+    .regex(/^[A-Za-z0-9+/]{43}=(, ?[A-Za-z0-9+/]{43}=)*$/, masterKeyHint)
+    .transform((text) => text.split(',').map((key) => Buffer.from(key, 'base64')))
     .describe(
-      "Encrypts the vendors' keys and secrets. Create it once with `openssl rand -base64 32` and give it to every process. Without it, encrypted data cannot be read again.",
+      "Encrypts the vendors' keys and secrets. Create it with `openssl rand -base64 32` and give it to every process. Without it, encrypted data cannot be read again. During a rotation it holds two keys: `NEW,OLD`.",
+    ),
+  PERENNIAL_MASTER_KEY_FILE: z
+    .string()
+    .optional()
+    .describe(
+      'Set by `perennial up`: the key file of its data folder, from which the services get a new master key without a restart.',
     ),
   PAYLOAD_ENCRYPTION: z
     .enum(['on', 'off'])

@@ -43,10 +43,11 @@ const keepChecking = async (
   logger: Logger,
   check: () => Promise<void>,
   intervalMs: number,
+  firstAfterMs: number = intervalMs,
 ): Promise<never> => {
   let logged = '';
-  for (;;) {
-    await wait(intervalMs, undefined, { ref: false });
+  for (let delayMs = firstAfterMs; ; delayMs = intervalMs) {
+    await wait(delayMs, undefined, { ref: false });
     await check().catch((err: unknown) => {
       if (err instanceof Error && 'remedy' in err) exitWith(err, 'Stopping');
       if (isUnavailable(err) || `${err}` === logged) return;
@@ -56,7 +57,11 @@ const keepChecking = async (
   }
 };
 
-type WatchedStore = { checkFormat(): Promise<void>; abortAbandoned(): Promise<number> };
+type WatchedStore = {
+  checkFormat(): Promise<void>;
+  followMasterKey(): Promise<void>;
+  abortAbandoned(): Promise<number>;
+};
 
 /** What every process does for a store that it shares with others, which may be newer or may die. */
 export const watchStore = (logger: Logger, store: WatchedStore): void => {
@@ -65,5 +70,6 @@ export const watchStore = (logger: Logger, store: WatchedStore): void => {
     if (count > 0) logger.warn({ count }, 'aborted the transactions of a dead or frozen process');
   };
   void keepChecking(logger, store.checkFormat, 5_000);
+  void keepChecking(logger, store.followMasterKey, 5_000, 0);
   void keepChecking(logger, unlock, 2_000);
 };

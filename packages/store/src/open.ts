@@ -46,6 +46,8 @@ import { inboundRepository } from './inbound/repository.ts';
 import { senderRepository } from './inbound/senders.ts';
 import { jobOutbox } from './job/repository.ts';
 import { keyRepository } from './key/repository.ts';
+import { ringOf } from './master-key/ring.ts';
+import { keyFollower } from './master-key/state.ts';
 import { migrationRepository } from './migration/repository.ts';
 import { migrationIssueRepository } from './migration-issue/repository.ts';
 import { migrationJobRepository } from './migration-job/repository.ts';
@@ -123,7 +125,8 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
   const client = openClient(uri, { serverSelectionTimeoutMs, maxPoolSize: 40 });
   clients.publish(client);
   const db = client.db();
-  const wrapping = masterKey && wrapper(masterKey);
+  const masterKeys = masterKey && ringOf(masterKey);
+  const wrapping = masterKeys && wrapper(masterKeys);
   const context: StoreContext = {
     rows: collectionsOf(db),
     transact: transactor(client),
@@ -233,8 +236,9 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
       checkServer(db)
         .then(() => finishRestore(db))
         .then(() => setUp(uri, context)),
-    checkSetUp: () => finishRestore(db).then(() => checkSetUp(db, context, { uri, wrapper: wrapping })),
+    checkSetUp: () => finishRestore(db).then(() => checkSetUp(db, context, { uri, ring: masterKeys })),
     checkFormat: async () => void (await formatOf(context)),
+    followMasterKey: keyFollower(context, masterKeys),
     abortAbandoned: abandonedTransactions(client),
     missingIndexes: () => missingIndexes(db),
     serverTime: async () => (await db.command({ hello: 1 })).localTime.getTime(),

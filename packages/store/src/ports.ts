@@ -40,6 +40,7 @@ import type { InboundRepository } from './inbound/port.ts';
 import type { SenderRepository } from './inbound/senders.ts';
 import type { JobOutbox } from './job/repository.ts';
 import type { ApiKeyRepository } from './key/port.ts';
+import type { MasterKey } from './master-key/ring.ts';
 import type { MigrationRepository } from './migration/port.ts';
 import type { MigrationIssueRepository } from './migration-issue/port.ts';
 import type { MigrationJobRepository } from './migration-job/port.ts';
@@ -234,6 +235,8 @@ export interface PlatformStore {
   checkSetUp(): Promise<void>;
   /** Reads one row. @throws StoreNotUsable if a newer build has migrated the store to an incompatible format. */
   checkFormat(): Promise<void>;
+  /** Call it every 5 s. @throws StoreNotUsable if the store was rotated to a master key that this process lacks. */
+  followMasterKey(): Promise<void>;
   /** Call it periodically. Aborts the transactions of dead or frozen processes, and returns their count. */
   abortAbandoned(): Promise<number>;
   /** What `ensureIndexes` would create, as `collection` or `collection.index`. */
@@ -251,7 +254,7 @@ export type StoreOptions = {
   serverSelectionTimeoutMs?: number;
   now?: () => number;
   /** 32 bytes that keys and secrets are wrapped with; whoever needs none may leave it out. */
-  masterKey?: Uint8Array;
+  masterKey?: MasterKey;
   /** Where issued numbers are remembered outside the store. Default: in memory only. */
   numbers?: NumberGuardOptions;
 };

@@ -22,6 +22,7 @@ import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
 import { openAuthDatabase } from '@perennial/store/identity/auth-database';
+import { serviceKeyRing } from '@perennial/store/master-key/file';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { checkNamespace } from '@perennial/temporal/check-namespace';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
@@ -51,9 +52,10 @@ setOutboundProxy(env);
 const logger = createLogger('intake', env.LOG_LEVEL);
 await startTracing('intake', env, logger);
 const { anchors, mirror, close: closeAnchors } = await openAnchors(env, logger);
+const master = serviceKeyRing(env);
 const store = openStore({
   uri: env.MONGODB_URI,
-  masterKey: env.PERENNIAL_MASTER_KEY,
+  masterKey: master,
   numbers: {
     anchors: env.AUDIT_ANCHORS,
     mirror,
@@ -94,7 +96,6 @@ const indexer = poll({
   onError: (err) => logger.warn({ err }, 'failed to update the search index; will retry'),
 });
 const command: IntakeDeps['command'] = (workflowId, envelope) => commandTicket(client, workflowId, envelope);
-const master = env.PERENNIAL_MASTER_KEY;
 const sealer = env.AUDIT_SEALER === 'intake' ? runSealer({ ...store, master, anchors, logger }) : undefined;
 const identity = createIdentity({
   store,

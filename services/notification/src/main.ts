@@ -11,6 +11,7 @@ import { proxyTrustOf } from '@perennial/service-kit/proxy-settings';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
+import { serviceKeyRing } from '@perennial/store/master-key/file';
 import { createNotification } from './app.ts';
 import { runDispatcher } from './dispatch/dispatch.ts';
 import { mailRate } from './dispatch/mail-rate.ts';
@@ -26,7 +27,8 @@ const env = readSettings();
 setOutboundProxy(env);
 const logger = createLogger('notification', env.LOG_LEVEL);
 await startTracing('notification', env, logger);
-const store = openStore({ uri: env.MONGODB_URI, masterKey: env.PERENNIAL_MASTER_KEY });
+const master = serviceKeyRing(env);
+const store = openStore({ uri: env.MONGODB_URI, masterKey: master });
 await checkAtStart(logger, { MongoDB: store.checkSetUp });
 watchStore(logger, store);
 const { channels, close } = createChannels({
@@ -34,7 +36,7 @@ const { channels, close } = createChannels({
   from: env.MAIL_FROM,
   compose: composeMail({
     store,
-    master: env.PERENNIAL_MASTER_KEY,
+    master,
     replyTo: env.MAIL_REPLY_TO ?? addressOf(env.MAIL_FROM),
     origins: [env.CONSOLE_URL, env.INTAKE_URL].map((url) => new URL(url).origin),
   }),
@@ -56,7 +58,7 @@ const dispatcher = runDispatcher({
   intakeUrl: env.INTAKE_URL,
   consoleUrl: env.CONSOLE_URL,
   ...(env.SMTP_MAX_PER_MINUTE && { mailRate: mailRate(env.SMTP_MAX_PER_MINUTE) }),
-  master: env.PERENNIAL_MASTER_KEY,
+  master,
   ...hooks,
 });
 const deadMansSwitch =
@@ -67,7 +69,7 @@ const mailboxes = runMailboxes({
   store,
   logger,
   now: Date.now,
-  master: env.PERENNIAL_MASTER_KEY,
+  master,
   resolveTxt: systemDns(),
   allow: env.PERENNIAL_WEBHOOK_ALLOW,
 });

@@ -12,6 +12,7 @@ import { createGauge } from '@perennial/service-kit/metrics';
 import { serve } from '@perennial/service-kit/serve';
 import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
+import { serviceKeyRing } from '@perennial/store/master-key/file';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { commandTicket } from '@perennial/temporal/command-ticket';
 import { connectTemporal, temporalOptions } from '@perennial/temporal/connect';
@@ -36,9 +37,10 @@ export const runProcess = async (
   await startTracing(name, env, logger);
   const temporal = await connectTemporal({ lazy: true });
   const outside = await openAnchors(env, logger);
+  const master = serviceKeyRing(env);
   const store = openStore({
     uri: env.MONGODB_URI,
-    masterKey: env.PERENNIAL_MASTER_KEY,
+    masterKey: master,
     numbers: {
       anchors: env.AUDIT_ANCHORS,
       mirror: outside.mirror,
@@ -49,10 +51,7 @@ export const runProcess = async (
   await checkAtStart(logger, { MongoDB: store.checkSetUp });
   watchStore(logger, store);
   const anchors = name === 'worker' ? sealerAnchors(env.AUDIT_SEALER, outside.anchors) : undefined;
-  const sealer =
-    anchors === undefined
-      ? undefined
-      : runSealer({ ...store, master: env.PERENNIAL_MASTER_KEY, anchors, logger });
+  const sealer = anchors === undefined ? undefined : runSealer({ ...store, master, anchors, logger });
   const { namespace, ...connectionOptions } = temporalOptions();
 
   // What the SDK says goes the way of our own log; the process is stopped in one place, by `serve`.

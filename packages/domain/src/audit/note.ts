@@ -3,6 +3,7 @@
  * `— name base64(key id || signature)` per signature. Names have no spaces and no `+`.
  */
 import { createHash, createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
+import { parseCheckpoint } from './checkpoint.ts';
 
 const ed25519 = 1;
 /** SPKI prefix of a raw 32-byte key. */
@@ -10,7 +11,20 @@ const spki = Buffer.from('302a300506032b6570032100', 'hex');
 const dash = '— ';
 
 /** `key` is the raw public key, 32 bytes. */
-export type Verifier = { readonly name: string; readonly key: Uint8Array };
+export type Verifier = {
+  readonly name: string;
+  readonly key: Uint8Array;
+  /** The log's earlier keys, oldest first. */
+  readonly retired?: readonly RetiredVerifier[];
+};
+
+/** `size` and `restored` are those of the log when the key was retired. */
+export type RetiredVerifier = {
+  readonly name: string;
+  readonly key: Uint8Array;
+  readonly size: number;
+  readonly restored: number;
+};
 
 export const keyIdOf = ({ name, key }: Verifier): Buffer =>
   createHash('sha256').update(`${name}\n`).update(Uint8Array.of(ed25519)).update(key).digest().subarray(0, 4);
@@ -43,8 +57,7 @@ export const noteOf = (text: string, verifier: Verifier, signature: Uint8Array):
 
 export type Opened = { readonly text: string; readonly signature: Uint8Array };
 
-/** Returns the text and signature if this verifier signed the note. Other signatures are ignored. */
-export const openSigned = (note: string, verifier: Verifier): Opened | undefined => {
+const openWithKey = (note: string, verifier: Verifier): Opened | undefined => {
   const end = note.lastIndexOf('\n\n');
   if (end < 0 || !note.endsWith('\n')) return;
   const text = note.slice(0, end + 1);
@@ -63,6 +76,29 @@ export const openSigned = (note: string, verifier: Verifier): Opened | undefined
   const signature = one.bytes.subarray(4);
   return verify(null, Buffer.from(text), key, signature) ? { text, signature } : undefined;
 };
+
+const isEarlierCheckpoint = (text: string, limit: RetiredVerifier): boolean => {
+  const checkpoint = parseCheckpoint(text);
+  if (!checkpoint) return false;
+  const { size, restored = 0 } = checkpoint;
+  // A log that was lost in a restore may have been longer.
+  return restored < limit.restored || (restored === limit.restored && size <= limit.size);
+};
+
+/**
+ * Returns the text and signature if this verifier signed the note. Other signatures are ignored. A retired key is
+ * accepted only on a checkpoint from before its retirement.
+ */
+export const openSigned = (note: string, verifier: Verifier): Opened | undefined => {
+  for (const retired of verifier.retired ?? []) {
+    const opened = openWithKey(note, retired);
+    if (opened && isEarlierCheckpoint(opened.text, retired)) return opened;
+  }
+  return openWithKey(note, verifier);
+};
+
+/** Every key that the log has had, oldest first. */
+export const keysOf = (verifier: Verifier): Verifier[] => [...(verifier.retired ?? []), verifier];
 
 /** The text of a note that the verifier signed. */
 export const openNote = (note: string, verifier: Verifier): string | undefined =>

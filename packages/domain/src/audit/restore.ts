@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { type Checkpoint, checkpointText, parseCheckpoint } from './checkpoint.ts';
 import { sameHash } from './merkle.ts';
-import { noteOf, openNote, openSigned, type Verifier } from './note.ts';
+import { keysOf, noteOf, openNote, openSigned, type Verifier } from './note.ts';
 import type { AuditEvent, Change } from './rules.ts';
 
 export const restoredAction = 'audit.restored';
@@ -67,11 +67,15 @@ export const readRestore = (
   const { restore: number, from, to, checkpoint, after, until } = parsed.data;
   const { restored, root, signature } = checkpoint;
   const lost = { origin: verifier.name, size: to, root: Buffer.from(root, 'hex'), restored };
-  const note = noteOf(checkpointText(lost), verifier, Buffer.from(signature.join(''), 'hex'));
+  // The event does not say which of the log's keys made the signature.
+  const notes = keysOf(verifier).map((key) =>
+    noteOf(checkpointText(lost), key, Buffer.from(signature.join(''), 'hex')),
+  );
   const last = before.at(-1)?.number ?? 0;
   const follows = number === last + 1 || (number > last && number === restored + 1);
   if (!follows || restored >= number || from > leaf || from >= to) return;
-  return openNote(note, verifier) === undefined ? undefined : { number, leaf, from, to, lost, after, until };
+  const isSigned = notes.some((note) => openNote(note, verifier) !== undefined);
+  return isSigned ? { number, leaf, from, to, lost, after, until } : undefined;
 };
 
 /** The expected `restored` value of a checkpoint of this size. */

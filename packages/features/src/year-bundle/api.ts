@@ -8,6 +8,7 @@ import type { SealKey } from '@perennial/store/ports';
 import { z } from 'zod';
 import { reviewedYear } from '../annual-review/queries/year.ts';
 import type { Routes } from '../api-deps.ts';
+import { withSealKey } from '../audit/actions/seal-key.ts';
 import { readableFiles } from '../audit/bundle/readable.ts';
 import { sendBundle } from '../audit/bundle/send.ts';
 import { storedSource } from '../audit/bundle/stored-source.ts';
@@ -76,11 +77,8 @@ export const routes: Routes = (app, deps) => {
         { what: 'year-bundle', format: 'tar.gz', of: id, rows, customer, file: manifestHash },
         stream,
       );
-      const { source, anchor } = await sealedLog(
-        of,
-        await store.seals.key(tenant, master),
-        stream,
-        manifestHash,
+      const { source, anchor } = await withSealKey(deps, tenant, (key) =>
+        sealedLog(of, key, stream, manifestHash),
       );
       const proofs: Record<string, Proof[]> = { 'year.json': [anchor] };
       for (const { item, path, signatures } of entries) proofs[path] = await proofsOf(of, item, signatures);

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { masterKeyId, masterKeyRing } from '@perennial/store/master-key/ring';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readArchive, writeArchive } from './archive.ts';
 
@@ -31,6 +32,13 @@ test('what was written is read back, and cannot be read without the key', async 
   expect(await read(whole)).toEqual(texts);
   expect(whole.includes('tickets') || whole.includes('picking')).toBe(false);
   await expect(read(whole, randomBytes(32))).rejects.toThrow('another master key');
+});
+
+test('the refusal names the key that is needed, and a file without a key id is still read', async () => {
+  const id = masterKeyId(masterKey);
+  await expect(read(whole, randomBytes(32))).rejects.toHaveProperty('remedy', expect.stringContaining(id));
+  const firstVersion = Buffer.from(whole.toString('latin1').replace(`2\n${id}`, '1\n'), 'latin1');
+  expect(await read(firstVersion, masterKeyRing([randomBytes(32), masterKey]))).toEqual(texts);
 });
 
 test('a file cut off at any byte is refused', async () => {

@@ -7,6 +7,7 @@ import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:cr
 import type { FileHandle } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { constants, zstdCompress, zstdDecompress } from 'node:zlib';
+import { type MasterKey, masterKeyId, ringOf } from '@perennial/store/master-key/ring';
 import { z } from 'zod';
 import { OperatorFailure } from '../failure.ts';
 import { bufferCollector } from './free-buffers.ts';
@@ -34,7 +35,9 @@ export type Manifest = Extract<Frame, { type: 'manifest' }>;
 export type FileName = Extract<Frame, { type: 'file' }>['name'];
 
 const magic = 'PERENNIAL BACKUP ';
-const version = '1\n';
+/** Version 1 has no key id in its header. */
+const [firstVersion, version] = ['1\n', '2\n'];
+const keyIdBytes = 12;
 const [saltBytes, checkBytes, tagBytes] = [16, 16, 16];
 /** MongoDB's batches have at most 16 MB. */
 const maxFrameBytes = 32 << 20;
@@ -60,7 +63,7 @@ export type ArchiveWriter = { add(frame: Frame, payload?: Buffer): Promise<void>
 export const writeArchive = async (file: FileHandle, masterKey: Uint8Array): Promise<ArchiveWriter> => {
   const salt = randomBytes(saltBytes);
   const { key, check } = keysOf(masterKey, salt);
-  await file.writeFile(Buffer.concat([Buffer.from(magic + version), salt, check]));
+  await file.writeFile(Buffer.concat([Buffer.from(magic + version + masterKeyId(masterKey)), salt, check]));
   let position = 0;
   const write = async (frame: Frame, payload: Buffer): Promise<void> => {
     const description = Buffer.from(JSON.stringify(frame));
@@ -96,7 +99,7 @@ export const writeArchive = async (file: FileHandle, masterKey: Uint8Array): Pro
 export async function* readArchive(
   file: FileHandle,
   path: string,
-  masterKey: Uint8Array,
+  masterKey: MasterKey,
 ): AsyncGenerator<{ frame: Frame; payload: Buffer }, void> {
   const refuse = (why: string, remedy = 'use another backup; nothing was replaced'): OperatorFailure =>
     new OperatorFailure(`${path} ${why}`, remedy);
@@ -113,13 +116,19 @@ export async function* readArchive(
   };
   if (String(await readUpTo(magic.length)) !== magic)
     throw refuse('is not a Perennial backup', 'name a file written by `perennial backup`');
-  if (String(await read(version.length)) !== version)
+  const written = String(await read(version.length));
+  if (written !== version && written !== firstVersion)
     throw refuse('was written by a newer version of Perennial', 'upgrade Perennial');
-  const { key, check } = keysOf(masterKey, await read(saltBytes));
-  if (!check.equals(await read(checkBytes)))
+  const keyId = written === firstVersion ? undefined : String(await read(keyIdBytes)).replace(/\W/g, '?');
+  const [salt, check] = [await read(saltBytes), await read(checkBytes)];
+  const key = ringOf(masterKey)
+    .keys.filter((one) => keyId === undefined || masterKeyId(one) === keyId)
+    .map((one) => keysOf(one, salt))
+    .find((derived) => derived.check.equals(check))?.key;
+  if (!key)
     throw refuse(
       'was made with another master key, or its header is damaged',
-      'set PERENNIAL_MASTER_KEY to the key of the installation that was backed up',
+      `set PERENNIAL_MASTER_KEY to ${keyId ? `the key ${keyId}` : 'the first key'} of the installation that was backed up; after a rotation, give both keys as CURRENT,OLD`,
     );
   const collect = bufferCollector();
   for (let position = 0; ; position += 1) {

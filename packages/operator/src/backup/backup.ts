@@ -2,6 +2,7 @@ import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { dumpStore } from '@perennial/store/backup/dump';
+import { activeMasterKey } from '@perennial/store/backup/master-key';
 import { OperatorFailure } from '../failure.ts';
 import { type ArchiveWriter, type FileName, writeArchive } from './archive.ts';
 import {
@@ -44,7 +45,7 @@ const writeBackup = async (
   { draft, signal }: { draft: string; signal: AbortSignal },
 ): Promise<Omit<BackupResult, 'file'>> => {
   await using file = await open(join(draft, 'backup'), 'wx', 0o600);
-  const archive = await writeArchive(file, masterKey);
+  const archive = await writeArchive(file, await activeMasterKey(uri, masterKey));
   const inFolder = (name: string): boolean => dir !== undefined && existsSync(join(dir, name));
   let takenAt = '';
   const documents = await dumpStore(

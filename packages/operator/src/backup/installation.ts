@@ -8,13 +8,16 @@ import { toolsRoot } from '@perennial/devstack/here';
 import { randomBase, wantedPorts } from '@perennial/devstack/ports';
 import { claim, holder, release } from '@perennial/devstack/process/claim';
 import { redact } from '@perennial/devstack/redact';
+import { type MasterKeyRing, parseMasterKey, ringOf } from '@perennial/store/master-key/ring';
 import { OperatorFailure } from '../failure.ts';
 import { type Located, locateTarget, type TargetOptions } from '../target.ts';
 
 export type RunOptions = TargetOptions & { log: (line: string) => void; signal: AbortSignal };
 
 export type Installation = Pick<Located, 'dir' | 'anchors' | 'authSecret'> & {
-  masterKey: Buffer;
+  masterKey: MasterKeyRing;
+  /** The data folder, unless PERENNIAL_MASTER_KEY replaces its key. */
+  keyFolder?: string | undefined;
   /** Absent for the local store of a stack that is not running. */
   mongodb?: string | undefined;
   running: boolean;
@@ -25,8 +28,8 @@ export type Installation = Pick<Located, 'dir' | 'anchors' | 'authSecret'> & {
 export const findInstallation = (options: TargetOptions): Installation => {
   const { env = environment } = options;
   const { dir, anchors, authSecret, mongodb, masterKey: key } = locateTarget(options);
-  const masterKey = Buffer.from(key ?? '', 'base64');
-  if (masterKey.length !== 32)
+  const masterKey = parseMasterKey(key);
+  if (!masterKey)
     throw new OperatorFailure(
       'The master key is missing or is not 32 bytes in base64',
       `set PERENNIAL_MASTER_KEY${dir === undefined ? '' : `, or put the key in ${join(dir, 'master-key')}`}`,
@@ -37,7 +40,8 @@ export const findInstallation = (options: TargetOptions): Installation => {
     anchors: dir === undefined || running || env.AUDIT_ANCHORS ? anchors : anchorsFolder(dir, kind),
     dir,
     authSecret,
-    masterKey,
+    masterKey: ringOf(masterKey),
+    keyFolder: env.PERENNIAL_MASTER_KEY ? undefined : dir,
     running,
     // A stack that was killed leaves its addresses behind.
     mongodb: running ? mongodb : env.MONGODB_URI || undefined,

@@ -1,14 +1,18 @@
-import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import { appendFile, open, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { environment } from '@perennial/devstack/env';
+import { masterKeyFile } from '@perennial/devstack/master-key';
 import { writeJson } from '@perennial/devstack/process/files';
 import { fileAnchors, memoryAnchors } from '@perennial/store/audit/anchors';
 import { sharedAnchors } from '@perennial/store/audit/shared-anchors';
 import type { RestoreReport } from '@perennial/store/backup/prepare';
 import { restoreStore } from '@perennial/store/backup/restore';
 import type { Chunk } from '@perennial/store/backup/stage';
+import { signingKeyCopies } from '@perennial/store/master-key/copies';
+import { type MasterKeyRing, masterKeyId } from '@perennial/store/master-key/ring';
 import { OperatorFailure } from '../failure.ts';
+import { installKeys, unusedNewKey, withRetiredKeys } from '../keys/key-files.ts';
 import { type FileName, type Manifest, readArchive } from './archive.ts';
 import {
   failedAs,
@@ -38,12 +42,8 @@ export type RestoreResult = RestoreReport & {
 const fileNames: readonly FileName[] = ['temporal.db', 'demo.json'];
 
 /** What the next start needs to read the restored store. */
-const writeSecrets = (dir: string, masterKey: Buffer, { authSecret, keyInFolder }: Manifest): void => {
-  const keyFile = join(dir, 'master-key');
-  if (keyInFolder || existsSync(keyFile)) {
-    writeFileSync(`${keyFile}.restoring`, masterKey.toString('base64'), { mode: 0o600, flush: true });
-    renameSync(`${keyFile}.restoring`, keyFile);
-  }
+const writeSecrets = (dir: string, masterKey: MasterKeyRing, { authSecret, keyInFolder }: Manifest): void => {
+  if (keyInFolder || existsSync(masterKeyFile(dir))) installKeys(dir, masterKey);
   if (authSecret !== undefined) writeJson(join(dir, 'auth-secret.json'), { secret: authSecret });
 };
 
@@ -79,6 +79,7 @@ const restoreInto = async (
       masterKey,
       manifest: manifest.store,
       chunks: chunks(),
+      signingKeys: await signingKeyCopies({ folder: anchors, uri: env.AUDIT_ANCHORS_URI }),
       anchorOf: (shared ?? folder).newest,
       beforeCommit: async () => {
         signal.throwIfAborted();
@@ -103,7 +104,7 @@ export const restore = async (options: RestoreOptions): Promise<RestoreResult> =
   const path = resolve(options.cwd, options.file);
   if (!existsSync(path) || !(await stat(path)).isFile())
     throw new OperatorFailure(`There is no file ${path}`, 'name a file written by `perennial backup`');
-  const installation = findInstallation(options);
+  const installation = withRetiredKeys(findInstallation(options));
   const { dir, running, masterKey, authSecret } = installation;
   if (running)
     throw new OperatorFailure(`Perennial is running in ${dir}`, 'stop it with `perennial down` first');
@@ -129,5 +130,9 @@ export const restore = async (options: RestoreOptions): Promise<RestoreResult> =
           'AUTH_SECRET differs from the one in use at the backup. Authenticator codes work only with the original.',
         ]
       : [];
+  if (unusedNewKey(masterKey) || masterKey.previous)
+    warnings.push(
+      `The restored store needs the earlier master key ${masterKeyId(masterKey.previous ?? masterKey.active)}. Keep both keys until you have run \`perennial rotate-keys\`.`,
+    );
   return { takenAt, ...report, warnings };
 };

@@ -4,6 +4,8 @@ import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
 import { lastBackupAt } from '@perennial/store/backup/last-backup';
 import { holidayDataEnds } from '@perennial/store/holiday/data-end';
+import type { MasterKey } from '@perennial/store/master-key/ring';
+import { parseMasterKey } from '@perennial/store/master-key/ring';
 import { inspectMasterKey, inspectStore } from '@perennial/store/set-up/inspect';
 import { StoreNotUsable } from '@perennial/store/set-up/not-usable';
 import { type Finding, failed, failedWith, ok, warning } from './finding.ts';
@@ -11,7 +13,7 @@ import { type Finding, failed, failedWith, ok, warning } from './finding.ts';
 const maxSkewMs = 5_000;
 
 export const withStore = async <T>(
-  options: { uri: string; masterKey?: Uint8Array },
+  options: { uri: string; masterKey?: MasterKey },
   work: (store: Store) => Promise<T>,
 ): Promise<T> => {
   const store = openStore(options);
@@ -30,8 +32,8 @@ export const checkStore = (uri: string): Promise<Finding> =>
 
 /** `key` is in base64. */
 export const checkMasterKey = async (uri: string, key: string | undefined): Promise<Finding> => {
-  const masterKey = Buffer.from(key ?? '', 'base64');
-  if (masterKey.length !== 32)
+  const masterKey = parseMasterKey(key);
+  if (!masterKey)
     return failed(
       `PERENNIAL_MASTER_KEY ${key ? 'is not 32 bytes in base64' : 'is not set'}`,
       'set it to the key that the services use',

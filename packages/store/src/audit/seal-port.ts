@@ -3,10 +3,13 @@ import type { Verifier } from '@perennial/domain/audit/note';
 import type { Restore } from '@perennial/domain/audit/restore';
 import type { AuditEvent, PersonalValue } from '@perennial/domain/audit/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
+import type { MasterKey } from '../master-key/ring.ts';
 
 /** The signing key of a tenant's log. */
 export type SealKey = {
   readonly verifier: Verifier;
+  /** The notes that lead from the log's first key to this one. */
+  readonly rotations?: readonly string[] | undefined;
   /** Signs a checkpoint's text and returns the note. */
   readonly sign: (text: string) => string;
   /** The customer's pseudonymous tag. */
@@ -33,7 +36,7 @@ export type StoredEvent = { event: AuditEvent; values: readonly PersonalValue[] 
 
 export interface SealRepository {
   /** The tenant's key; made, stored under the master key (32 bytes) and audited at first use. */
-  key(tenant: string, master: Uint8Array): Promise<SealKey>;
+  key(tenant: string, master: MasterKey): Promise<SealKey>;
   /** Tenants with events to seal or a tree to sign. */
   waiting(): Promise<string[]>;
   /**
@@ -45,7 +48,7 @@ export interface SealRepository {
     key: SealKey,
     by: { holder: string; leaseMs: number },
   ): Promise<{ sealed: number; held: boolean }>;
-  /** Signs the tree as it is stored; a tree that is signed already keeps its checkpoint. */
+  /** Signs the tree as it is stored; a tree that is signed already keeps its checkpoint. A retired key signs nothing. */
   sign(tenant: string, key: SealKey): Promise<string | undefined>;
   /** The newest checkpoint, as a note. */
   checkpoint(tenant: string): Promise<string | undefined>;

@@ -21,4 +21,14 @@ export type LogRow = {
 export type TileRow = { _id: string; tenant: string; index: number; entries: (Leaf & { id: string })[] };
 
 /** By tenant. `box` is wrapped by the vendor's master key; see `secrets/wrap.ts`. */
-export type SealKeyRow = { _id: string; tenant: string; name: string; publicKey: string; box: string };
+export type SealKeyRow = {
+  _id: string;
+  tenant: string;
+  name: string;
+  publicKey: string;
+  box: string;
+  /** Oldest first. `id` names the run, which rotates each key once however often it is resumed. */
+  rotations?: { id: string; note: string }[];
+  /** Written with each checkpoint, so that signing one conflicts with a rotation. */
+  signedSize?: number;
+};

@@ -108,6 +108,13 @@ export const signTree = async (
   transact(async (session) => {
     const log = await rows.logs.findOne({ _id: tenant }, { session });
     if (!log?.unsigned) return;
+    const publicKey = Buffer.from(key.verifier.key).toString('base64');
+    const current = await rows.sealKeys.updateOne(
+      { _id: tenant, publicKey },
+      { $set: { signedSize: log.size } },
+      { session },
+    );
+    if (current.matchedCount === 0) return;
     const index = Math.floor((log.size - 1) / tileWidth);
     const tile = await rows.tiles.findOne({ _id: tileId(tenant, index) }, { session });
     const last = tile?.entries.at(-1);

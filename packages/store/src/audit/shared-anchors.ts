@@ -28,6 +28,9 @@ export type SharedAnchors = Anchors & {
   close(): Promise<void>;
 };
 
+export const mirrorCollection = (client: mongoose.mongo.MongoClient): mongoose.mongo.Collection<Mirrored> =>
+  client.db().collection('anchorMirror');
+
 /** A write can become visible after one with a later time stamp. */
 const overlapMs = 60_000;
 
@@ -51,7 +54,7 @@ export const sharedAnchors = (uri: string, storeUri: string, previous?: Anchors)
     );
   const client = openClient(uri, { serverSelectionTimeoutMs: 3_000, maxPoolSize: 2 });
   const checkpoints = client.db().collection<{ _id: string; note: string }>('anchorCheckpoints');
-  const mirrored = client.db().collection<Mirrored>('anchorMirror');
+  const mirrored = mirrorCollection(client);
   const known = new Map<string, Mirrored>();
   const unsent = new Set<string>();
   let readUpTo: number | undefined;

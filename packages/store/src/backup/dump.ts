@@ -2,6 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import mongoose, { type mongo } from 'mongoose';
 import { contextOf, withClient } from '../core/bulk-client.ts';
+import type { MasterKey } from '../master-key/ring.ts';
 import { formatOf } from '../set-up/format.ts';
 import { requireMasterKey } from './master-key.ts';
 import { withinSnapshotWindow } from './snapshot-window.ts';
@@ -54,7 +55,7 @@ const dumpCollection = async (
 
 /** Returns the number of documents. Writers are not blocked. */
 export const dumpStore = (
-  { uri, masterKey }: { uri: string; masterKey: Uint8Array },
+  { uri, masterKey }: { uri: string; masterKey: MasterKey },
   sink: DumpSink,
 ): Promise<number> =>
   withClient(uri, async (client) => {

@@ -6,12 +6,13 @@ import { entryOf } from '../audit/entry.ts';
 import { ofTenant } from '../audit/marker.ts';
 import { sealRepository } from '../audit/seal-repository.ts';
 import { holdRun, type RunKind } from '../flow/restore-hold.ts';
+import type { MasterKey } from '../master-key/ring.ts';
 import { counterIds } from '../ticket/number.ts';
 import { type Reapplied, reapplyAccess, type Side, type Sides } from './reapply-access.ts';
 import { reapplyErasures } from './reapply-erasures.ts';
 
 export type PrepareOptions = {
-  masterKey: Uint8Array;
+  masterKey: MasterKey;
   /** Epoch ms. */
   takenAt: number;
   /** The tenant's newest checkpoint outside the store. */
@@ -36,7 +37,7 @@ const reaches = async (
   side: Side,
   tenant: string,
   anchor: string,
-  masterKey: Uint8Array,
+  masterKey: MasterKey,
 ): Promise<boolean> => {
   if (!(await side.rows.sealKeys.findOne({ _id: tenant }))) return false;
   const seals = sealRepository(side);

@@ -1,9 +1,10 @@
 import type { mongo } from 'mongoose';
+import type { SealKeyRow } from '../audit/seal-row.ts';
 import { contextOf, withClient } from '../core/bulk-client.ts';
 import { checkServer } from '../set-up/check.ts';
 import { formatOf, setUp, storeFormat } from '../set-up/format.ts';
 import type { StoreManifest } from './dump.ts';
-import { requireMasterKey } from './master-key.ts';
+import { requireMasterKey, withCurrentKeys } from './master-key.ts';
 import { type PrepareOptions, prepareRestored, type RestoreReport } from './prepare.ts';
 import type { Side } from './reapply-access.ts';
 import { type Chunk, stageBackup } from './stage.ts';
@@ -14,6 +15,8 @@ export type RestoreOptions = Omit<PrepareOptions, 'takenAt'> & {
   manifest: StoreManifest;
   /** Ends only once the whole backup has been verified. */
   chunks: AsyncIterable<Chunk>;
+  /** The copies of rotated signing keys in the audit anchors. */
+  signingKeys?: readonly SealKeyRow[];
   /** The last chance to fail with nothing replaced. */
   beforeCommit?: () => Promise<void>;
   /** For replacing what goes with the store. */
@@ -42,9 +45,8 @@ export const restoreStore = (options: RestoreOptions): Promise<RestoreReport & {
     const events = await replaced.rows.audit.estimatedDocumentCount();
     const prepare = async () => {
       const documents = await stageBackup(db, manifest, chunks);
-      const report = await prepareRestored(
-        { replaced, restored },
-        { masterKey, anchorOf, takenAt: manifest.takenAt },
+      const report = await withCurrentKeys({ replaced, restored }, options, () =>
+        prepareRestored({ replaced, restored }, { masterKey, anchorOf, takenAt: manifest.takenAt }),
       );
       if ((await replaced.rows.audit.estimatedDocumentCount()) !== events)
         throw new Error('The store was written to during the restore. Stop all services and restore again.');

@@ -51,6 +51,7 @@ import type {
 import type { InboundRow, SenderLinkRow } from '../inbound/row.ts';
 import type { ProtectionJobRow, QueuedJobRow } from '../job/row.ts';
 import type { ApiKey } from '../key/port.ts';
+import type { KeyHolderRow, MasterKeyState } from '../master-key/row.ts';
 import type { MigrationRow } from '../migration/row.ts';
 import type { IssueRow } from '../migration-issue/row.ts';
 import type { JobRow } from '../migration-job/row.ts';
@@ -93,8 +94,12 @@ export type Rows = Record<RecordCollection, RecordRow> &
       lastBackupAt?: number;
       oldestCompatible?: number;
       keyCheck?: string;
+      masterKey?: MasterKeyState;
+      /** The id of an unfinished rotation of the audit signing keys. */
+      signingRotation?: string;
       jobBackfills?: string[];
     };
+    keyHolders: KeyHolderRow;
     counters: { _id: string; value: number };
     /** `{tenant}/{no}`. */
     tickets: TicketRow;
@@ -414,5 +419,6 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   searchArticles: db.collection('searchArticles'),
   logs: db.collection('logs'),
   tiles: db.collection('tiles'),
+  keyHolders: db.collection('keyHolders'),
   sealKeys: db.collection('sealKeys'),
 });

@@ -183,6 +183,7 @@ const indexes: Record<keyof Rows, Index[]> = {
   searchArticles: [[{ tenant: 1 }]],
   logs: [],
   tiles: [[{ tenant: 1, index: 1 }]],
+  keyHolders: [[{ seenAt: 1 }, { expireAfterSeconds: 600 }]],
   sealKeys: [],
 };
 

@@ -263,5 +263,6 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   searchArticles: texts,
   logs: ids,
   tiles: ids,
+  keyHolders: ids,
   sealKeys: { none: 'keys, wrapped' },
 });

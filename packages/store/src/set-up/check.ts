@@ -4,8 +4,10 @@ import { sealKeyBinding } from '../audit/seal-key.ts';
 import type { StoreContext } from '../core/context.ts';
 import { missingIndexes } from '../core/indexes.ts';
 import { needsJobBackfill } from '../job/backfill.ts';
+import type { MasterKeyRing } from '../master-key/ring.ts';
+import { followKeyState } from '../master-key/state.ts';
 import { dataKeyBinding } from '../secret/key-ring.ts';
-import type { Binding, Wrapper } from '../secret/wrap.ts';
+import { type Binding, opens, type Wrapper, wrapper } from '../secret/wrap.ts';
 import { formatOf, setUp, storeFormat } from './format.ts';
 import { StoreNotUsable } from './not-usable.ts';
 
@@ -27,7 +29,7 @@ export const checkServer = async (db: mongo.Db): Promise<void> => {
 type Wrapped = [binding: Binding, value: string];
 
 /** Keys in use decide. A store without any remembers the first master key, so that all processes use the same. */
-const wrappedValues = async ({ rows }: StoreContext, wrapper: Wrapper): Promise<Wrapped[]> => {
+const wrappedValues = async ({ rows }: StoreContext, { wrap }: Wrapper): Promise<Wrapped[]> => {
   const dataKeys = await rows.dataKeys.find().limit(20).toArray();
   const sealKeys = await rows.sealKeys.find().limit(20).toArray();
   const inUse = [
@@ -35,22 +37,21 @@ const wrappedValues = async ({ rows }: StoreContext, wrapper: Wrapper): Promise<
     ...sealKeys.map((row): Wrapped => [sealKeyBinding(row.tenant), row.box]),
   ];
   if (inUse.length > 0) return inUse;
-  const keyCheck = wrapper.wrap(checkBinding, new Uint8Array());
+  const keyCheck = wrap(checkBinding, new Uint8Array());
   await rows.storeInfo.updateOne({ _id: 'store', keyCheck: { $exists: false } }, { $set: { keyCheck } });
   return [[checkBinding, (await rows.storeInfo.findOne({ _id: 'store' }))?.keyCheck ?? '']];
 };
 
-export const checkMasterKey = async (context: StoreContext, wrapper: Wrapper): Promise<void> => {
-  const opens = ([binding, value]: Wrapped): boolean => {
-    try {
-      wrapper.unwrap(binding, value);
-      return true;
-    } catch {
-      return false;
-    }
-  };
+/** Also makes the store's key the ring's active one. */
+export const checkMasterKey = async (context: StoreContext, ring: MasterKeyRing): Promise<void> => {
+  if (await followKeyState(context, ring)) return;
+  const values = await wrappedValues(context, wrapper(ring));
   // One is proof enough: a damaged key stops its own tenant, not the others.
-  if ((await wrappedValues(context, wrapper)).some(opens)) return;
+  const key = ring.keys.find((one) => values.some(([binding, value]) => opens(one, binding, value)));
+  if (key) {
+    ring.active = key;
+    return;
+  }
   throw new StoreNotUsable(
     'masterKey',
     'PERENNIAL_MASTER_KEY is not the key that this store was encrypted with',
@@ -73,12 +74,12 @@ export const checkedFormat = async (db: mongo.Db, context: StoreContext): Promis
 export const checkSetUp = async (
   db: mongo.Db,
   context: StoreContext,
-  { uri, wrapper }: { uri: string; wrapper: Wrapper | undefined },
+  { uri, ring }: { uri: string; ring: MasterKeyRing | undefined },
 ): Promise<void> => {
   const format = await checkedFormat(db, context);
   // A new record type needs no new format: older builds ignore its collection.
   const missing = await missingIndexes(db, { ...recordLayouts, jobs: true });
   if (format < storeFormat || missing.length > 0 || (await needsJobBackfill(context)))
     await setUp(uri, context);
-  if (wrapper) await checkMasterKey(context, wrapper);
+  if (ring) await checkMasterKey(context, ring);
 };

@@ -1,7 +1,7 @@
 /** The checks of a starting service, without the repairs that it makes. Nothing here writes. */
 import { isRestoreUnfinished } from '../backup/swap.ts';
 import { contextOf, withClient } from '../core/bulk-client.ts';
-import { wrapper } from '../secret/wrap.ts';
+import { type MasterKey, ringOf } from '../master-key/ring.ts';
 import { checkedFormat, checkMasterKey } from './check.ts';
 import { storeFormat } from './format.ts';
 import { StoreNotUsable } from './not-usable.ts';
@@ -21,7 +21,7 @@ export const inspectStore = (uri: string): Promise<void> =>
   });
 
 /** Returns false if the store is not bound to a master key yet. @throws StoreNotUsable if it is bound to another one. */
-export const inspectMasterKey = (uri: string, masterKey: Uint8Array): Promise<boolean> =>
+export const inspectMasterKey = (uri: string, masterKey: MasterKey): Promise<boolean> =>
   withClient(uri, async (client) => {
     const context = contextOf(client);
     const { storeInfo, dataKeys, sealKeys } = context.rows;
@@ -31,6 +31,6 @@ export const inspectMasterKey = (uri: string, masterKey: Uint8Array): Promise<bo
       sealKeys.findOne(),
     ]);
     if (!found.some(Boolean)) return false;
-    await checkMasterKey(context, wrapper(masterKey));
+    await checkMasterKey(context, ringOf(masterKey));
     return true;
   });

@@ -16,6 +16,7 @@ export const exempt: { readonly [name in Collection]?: string } = {
   inboxMarks: 'what one person has snoozed or read; changes no record, and expires',
   searchMisses: 'usage statistics that expire',
   storeInfo: 'describes the store itself and belongs to no tenant',
+  keyHolders: 'which master keys each running process has; expires',
   counters: 'numbers are drawn outside the transaction that uses them; gaps are allowed',
   requests: 'remembers Idempotency-Keys for 30 days: says nothing that its ticket does not',
   starts: 'outbox: leases and attempts; the row goes in with the audited change it belongs to',
@@ -77,6 +78,7 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
     why: 'its lease and its latest results',
   },
   sourceUploads: { fields: ['file.received'], why: 'progress between the events of its start and its end' },
+  sealKeys: { fields: ['signedSize'], why: 'a lock against signing during a rotation' },
   agents: { fields: ['seenAt', 'protocol'], why: 'as sessions' },
   sessions: { fields: ['seenAt'], why: 'when somebody was last there decides nothing that is recorded' },
   tickets: {

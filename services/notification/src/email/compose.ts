@@ -7,11 +7,13 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type MailChannel, mailChannels } from '@perennial/features/email/actions/mailboxes';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
+import type { MasterKey } from '@perennial/store/master-key/ring';
+import { ringOf } from '@perennial/store/master-key/ring';
 import { customerThreadOf, staffGrantOf } from './conversation.ts';
 
 export type ComposeDeps = {
   store: Pick<Store, 'attachments' | 'channels' | 'identity' | 'inbound' | 'tickets'>;
-  master: Uint8Array;
+  master: MasterKey;
   /** For a vendor without a mail channel. `+{token}` in it stands for the reply token. */
   replyTo: string;
   /** Only links to these origins are clickable. */
@@ -63,7 +65,7 @@ export const composeMail =
       filesOf(deps, scope, message),
     ]);
     const staff = ticket ? staffGrantOf(message) : undefined;
-    const token = ticket && replyToken(deps.master, tenant, ticket, staff);
+    const token = ticket && replyToken(ringOf(deps.master).active, tenant, ticket, staff);
     const { address, plusAddressing } = channel?.settings ?? { address: deps.replyTo, plusAddressing: false };
     const pattern = plusAddressing ? address.replace('@', '+{token}@') : address;
     const tagged = pattern.replace('{token}', token ?? '');

@@ -3,6 +3,8 @@ import { outageToken } from '@perennial/channels/email/trace';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { Store } from '@perennial/features/store';
+import type { MasterKey } from '@perennial/store/master-key/ring';
+import { ringOf } from '@perennial/store/master-key/ring';
 import type { NoticeRow } from '@perennial/store/ports';
 
 /** A program's mail is not acknowledged, because the program might answer that. */
@@ -17,9 +19,9 @@ export const isUnanswered = async (
 };
 
 export const outageLinkOf = (
-  { master, consoleUrl }: { master?: Uint8Array; consoleUrl: string },
+  { master, consoleUrl }: { master?: MasterKey; consoleUrl: string },
   { tenant, event, record }: NoticeRow,
 ): string | undefined =>
   master && (event.kind === 'opened' || event.kind === 'acknowledged') && takesOutageConfirmation(record)
-    ? `${consoleUrl}/hooks/outage/${tenant}/${outageToken(master, tenant, record.no)}`
+    ? `${consoleUrl}/hooks/outage/${tenant}/${outageToken(ringOf(master).active, tenant, record.no)}`
     : undefined;

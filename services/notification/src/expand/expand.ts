@@ -12,6 +12,7 @@ import { attachmentsOf, isAnswer } from '@perennial/domain/ticket/message/rules'
 import type { Store } from '@perennial/features/store';
 import { noticeText } from '@perennial/i18n/notice';
 import { notify } from '@perennial/store/delivery/notify';
+import type { MasterKey } from '@perennial/store/master-key/ring';
 import type { Delivery, NoticeRow } from '@perennial/store/ports';
 import { isUnanswered, outageLinkOf } from './acknowledgement.ts';
 import { cardOf, emailWhilePaged, robotsOf } from './chat.ts';
@@ -25,7 +26,7 @@ export type ExpandDeps = {
   intakeUrl: string;
   consoleUrl: string;
   /** Signs the link that confirms an outage. */
-  master?: Uint8Array;
+  master?: MasterKey;
 };
 
 const tableFor = async ({ store }: ExpandDeps, scope: Scope, { record }: NoticeRow): Promise<NoticeTable> => {

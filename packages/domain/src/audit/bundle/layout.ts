@@ -2,6 +2,7 @@
  * Layout of an audit bundle, a self-contained proof of a log's events:
  * - `bundle.note`: the signed manifest; see `statement.ts`
  * - `key.txt`: the tenant's public key in C2SP format
+ * - `key-rotations.txt`: the chain from its first key to that one, one base64 line each, if it was rotated
  * - `checkpoints.txt`: all signed checkpoints up to its size, one base64 line each
  * - `restores.jsonl`: events that record losses, if the log was restored from a backup
  * - `tile/...`: the Merkle tree as C2SP tlog-tiles
@@ -13,6 +14,7 @@
 export const paths = {
   statement: 'bundle.note',
   key: 'key.txt',
+  rotations: 'key-rotations.txt',
   checkpoints: 'checkpoints.txt',
   restores: 'restores.jsonl',
 } as const;

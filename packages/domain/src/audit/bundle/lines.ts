@@ -11,3 +11,8 @@ export const linesOf = (bytes: Uint8Array): Buffer[] | undefined => {
   }
   return from === all.length ? lines : undefined;
 };
+
+export const decoded = (line: Buffer): string | undefined => {
+  const bytes = Buffer.from(line.toString('latin1'), 'base64');
+  return bytes.toString('base64') === line.toString('latin1') ? bytes.toString('utf8') : undefined;
+};

@@ -5,17 +5,12 @@ import { openNote, type Verifier } from '../note.ts';
 import { type Restore, restoredBy, restoreOf } from '../restore.ts';
 import { tilePath, tilesOf, tileWidth } from '../tiles.ts';
 import { paths } from './layout.ts';
-import { linesOf } from './lines.ts';
+import { decoded, linesOf } from './lines.ts';
 import type { ReadFile, Violation } from './ports.ts';
 import type { Statement } from './statement.ts';
 import { checkRestores } from './verify-restores.ts';
 
 const hashBytes = 32;
-
-const decoded = (line: Buffer): string | undefined => {
-  const bytes = Buffer.from(line.toString('latin1'), 'base64');
-  return bytes.toString('base64') === line.toString('latin1') ? bytes.toString('utf8') : undefined;
-};
 
 const checkpointsOf = (
   read: ReadFile,

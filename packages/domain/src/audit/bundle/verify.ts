@@ -1,8 +1,10 @@
 /** Verifies a bundle with nothing but its files; `verify.py` beside it does the same, step by step. */
 import { createHash } from 'node:crypto';
-import { parseVerifier } from '../note.ts';
+import { withRotations } from '../key-rotation.ts';
+import { keysOf, parseVerifier, verifierText } from '../note.ts';
 import { type NamedRestore, nameRestore, restoreText } from '../restore.ts';
 import { paths } from './layout.ts';
+import { decoded, linesOf } from './lines.ts';
 import type { ReadFile, Violation } from './ports.ts';
 import { readStatement } from './statement.ts';
 import { checkEvents } from './verify-events.ts';
@@ -35,15 +37,21 @@ export type Trusted = { readonly key?: string | undefined; readonly checkpoint?:
 const bad = ({ what, why }: Violation): Verdict => ({ verdict: 'bad', what, why });
 const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });
 
+const rotationsIn = (read: ReadFile): string[] =>
+  (linesOf(read(paths.rotations) ?? new Uint8Array()) ?? []).map((line) => decoded(line) ?? '');
+
 const verifyFiles = (read: ReadFile, { key: pinned, checkpoint }: Trusted): Verdict => {
   const keyFile = read(paths.key);
   const [, key = ''] = /^(.*)\n$/.exec(keyFile ? textOf(keyFile) : '') ?? [];
-  const verifier = parseVerifier(key);
-  if (!verifier) return unknown(`${paths.key} holds no key to judge by`);
-  if (pinned !== undefined && pinned.trim() !== key)
-    return bad({ what: paths.key, why: 'it is not the key you trust' });
+  const current = parseVerifier(key);
+  if (!current) return unknown(`${paths.key} holds no key to judge by`);
   const note = read(paths.statement);
-  const stated = readStatement(note ? textOf(note) : '', verifier);
+  const stated = readStatement(note ? textOf(note) : '', current);
+  const wasRotated = stated && 'statement' in stated && paths.rotations in stated.statement.files;
+  const verifier = wasRotated ? withRotations(current, rotationsIn(read)) : current;
+  if (!verifier) return bad({ what: paths.rotations, why: 'it is not a signed chain of keys' });
+  if (pinned !== undefined && !keysOf(verifier).map(verifierText).includes(pinned.trim()))
+    return bad({ what: paths.key, why: 'it is not the key you trust' });
   if (!stated) return bad({ what: paths.statement, why: 'it is not signed by the key' });
   if ('version' in stated) return unknown(`it is a bundle of another version, ${stated.version}`);
   const { statement } = stated;

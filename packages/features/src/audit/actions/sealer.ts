@@ -3,13 +3,14 @@ import { randomUUID } from 'node:crypto';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { type Anchors, memoryAnchors } from '@perennial/store/audit/anchors';
-import type { SealKey, SealRepository } from '@perennial/store/ports';
+import type { MasterKey } from '@perennial/store/master-key/ring';
+import type { SealRepository } from '@perennial/store/ports';
 import { createWatch, type Watch, type WatchDeps } from './watch.ts';
 
 export type SealerDeps = {
   seals: SealRepository;
   /** The vendor's master key, 32 bytes: unwraps the tenants' signing keys. */
-  master: Uint8Array;
+  master: MasterKey;
   logger: Logger;
   /** The newest checkpoints, held outside the store. Default: in memory. */
   anchors?: Anchors | undefined;
@@ -27,14 +28,13 @@ const leaseMs = 1_000;
 export const sealOnce = async (
   { seals, master, logger, anchors }: SealerDeps,
   holder: string,
-  keys: Map<string, SealKey> = new Map(),
   watch?: Watch,
 ): Promise<number> => {
   let total = 0;
   for (const tenant of await seals.waiting()) {
     try {
-      const key = keys.get(tenant) ?? (await seals.key(tenant, master));
-      keys.set(tenant, key);
+      // Not cached: it may have been rotated.
+      const key = await seals.key(tenant, master);
       if (watch && !(await watch.isWhole(tenant, key))) continue;
       const { sealed, held } = await seals.seal(tenant, key, { holder, leaseMs });
       const note = held ? undefined : await seals.sign(tenant, key);
@@ -54,7 +54,6 @@ const fullBatch = 256;
 export const runSealer = (deps: SealerDeps, intervalMs = 500): Poller => {
   const { seals, master, logger, anchors = memoryAnchors() } = deps;
   const holder = randomUUID();
-  const keys = new Map<string, SealKey>();
   const watch = createWatch({ ...deps, anchors });
   /** Includes tenants with nothing to seal, so that a restored backup is reported at once. */
   const checkAnchors = async (): Promise<void> => {
@@ -71,7 +70,7 @@ export const runSealer = (deps: SealerDeps, intervalMs = 500): Poller => {
   return poll({
     work: async () => {
       await checked;
-      return (await sealOnce({ ...deps, anchors }, holder, keys, watch)) >= fullBatch;
+      return (await sealOnce({ ...deps, anchors }, holder, watch)) >= fullBatch;
     },
     intervalMs,
     onError: (err) => logger.warn({ err }, 'failed to read the pending audit events; will retry'),

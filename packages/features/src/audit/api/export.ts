@@ -1,5 +1,5 @@
 import { requireCovered } from '@perennial/domain/access/covered';
-import { DomainError, notFound } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { rule } from '@perennial/domain/input/rule';
 import { registerId } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
@@ -7,6 +7,7 @@ import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../api-deps.ts';
+import { withSealKey } from '../actions/seal-key.ts';
 import { countEvents } from '../bundle/count.ts';
 import { periodOf, periodPattern } from '../bundle/period.ts';
 import { readableFiles } from '../bundle/readable.ts';
@@ -55,10 +56,9 @@ export const auditExportRoute: Routes = (app, deps) => {
       const { scope } = c.var;
       const asked = readQuery();
       const { tenant } = scope;
-      const { store, master } = deps;
+      const { store } = deps;
       const customer = await customerFor(deps, scope, asked.customer);
-      if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
-      const source = await storedSource(store.seals, tenant, await store.seals.key(tenant, master));
+      const source = await withSealKey(deps, tenant, (key) => storedSource(store.seals, tenant, key));
       if (!source) throw notFound(msg('audit.noCheckpoint'));
       const period = periodOf(asked.period);
       requireCovered(scope, period.name, Date.parse(period.from), Date.parse(period.to));

@@ -7,8 +7,9 @@ import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
 import type { Routes } from '../../api-deps.ts';
+import { sealKeyOf } from '../actions/seal-key.ts';
 import { recordedRestoreSchema } from './responses.ts';
-import { sealKeyOf, tag } from './routes.ts';
+import { tag } from './routes.ts';
 
 const body = z.strictObject({
   reason: reasonText,

@@ -1,11 +1,11 @@
 import { restoreLines } from '@perennial/domain/audit/bundle/verify';
 import { nameRestore } from '@perennial/domain/audit/restore';
-import { DomainError, notFound } from '@perennial/domain/errors';
+import { notFound } from '@perennial/domain/errors';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
-import type { SealKey } from '@perennial/store/ports';
 import { z } from 'zod';
 import type { IntakeDeps, Routes } from '../../api-deps.ts';
+import { withSealKey } from '../actions/seal-key.ts';
 import { auditVerificationSchema } from './responses.ts';
 
 export const tag = 'Audit trail';
@@ -23,20 +23,12 @@ const question = z.strictObject({
     .describe('An earlier signed checkpoint that the log must be consistent with'),
 });
 
-/** @throws DomainError where nothing is sealed. */
-export const sealKeyOf = async ({ store, master }: IntakeDeps, tenant: string): Promise<SealKey> => {
-  if (!master) throw new DomainError('store.unavailable', msg('audit.noMasterKey'));
-  return store.seals.key(tenant, master);
-};
-
 /** The whole log: what was sealed, by the tenant's own key. */
 const verifyLog = async (deps: IntakeDeps, tenant: string, given: string | undefined) => {
   const { seals } = deps.store;
   const kept = given ?? (await deps.anchors?.newest(tenant));
-  const { bad, restores, lostWith, ...finding } = await seals.verify(
-    tenant,
-    await sealKeyOf(deps, tenant),
-    kept,
+  const { bad, restores, lostWith, ...finding } = await withSealKey(deps, tenant, (key) =>
+    seals.verify(tenant, key, kept),
   );
   const named = { restores: restores.map(nameRestore), lostWith: lostWith && nameRestore(lostWith) };
   return { ok: bad === undefined, ...finding, ...named, notes: restoreLines(named), ...(bad ? { bad } : {}) };

@@ -38,7 +38,8 @@ Without \`--trust\` the bundle's own \`key.txt\` is believed: compare it with th
   holds the reasons only.
 - \`leaves/*.txt\`、\`tile/\`、\`checkpoints.txt\`：整个日志的哈希树与签名检查点。他方事件只有哈希，没有内容。
   The hash tree of the whole log and its signed checkpoints. Of events of others there is a hash and nothing else.
-
+- \`key-rotations.txt\`：仅当签名密钥轮换过时存在；以前获得的公钥仍可用于 \`--trust\`。
+  Only if the signing key was rotated; a public key that you got earlier still works with \`--trust\`.
 - \`restores.jsonl\`：仅当日志曾从旧备份恢复时存在；核验时会列出丢失的区间。
   Only where the log was restored from an older backup; verifying names what was lost.
 

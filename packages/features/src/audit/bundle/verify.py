@@ -77,6 +77,8 @@ class Key:
         self.id = sha256(self.name + b"\n", data)[:4]
         if self.id.hex().encode() != found.group(2):
             raise Unknown("key.txt holds no key to judge by")
+        # retired: the log's earlier keys, each with the restore count and size of the log when it was retired.
+        self.text, self.retired = text, []
         self.dir = tempfile.TemporaryDirectory()
         self.file = os.path.join(self.dir.name, "key")
         with open(self.file, "wb") as f:
@@ -93,6 +95,10 @@ class Key:
             return subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).returncode == 0
         except OSError:
             raise Unknown("the openssl command is not there")
+
+    def valid_at(self, restored, size):
+        """The keys that may have signed such a checkpoint."""
+        return [self] + [old for old, limit in self.retired if (restored, size) <= limit]
 
     def open(self, note):
         """The text of a note this key signed, otherwise None."""
@@ -183,12 +189,33 @@ CHECKPOINT = rb"([^\n]+)\n(0|[1-9][0-9]*)\n([A-Za-z0-9+/]{43}=)\n(?:restored ([1
 
 def checkpoint(key, note):
     """Size, root and number of restores before it; None for what the key did not sign as a checkpoint of its log."""
-    text = key.open(note) if note is not None else None
-    found = re.fullmatch(CHECKPOINT, text or b"")
+    found = re.match(CHECKPOINT, note or b"")
     root = unbase64(found.group(3)) if found else None
     if not found or root is None or found.group(1) != key.name:
         return None
-    return int(found.group(2)), root, int(found.group(4) or 0)
+    size, restored = int(found.group(2)), int(found.group(4) or 0)
+    if not any(one.open(note) == found.group(0) for one in key.valid_at(restored, size)):
+        return None
+    return size, root, restored
+
+
+ROTATION = rb"perennial key rotation v1\nfrom (\S+)\nto (\S+)\nsize ([0-9]{1,15})\nrestored ([0-9]{1,9})\n"
+
+
+def retired_keys(folder, key):
+    """Follows the rotations back from the current key. The old and the new key must both have signed each one."""
+    retired, broken = [], Bad("key-rotations.txt", "it is not a signed chain of keys")
+    for line in reversed(lines_of(folder.read("key-rotations.txt")) or []):
+        note = unbase64(line) or b""
+        found = re.match(ROTATION, note)
+        if not found or found.group(2) != key.text or key.open(note) != found.group(0):
+            raise broken
+        old = Key(found.group(1))
+        if old.name != key.name or old.open(note) != found.group(0):
+            raise broken
+        retired.append((old, (int(found.group(4)), int(found.group(3)))))
+        key = old
+    return retired
 
 
 def checkpoints(folder, key, claim):
@@ -250,7 +277,7 @@ def read_restore(event, leaf, key, before):
     text = key.name + b"\n%d\n" % last + base64.b64encode(root) + b"\n"
     if kept["restored"]:
         text += b"restored %d\n" % kept["restored"]
-    if not key.signed(text, bytes.fromhex("".join(halves))):
+    if not any(one.signed(text, bytes.fromhex("".join(halves))) for one in key.valid_at(kept["restored"], last)):
         return None
     return {"number": number, "leaf": leaf, "from": first, "to": last, "root": root, "restored": kept["restored"],
             "after": stated["after"], "until": stated["until"]}
@@ -407,16 +434,17 @@ def verify(folder, pinned, kept):
     text = folder.read("key.txt") or b""
     text = text[:-1] if text.endswith(b"\n") else b""
     key = Key(text)
-    if pinned is not None and pinned.strip().encode() != text:
+    statement = key.open(folder.read("bundle.note") or b"") or b""
+    claim = json.loads(statement[len(HEADING):]) if statement.startswith(HEADING) else None
+    if claim and "key-rotations.txt" in claim["files"]:
+        key.retired = retired_keys(folder, key)
+    if pinned is not None and pinned.strip().encode() not in [text] + [old.text for old, _ in key.retired]:
         raise Bad("key.txt", "it is not the key you trust")
-    note = folder.read("bundle.note")
-    statement = key.open(note or b"")
-    version = re.match(rb"perennial audit bundle (v[0-9]+)\n", statement or b"")
+    version = re.match(rb"perennial audit bundle (v[0-9]+)\n", statement)
     if not version:
         raise Bad("bundle.note", "it is not signed by the key")
-    if not statement.startswith(HEADING):
+    if claim is None:
         raise Unknown("it is a bundle of another version, " + version.group(1).decode())
-    claim = json.loads(statement[len(HEADING):])
     for path in sorted(claim["files"]):
         data = folder.read(path)
         if data is None or sha256(data).hex() != claim["files"][path]:

@@ -51,6 +51,8 @@ export type BundleWish = {
 
 const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 const file = (path: string, text: string): BundleFile => ({ path, bytes: Buffer.from(text) });
+const notesFile = (path: string, notes: readonly string[]): BundleFile =>
+  file(path, notes.map((note) => `${Buffer.from(note).toString('base64')}\n`).join(''));
 
 /** One part of the range: its leaves, its events, what they say in words, and a list of these for people. */
 async function* partFiles(
@@ -86,10 +88,12 @@ export async function* bundleFiles(source: BundleSource, wish: BundleWish): Asyn
   const files = new Map(wish.readable.map(({ path, bytes }) => [path, hashOf(bytes)]));
   let events = 0;
   yield file(paths.key, `${verifierText(key.verifier)}\n`);
-  yield file(
-    paths.checkpoints,
-    source.checkpoints.map((n) => `${Buffer.from(n).toString('base64')}\n`).join(''),
-  );
+  if (key.rotations) {
+    const rotations = notesFile(paths.rotations, key.rotations);
+    files.set(rotations.path, hashOf(rotations.bytes));
+    yield rotations;
+  }
+  yield notesFile(paths.checkpoints, source.checkpoints);
   if (source.restores.length > 0)
     yield file(paths.restores, source.restores.map(({ event }) => `${canonicalize(event)}\n`).join(''));
   yield* wish.readable;

@@ -10,6 +10,7 @@ import { oneLine } from '@perennial/domain/text/rules';
 import { type MessageAttachment, maxAttachments } from '@perennial/domain/ticket/message/rules';
 import { mailMessages } from '@perennial/messages/mail';
 import type { Logger } from '@perennial/service-kit/logger';
+import type { MasterKey } from '@perennial/store/master-key/ring';
 import { storeFile } from '../../inbound/actions/store-file.ts';
 import type { Store } from '../../store.ts';
 import type { MailChannel } from './mailboxes.ts';
@@ -19,7 +20,7 @@ export type MailDeps = {
   store: Pick<Store, 'attachments' | 'deliveries' | 'senders'>;
   logger: Logger;
   /** Reply tokens are signed with it. */
-  master?: Uint8Array | undefined;
+  master?: MasterKey | undefined;
   /** For DKIM keys. Without it, no signature can be verified. */
   resolveTxt?: ResolveTxt | undefined;
 };

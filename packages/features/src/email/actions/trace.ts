@@ -7,17 +7,23 @@ import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { isForwardSubject } from '@perennial/domain/inbound/subject';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
+import type { MasterKey } from '@perennial/store/master-key/ring';
+import { ticketByAnyKey } from '@perennial/store/master-key/ring';
 import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
-export type Tracing = { store: Pick<Store, 'deliveries'>; tenant: string; master: Uint8Array | undefined };
+export type Tracing = { store: Pick<Store, 'deliveries'>; tenant: string; master: MasterKey | undefined };
 
 const byToken = (
   { master, tenant }: Tracing,
   marks: readonly string[],
   staff?: StaffGrant,
 ): string | undefined =>
-  master && marks.flatMap((mark) => ticketOfToken(master, tenant, tokenIn(mark) ?? '', staff) ?? [])[0];
+  master &&
+  marks.flatMap(
+    (mark) =>
+      ticketByAnyKey(master, tenant, (key) => ticketOfToken(key, tenant, tokenIn(mark) ?? '', staff)) ?? [],
+  )[0];
 
 /** A mail without a token still refers to a hash of its ticket's number, and its text names that number. */
 const byThreadRoot = ({ tenant }: Tracing, ids: readonly string[], text: string): string | undefined => {

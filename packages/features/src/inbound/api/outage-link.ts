@@ -12,6 +12,7 @@ import type { Locale } from '@perennial/messages/translate';
 import type { AppEnv } from '@perennial/service-kit/app-env';
 import { localeOf } from '@perennial/service-kit/language';
 import { declareRoute } from '@perennial/service-kit/may-declare';
+import { ticketByAnyKey } from '@perennial/store/master-key/ring';
 import type { Context } from 'hono';
 import { html } from 'hono/html';
 import type { Routes } from '../../api-deps.ts';
@@ -50,7 +51,7 @@ export const outageLinkRoutes: Routes = (app, deps) => {
   const handle = async (c: Context<AppEnv>): Promise<Response> => {
     const { tenant = '', token = '' } = c.req.param();
     const scope = vendorScope({ tenant, id: 'outage-link' });
-    const no = master && ticketOfOutageToken(master, tenant, token);
+    const no = master && ticketByAnyKey(master, tenant, (key) => ticketOfOutageToken(key, tenant, token));
     const ticket = no ? (await store.tickets.get(scope, no))?.record : undefined;
     const customer = ticket && (await store.registers.get(scope, 'customers', ticket.customer));
     const vendor = ticket && (await store.identity.vendors.get(tenant));

@@ -8,6 +8,7 @@ export const signIn = {
   'newPassword': 'New password (at least 12 characters)',
   'repeatPassword': 'Repeat the new password',
   'passwordsDiffer': 'The passwords do not match.',
+  'error.common': 'This password is too easy to guess. Choose another, such as several unrelated words.',
   'tooShort': 'The password must have at least 12 characters.',
   'code': 'Six-digit code',
   'codeHint': 'Shown in your authenticator app. Each code works once.',

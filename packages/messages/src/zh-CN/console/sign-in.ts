@@ -11,6 +11,7 @@ export const signIn = {
   'newPassword': '新密码（至少 12 个字符）',
   'repeatPassword': '再次输入新密码',
   'passwordsDiffer': '两次输入的密码不一致。',
+  'error.common': '该密码容易被猜到，请换一个，例如用几个互不相关的词组成。',
   'tooShort': '密码至少需要 12 个字符。',
   'code': '六位验证码',
   'codeHint': '身份验证器应用显示的六位数字，每个只能使用一次',

@@ -20,6 +20,11 @@ export const operate = {
   'doctor': 'check the installation and explain how to fix each failure',
   'doctor.after': 'Exit codes: 0 healthy, 1 a check failed, 6 no check failed but one could not run',
   'init': 'create a vendor with starter data and its first administrator; safe to run again',
+  'rotate-keys':
+    'replace the master key and the audit signing keys while Perennial runs; repeat it to resume',
+  'rotate-keys --only': 'rotate only one kind of key',
+  'rotate-keys --data':
+    'data folder of a local stack (default: use MONGODB_URI and PERENNIAL_MASTER_KEY=NEW,OLD)',
   'init --data': 'data folder of a local stack (default: use MONGODB_URI and PERENNIAL_MASTER_KEY if set)',
   'init --vendor': 'vendor ID, e.g. huaxin',
   'init --name': 'vendor name',
