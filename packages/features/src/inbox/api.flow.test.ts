@@ -45,6 +45,15 @@ test('a ticket is listed for those who must act on it next', async () => {
   expect(await whoMust(no)).toEqual({});
 });
 
+test('the ticket of somebody who has left returns to everybody who may handle it', async () => {
+  await t.person('gone', 'agent');
+  const { no, write } = await storedTicket(t, 'P3', { assignee: 'gone' });
+  expect(await whoMust(no)).toEqual({});
+  await t.store.identity.activation.deactivate(t.system, 'gone', 'left');
+  expect(Object.keys(await whoMust(no))).toEqual(['ann', 'mei', 'lei']);
+  await write({ state: 'closed' });
+});
+
 test('a mention stays until it is answered or dismissed, and never reaches a customer', async () => {
   const { no, write } = await storedTicket(t, 'P3', { assignee: 'ann' });
   const note = (id, mentions?) =>

@@ -44,14 +44,23 @@ const within = ({ scope: { tenant, customer: own }, customer }: Query) => ({
 });
 
 export const inboxReads = ({ rows }: StoreContext) => ({
-  tickets(query: Query): Promise<TicketHead[]> {
+  async tickets(query: Query): Promise<TicketHead[]> {
     const { person, scope } = query;
+    const open = { ...within(query), state: { $in: [...openStates] } };
+    // A ticket of somebody who has left is everybody's again.
+    const colleagues = async () =>
+      rows.registers.distinct('id', {
+        tenant: scope.tenant,
+        register: 'people',
+        id: { $ne: person, $in: (await rows.tickets.distinct('assignee', open)) as string[] },
+        'row.deactivatedAt': { $exists: false },
+      });
     const mine = person !== undefined &&
       scope.customer === undefined && {
-        $or: [{ assignee: person }, { assignee: { $exists: false } }, { state: 'approving' }],
+        $or: [{ assignee: { $nin: await colleagues() } }, { state: 'approving' }],
       };
     return rows.tickets
-      .find({ ...within(query), state: { $in: [...openStates] }, ...mine })
+      .find({ ...open, ...mine })
       .project<TicketHead>({
         ...fields('state', 'level', 'assignee', 'pendingApproval', 'unreadSince'),
         heldOn: '$record.hold.on',
