@@ -34,6 +34,7 @@ const subjects: Record<
       years: number;
       kills: number;
       seed: number;
+      against?: string;
     },
   ) => Promise<Measured>
 > = {
@@ -61,6 +62,7 @@ subjects: ${Object.keys(subjects).join(', ')}
   --reps N          repetitions; default 5
   --case NAME       cluster, console, contract-year, migrate, ticket, upgrade: only these parts; repeatable
   --tickets N       clocks (default 10000), contract-year (25000), backup, cluster, console, search (100000)
+  --against DIR     ticket: the checkout of another release, for the latency of a reply
   --outage SECONDS  clocks; default 120
   --rows N          migrate, upgrade; default 2000000
   --tables N        migrate; default 2000
@@ -88,6 +90,7 @@ const given = () => {
         sites: { type: 'string', default: '200' },
         years: { type: 'string', default: '1000' },
         kills: { type: 'string', default: '30' },
+        against: { type: 'string' },
         seed: { type: 'string', default: '1' },
       },
     });
@@ -116,7 +119,7 @@ const knownCases = Object.keys(
     console: consoleCases,
     'contract-year': contractYearCases,
     migrate: migrateCases,
-    ticket: ticketCases,
+    ticket: ticketCases(),
     upgrade: upgradeCases(0),
   }[subject] ?? {},
 );
@@ -129,6 +132,7 @@ const sizes = {
   sites: wholeNumber('sites', 4),
   years: wholeNumber('years', 2),
   kills: wholeNumber('kills', 1),
+  against: values.against,
   seed: wholeNumber('seed', 1),
 };
 const unknown = sizes.cases.find((name) => !knownCases.includes(name));

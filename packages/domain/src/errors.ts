@@ -127,3 +127,6 @@ export const refusedBy = (
   new DomainError(code, message, { errors: [{ path: '', code: rule, ...messageOf(message) }], ...details });
 
 export const isErrorCode = (code: string): code is ErrorCode => Object.hasOwn(httpStatus, code);
+
+/** A refused command has changed nothing. After any other failure, such as a timeout, it may have been applied. */
+export const isRefusal = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] < 500;

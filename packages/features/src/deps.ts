@@ -5,8 +5,15 @@ import type { Store } from './store.ts';
 /** What use cases need, whether a route or an activity calls them. */
 export type UseCaseDeps = {
   store: Store;
-  /** Sends a command to a ticket's workflow and resolves when the store holds its result. Throws DomainErrors. */
-  command: (workflowId: string, envelope: AnyEnvelope) => Promise<unknown>;
+  /**
+   * Sends a command to a ticket's workflow and resolves when the store holds its result. Throws DomainErrors.
+   * `stored` is the ticket as the caller read it.
+   */
+  command: (
+    workflowId: string,
+    envelope: AnyEnvelope,
+    stored: { tenant: string; seq: number },
+  ) => Promise<unknown>;
   now: () => number;
   logger: Logger;
   /** Called after a workflow start was stored, so that a relay in this process need not wait for its next poll. */

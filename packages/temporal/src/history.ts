@@ -43,9 +43,26 @@ export const readInput = async <T extends object>(client: Client, workflowId: st
   return inputOf<T>(client, workflowId, history?.events?.[0]);
 };
 
-/** `done`: the activity has completed, so the store held the projection at some time. */
-export type Projected<P> = { projection: P; runId: string; done: boolean };
+export type Projected<P> = {
+  projection: P;
+  runId: string;
+  /** The activity has completed, so the store held the projection at some time. */
+  done: boolean;
+  /** It was returned to a command's caller instead, and that caller is not known to have failed. */
+  isWithCaller?: boolean;
+};
 export type History<I, P> = { input: I; projections: Projected<P>[] };
+
+const returnedBy = async <P>(
+  client: Client,
+  workflowId: string,
+  event: HistoryEvent,
+): Promise<P | undefined> => {
+  const payloads = event.workflowExecutionUpdateCompletedEventAttributes?.outcome?.success?.payloads;
+  if (!payloads?.length) return undefined;
+  const [result] = await decode<{ projection?: P } | undefined>(client, workflowId, payloads);
+  return result?.projection;
+};
 
 const projectionsIn = async <P extends { record: unknown }>(
   client: Client,
@@ -56,7 +73,14 @@ const projectionsIn = async <P extends { record: unknown }>(
     events.map((event) => String(event.activityTaskCompletedEventAttributes?.scheduledEventId)),
   );
   const found: Projected<P>[] = [];
-  for (const { eventId, activityTaskScheduledEventAttributes: scheduled } of events) {
+  const lastRecovery = events.findLastIndex(
+    (event) => event.workflowExecutionSignaledEventAttributes?.signalName === 'recover',
+  );
+  for (const [index, event] of events.entries()) {
+    const { eventId, activityTaskScheduledEventAttributes: scheduled } = event;
+    const returned = await returnedBy<P>(client, workflowId, event);
+    if (returned)
+      found.push({ projection: returned, runId, done: false, isWithCaller: index > lastRecovery });
     if (scheduled?.activityType?.name !== activity) continue;
     const [head, parts] = await decode<P>(client, workflowId, scheduled.input?.payloads);
     // Parts may refer to the previous projection of the same run.
@@ -68,8 +92,9 @@ const projectionsIn = async <P extends { record: unknown }>(
 };
 
 /**
- * The arguments of every `activity` of the workflow, oldest first, back through continue-as-new for as long as Temporal
- * retains the earlier runs. `input` is that of the oldest run read.
+ * The workflow's projections, oldest first: the arguments of every `activity`, and those that updates returned. Reads
+ * back through continue-as-new for as long as Temporal retains the earlier runs.
+ * `input` is that of the oldest run read.
  * @throws WorkflowNotFoundError
  */
 export const readHistory = async <I extends object, P extends { record: unknown }>(

@@ -6,7 +6,6 @@ import { guardedFetch } from '@perennial/channels/guarded-fetch';
 import { setOutboundProxy } from '@perennial/channels/outbound-proxy';
 import { wecomApi } from '@perennial/channels/wecom/api';
 import { agentLinkRelay } from '@perennial/features/agent/api/links';
-import type { IntakeDeps } from '@perennial/features/api-deps';
 import { openAnchors } from '@perennial/features/audit/actions/open-anchors';
 import { runSealer } from '@perennial/features/audit/actions/sealer';
 import { converse } from '@perennial/features/chat/actions/converse';
@@ -14,6 +13,7 @@ import { createIdentity } from '@perennial/features/identity/api/identity';
 import { drainInbound } from '@perennial/features/inbound/actions/drain';
 import { openStore } from '@perennial/features/open-store';
 import { intakeWork } from '@perennial/features/registry/intake';
+import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { kfSyncWork } from '@perennial/features/wecom/actions/kf-sync';
 import { createLogger } from '@perennial/service-kit/logger';
 import { poll } from '@perennial/service-kit/poll';
@@ -28,7 +28,6 @@ import { checkNamespace } from '@perennial/temporal/check-namespace';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
 import { commandApproval } from '@perennial/temporal/command-approval';
 import { commandMigration } from '@perennial/temporal/command-migration';
-import { commandTicket } from '@perennial/temporal/command-ticket';
 import { commandSite, commandUpgrade } from '@perennial/temporal/command-upgrade';
 import { connectTemporal } from '@perennial/temporal/connect';
 import { runErpQueries } from '@perennial/temporal/erp-query';
@@ -95,7 +94,7 @@ const indexer = poll({
   intervalMs: 500,
   onError: (err) => logger.warn({ err }, 'failed to update the search index; will retry'),
 });
-const command: IntakeDeps['command'] = (workflowId, envelope) => commandTicket(client, workflowId, envelope);
+const command = ticketCommander(client, store);
 const sealer = env.AUDIT_SEALER === 'intake' ? runSealer({ ...store, master, anchors, logger }) : undefined;
 const identity = createIdentity({
   store,

@@ -4,7 +4,7 @@ import type { Part } from '../part.ts';
 import { cpuDuring } from '../usage.ts';
 import { liveBare } from './bare.ts';
 import { inTurns, timed } from './load.ts';
-import { assertSameWork, workOf } from './same-work.ts';
+import { assertSameWork, baselineWork, workOf } from './same-work.ts';
 import { liveDirectly } from './tickets.ts';
 import type { World } from './world.ts';
 
@@ -23,15 +23,15 @@ export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]
   // The second of each is looked at: at the very first everything is slow, and a slow ticket takes other timers.
   await Promise.all([liveDirectly(world), liveBare(world, 'bare-life-warm-up', { timers: 3 })]);
   const work = await workOf(client, await liveDirectly(world));
-  const bareWork = await workOf(client, await liveBare(world, 'bare-life-trial', work));
-  say(`lifecycle: both take ${assertSameWork(work, bareWork)}`);
+  const bareWork = await workOf(client, await liveBare(world, 'bare-life-trial', baselineWork));
+  say(`lifecycle: ${assertSameWork(work, bareWork)}`);
   const ratios: number[] = [];
   const events: number[] = [];
   const round = (name: string, rep: number, lived: string[]) =>
     inTurns(
       rep,
       () => timed(count, lanes, async () => lived.push(await liveDirectly(world))),
-      () => timed(count, lanes, (i) => liveBare(world, `bare-life-${name}-${i}`, work)),
+      () => timed(count, lanes, (i) => liveBare(world, `bare-life-${name}-${i}`, baselineWork)),
     );
   // Until V8 has optimised the code, it takes more CPU time.
   for (const name of ['warm-up-1', 'warm-up-2', 'warm-up-3']) await round(name, 0, []);
@@ -49,7 +49,7 @@ export const lifecycle: Part<World> = async (world, reps, say): Promise<Result[]
     return used.map(([name, ms]) => `${name} ${(ms / count).toFixed(0)}`).join(', ');
   };
   say(
-    `lifecycle: CPU ms per bare workflow: ${await profile((i) => liveBare(world, `bare-life-cpu-${i}`, work))}`,
+    `lifecycle: CPU ms per bare workflow: ${await profile((i) => liveBare(world, `bare-life-cpu-${i}`, baselineWork))}`,
   );
   say(`lifecycle: CPU ms per ticket: ${await profile(() => liveDirectly(world))}`);
   await listed(world, await liveDirectly(world));

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { EventKind } from '@perennial/domain/notice/rules';
-import { commandTicket } from '@perennial/temporal/command-ticket';
+import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { percentile, percentileOf, type Result } from '@perennial/testkit/bench/statistics';
 import { aCommand } from '@perennial/testkit/flow/command';
 import type { Part } from '../part.ts';
@@ -28,7 +28,11 @@ const lagOf = async ({ store }: World, { scope, record }: Opened, kind: EventKin
 const watch = async (world: World): Promise<number[]> => {
   const warnInMs = 1_500;
   const ticket = await openDirectly(world, { level: 'P1', openedAt: Date.now() - 1_800_000 + warnInMs });
-  const command = commandTicket(world.client, ticket.workflowId, aCommand('acknowledge', {}), patienceMs);
+  const command = ticketCommander(world.client, world.store, patienceMs)(
+    ticket.workflowId,
+    aCommand('acknowledge', {}),
+    ticket.record,
+  );
   const [acknowledged] = await Promise.all([lagOf(world, ticket, 'acknowledged'), command]);
   return [acknowledged, await lagOf(world, ticket, 'clock-warning')];
 };

@@ -1,4 +1,4 @@
-/** Guards the comparison: the baseline must do the work of a ticket, no less and no more. */
+/** Guards the comparison: the baseline's work is fixed, so that it does not shrink when a ticket's does. */
 import type { Client } from '@temporalio/client';
 
 export type Work = { updates: number; activities: number; timers: number };
@@ -13,13 +13,16 @@ export const workOf = async (client: Client, workflowId: string): Promise<Work> 
   };
 };
 
-/** @throws when the two differ in updates, activities or timers. */
+/** What a ticket took in release 0.1.0. */
+export const baselineWork: Work = { updates: 7, activities: 7, timers: 2 };
+
+const describeWork = ({ updates, activities, timers }: Work): string =>
+  `${updates} updates, ${activities} activities, ${timers} timers`;
+
+/** @throws if the baseline's work has changed, or the ticket got another number of commands. */
 export const assertSameWork = (ours: Work, bare: Work): string => {
-  const say = ({ updates, activities, timers }: Work) =>
-    `${updates} updates, ${activities} activities, ${timers} timers`;
-  if (say(ours) !== say(bare))
-    throw new Error(
-      `a ticket takes ${say(ours)}, the bare workflow ${say(bare)}: the ratio would say nothing`,
-    );
-  return say(ours);
+  const both = `a ticket takes ${describeWork(ours)}; the bare workflow ${describeWork(bare)}`;
+  if (describeWork(bare) !== describeWork(baselineWork) || ours.updates !== bare.updates)
+    throw new Error(`The ratio would mean nothing: ${both}`);
+  return both;
 };

@@ -4,24 +4,30 @@ import { bundleSize } from './bundle-size.ts';
 import { intakeRates } from './intake-rates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { projectionLag } from './projection-lag.ts';
+import { replyLatency } from './reply.ts';
 import { timerLateness } from './timer-lateness.ts';
 import { startWorld, type World } from './world.ts';
 
 /** The last two leave many tickets open, which would slow the others down. */
-export const ticketCases: Record<string, Part<World>> = {
+export const ticketCases = (against?: string): Record<string, Part<World>> => ({
   bundle: bundleSize,
+  reply: replyLatency(against),
   intake: intakeRates,
   lifecycle,
   projection: projectionLag,
   fairness: (world, reps, say) => fairness({ ...world, intakeFor: () => world.intake }, reps, say),
   timers: timerLateness,
-};
+});
 
 /** The figures of the ticket flow, on a private local stack. */
-export const ticket = async (reps: number, say: Say, { cases }: { cases: string[] }): Promise<Measured> => {
+export const ticket = async (
+  reps: number,
+  say: Say,
+  { cases, against }: { cases: string[]; against?: string },
+): Promise<Measured> => {
   const world = await startWorld();
   try {
-    return await runParts(chosen(ticketCases, cases), world, reps, say);
+    return await runParts(chosen(ticketCases(against), cases), world, reps, say);
   } finally {
     await world.stop();
   }

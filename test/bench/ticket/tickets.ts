@@ -1,7 +1,7 @@
 /** Tickets as intake stores and starts them, without HTTP, and the seven commands of a typical one. */
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import { commandTicket } from '@perennial/temporal/command-ticket';
+import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
 import { type ATicket, aTicket } from '@perennial/testkit/flow/a-ticket';
@@ -43,8 +43,10 @@ export const openDirectly = async ({ client, store }: World, of: ATicket): Promi
 
 /** Storing the ticket counts as part of its life, although the bare one has nothing like it. */
 export const liveDirectly = async (world: World): Promise<string> => {
-  const { workflowId } = await openDirectly(world, { level: 'P3' });
-  for (const step of steps()) await commandTicket(world.client, workflowId, step, 30_000);
+  const { workflowId, record } = await openDirectly(world, { level: 'P3' });
+  const command = ticketCommander(world.client, world.store, 30_000);
+  let { seq } = record;
+  for (const step of steps()) ({ seq } = await command(workflowId, step, { tenant: record.tenant, seq }));
   return workflowId;
 };
 

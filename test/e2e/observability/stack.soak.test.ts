@@ -78,14 +78,8 @@ test('one trace leads from a request to its mail, and holds nothing that a user 
   const replied = await call('POST', updates, { text: 'Please call 13800138000' });
   expect(replied.status).toBeLessThan(300);
   expect(replied.trace).not.toBe(opened.trace);
-  await reaches(
-    replied.trace,
-    'POST /v1/tickets/:no/updates',
-    'workflow ticket update updates',
-    'activity projectTicket',
-    'expand event',
-    'deliver email',
-  );
+  await reaches(replied.trace, 'POST /v1/tickets/:no/updates', 'workflow ticket update updates');
+  await reaches(replied.trace, 'POST /v1/tickets/:no/updates', 'expand event', 'deliver email');
   expect(filesIn('mail')).toContain('traced@acme.example');
   expect(filesIn('log')).toContain(`"trace_id":"${replied.trace}"`);
 

@@ -1,6 +1,12 @@
 /** The faults that the cluster is put through. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { commandTimeoutMs } from '@perennial/temporal/command-ticket';
 import { orderOf } from '../victims.ts';
+import type { Order, Step } from './dying-caller.ts';
 import type { Load } from './load.ts';
 import { memberNames } from './replica-set.ts';
 import type { Cluster } from './start.ts';
@@ -91,6 +97,25 @@ const fillDisk: Fault = async ({ cluster, load }) => {
   return electedAt;
 };
 
+/** Nobody retries the command or sends another, so only the recovery row can complete it. */
+const killCaller =
+  (after: Step): Fault =>
+  async ({ cluster, load }) => {
+    const no = await load.openIdle();
+    const masterKey = Buffer.from(cluster.masterKey).toString('base64');
+    const order: Order = { uri: cluster.mongodb.uri, address: cluster.temporal, masterKey, no, after };
+    const caller = spawn(process.execPath, [join(import.meta.dirname, 'dying-caller.ts')], {
+      stdio: ['pipe', 'ignore', 'inherit'],
+    });
+    caller.stdin.end(JSON.stringify(order));
+    const [, how] = await once(caller, 'exit');
+    if (how !== 'SIGKILL') throw new Error(`The caller was not killed after its ${after}`);
+    // The workflow has applied it, so the checker must find it once, like an acknowledged write.
+    if (after !== 'recovery row')
+      load.acks.push({ no, kind: 'acknowledged', sentAt: Date.now(), ackedAt: Date.now() });
+    await wait(commandTimeoutMs);
+  };
+
 const burst: Fault = async ({ load }) => {
   load.factor = 10;
   await wait(pauseMs);
@@ -110,6 +135,9 @@ export const scenarios: Record<string, Fault> = {
   'pause a worker': pause('worker-2'),
   'kill an intake': kill('intake-1'),
   'pause an intake': pause('intake-2'),
+  'kill a caller before its update': killCaller('recovery row'),
+  'kill a caller before its write': killCaller('update'),
+  'kill a caller after its write': killCaller('write'),
   'kill a notification service': kill('notification-1'),
   'pause a notification service': pause('notification-2'),
   'send a tenfold burst': burst,

@@ -14,6 +14,8 @@ export type Load = {
   failures: string[];
   /** Multiplies the rate and the number of concurrent clients. */
   factor: number;
+  /** Opens a ticket that no client works on, and returns its number once its workflow runs. */
+  openIdle: () => Promise<string>;
   /** Resolves when the clients that are running now have finished. */
   caughtUp: () => Promise<unknown>;
   /** Starts no more clients, and resolves when all have finished. */
@@ -116,6 +118,10 @@ export const startLoad = (addresses: string[], key: string, random: () => number
     unanswered: [],
     failures: [],
     factor: 1,
+    openIdle: async () => {
+      const no = await open('idle', 'user', 'normal');
+      return post(`/v1/tickets/${no}/updates`, { text: 'Looking into it' }, 'update-posted');
+    },
     caughtUp: () => Promise.all(clients),
     stop: async () => {
       clearInterval(timer);

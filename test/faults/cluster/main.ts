@@ -62,7 +62,7 @@ const runScenarios = async (scene: Scene): Promise<string[]> => {
       figures.push(`the last waiting one after ${seconds(longestWaitSince(scene, electedAt))}`);
       if (resumed > maxResumeMs) missed.push(`${name}: ${figures[1]}`);
     }
-    say(`${name.padEnd(30)}${figures.join('; ')}`);
+    say(`${name.padEnd(34)}${figures.join('; ')}`);
   }
   return missed;
 };

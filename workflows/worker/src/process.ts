@@ -6,6 +6,7 @@ import { openAnchors } from '@perennial/features/audit/actions/open-anchors';
 import { runSealer } from '@perennial/features/audit/actions/sealer';
 import type { BackgroundWork, LoopDeps } from '@perennial/features/background';
 import { openStore } from '@perennial/features/open-store';
+import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { createApp } from '@perennial/service-kit/app';
 import { createLogger, type Logger } from '@perennial/service-kit/logger';
 import { createGauge } from '@perennial/service-kit/metrics';
@@ -14,7 +15,6 @@ import { checkAtStart, watchStore } from '@perennial/service-kit/start-checks';
 import { startTracing } from '@perennial/service-kit/tracing';
 import { serviceKeyRing } from '@perennial/store/master-key/file';
 import { encryptingConverter } from '@perennial/temporal/codec/data-converter';
-import { commandTicket } from '@perennial/temporal/command-ticket';
 import { connectTemporal, temporalOptions } from '@perennial/temporal/connect';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { DefaultLogger, NativeConnection, type Worker } from '@temporalio/worker';
@@ -103,7 +103,7 @@ export const runProcess = async (
     connectors,
     logger,
     now: Date.now,
-    command: (workflowId, envelope) => commandTicket(client, workflowId, envelope),
+    command: ticketCommander(client, store),
     // The relay runs in intake and finds new starts at its next poll.
     wake: () => {},
   };

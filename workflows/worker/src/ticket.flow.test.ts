@@ -5,7 +5,8 @@ import { systemActor } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Store } from '@perennial/features/store';
-import { commandTicket, reflushTicket } from '@perennial/temporal/command-ticket';
+import { ticketCommander } from '@perennial/features/ticket/actions/commander';
+import { reflushTicket } from '@perennial/temporal/command-ticket';
 import type { Temporal } from '@perennial/temporal/connect';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startTicket } from '@perennial/temporal/start-ticket';
@@ -47,7 +48,7 @@ const opened = async (client: Client, of: ATicket) => {
     timeline: async (): Promise<TicketEvent[]> =>
       (await store.tickets.timeline(scope, record.no, { limit: 500 })).items,
     say: async (command: AnyEnvelope): Promise<TicketRecord> => {
-      await commandTicket(temporal.client, workflowId, command, 20_000);
+      await ticketCommander(temporal.client, store, 20_000)(workflowId, command, (await read()).record);
       return (await read()).record;
     },
   };

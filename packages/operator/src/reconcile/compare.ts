@@ -2,6 +2,7 @@
 import {
   historyOf,
   lostProjections,
+  pastProjections,
   replayProjections,
   type Versioned,
 } from '@perennial/activities/recovery/replay-projections';
@@ -104,7 +105,10 @@ export const compare = async <R extends Versioned, P extends { record: R }>(
   }
 
   // A running workflow writes its pending projection itself, with the notifications.
-  const history = { ...whole, projections: whole.projections.filter(({ done }) => done || !isRunning) };
+  const callersDone = !(await store.starts.hasDelayedSignal(workflowId));
+  const history = isRunning
+    ? { ...whole, projections: pastProjections(whole.projections, callersDone) }
+    : whole;
   const current = await read();
   const lost = lostProjections(history.projections, current);
   const latest = lost.at(-1)?.projection.record ?? current ?? history.input.record;

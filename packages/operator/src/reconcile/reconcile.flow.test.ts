@@ -6,9 +6,9 @@ import type { Scope } from '@perennial/domain/scope/rules';
 import type { CommandBodies } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { CommandName } from '@perennial/domain/ticket/rules';
+import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { snapshot } from '@perennial/store/audit/testing/snapshot';
 import { commandMigration } from '@perennial/temporal/command-migration';
-import { commandTicket } from '@perennial/temporal/command-ticket';
 import { highestStarted } from '@perennial/temporal/highest-started';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startMigration } from '@perennial/temporal/start-migration';
@@ -67,8 +67,17 @@ const aVendor = async () => {
       await store.starts.done(workflowId);
       return input.record;
     },
-    say: <N extends CommandName>(record: TicketRecord, name: N, body: CommandBodies[N]) =>
-      commandTicket(client, idOf(record), { ...aCommand(name, body), target: identityOf(record) }, 20_000),
+    say: async <N extends CommandName>(
+      record: TicketRecord,
+      name: N,
+      body: CommandBodies[N],
+      tickets = store.tickets,
+    ) =>
+      ticketCommander(client, { ...store, tickets }, 20_000)(
+        idOf(record),
+        { ...aCommand(name, body), target: identityOf(record) },
+        (await store.tickets.get(scope, record.no))?.record ?? record,
+      ),
     read: async (no: string) => (await store.tickets.get(scope, no))?.record,
     kinds: async (no: string) =>
       (await store.tickets.timeline(scope, no, { limit: 99 })).items.map(({ kind }) => kind),
@@ -141,6 +150,20 @@ test('a workflow that finds the store behind fills the gap by itself', async () 
   await v.say(ticket, 'respond', aPlan);
   expect(await v.kinds(ticket.no)).toEqual(['opened', 'acknowledged', 'responded']);
   expect(await world.store.audit.verify(v.tenant, `ticket/${ticket.no}`)).toEqual({ events: 3 });
+});
+
+test('a command whose caller has not stored it yet is left to the relay, which also notifies', async () => {
+  const v = await aVendor();
+  const ticket = await v.open();
+  await expect(
+    v.say(ticket, 'acknowledge', {}, { flush: () => Promise.reject(new Error('killed')) }),
+  ).rejects.toThrow('killed');
+  await v.listed(1);
+  expect((await v.reconcile()).recovered).toEqual([]);
+  expect(await v.kinds(ticket.no)).toEqual(['opened']);
+  await world.temporal.client.workflow.getHandle(v.idOf(ticket)).terminate('lost');
+  expect((await v.reconcile()).recovered).toEqual([ticket.no]);
+  expect(await v.kinds(ticket.no)).toEqual(['opened', 'acknowledged']);
 });
 
 test('a ticket whose workflow is gone goes on with its hold, its clocks and its approval', async () => {

@@ -9,9 +9,21 @@ export type StartRow = Traced & {
   createdAt: number;
 };
 
-/** Workflow starts that intake has promised. Rows are leased, so several relays can run. */
+export type DelayedSignal = {
+  tenant: string;
+  workflowId: string;
+  signal: string;
+  args: unknown[];
+  dueAt: number;
+};
+
+/** Workflow starts and signals that are still to be sent. Rows are leased, so several relays can run. */
 export interface StartOutbox {
   lease(now: number, leaseMs: number, limit: number): Promise<StartRow[]>;
+  /** Stores a signal that is sent at `dueAt` unless its row is deleted first. Returns the row's id. */
+  signalLater(signal: DelayedSignal): Promise<string>;
+  /** Whether such a signal to the workflow is still to be sent. */
+  hasDelayedSignal(workflowId: string): Promise<boolean>;
   done(id: string): Promise<void>;
   /** Puts the row back for later; parks it when `park` is set. */
   failed(id: string, error: string, retryAt: number, park: boolean): Promise<void>;

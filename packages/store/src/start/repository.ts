@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { batched } from '../core/batch.ts';
 import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -31,7 +32,28 @@ export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
     await rows.starts.deleteMany({ _id: { $in: ids } });
     return ids.map(() => null);
   });
+  const insert = batched(async (added: Rows['starts'][]): Promise<string[]> => {
+    await rows.starts.insertMany(added);
+    return added.map(({ _id }) => _id);
+  });
   return {
+    signalLater: ({ tenant, dueAt, ...signal }) =>
+      insert({
+        _id: `${signal.workflowId}/later/${randomUUID()}`,
+        tenant,
+        input: { kind: 'signal', ...signal },
+        state: 'queued',
+        dueAt,
+        attempts: 0,
+        // The row counts as a backlog only once it is due.
+        createdAt: dueAt,
+      }),
+    async hasDelayedSignal(workflowId) {
+      const prefix = `${workflowId}/later/`;
+      return (
+        (await rows.starts.findOne({ _id: { $gt: prefix, $lt: `${prefix}~` }, state: 'queued' })) !== null
+      );
+    },
     async lease(now, leaseMs, limit) {
       return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit)).map(startOf);
     },

@@ -191,6 +191,8 @@ const writeAll = (
       await appendAudit(rows, session, entries, heads);
       await appendAudit(rows, session, await followContract(store, session, done, deps));
     }
+    const recoveryRows = flushes.flatMap(({ recoveryRow }) => recoveryRow ?? []);
+    if (recoveryRows.length > 0) await rows.starts.deleteMany({ _id: { $in: recoveryRows } }, { session });
     return done.map(({ flush, missing, stale, row }) => {
       const head = heads.get(headId(streamOf(flush)));
       const left = !stale && !flush.archive && head ? { ...head, rev: row.rev } : undefined;

@@ -64,6 +64,8 @@ export type TicketFlush = {
   untold?: true;
   /** Throw `MissingEvents` instead of leaving a gap in the ticket's events. */
   contiguous?: true;
+  /** The caller's row in the start outbox, which is deleted in the same transaction. */
+  recoveryRow?: string;
   /** Set by the repository before the flush joins a batch. */
   trace?: Traced;
 };
@@ -84,7 +86,7 @@ export interface TicketRepository {
   /** Releases the key of a refused command, unless it has since been bound to another body. */
   releaseKey(scope: Scope, key: string, bodyHash: string): Promise<void>;
   /**
-   * Row and events in one transaction; called by the projection activity. Scope-free: the record carries its tenant.
+   * Row and events in one transaction. Scope-free: the record carries its tenant.
    * @throws ForeignRecord if the store has another ticket under this number.
    */
   flush(flush: TicketFlush): Promise<{ written: number; stale: boolean }>;

@@ -4,8 +4,8 @@ import { type PeriodicTaskName, periodicTasks } from '@perennial/domain/periodic
 import type { BackgroundWork, JobDeps } from '@perennial/features/background';
 import { queryRunner } from '@perennial/features/check-set/actions/run-queries';
 import { jobs } from '@perennial/features/registry/jobs';
+import { ticketCommander } from '@perennial/features/ticket/actions/commander';
 import { vendorDisplays } from '@perennial/store/vendor-display';
-import { commandTicket } from '@perennial/temporal/command-ticket';
 import { Context } from '@temporalio/activity';
 import { withHeartbeat } from '../migration/heartbeat.ts';
 import { type PeriodicHandlers, periodicActivities } from '../periodic/create.ts';
@@ -55,7 +55,7 @@ export const backgroundActivities = (
       ...shared,
       client,
       flowQueue: info.taskQueue.replace(/-io$/, '-flow'),
-      command: (workflowId, envelope) => commandTicket(client, workflowId, envelope),
+      command: ticketCommander(client, given.store),
       runCheck: (request, inputs) => runCheckAt(given, request, { inputs, signal }),
       // The relay runs in intake and finds new starts at its next poll.
       wake: () => {},

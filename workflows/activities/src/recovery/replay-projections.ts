@@ -88,6 +88,22 @@ export const historyOf = <R extends Versioned, P extends { record: R }>(
   workflowId: string,
 ): Promise<History<{ record: R }, P>> => readHistory(client, { workflowId, activity });
 
+/**
+ * The projections that the store held at some time. The others are still to be written, with their notifications.
+ * `callersDone`: no command is waiting for its caller or its recovery.
+ */
+export const pastProjections = <P extends { record: Versioned; events?: { seq: number }[] }>(
+  projections: History<unknown, P>['projections'],
+  callersDone: boolean,
+) => {
+  const storedSeq = projections.reduce((highest, { projection: { record, events }, done, isWithCaller }) => {
+    // A projection begins after the last event that the workflow knows to be stored.
+    const firstSeq = events?.[0]?.seq ?? 0;
+    return Math.max(highest, done || (isWithCaller && callersDone) ? record.seq : firstSeq - 1);
+  }, 0);
+  return projections.filter(({ projection }) => projection.record.seq <= storedSeq);
+};
+
 /** The projections that are newer than the stored record. */
 export const lostProjections = <P extends { record: Versioned }>(
   projections: History<unknown, P>['projections'],

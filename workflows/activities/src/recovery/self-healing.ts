@@ -5,6 +5,7 @@ import {
   historyOf,
   migrationProjector,
   type Projector,
+  pastProjections,
   type RecoveryStore,
   replayProjections,
   ticketProjector,
@@ -29,7 +30,7 @@ export const selfHealing = <S extends RecoveryStore>(store: S): S => {
         if (!(e instanceof MissingEvents)) throw e;
       }
       const { input, projections } = await historyOf(Context.current().client, projector, flush.workflowId);
-      const past = projections.filter(({ done }) => done);
+      const past = pastProjections(projections, false);
       await replayProjections(store, projector, flush.workflowId, { input, projections: past });
       // A gap remains only where Temporal has deleted an earlier run; the workflow must go on regardless.
       return write(flush);

@@ -15,8 +15,10 @@ import { type Draft, draftOf } from './draft.ts';
 import { lastWritersAfter } from './last-writers.ts';
 import { trackPauses } from './pauses.ts';
 import { handlePlans } from './settle-clocks.ts';
+import type { WriteEvent } from './state.ts';
 import { type ReducerEvent, rememberedCommands, type TicketState } from './state.ts';
 import { handleChecks, handleRollback } from './verification.ts';
+import { applyWrite, isWriteEvent } from './writes.ts';
 
 /** The state a ticket starts from; `record` is what intake stored. */
 export const begin = ({ record, terms }: TicketInput): TicketState => ({
@@ -39,31 +41,7 @@ const copy = ({ terms, ...state }: TicketState): TicketState => ({
   terms,
 });
 
-/** Events that track writes to the store and leave the ticket unchanged. */
-type Bookkeeping = Extract<ReducerEvent, { type: 'flushing' | 'flushed' | 'reflush' }>;
-type Change = Exclude<ReducerEvent, Bookkeeping>;
-
-const applyBookkeeping = (state: TicketState, what: Bookkeeping): TicketState => {
-  switch (what.type) {
-    case 'flushing':
-      // Numbers the version before it is written, so that a repeated write is the same version.
-      return state.events.length === 0
-        ? state
-        : { ...state, record: { ...state.record, rev: state.record.rev + 1 } };
-    case 'flushed':
-      return {
-        ...state,
-        flushedSeq: what.seq,
-        events: state.events.filter((e) => e.seq > what.seq),
-        reflush: false,
-      };
-    case 'reflush':
-      return { ...state, reflush: true };
-  }
-};
-
-const isBookkeeping = (what: ReducerEvent): what is Bookkeeping =>
-  what.type === 'flushing' || what.type === 'flushed' || what.type === 'reflush';
+type Change = Exclude<ReducerEvent, WriteEvent>;
 
 const command = (draft: Draft, envelope: AnyEnvelope, beforePatch = false): void => {
   const { state, now } = draft;
@@ -121,7 +99,7 @@ const noteChanges = (before: TicketState, after: TicketState): void => {
 };
 
 export const apply = (before: TicketState, what: ReducerEvent, now: number): TicketState => {
-  if (isBookkeeping(what)) return applyBookkeeping(before, what);
+  if (isWriteEvent(what)) return applyWrite(before, what);
   const state = copy(before);
   const by = what.type === 'command' ? what.envelope : undefined;
   const draft = draftOf(state, now, by?.actor ?? systemActor, by?.requestId);

@@ -4,6 +4,7 @@ import type { ContractTerms } from '@perennial/domain/contract/rules';
 import type { Display } from '@perennial/domain/flow/display/rules';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
+import type { Projection } from './activities.ts';
 import type { TicketState } from './state.ts';
 
 /**
@@ -21,12 +22,16 @@ export type TicketInput = {
 
 /**
  * Each command is an update with the command's name, and the caller's Idempotency-Key as its id. It returns once the
- * read model has this version or a later one.
+ * read model has this version or a later one, or with a `projection` that the caller must store.
  */
-export type CommandResult = { seq: number; rev: number };
+export type CommandResult = { seq: number; rev: number; projection?: Projection & { runId: string } };
 export type TicketCommand = AnyEnvelope;
 
 /** Signal: write the read model again, e.g. after it was dropped. */
 export const reflushSignal = 'reflush';
+/** Signal, with a handover's `until`: its caller has failed, so the workflow stores what it handed over. */
+export const recoverSignal = 'recover';
+/** Update: returns once the workflow itself has stored what it handed over. */
+export const flushUpdate = 'flush';
 /** Query for engineers and tests: the record as the workflow holds it now. */
 export const recordQuery = 'record';

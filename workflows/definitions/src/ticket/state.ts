@@ -19,8 +19,12 @@ export type TicketState = {
   pauses: Pause[];
   /** Clocks whose plan is out of date, each with the cause. */
   toPlan: { name: string; cause?: Cause }[];
-  /** Events the store has not confirmed yet, ascending by seq. */
+  /** Events that are still to be written, ascending by seq. */
   events: TicketEvent[];
+  /** Earlier events that a caller was to store. Each write repeats them until they are known to be stored. */
+  handedOver?: TicketEvent[];
+  /** Handovers up to this `until` may have no recovery row any more. */
+  recoveredUntil?: number;
   /** The last event the store confirmed. */
   flushedSeq: number;
   /** The read model was dropped: write it again though nothing changed. */
@@ -71,9 +75,16 @@ export type ReducerEvent =
   | { type: 'approvalOpened'; no: string }
   | { type: 'approvalOutcome'; outcome: Outcome }
   | { type: 'approvalTold'; id: string }
+  | WriteEvent;
+
+/** Events that track writes to the store and leave the ticket unchanged. */
+export type WriteEvent =
   | { type: 'flushing' }
   | { type: 'flushed'; seq: number }
-  | { type: 'reflush' };
+  | { type: 'reflush' }
+  | { type: 'handedOver' }
+  | { type: 'confirmed'; seq: number }
+  | { type: 'recover'; until: number };
 
 /** How many command ids are kept. Older repeats are caught only by the state machine. */
 export const rememberedCommands = 256;

@@ -23,6 +23,7 @@ import { Machine } from './run/machine.ts';
 import { type Activities, activitiesFor } from './run/proxies.ts';
 import { deadlineTimer } from './run/timer.ts';
 import type { TicketState } from './state.ts';
+import { projectionOf } from './writes.ts';
 
 /** A run continues as new after this many history events, or earlier if the server suggests it. */
 const historyLimit = 1_500;
@@ -50,7 +51,7 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
     const shouldContinueAsNew = isHistoryLong() && tasks.isIdle();
 
     if (state.toPlan.length > 0) await planClocks(machine, activities);
-    else if (state.events.length > 0 || state.reflush) await flush(machine, activities, display);
+    else if (machine.needsFlush()) await flush(machine, activities, display);
     else if (isArchived(state.record) && !tasks.isOpeningApproval() && !state.wanted.tell) break;
     else if (shouldContinueAsNew && allHandlersFinished()) {
       timer.set(undefined);
@@ -89,13 +90,15 @@ const planClocks = async (machine: Machine, activities: Activities): Promise<voi
   });
 };
 
-/** Writes the record and its new events to the store. */
+/** Writes the record and its new events to the store, unless a command's caller can. */
 const flush = (machine: Machine, activities: Activities, display: Display): Promise<void> => {
   machine.dispatch({ type: 'flushing' });
-  const { record, events } = machine.state;
+  const { record } = machine.state;
+  const projection = projectionOf(machine.state);
   setCurrentDetails(detailsOf(record, display));
+  if (machine.tryHandOver(projection)) return Promise.resolve();
   return activities
-    .projectTicket({ record, events, archive: isArchived(record) })
+    .projectTicket(projection)
     .then(() => machine.dispatch({ type: 'flushed', seq: record.seq }));
 };
 

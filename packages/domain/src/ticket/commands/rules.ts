@@ -138,6 +138,14 @@ export type Rollback = { step: string } | { instructions: string };
 /** Estimated effort of a service request. */
 export type Estimate = { hours: number; note?: string };
 
+/** A caller's offer to store the command's result itself, which saves an activity and a workflow task. */
+export type Handover = {
+  /** When the caller's recovery row is due, in epoch ms. From then on the workflow declines the offer. */
+  until: number;
+  /** The last event that the caller has read from the store. */
+  storedSeq: number;
+};
+
 /** One command on its way to a ticket's workflow; it is the only argument of the update of the same name. */
 export type Envelope<N extends CommandName = CommandName> = Targeted & {
   name: N;
@@ -149,6 +157,8 @@ export type Envelope<N extends CommandName = CommandName> = Targeted & {
   requestId: string;
   /** Assigns the ticket to the actor if it has no assignee. Commands of earlier releases lack it, and replay unchanged. */
   selfAssign?: true;
+  /** Without it, as in earlier releases, the workflow stores the result before it responds. */
+  handover?: Handover;
   body: CommandBodies[N];
 };
 

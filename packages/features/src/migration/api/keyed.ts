@@ -1,11 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { isRefusal } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { bodyHash } from '@perennial/service-kit/idempotency';
 import type { Store } from '../../store.ts';
-
-/** The workflow has judged and changed nothing. Without an answer it may have: then the key stays with its body. */
-const isRefusal = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] < 500;
 
 /** Runs a command under an id made of its key, so that the same key and body happen once and another body is refused. */
 export const keyed = async <T>(

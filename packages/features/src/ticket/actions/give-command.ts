@@ -21,7 +21,7 @@ export const giveCommand = (
   const read = () => deps.store.tickets.get({ tenant, actor: systemActor, requestId: workflowId }, no);
   const isOpen = async (): Promise<boolean> => (await read())?.archived === false;
   return onceStarted(deps, { workflowId, what: 'ticket', isGone: isArchived, isOpen }, async () => {
-    await deps.command(workflowId, { ...envelope, target: identityOf(ticket) });
+    await deps.command(workflowId, { ...envelope, target: identityOf(ticket) }, ticket);
     const found = await read();
     if (!found) throw new DomainError('internal', msg('ticket.notStored', { workflowId }));
     return found.record;

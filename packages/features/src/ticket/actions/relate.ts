@@ -1,6 +1,6 @@
 /** Commands that change two tickets. Each half is idempotent, so repeating the command completes an interrupted one. */
 
-import { DomainError, httpStatus, invalidField } from '@perennial/domain/errors';
+import { DomainError, invalidField, isRefusal } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { Envelope } from '@perennial/domain/ticket/commands/rules';
 import { isUnresolved } from '@perennial/domain/ticket/outage';
@@ -55,7 +55,7 @@ const endDuplicate = async (deps: Deps, scope: Scope, source: TicketRecord, enve
     throw isTaken ? invalidField('/into', 'merging', msg('ticket.mergeOpposite', { no, into })) : e;
   });
   return giveCommand(deps, source, envelope).catch(async (e: unknown) => {
-    if (e instanceof DomainError && httpStatus[e.code] < 500) await tickets.releaseKey(...claim);
+    if (isRefusal(e)) await tickets.releaseKey(...claim);
     throw e;
   });
 };

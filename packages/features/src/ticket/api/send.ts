@@ -1,7 +1,7 @@
 /** Sends one prepared command to one ticket. The workflow decides whether it is allowed. */
 
 import { randomUUID } from 'node:crypto';
-import { DomainError, httpStatus } from '@perennial/domain/errors';
+import { DomainError, isRefusal } from '@perennial/domain/errors';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { msg } from '@perennial/messages/message';
 import { bodyHash } from '@perennial/service-kit/idempotency';
@@ -15,9 +15,6 @@ import type { Caller, Posted } from './posted.ts';
 import type { Prepared } from './prepare.ts';
 
 export type SendDeps = Pick<IntakeDeps, 'store' | 'command' | 'now'>;
-
-/** A refused command changed nothing, so its key is released. After a timeout the command may have been applied. */
-const isRefusal = (e: unknown): boolean => e instanceof DomainError && httpStatus[e.code] < 500;
 
 export const requireLive = (archived: boolean): void => {
   if (archived) throw new DomainError('ticket.archived', msg('ticket.archived'), { allowed: [] });

@@ -4,12 +4,19 @@ import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { commandNames } from '@perennial/domain/ticket/rules';
 import { messageOf } from '@perennial/messages/plain';
-import { defineQuery, defineSignal, defineUpdate, patched, setHandler } from '@temporalio/workflow';
+import {
+  defineQuery,
+  defineSignal,
+  defineUpdate,
+  patched,
+  setHandler,
+  workflowInfo,
+} from '@temporalio/workflow';
 import { type Outcome, outcomeSignal } from '../../approval/contract.ts';
 import { refusalFailure } from '../../flow/refusal.ts';
 import { requireTarget } from '../../flow/require-target.ts';
 import { applied, refusal } from '../allow.ts';
-import { type CommandResult, recordQuery, reflushSignal } from '../contract.ts';
+import { type CommandResult, flushUpdate, recordQuery, recoverSignal, reflushSignal } from '../contract.ts';
 import type { Machine } from './machine.ts';
 import { patchOf } from './patches.ts';
 
@@ -19,18 +26,26 @@ const validate = ({ state }: Machine, command: AnyEnvelope): void => {
   if (refused) throw refusalFailure(refused.code, messageOf(refused), refused.details);
 };
 
-/** Returns once the store has the command's events, so that the caller reads its own write. */
+/** Returns once the store or the caller has the command's events, so that the caller reads its own write. */
 const handle = async (machine: Machine, command: AnyEnvelope): Promise<CommandResult> => {
   // Two commands may pass validation before either is applied.
   validate(machine, command);
+  const { handover } = command;
+  if (handover) machine.dispatch({ type: 'confirmed', seq: handover.storedSeq });
   if (!applied(machine.state, command)) {
     const patch = patchOf(machine.state, command);
     const beforePatch = patch !== undefined && !patched(patch);
     machine.dispatch({ type: 'command', envelope: command, beforePatch });
   }
   const { seq } = machine.state.record;
-  if (machine.state.flushedSeq < seq) await machine.flushed(seq);
-  return { seq, rev: machine.state.record.rev };
+  const projection = machine.state.flushedSeq < seq ? await machine.flushed(seq, handover) : undefined;
+  const { rev } = machine.state.record;
+  return { seq, rev, ...(projection && { projection: { ...projection, runId: workflowInfo().runId } }) };
+};
+
+const flush = async (machine: Machine): Promise<void> => {
+  const { flushedSeq, record } = machine.state;
+  if (flushedSeq < record.seq) await machine.flushed(record.seq);
 };
 
 export const setHandlers = (machine: Machine): void => {
@@ -43,5 +58,7 @@ export const setHandlers = (machine: Machine): void => {
     machine.dispatch({ type: 'approvalOutcome', outcome }),
   );
   setHandler(defineSignal(reflushSignal), () => machine.dispatch({ type: 'reflush' }));
+  setHandler(defineSignal<[number]>(recoverSignal), (until) => machine.dispatch({ type: 'recover', until }));
+  setHandler(defineUpdate(flushUpdate), () => flush(machine));
   setHandler(defineQuery<TicketRecord>(recordQuery), () => machine.state.record);
 };

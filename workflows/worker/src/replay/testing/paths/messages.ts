@@ -1,6 +1,6 @@
 /** Signals, other types of ticket, and a run that hands over to the next. */
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
-import { aCommand, customer } from '@perennial/testkit/flow/command';
+import { aCommand, aPlan, customer } from '@perennial/testkit/flow/command';
 import type { Path } from '../path.ts';
 import { openTicket, type Played, waitFor } from '../played.ts';
 import { freshQueues, type Stage } from '../stage.ts';
@@ -117,6 +117,25 @@ export const messages: Path[] = [
         nextSteps: [{ what: 'replay', owner: 'li-wei', by: 1_800_000_000_000 }],
       });
       await ticket.say('start', {});
+      return ticket;
+    },
+  },
+  {
+    name: 'handed-over',
+    shows: ['acknowledged', 'responded', 'started', 'held'],
+    play: async (stage) => {
+      const ticket = await openTicket(stage, { level: 'P2' });
+      const handle = stage.client.workflow.getHandle(ticket.workflowId);
+      const until = Date.now() + 60_000;
+      await ticket.send({ ...aCommand('acknowledge', {}), handover: { until, storedSeq: 1 } });
+      await ticket.send({ ...aCommand('respond', aPlan), handover: { until, storedSeq: 1 } });
+      await handle.signal('recover', until);
+      await ticket.send({ ...aCommand('start', {}), handover: { until, storedSeq: 1 } });
+      await ticket.send({
+        ...aCommand('hold', { on: 'customer', reason: 'logs' }),
+        handover: { until: until + 1, storedSeq: 4 },
+      });
+      await handle.executeUpdate('flush');
       return ticket;
     },
   },

@@ -1,0 +1,59 @@
+/** Tracks which of a ticket's events are in the store. */
+import type { Projection } from './activities.ts';
+import type { ReducerEvent, TicketState, WriteEvent } from './state.ts';
+
+const types: ReadonlySet<string> = new Set<WriteEvent['type']>([
+  'flushing',
+  'flushed',
+  'reflush',
+  'handedOver',
+  'confirmed',
+  'recover',
+]);
+
+export const isWriteEvent = (what: ReducerEvent): what is WriteEvent => types.has(what.type);
+
+export const projectionOf = ({ record, events, handedOver = [] }: TicketState): Projection => ({
+  record,
+  events: [...handedOver, ...events],
+  archive: record.milestones.archivedAt !== undefined,
+});
+
+/** A caller can confirm only events that were handed over. */
+const confirm = ({ handedOver = [], ...state }: TicketState, seq: number): TicketState => {
+  const unconfirmed = handedOver.filter((event) => event.seq > seq);
+  return {
+    ...state,
+    flushedSeq: handedOver.findLast((event) => event.seq <= seq)?.seq ?? state.flushedSeq,
+    ...(unconfirmed.length > 0 && { handedOver: unconfirmed }),
+  };
+};
+
+export const applyWrite = (state: TicketState, what: WriteEvent): TicketState => {
+  switch (what.type) {
+    case 'flushing':
+      // Numbers the version before it is written, so that a repeated write is the same version.
+      return state.events.length === 0
+        ? state
+        : { ...state, record: { ...state.record, rev: state.record.rev + 1 } };
+    case 'flushed':
+      return {
+        ...confirm(state, what.seq),
+        flushedSeq: what.seq,
+        events: state.events.filter((e) => e.seq > what.seq),
+        reflush: false,
+      };
+    case 'reflush':
+      return { ...state, reflush: true };
+    case 'handedOver':
+      return { ...state, handedOver: projectionOf(state).events, events: [] };
+    case 'confirmed':
+      return confirm(state, what.seq);
+    case 'recover':
+      return {
+        ...state,
+        recoveredUntil: Math.max(state.recoveredUntil ?? 0, what.until),
+        reflush: state.reflush || state.handedOver !== undefined,
+      };
+  }
+};
