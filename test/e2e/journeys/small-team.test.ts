@@ -1,7 +1,15 @@
 /** A new vendor of three people sets up and delivers its services in the Chinese console, by forms alone. */
-import { beforeAll, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { connectByAgent, connectDirectly } from '../small-team/connect.ts';
 import { amendContract } from '../small-team/contract.ts';
+import {
+  addCustomer,
+  answerQuestion,
+  completeCustomization,
+  completeTraining,
+  findByKeyboard,
+  snoozeByKeyboard,
+} from '../small-team/daily-work.ts';
 import { completeDrill } from '../small-team/drill.ts';
 import {
   addMapping,
@@ -17,61 +25,77 @@ import {
 import { completeHealthCheck } from '../small-team/health-check.ts';
 import { completeMigration } from '../small-team/migration.ts';
 import { completeUpgrade } from '../small-team/upgrade.ts';
-import { addCustomer, contractId, customer, setUpWorld, sites, type World } from '../small-team/world.ts';
+import { customer, setUpWorld, sites, type World } from '../small-team/world.ts';
 
 const its = setUpWorld();
 const forSite = `forSite=${sites.production.id}`;
 
-beforeAll(() => addCustomer(its()));
+type Step = (world: World) => Promise<void>;
+const timeout = 600_000;
 
-test.for<[string, string, (world: World) => Promise<void>]>([
-  [
-    'a health check of an unconnected site links to its connection',
-    `/prevention?tab=healthChecks&start=health-check&${forSite}`,
-    checkUnconnectedSite,
-  ],
-  [
-    'a drill without a policy is refused in the console’s words',
-    `/prevention?tab=drills&start=drill&${forSite}`,
-    refuseDrill,
-  ],
-  ['nothing is lost between the form and YAML', `/contracts/new?forCustomer=${customer.id}`, switchViews],
-  [
-    'a contract’s schedule, escalation and fee formula are amended',
-    `/contracts/${contractId}/amend`,
-    amendContract,
-  ],
-  ['a site is connected through its agent', `/sites/${sites.production.id}/connect`, connectByAgent],
-  ['a site is connected directly', `/sites/${sites.staging.id}/connect`, connectDirectly],
-  [
-    'a version is planned',
-    `/upgrades?tab=versions&start=version-plan&forCustomer=${customer.id}`,
-    planVersion,
-  ],
-  [
-    'a health check is run and signed',
-    `/prevention?tab=healthChecks&start=health-check&${forSite}`,
-    completeHealthCheck,
-  ],
-  ['a metric mapping is tried and saved', '/dashboards?tab=mappings&start=mapping', addMapping],
-  ['a drill is set up, run and signed', `/prevention?tab=drills&start=drill&${forSite}`, completeDrill],
-  ['a migration is mapped, signed and cut over', `/migrations/new?${forSite}`, completeMigration],
-  ['an upgrade is planned, signed and installed', `/upgrades/new?${forSite}`, completeUpgrade],
-  [
-    'a security review leads through its policy',
-    `/prevention?tab=reviews&start=security-review&${forSite}`,
-    startSecurityReview,
-  ],
-  [
-    'a backup policy is corrected, and a backup recorded',
-    `/prevention?tab=backups&site=${sites.production.id}`,
-    recordBackup,
-  ],
-  ['only the file that a release names is accepted', '/releases', uploadArtefact],
-  ['a revoked agent is missed', `/sites/${sites.production.id}/connect`, revokeAgent],
-])('%s', { timeout: 600_000 }, async ([, path, step]) => {
-  const { visits } = its();
-  await visits.become('lead');
-  await visits.open(path);
-  await step(its());
-});
+const startAt = async (path: string): Promise<void> => {
+  await its().visits.become('lead');
+  await its().visits.open(path);
+};
+
+/** Everybody starts at their inbox. `maxClicks` covers all people, and the set-up that the first use needs. */
+const fromInbox = (name: string, step: Step, maxClicks: number) =>
+  test(`${name}, in at most ${maxClicks} clicks`, { timeout }, async ({ annotate }) => {
+    await startAt('/inbox');
+    const { clicks, fields } = await its().effort(() => step(its()));
+    await annotate(`${clicks} clicks, ${fields} fields`);
+    expect(clicks).toBeLessThanOrEqual(maxClicks);
+  });
+
+const fromPage = (name: string, path: string, step: Step) =>
+  test(name, { timeout }, async () => {
+    await startAt(path);
+    await step(its());
+  });
+
+fromInbox('a customer is added', addCustomer, 99);
+fromPage(
+  'a health check of an unconnected site links to its connection',
+  `/prevention?tab=healthChecks&start=health-check&${forSite}`,
+  checkUnconnectedSite,
+);
+fromPage(
+  'a drill without a policy is refused in the console’s words',
+  `/prevention?tab=drills&start=drill&${forSite}`,
+  refuseDrill,
+);
+fromPage(
+  'nothing is lost between the form and YAML',
+  `/contracts/new?forCustomer=${customer.id}`,
+  switchViews,
+);
+fromInbox('a contract’s schedule, escalation and fee formula are amended', amendContract, 99);
+fromInbox('a site is connected through its agent', connectByAgent, 99);
+fromInbox('a site is connected directly', connectDirectly, 99);
+fromInbox('a question is asked and answered', answerQuestion, 99);
+fromPage(
+  'a version is planned',
+  `/upgrades?tab=versions&start=version-plan&forCustomer=${customer.id}`,
+  planVersion,
+);
+fromInbox('a health check is run and signed', completeHealthCheck, 99);
+fromPage('a metric mapping is tried and saved', '/dashboards?tab=mappings&start=mapping', addMapping);
+fromInbox('a drill is set up, run and signed', completeDrill, 99);
+fromInbox('a training session is planned and marked', completeTraining, 99);
+fromInbox('a customization is estimated, delivered and accepted', completeCustomization, 99);
+fromInbox('a migration is mapped, signed and cut over', completeMigration, 99);
+fromInbox('an upgrade is planned, signed and installed', completeUpgrade, 99);
+fromInbox('new work appears by itself, and is snoozed', snoozeByKeyboard, 0);
+fromInbox('a record, a page and a customer are found', findByKeyboard, 0);
+fromPage(
+  'a security review leads through its policy',
+  `/prevention?tab=reviews&start=security-review&${forSite}`,
+  startSecurityReview,
+);
+fromPage(
+  'a backup policy is corrected, and a backup recorded',
+  `/prevention?tab=backups&site=${sites.production.id}`,
+  recordBackup,
+);
+fromPage('only the file that a release names is accepted', '/releases', uploadArtefact);
+fromPage('a revoked agent is missed', `/sites/${sites.production.id}/connect`, revokeAgent);

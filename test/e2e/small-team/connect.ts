@@ -1,9 +1,8 @@
-/** Both steps start on a site's “Connect ERP” page. */
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { fillIn, submit } from '../console/setup.ts';
-import { button, haveChecksSigned, openForm, pick } from './steps.ts';
-import type { World } from './world.ts';
+import { button, haveChecksSigned, openForm, openSite, pick } from './steps.ts';
+import { sites, type World } from './world.ts';
 
 const defineProduct = async ({ page, inspect }: World): Promise<void> => {
   const form = await openForm(page, '定义产品');
@@ -22,6 +21,9 @@ const defineProduct = async ({ page, inspect }: World): Promise<void> => {
 /** Enrols the production site's agent, defines the product, and ends with a site test without failures. */
 export const connectByAgent = async (world: World): Promise<void> => {
   const { page, erp, inspect } = world;
+  await openSite(world);
+  await inspect('site');
+  await page.getByRole('link', { name: '接入 ERP' }).first().click();
   await button(page, '定义产品').waitFor();
   await inspect('connect');
   const form = await openForm(page, '登记站点代理');
@@ -58,7 +60,10 @@ export const connectByAgent = async (world: World): Promise<void> => {
 };
 
 /** Connects the staging site without an agent. The product must exist. */
-export const connectDirectly = async ({ page, erp, inspect }: World): Promise<void> => {
+export const connectDirectly = async (world: World): Promise<void> => {
+  const { page, erp, inspect } = world;
+  await openSite(world, sites.staging);
+  await page.getByRole('link', { name: '接入 ERP' }).first().click();
   const form = await openForm(page, '直接连接');
   await pick(form, '执行方式', '脚本');
   await fillIn(form, {

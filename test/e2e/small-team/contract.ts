@@ -1,11 +1,14 @@
 import { fillIn, submit } from '../console/setup.ts';
-import { button, openForm, pick } from './steps.ts';
-import type { World } from './world.ts';
+import { button, openCustomer, openForm, pick } from './steps.ts';
+import { customer, type World } from './world.ts';
 
-/** Starts on the contract's amendment form. Among other terms, it cuts the notice of upgrades to a second. */
+/** Among other terms, it cuts the notice of upgrades to a second. */
 export const amendContract = async (world: World): Promise<void> => {
   const { page, inspect } = world;
   const form = page.locator('#content');
+  await openCustomer(world);
+  await page.getByRole('region', { name: '合同' }).getByRole('link', { name: customer.name }).click();
+  await page.getByRole('link', { name: /^(修订|变更合同)/ }).click();
   await button(form, '服务计划').click();
   await pick(form, '灾备演练 · 频率', '每半年');
   await pick(form, '功能版本 · 单位', '秒');

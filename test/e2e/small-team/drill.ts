@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
 import { fillIn, submit } from '../console/setup.ts';
-import { button, haveChecksSigned, pick, sign } from './steps.ts';
+import { button, haveChecksSigned, pick, sign, startWork } from './steps.ts';
 import { sites, type World } from './world.ts';
 
-/** Starts in the open “发起演练” dialog, for the production site, which has no backup policy yet. */
+/** The production site has no backup policy yet. */
 export const completeDrill = async (world: World): Promise<void> => {
   const { page, erp, inspect } = world;
   const form = page.getByRole('dialog');
+  await startWork(world, '灾备演练');
   await form.getByText(`${sites.production.name}：还没有备份策略`).waitFor();
-  const start = page.url();
   await inspect('drill-prerequisites');
   await form.getByRole('link', { name: '设置备份策略' }).click();
   await fillIn(form, { 临时目录: erp.scratch });
@@ -23,7 +23,7 @@ export const completeDrill = async (world: World): Promise<void> => {
   await submit(form);
   await haveChecksSigned(world);
 
-  await page.goto(start);
+  await startWork(world, '灾备演练');
   await submit(form);
   await sign(world, /^DR-\d+\.restore/, 'customer-owner');
   await sign(world, /^DR-\d+\.report/, 'lead', 'administrator');

@@ -1,21 +1,21 @@
 import { expect } from 'vitest';
 import { submit } from '../console/setup.ts';
-import { button, haveChecksSigned, sign } from './steps.ts';
+import { button, haveChecksSigned, sign, startWork } from './steps.ts';
 import type { World } from './world.ts';
 
-/** Starts in the open “立即巡检” dialog, with its contract chosen. The production site has an agent, and no plan yet. */
+/** The production site has an agent, and no plan yet. */
 export const completeHealthCheck = async (world: World): Promise<void> => {
   const { page, inspect } = world;
   const form = page.getByRole('dialog');
+  await startWork(world, '巡检');
   await form.waitFor();
-  const start = page.url();
   await form.getByRole('link', { name: '制定巡检计划' }).click();
   await button(page, '保存').click();
   await form.waitFor({ state: 'detached' });
-  await page.goto(start);
+  await startWork(world, '巡检');
   await form.getByRole('link', { name: '提请签署' }).click();
   await haveChecksSigned(world);
-  await page.goto(start);
+  await startWork(world, '巡检');
   await submit(form);
   await page.waitForURL(/HC-\d+/);
   await sign(world, new RegExp(`^${/HC-\d+/.exec(page.url())}`), 'qa');

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { fillIn, submit } from '../console/setup.ts';
-import { button, longWait, openForm, pick, sign } from './steps.ts';
+import { button, longWait, openForm, pick, sign, startWork } from './steps.ts';
 import type { World } from './world.ts';
 
 const mapTables = async ({ page, inspect }: World): Promise<void> => {
@@ -17,10 +17,11 @@ const mapTables = async ({ page, inspect }: World): Promise<void> => {
   await submit(form);
 };
 
-/** Starts on “新建迁移” for the production site. No table has the same name in both databases. */
+/** No table has the same name in both databases. */
 export const completeMigration = async (world: World): Promise<void> => {
   const { page, erp, inspect } = world;
   const form = page.getByRole('dialog');
+  await startWork(world, '数据迁移');
   for (const [name, database] of [
     ['OLD_ERP', 'legacy'],
     ['NEW_ERP', 'successor'],

@@ -2,7 +2,7 @@
 import type { Role } from '@perennial/domain/scope/rules';
 import type { Locator, Page } from 'playwright-core';
 import { expect, vi } from 'vitest';
-import type { World } from './world.ts';
+import { customer, sites, type World } from './world.ts';
 
 /** For what a workflow does at a site. */
 export const longWait = { timeout: 180_000 };
@@ -15,6 +15,38 @@ export const openForm = async (page: Page, name: string): Promise<Locator> => {
   return page.getByRole('dialog');
 };
 
+export const menuEntry = (page: Page, name: string): Locator =>
+  page
+    .getByRole('navigation')
+    .getByRole('link', { name: new RegExp(`^${name}`) })
+    .first();
+
+const inboxItem = (page: Page, no: string): Locator => page.getByRole('article', { name: `${no} ` });
+
+export const openFromInbox = async (page: Page, no: string, action: string): Promise<void> => {
+  await menuEntry(page, '待办').click();
+  await inboxItem(page, no).filter({ hasText: action }).getByRole('link').click();
+};
+
+export const openCustomer = async ({ page }: World): Promise<void> => {
+  await menuEntry(page, '客户').click();
+  await page.getByRole('link', { name: customer.name }).click();
+  await page.getByRole('region', { name: '联系人' }).waitFor();
+};
+
+export const openSite = async (world: World, { name } = sites.production): Promise<void> => {
+  await openCustomer(world);
+  await world.page.getByRole('region', { name: '站点' }).getByRole('link', { name }).click();
+  await world.page.getByRole('region', { name: '基本信息' }).waitFor();
+};
+
+/** Opens a form from the customer's page. */
+export const startWork = async (world: World, name: string): Promise<void> => {
+  await openCustomer(world);
+  await button(world.page, '发起工作').click();
+  await world.page.getByRole('menuitem', { name, exact: true }).click();
+};
+
 /** Picks options from a list, by the start of its label. */
 export const pick = async (root: Locator, label: string, ...options: string[]): Promise<void> => {
   const list = root.getByRole('combobox', { name: new RegExp(`^${label}`) }).first();
@@ -25,7 +57,7 @@ export const pick = async (root: Locator, label: string, ...options: string[]): 
   await list.blur();
 };
 
-/** Each person signs the approval whose number matches, once it waits for them. The lead then returns to the page. */
+/** Each person signs the approval whose number matches, once it is in their inbox. The lead then returns to the page. */
 export const sign = async (
   { page, visits, call }: World,
   approval: RegExp,
@@ -44,7 +76,8 @@ export const sign = async (
       },
       { ...longWait, interval: 1_000 },
     );
-    await visits.open(`/approvals/${no}`);
+    await visits.open(role === 'customer-owner' ? '/' : '/inbox');
+    await inboxItem(page, no).getByRole('link').click();
     const sheet = await openForm(page, '下一步：确认签署内容');
     await sheet.getByRole('textbox', { name: '密码' }).fill(visits.personOf(role).password);
     await sheet.getByRole('textbox', { name: '动态验证码' }).fill(await visits.nextCodeOf(role));

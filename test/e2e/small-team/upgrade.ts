@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { fillIn, submit } from '../console/setup.ts';
-import { button, longWait, openForm, pick, sign } from './steps.ts';
+import { button, longWait, openForm, pick, sign, startWork } from './steps.ts';
 import { sites, type World } from './world.ts';
 
 const version = 'V8.2 SP1';
@@ -21,14 +21,14 @@ const publishRelease = async ({ page }: World): Promise<void> => {
   await submit(form);
 };
 
-/** Starts on “新建升级” for the production site. Both sites are connected, and `amendContract` has shortened the notice. */
+/** Both sites are connected, and `amendContract` has shortened the notice. */
 export const completeUpgrade = async (world: World): Promise<void> => {
   const { page, erp, inspect } = world;
+  await startWork(world, '版本升级');
   await page.getByText('产品还没有已发布的版本').waitFor();
-  const start = page.url();
   await inspect('upgrade-prerequisites');
   await publishRelease(world);
-  await page.goto(start);
+  await startWork(world, '版本升级');
   const form = await openForm(page, '生成草稿');
   await form.getByRole('combobox', { name: '预演站点' }).click();
   await page.getByRole('option', { name: sites.staging.name }).waitFor();

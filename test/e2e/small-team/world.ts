@@ -7,22 +7,21 @@ import { askOf, enrol } from '@perennial/devstack/demo/login';
 import { environment } from '@perennial/devstack/env';
 import { rootOf } from '@perennial/devstack/here';
 import type { DemoPerson } from '@perennial/devstack/ready';
-import { standardContract } from '@perennial/domain/contract/standard';
 import type { Role } from '@perennial/domain/scope/rules';
 import { startStack } from '@perennial/testkit/stack/start';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { barriersOn } from '../browser/look-over.ts';
 import { openDesk } from '../browser/open.ts';
 import { visitsTo } from '../browser/visits.ts';
+import { countEffort } from './effort.ts';
 import { startErp } from './erp.ts';
 
 const password = 'correct horse battery';
 const dayMs = 86_400_000;
 
 export const customer = { id: 'kangda', name: '康达医疗器械' };
-export const contractId = 'kangda-service';
 export const sites = {
-  production: { id: 'kangda-suzhou', name: '苏州工厂' },
+  production: { id: 'kangda-site-1', name: '苏州工厂' },
   staging: { id: 'kangda-test', name: '测试环境' },
 };
 
@@ -39,6 +38,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
   const { page, faults, close } = await openDesk('zh-CN');
   cleanUps.push(close);
   await page.setViewportSize({ width: 1440, height: 900 });
+  const effort = await countEffort(page);
   const people: Partial<Record<Role, DemoPerson>> = {};
   const visits = visitsTo({ ...stack.ready, people }, page);
 
@@ -60,10 +60,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     people[role] = { email, password, totpSecret: await enrol(ask, email, password) };
   };
   /** Needs the administrator to be signed in. */
-  const addPerson = async (
-    role: Role,
-    row: { id: string; name: string; customer?: string },
-  ): Promise<void> => {
+  const addPerson = async (role: Role, row: { id: string; name: string }): Promise<void> => {
     const { id } = row;
     const [email, reason] = [`${id}@example.com`, '新同事'];
     const [date, expiresAt] = [-dayMs, 300 * dayMs].map((ms) => new Date(Date.now() + ms).toISOString());
@@ -91,7 +88,7 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
     visits,
     call,
     accept,
-    addPerson,
+    effort,
     /** The one command that is run outside the browser. */
     startAgent: (file: string): void => {
       const agent = spawn(process.execPath, [join(rootOf(), 'deploy/site-agent/src/main.ts'), file], {
@@ -111,24 +108,6 @@ const openWorld = async (cleanUps: (() => Promise<unknown>)[]) => {
 };
 
 export type World = Awaited<ReturnType<typeof openWorld>>;
-
-/** Adds the customer with its two sites, the standard contract and its owner. */
-export const addCustomer = async ({ visits, call, addPerson }: World): Promise<void> => {
-  await visits.become('administrator');
-  await call('PUT', '/v1/registers/customers', { rows: [customer] });
-  await call('PUT', '/v1/registers/sites', {
-    rows: Object.values(sites).map((site) => ({ ...site, customer: customer.id })),
-  });
-  const from = new Date().toISOString().slice(0, 10);
-  const contract = standardContract({
-    customer: customer.id,
-    customerName: customer.name,
-    from,
-    timeZone: 'Asia/Shanghai',
-  });
-  await call('POST', '/v1/contracts', { ...contract, id: contractId });
-  await addPerson('customer-owner', { id: 'ma-li', name: '马丽', customer: customer.id });
-};
 
 /** Starts the world for the calling test file. A script error on any page fails the current test. */
 export const setUpWorld = (): (() => World) => {
