@@ -3,6 +3,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketStateName } from '@perennial/domain/ticket/rules';
 import { openStore } from '@perennial/features/open-store';
 import type { Store } from '@perennial/features/store';
+import { aMigration } from '@perennial/testkit/flow/a-migration';
 import { aTicket } from '@perennial/testkit/flow/a-ticket';
 import { freshDatabase } from '@perennial/testkit/stack/fresh';
 import mongoose from 'mongoose';
@@ -55,4 +56,18 @@ test('a quiet site shows what it has, however old', async () => {
 test("a customer sees its own, another vendor's site is empty", async () => {
   expect(await store.tickets.openAt({ ...scope, customer: 'bohai' }, 'quiet', 50)).toEqual(['T-5704']);
   expect(await store.tickets.openAt({ ...scope, tenant: 'south' }, 'busy', 50)).toEqual([]);
+});
+
+test('the runs at a site are those that are open and have reached it', async () => {
+  const migration = aMigration({ tenant });
+  await store.migrations.open(scope, migration);
+  const { site, no } = migration.record;
+  await collectionsOf(client.db()).siteUpgrades.insertMany([
+    { tenant, site, upgrade: 'U-1001', open: false, state: 'upgraded' },
+    { tenant, site, upgrade: 'U-1002', open: true, state: 'blocked' },
+    { tenant, site, upgrade: 'U-1003', open: true, state: 'planned' },
+  ]);
+  expect(await store.tickets.runsAt(tenant, site)).toEqual([no, 'U-1002']);
+  expect(await store.tickets.runsAt(tenant, 'busy')).toEqual([]);
+  expect(await store.tickets.runsAt('south', site)).toEqual([]);
 });

@@ -42,3 +42,14 @@ export const openAt = ({ rows }: StoreContext) => {
   return ({ tenant, customer }: Scope, site: string, limit: number): Promise<string[]> =>
     read({ tenant, customer, site, limit });
 };
+
+export const runsAt = ({ rows }: StoreContext) => {
+  const read = sharedRead(async ({ tenant, site }: { tenant: string; site: string }): Promise<string[]> => {
+    const found = await Promise.all([
+      rows.migrations.distinct('record.no', { tenant, open: true, 'record.site': site }),
+      rows.siteUpgrades.distinct('upgrade', { tenant, site, open: true, state: { $ne: 'planned' } }),
+    ]);
+    return found.flat();
+  });
+  return (tenant: string, site: string): Promise<string[]> => read({ tenant, site });
+};

@@ -95,6 +95,8 @@ export interface TicketRepository {
   list(scope: Scope, filter: TicketFilter): Promise<Page<TicketRecord>>;
   /** Numbers of the tickets at a site that are neither closed nor cancelled, newest first. */
   openAt(scope: Scope, site: string, limit: number): Promise<string[]>;
+  /** Numbers of the migrations and upgrades that are under way at a site. */
+  runsAt(tenant: string, site: string): Promise<string[]>;
   timeline(scope: Scope, no: string, page: { limit: number; cursor?: string }): Promise<Page<TicketEvent>>;
   /** A file on one of the ticket's messages that the scope may read. */
   attachment(scope: Scope, no: string, sha256: string): Promise<MessageAttachment | undefined>;

@@ -13,7 +13,7 @@ import { flushTicket } from './flush.ts';
 import { listTickets } from './list.ts';
 import { numberAllocator } from './number.ts';
 import { openTicket, requestKey } from './open.ts';
-import { openAt } from './open-at.ts';
+import { openAt, runsAt } from './open-at.ts';
 import { settled } from './position.ts';
 import { recoverOpening } from './recover-opening.ts';
 import type { TicketRow } from './row.ts';
@@ -59,6 +59,7 @@ export const ticketRepository = (store: StoreContext, deps: TicketDeps): TicketR
     get: find,
     list: listTickets(store),
     openAt: openAt(store),
+    runsAt: runsAt(store),
     async timeline(scope, no, { limit, cursor }) {
       return readPage(rows.events, {
         filter: { ...eventsOf(scope, no), seq: { $gt: numberCursor(cursor) ?? 0 } },

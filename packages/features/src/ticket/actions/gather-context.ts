@@ -80,10 +80,11 @@ export const gatherContext = async (
 ): Promise<TicketContext> => {
   const scope: Scope = { tenant, actor: systemActor, requestId };
   const at = { limit: 200, where: { site: site.id } };
-  const [changes, interfaces, open, routing] = await Promise.all([
+  const [changes, interfaces, open, runningWork, routing] = await Promise.all([
     store.registers.list(scope, 'changes', at),
     store.registers.list(scope, 'interfaces', at),
     store.tickets.openAt(scope, site.id, shown),
+    store.tickets.runsAt(tenant, site.id),
     routingOf(store, scope, module),
   ]);
   const last = changes.items
@@ -103,8 +104,7 @@ export const gatherContext = async (
       ...(lastChange === undefined ? {} : { lastChange }),
     })),
     openTickets: open,
-    // Migrations and upgrades enter themselves here once they exist.
-    runningWork: [],
+    runningWork,
     ...(dataScope === undefined ? {} : { dataScope }),
     routing,
     automatedChecks: module.checks.map(({ id, kind }) => ({ id, kind })),
