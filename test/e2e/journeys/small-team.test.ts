@@ -53,7 +53,7 @@ const fromPage = (name: string, path: string, step: Step) =>
     await step(its());
   });
 
-fromInbox('a customer is added', addCustomer, 99);
+fromInbox('a customer is added', addCustomer, 11);
 fromPage(
   'a health check of an unconnected site links to its connection',
   `/prevention?tab=healthChecks&start=health-check&${forSite}`,
@@ -69,22 +69,22 @@ fromPage(
   `/contracts/new?forCustomer=${customer.id}`,
   switchViews,
 );
-fromInbox('a contract’s schedule, escalation and fee formula are amended', amendContract, 99);
-fromInbox('a site is connected through its agent', connectByAgent, 99);
-fromInbox('a site is connected directly', connectDirectly, 99);
-fromInbox('a question is asked and answered', answerQuestion, 99);
+fromInbox('a contract’s schedule, escalation and fee formula are amended', amendContract, 12);
+fromInbox('a site is connected through its agent', connectByAgent, 25);
+fromInbox('a site is connected directly', connectDirectly, 12);
+fromInbox('a question is asked and answered', answerQuestion, 7);
 fromPage(
   'a version is planned',
   `/upgrades?tab=versions&start=version-plan&forCustomer=${customer.id}`,
   planVersion,
 );
-fromInbox('a health check is run and signed', completeHealthCheck, 99);
+fromInbox('a health check is run and signed', completeHealthCheck, 23);
 fromPage('a metric mapping is tried and saved', '/dashboards?tab=mappings&start=mapping', addMapping);
-fromInbox('a drill is set up, run and signed', completeDrill, 99);
-fromInbox('a training session is planned and marked', completeTraining, 99);
-fromInbox('a customization is estimated, delivered and accepted', completeCustomization, 99);
-fromInbox('a migration is mapped, signed and cut over', completeMigration, 99);
-fromInbox('an upgrade is planned, signed and installed', completeUpgrade, 99);
+fromInbox('a drill is set up, run and signed', completeDrill, 26);
+fromInbox('a training session is planned and marked', completeTraining, 16);
+fromInbox('a customization is estimated, delivered and accepted', completeCustomization, 19);
+fromInbox('a migration is mapped, signed and cut over', completeMigration, 40);
+fromInbox('an upgrade is planned, signed and installed', completeUpgrade, 25);
 fromInbox('new work appears by itself, and is snoozed', snoozeByKeyboard, 0);
 fromInbox('a record, a page and a customer are found', findByKeyboard, 0);
 fromPage(

@@ -22,6 +22,7 @@ const defineProduct = async ({ page, inspect }: World): Promise<void> => {
 export const connectByAgent = async (world: World): Promise<void> => {
   const { page, erp, inspect } = world;
   await openSite(world);
+  await page.getByRole('region', { name: '服务准备情况' }).waitFor();
   await inspect('site');
   await page.getByRole('link', { name: '接入 ERP' }).first().click();
   await button(page, '定义产品').waitFor();

@@ -150,6 +150,7 @@ export const memoryStore = () => {
         exported.push({ ...one, by: scope.actor.id });
       },
     },
+    products: { list: async () => ({ items: [{ id: 'erp', file: { name: 'ERP' } }] }) },
     registers: registersOf(within),
     seals: { checkpoint: async (tenant) => notes.get(tenant) },
     calendars: { lookup: async () => () => undefined },

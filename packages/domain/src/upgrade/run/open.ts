@@ -22,14 +22,22 @@ export type UpgradeOpening = Metering & {
   hours?: KnownHours;
 };
 
+const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+
+/** A drafted plan is named after its release, which the title then says only once. */
+const titleOf = ({ name, release }: UpgradePlan): string => {
+  const target = `${release.product} ${release.version}`;
+  return lettersOf(name) === lettersOf(target) ? target : `${name}: ${target}`;
+};
+
 export const openUpgrade = (
   { plan, author, workflowId, requestId, hours, ...ids }: UpgradeOpening,
   now: number,
 ): { record: UpgradeRecord; event: UpgradeEvent } => {
-  const { name, release, risk } = plan;
+  const { release, risk } = plan;
   const record: UpgradeRecord = {
     ...ids,
-    title: `${name}: ${release.product} ${release.version}`,
+    title: titleOf(plan),
     release,
     risk,
     planVersion: 1,

@@ -37,6 +37,7 @@ export const common = {
   'common.policy': 'Policy',
   'common.decision': 'Decision',
   'common.awaitingYourSignature': 'Awaiting your signature',
+  'common.viewApproval': 'View approval',
   'common.awaiting': 'Awaiting: {roles}',
   'common.overdue': '{time} overdue',
   'common.noContracts': 'No contracts',

@@ -1,4 +1,4 @@
-/** Names of customers, sites, modules, people, groups and contracts, for ids that records carry. */
+/** Names of customers, sites, modules, people, groups, contracts and products, for ids that records carry. */
 
 import type { Locale } from '@perennial/messages/translate';
 import { useQuery } from '@tanstack/react-query';
@@ -20,6 +20,7 @@ const none: Directory = {
   people: [],
   groups: [],
   contracts: [],
+  products: [],
   names: [],
 };
 
@@ -55,6 +56,7 @@ export const useNameOf = (): ((kind: Kind, id: string | undefined) => string | u
       modules: named(directory.modules),
       people: named([...directory.people, ...directory.names]),
       contracts: named(directory.contracts),
+      products: named(directory.products),
       groups: named(directory.groups),
     } satisfies Record<Kind, Map<string, string>>;
     return (kind, id) => (id === undefined ? undefined : (names[kind].get(id) ?? id));

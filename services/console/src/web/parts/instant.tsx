@@ -24,3 +24,15 @@ export const Instant = ({ at }: { at: string }) => (
     {useInstant()(at)}
   </time>
 );
+
+/** A calendar date, with its year only if that is not the current one. */
+export const Day = ({ on }: { on: string }) => {
+  const date = new Date(on);
+  const year = date.getUTCFullYear() === new Date().getFullYear() ? undefined : 'numeric';
+  const locale = useLocale() === 'zh-CN' ? 'zh-CN' : 'en-GB';
+  return (
+    <time dateTime={on}>
+      {date.toLocaleDateString(locale, { timeZone: 'UTC', year, month: 'short', day: 'numeric' })}
+    </time>
+  );
+};

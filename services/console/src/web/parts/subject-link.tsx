@@ -3,6 +3,7 @@ import { Anchor } from '@mantine/core';
 import type { ApprovalSubject } from '@perennial/domain/approval/rules';
 import { recordSubjects, subjectLinks } from '@perennial/domain/generated/features';
 import { useNameOf } from '../api/directory.ts';
+import { useT } from '../i18n/hooks.ts';
 import { PathLink } from './links.tsx';
 
 /** A `document` is stored outside Perennial. */
@@ -29,7 +30,12 @@ const pages: Record<string, string> & Record<WithPage, string> = {
 
 export const SubjectLink = ({ type, id }: { type: string; id: string }) => {
   const nameOf = useNameOf();
+  const t = useT();
   if (pages[type] === undefined) return id;
+  const names: Record<string, string | undefined> = {
+    contract: nameOf('contracts', id),
+    approval: t('common.viewApproval'),
+  };
   return (
     <Anchor
       component={PathLink}
@@ -37,7 +43,7 @@ export const SubjectLink = ({ type, id }: { type: string; id: string }) => {
       size="sm"
       underline="always"
     >
-      {type === 'contract' ? nameOf('contracts', id) : id}
+      {names[type] ?? id}
     </Anchor>
   );
 };

@@ -1,5 +1,6 @@
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { productsOf } from '@perennial/features/product/queries/of-site';
 import type { Store } from '@perennial/features/store';
 import { procedureFor } from '../trpc.ts';
 
@@ -27,15 +28,17 @@ const allOf = async <N extends RegisterName>(
  * vendor's staff.
  */
 export const directory = procedureFor('ticket.read').query(async ({ ctx: { store, scope } }) => {
-  const [customers, sites, modules, people, groups, contracts, names] = await Promise.all([
+  const [customers, sites, modules, people, groups, contracts, products, names] = await Promise.all([
     allOf(store, scope, 'customers'),
     allOf(store, scope, 'sites'),
     allOf(store, scope, 'modules'),
     allOf(store, scope, 'people'),
     allOf(store, scope, 'groups'),
     store.contracts.list(scope),
+    productsOf(store, scope),
     scope.customer === undefined ? [] : store.registers.names(scope),
   ]);
+  const installed = new Set(sites.flatMap((site) => site.installed?.map(({ product }) => product) ?? []));
   return {
     customers: customers.map(({ id, name }) => ({ id, name })),
     sites: sites.map(({ id, name, customer, modules: used }) => ({ id, name, customer, modules: used })),
@@ -51,6 +54,9 @@ export const directory = procedureFor('ticket.read').query(async ({ ctx: { store
       const untitled = `${customers.find((one) => one.id === customer)?.name ?? customer} ${from}`;
       return { id, name: title ?? titleZh ?? untitled, nameZh: titleZh ?? title ?? untitled };
     }),
+    products: products
+      .filter(({ id }) => scope.customer === undefined || installed.has(id))
+      .map(({ id, file }) => ({ id, name: file.name ?? id })),
     names,
   };
 });

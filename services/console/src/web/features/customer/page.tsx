@@ -16,7 +16,7 @@ import { Readiness } from '../readiness/index.ts';
 import { AddRow, sites as siteEditor, useRegisterContext } from '../register/index.ts';
 import { Contracts } from './contracts.tsx';
 import { GradeBadge, HealthFigures } from './health.tsx';
-import { useOverview, versionOf, workFor } from './queries.ts';
+import { useOverview, useVersionOf, workFor } from './queries.ts';
 import { OpenWork, StartWork, Timeline } from './work.tsx';
 
 const { useParams } = getRouteApi('/customers/$id');
@@ -25,6 +25,7 @@ const quiet = { size: 'compact-xs', variant: 'subtle' };
 
 const Sites = ({ sites }: CustomerOverview) => {
   const s = useMessages(customerMessages);
+  const versionOf = useVersionOf();
   const editor = siteEditor(useRegisterContext());
   const add = useMe().can('register.write') && <AddRow {...quiet} editor={editor} label={s('addSite')} />;
   return (

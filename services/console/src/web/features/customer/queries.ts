@@ -2,6 +2,7 @@ import type { CustomerOverview } from '@perennial/client/client';
 import type { WorkFor } from '@perennial/features/contract-year/rules/start-link';
 import { useQuery } from '@tanstack/react-query';
 import { api } from '../../api/client.ts';
+import { useNameOf } from '../../api/directory.ts';
 import { useLocale } from '../../i18n/hooks.ts';
 
 export const useOverview = (id: string, site?: string) =>
@@ -21,8 +22,9 @@ export const workFor = ({ id, sites, contracts }: CustomerOverview): WorkFor => 
   contract: onlyId(contracts.filter(({ isInForce }) => isInForce)),
 });
 
-export const versionOf = ({
-  installed,
-  installedVersion,
-}: CustomerOverview['sites'][number]): string | undefined =>
-  installed?.map(({ product, version }) => `${product} ${version}`).join(', ') || installedVersion;
+export const useVersionOf = (): ((site: CustomerOverview['sites'][number]) => string | undefined) => {
+  const nameOf = useNameOf();
+  return ({ installed, installedVersion }) =>
+    installed?.map(({ product, version }) => `${nameOf('products', product)} ${version}`).join(', ') ||
+    installedVersion;
+};

@@ -15,13 +15,14 @@ import { Failed, Loading } from '../../parts/state.tsx';
 import { SiteCard, useStatus } from '../monitor/index.ts';
 import { Readiness } from '../readiness/index.ts';
 import { EditRow, fetchRow, sites, useRegisterContext } from '../register/index.ts';
-import { useOverview, versionOf, workFor } from './queries.ts';
+import { useOverview, useVersionOf, workFor } from './queries.ts';
 import { OpenWork, StartWork, Timeline } from './work.tsx';
 
 const { useParams } = getRouteApi('/sites/$id');
 
 const Details = ({ site }: { site: Site }) => {
   const s = useMessages(customerMessages);
+  const versionOf = useVersionOf();
   const nameOf = useNameOf();
   const editor = sites(useRegisterContext());
   const edit = useMe().can('register.write') && <EditRow editor={editor} row={site} name={site.name} />;

@@ -7,7 +7,8 @@ import { getRouteApi } from '@tanstack/react-router';
 import { api, background, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
-import { useMessages } from '../../i18n/hooks.ts';
+import { useMessages, useT } from '../../i18n/hooks.ts';
+import { BackLink } from '../../parts/back-link.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { bind } from '../../parts/form/bind.ts';
 import { DialogButton } from '../../parts/form/dialog-button.tsx';
@@ -68,6 +69,7 @@ const isWaiting = (record: Customization | undefined): boolean =>
   record?.state === 'estimated' || record?.state === 'delivered';
 
 export const CustomizationPage = () => {
+  const t = useT();
   const s = useMessages(customizationPages);
   const r = useMessages(customizationMessages);
   const [nameOf, { can, customer }, { no }] = [useNameOf(), useMe(), useParams()];
@@ -88,6 +90,9 @@ export const CustomizationPage = () => {
   );
   return (
     <Stack maw={860}>
+      <BackLink to="/prevention" search={{ tab: 'customizations' }}>
+        {t('page.customizations')}
+      </BackLink>
       <PageTitle
         own
         title={`${no} ${record.title}`}
@@ -118,7 +123,7 @@ export const CustomizationPage = () => {
             <Facts
               rows={[
                 [s('hours'), part.hours],
-                [s('product'), name === 'estimate' && estimate?.product],
+                [s('product'), name === 'estimate' && nameOf('products', estimate?.product)],
                 [s('deliverBy'), name === 'estimate' && estimate?.dueOn],
                 [s('worksWith'), name === 'delivery' && delivery?.worksWith],
                 [s('by'), part.by.name],

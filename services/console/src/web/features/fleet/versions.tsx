@@ -69,7 +69,7 @@ const Installed = () => {
               <Table.Th>{t('common.customer')}</Table.Th>
               {products.map((product) => (
                 <Table.Th key={product} translate="no">
-                  {product}
+                  {nameOf('products', product)}
                 </Table.Th>
               ))}
             </Table.Tr>

@@ -12,7 +12,7 @@ import { Note } from '../../parts/note.tsx';
 import { PageTitle } from '../../parts/page-title.tsx';
 import { Empty, Failed, Loading } from '../../parts/state.tsx';
 import classes from './inbox.module.css';
-import { useInbox } from './queries.ts';
+import { firstItems, useInbox } from './queries.ts';
 import { Rows } from './rows.tsx';
 import { SnoozeMenu, useMark } from './snooze.tsx';
 
@@ -23,7 +23,7 @@ const views = ['mine', 'team', 'snoozed'] as const;
 const Items = ({ view, owner }: { view: (typeof views)[number]; owner: string | undefined }) => {
   const s = useMessages(inboxMessages);
   const { customer } = useMe();
-  const [limit, setLimit] = useState(100);
+  const [limit, setLimit] = useState(firstItems);
   const { data, error, refetch } = useInbox({ view, owner, limit });
   const marking = useMark();
   if (error) return <Failed error={error} retry={() => void refetch()} />;

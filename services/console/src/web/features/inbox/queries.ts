@@ -4,6 +4,7 @@ import { api, background } from '../../api/client.ts';
 import { useLocale } from '../../i18n/hooks.ts';
 
 export const inboxKey = ['inbox'];
+export const firstItems = 100;
 
 type Filter = {
   view?: InboxView;

@@ -6,7 +6,7 @@ import { useId } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { captionOf, KindIcon } from '../../parts/entry.tsx';
-import { useInstant } from '../../parts/instant.tsx';
+import { Day, useInstant } from '../../parts/instant.tsx';
 import { LevelBadge } from '../../parts/level-badge.tsx';
 import { PathLink } from '../../parts/links.tsx';
 import { When } from '../ticket/index.ts';
@@ -28,7 +28,7 @@ const Due = ({ item: { dueAt, dueOn, snoozedUntil, action } }: { item: InboxItem
   return (
     <span className={isLate ? classes.late : undefined}>
       {isLate ? `${s('overdue')} · ` : null}
-      {dueOn ?? <When at={dueAt} />}
+      {dueOn ? <Day on={dueOn} /> : <When at={dueAt} />}
     </span>
   );
 };
@@ -37,7 +37,7 @@ const Row = ({ item, withCustomer, withOwner, tools }: Options & { item: InboxIt
   const s = useMessages(inboxMessages);
   const nameOf = useNameOf();
   const actionId = useId();
-  const { kind, no, title, link, level, customer, site, owner, action, isForCustomer } = item;
+  const { kind, no, title, link, level, customer, site, owner, action, isMine, isForCustomer } = item;
   const nobody = action === 'take' && s('unassigned');
   const details = [
     captionOf(item),
@@ -64,7 +64,7 @@ const Row = ({ item, withCustomer, withOwner, tools }: Options & { item: InboxIt
         <span className={classes.details}>
           <Due item={item} />
         </span>
-        <span className={classes.action}>{s(`action.${action}`)}</span>
+        <span className={classes.action}>{s(`action.${isForCustomer && !isMine ? 'wait' : action}`)}</span>
       </div>
       {tools?.(item)}
     </article>

@@ -5,6 +5,7 @@ import { IconPlus, IconUpload } from '@tabler/icons-react';
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useNameOf } from '../../api/directory.ts';
 import { useMe } from '../../api/me.ts';
 import { useLocalized, useMessages, useT } from '../../i18n/hooks.ts';
 import { FilteredTable } from '../../parts/filtered-table.tsx';
@@ -71,6 +72,7 @@ const Upload = () => {
 };
 
 export const ReleasesPage = () => {
+  const nameOf = useNameOf();
   const t = useT();
   const d = useMessages(deliveryMessages);
   const localized = useLocalized();
@@ -113,7 +115,7 @@ export const ReleasesPage = () => {
                 data-row
                 data-whole
               >
-                {release.product} {release.version}
+                {nameOf('products', release.product)} {release.version}
               </TextLink>
             ),
           ],

@@ -180,7 +180,7 @@ export const ReleasePage = () => {
       <BackLink to="/releases">{t('page.releases')}</BackLink>
       <PageTitle
         own
-        title={`${product} ${version} · ${localized(title)}`}
+        title={`${nameOf('products', product)} ${version} · ${localized(title)}`}
         actions={<Actions id={id} release={release} />}
       >
         <ReleaseState state={state} />

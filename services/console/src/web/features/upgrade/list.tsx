@@ -4,6 +4,7 @@ import { Badge, Group, Select, Stack } from '@mantine/core';
 import { upgradeStates } from '@perennial/domain/upgrade/run/rules';
 import { useQuery } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
+import { useNameOf } from '../../api/directory.ts';
 import { useT } from '../../i18n/hooks.ts';
 import { DataTable } from '../../parts/data-table.tsx';
 import { Instant } from '../../parts/instant.tsx';
@@ -14,6 +15,7 @@ import { upgradesQuery } from './queries.ts';
 const { useSearch, useNavigate } = getRouteApi('/upgrades');
 
 export const UpgradeList = () => {
+  const nameOf = useNameOf();
   const t = useT();
   const { state, cursor } = useSearch();
   const navigate = useNavigate();
@@ -47,7 +49,10 @@ export const UpgradeList = () => {
             ),
           ],
           [t('common.name'), ({ title }) => title],
-          [t('upgradeList.release'), ({ release }) => `${release.product} ${release.version}`],
+          [
+            t('upgradeList.release'),
+            ({ release }) => `${nameOf('products', release.product)} ${release.version}`,
+          ],
           [
             t('common.state'),
             (run) => (

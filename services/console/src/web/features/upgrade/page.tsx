@@ -124,7 +124,7 @@ export const UpgradePage = () => {
         <Text key={approval.no} size="sm">
           {t('upgrade.awaitingApproval')}{' '}
           <TextLink to="/approvals/$no" params={{ no: approval.no }} size="sm" underline="always">
-            {approval.no}
+            {t('common.viewApproval')}
           </TextLink>
         </Text>
       ))}

@@ -20,7 +20,7 @@ const ApprovalWait = ({ approval }: { approval: NonNullable<TicketDetail['pendin
     <>
       {t('ticketPending.signatures')}{' '}
       <TextLink to="/approvals/$no" params={{ no: approval.no }} size="sm">
-        {approval.no}
+        {t('common.viewApproval')}
       </TextLink>{' '}
       {roles === '' ? '' : t('common.awaiting', { roles })}
     </>
