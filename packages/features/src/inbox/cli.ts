@@ -6,6 +6,7 @@ import { table } from '@perennial/cli-kit/output/table';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { inboxMessages } from './messages.ts';
 import { inboxViews, maxItems } from './rules.ts';
+import { formatTime } from '@perennial/cli-kit/output/format';
 
 const snoozeRecord = async (
   cli: Cli,
@@ -39,7 +40,7 @@ export const commands: AddCommands = (program, cli) => {
             title,
             customer,
             action: t(`action.${action}`),
-            due: dueOn ?? dueAt,
+            due: dueOn ?? formatTime(dueAt),
             owner,
           }));
           return `${table(rows)}\n${t('shown', { count: items.length, total })}`;

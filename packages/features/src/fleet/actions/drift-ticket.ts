@@ -43,8 +43,9 @@ export const openDriftTicket = async (
   const known = await deps.store.tickets.findByFingerprint(scope, fingerprint);
   if (known) return known.no;
   const { site, planned } = drift;
+  const { name = site } = (await deps.store.registers.get(scope, 'sites', site)) ?? {};
   const request = {
-    ...words(drift),
+    ...words({ ...drift, site: name }),
     type: 'alert' as const,
     impact: 'user' as const,
     urgency: 'normal' as const,
