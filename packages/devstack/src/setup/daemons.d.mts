@@ -4,6 +4,7 @@ export type DaemonKey =
   | 'postgres'
   | 'mysql'
   | 'mongoTools'
+  | 'seaweedfs'
   | 'helm'
   | 'kubernetes'
   | 'etcd'

@@ -60,6 +60,17 @@ export const daemons = {
     },
     remedy: 'run the tests and benchmarks that need mongodump on Linux x64',
   },
+  seaweedfs: {
+    name: 'SeaweedFS',
+    version: '4.18',
+    binary: 'bin/weed',
+    versionArg: 'version',
+    conda: {
+      name: 'seaweedfs',
+      sha256: { 'linux-x64': '9267bfd6eaa3b3c0fd8278f28cca98b8f63c8593b1ab02b309aad26043445288' },
+    },
+    remedy: 'run the tests that need S3 storage on Linux x64',
+  },
   helm: {
     name: 'Helm',
     version: '4.2.0',

@@ -19,6 +19,7 @@ const setUp = async () => {
   if (!env.TEMPORAL_ADDRESS) await installProgram(root, 'temporal');
   if (!env.MONGODB_URI) await findMongod(root, env);
   if (process.argv.includes('--mysql')) await installProgram(root, 'mysql');
+  if (process.argv.includes('--s3')) await installProgram(root, 'seaweedfs');
 };
 
 await locked(join(root, '.devstack', 'setup.lock'), setUp).catch(report);
