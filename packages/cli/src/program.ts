@@ -23,6 +23,7 @@ import { addMigrations } from './commands/migration/index.ts';
 import { addBackup } from './commands/operate/backup.ts';
 import { addRotateKeys } from './commands/operate/rotate-keys.ts';
 import { addStack } from './commands/operate/stack.ts';
+import { addStorage } from './commands/operate/storage.ts';
 import { addVendor } from './commands/operate/vendor.ts';
 import { addPeople } from './commands/people/index.ts';
 import { addCustomers } from './commands/register/customer.ts';
@@ -46,6 +47,7 @@ const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   addVendor,
   addBackup,
   addRotateKeys,
+  addStorage,
   addTickets,
   addBoard,
   addSearch,

@@ -158,6 +158,8 @@ export type Operations = {
   'get /v1/remote-sessions': { query: { ticket?: string; state?: 'requested' | 'consented' | 'active' | 'stopped' | 'ended' | 'declined' | 'cancelled'; engineer?: string; limit?: number; cursor?: string }; response: { items: RemoteSession[]; nextCursor?: string } };
   'get /v1/remote-sessions/{id}': { response: RemoteSession };
   'get /v1/request-types': { response: { items: RequestType[] } };
+  'get /v1/retention': { response: Retention };
+  'get /v1/retention/preview': { query: { deliveries?: number; originalMails?: number; probeResults?: number }; response: RetentionPreview };
   'get /v1/runs/{id}': { query: { limit?: number; cursor?: string }; response: Recalculation };
   'get /v1/satisfaction': { query: { contract: string; from?: string; to?: string }; response: Satisfaction };
   'get /v1/saved-replies': { query: { state?: 'active' | 'retired'; limit?: number; cursor?: string }; response: { items: SavedReply[]; nextCursor?: string } };
@@ -418,6 +420,9 @@ export type Operations = {
   'post /v1/reports/quarterly': { body: { contract: string; period: string }; response: SealedReport };
   'post /v1/request-types': { body: { name: string; description?: string; type: 'incident' | 'request' | 'question' | 'change'; requestKind?: 'customization' | 'report' | 'interface' | 'training' | 'advice' | 'upgrade' | 'inspection' | 'drill' | 'migration' | 'compliance' | 'improvement'; fields?: ({ key?: string; label: string; kind?: 'text' | 'number' | 'date' | 'choice'; required?: boolean; choices?: string[] })[]; active?: boolean }; response: RequestType };
   'post /v1/request-types/{no}/replace': { body: { name: string; description?: string; type: 'incident' | 'request' | 'question' | 'change'; requestKind?: 'customization' | 'report' | 'interface' | 'training' | 'advice' | 'upgrade' | 'inspection' | 'drill' | 'migration' | 'compliance' | 'improvement'; fields?: ({ key?: string; label: string; kind?: 'text' | 'number' | 'date' | 'choice'; required?: boolean; choices?: string[] })[]; active?: boolean; reason: string }; response: RequestType };
+  'post /v1/retention': { body: { reason: string; deliveries?: number | null; originalMails?: number | null; probeResults?: number | null }; response: Retention };
+  'post /v1/retention/hold': { body: { reason: string }; response: Retention };
+  'post /v1/retention/release': { body: { reason: string }; response: Retention };
   'post /v1/saved-replies': { body: { title: string; text: string; action?: 'answer' | 'hold'; assignee?: string; tags?: string }; response: SavedReply };
   'post /v1/saved-replies/{no}': { body: { title?: string; text?: string; action?: 'answer' | 'hold' | null; assignee?: string | null; tags?: string | null; state?: 'active' | 'retired'; reason: string }; response: SavedReply };
   'post /v1/saved-views': { body: { name: string; path: string; search?: Record<string, string | number | boolean | string[]>; shared?: boolean }; response: SavedView };
@@ -758,6 +763,8 @@ export type ReportSignature = { by: PersonRef; onBehalfOf?: PersonRef; role: str
 export type RequestType = { no: string; name: string; description?: string; type: 'incident' | 'request' | 'question' | 'change'; requestKind?: 'customization' | 'report' | 'interface' | 'training' | 'advice' | 'upgrade' | 'inspection' | 'drill' | 'migration' | 'compliance' | 'improvement'; fields: ({ key: string; label: string; kind: 'text' | 'number' | 'date' | 'choice'; required: boolean; choices?: string[] })[]; active: boolean };
 export type Restore = { number: number; after: string | null; from: number; to: number; leaf: number; until: string };
 export type RetainedData = { what: 'signatures' | 'signature-challenges' | 'audit-events' | 'roles-and-training' | 'attachment-bytes' | 'workflow-histories' | 'search-terms'; count?: number; why: Statement };
+export type Retention = { periods: { deliveries?: number; originalMails?: number; probeResults?: number }; hold?: { reason: string; by: string; at: string } };
+export type RetentionPreview = { onHold: boolean; items: ({ kind: 'deliveries' | 'originalMails' | 'probeResults'; removable: number; protected: number })[] };
 export type RetriedRows = { id: string; items: ({ id: string; kind: 'unknown' | 'fixed' | 'settled' | 'still-rejected'; table: string; chunk: number; ordinal: number; rejections?: Rejection[] })[] };
 export type Retrospective = { reviewDueAt: string; overdueAt?: string; review?: EmergencyReview };
 export type ReverseReplication = { startedAt: string; lastAt?: string; applied: number; lagMs?: number; caughtUp: boolean; restMs?: number; slot?: { checkedAt: string; retainedBytes?: number; limitBytes?: number; lost?: boolean; warned?: boolean }; stoppedAt?: string; until: string; closedAt?: string; carried: number; held: number; listed: number };

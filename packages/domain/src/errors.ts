@@ -64,6 +64,8 @@ export const httpStatus = {
   'store.unavailable': 503,
   'flow.unavailable': 503,
   'flow.notStarted': 503,
+  /** The stored bytes are missing, or do not match their hash. */
+  'attachment.damaged': 500,
   'internal': 500,
   ...errorStatuses,
 } as const;

@@ -13,13 +13,14 @@ import { outageRepository } from './monitor/queries/reviews.ts';
 import { problemReads } from './problem/queries/reads.ts';
 import { recordTypes } from './record-types.ts';
 import { drawForRegulation } from './regulation/queries/draw.ts';
+import { retentionRepository } from './retention/queries/repository.ts';
 import { reviewRuns } from './security-review/queries/runs.ts';
 import { accounts } from './statement/queries/read.ts';
 import type { Store } from './store.ts';
 
 /** Connects at the first call. A connection string that cannot be parsed throws at once. */
 export const openStore = (options: StoreOptions): Store => {
-  const { platform, records, context, meter, contractOf } = openPlatformStore(options, {
+  const { platform, records, context, contents, meter, contractOf } = openPlatformStore(options, {
     recordTypes,
     prevention: (...of) => preventionFigures(store, ...of),
   });
@@ -37,6 +38,7 @@ export const openStore = (options: StoreOptions): Store => {
     drillRuns: guarded(drillRuns(context, records.drills, meter)),
     reviewRuns: guarded(reviewRuns(context, records.securityReviews, meter)),
     monitors: guarded(monitorRepository(context, contractOf)),
+    retention: guarded(retentionRepository(context, contents)),
     outages: guarded(outageRepository(context)),
   };
   return store;

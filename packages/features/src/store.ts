@@ -12,6 +12,7 @@ import type { OutageRepository } from './monitor/queries/reviews.ts';
 import type { ProblemReads } from './problem/queries/reads.ts';
 import type { RecordTypes } from './record-types.ts';
 import type { DrawForRegulation } from './regulation/queries/port.ts';
+import type { RetentionRepository } from './retention/queries/repository.ts';
 import type { ReviewRuns } from './security-review/queries/runs.ts';
 import type { Accounts } from './statement/queries/port.ts';
 
@@ -30,6 +31,7 @@ export interface Store extends PlatformStore, RecordRepositories {
   drillRuns: DrillRuns;
   reviewRuns: ReviewRuns;
   monitors: MonitorRepository;
+  retention: RetentionRepository;
   outages: OutageRepository;
 }
 

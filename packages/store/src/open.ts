@@ -7,7 +7,10 @@ import { alertRepository } from './alert/repository.ts';
 import { approvalRepository } from './approval/repository.ts';
 import { articleRepository } from './article/repository.ts';
 import { searchMissRepository } from './article/search-misses.ts';
+import type { Contents } from './attachment/content.ts';
+import { attachmentContents } from './attachment/content.ts';
 import { attachmentRepository } from './attachment/repository.ts';
+import { attachmentStorage } from './attachment/storage.ts';
 import { auditRepository } from './audit/repository.ts';
 import { sealRepository } from './audit/seal-repository.ts';
 import { auditGrantRepository } from './audit-grant/repository.ts';
@@ -113,6 +116,7 @@ type OpenedStore<Types> = {
   records: RepositoriesOf<Types>;
   /** The rest is for the modules' own queries. */
   context: StoreContext;
+  contents: Contents;
   meter: Meter;
   contractOf: ReturnType<typeof knownContracts>;
 };
@@ -134,6 +138,8 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     numbers: numberGuard(options.numbers),
   };
   const ring = keyRing(context, wrapping);
+  const secrets = secretRepository(context, wrapping);
+  const contents = attachmentContents(context, ring, secrets);
   const calendars = calendarRepository(context);
   const contractOf = knownContracts(context);
   const tickets = ticketRepository(context, { calendars, contractOf });
@@ -225,8 +231,9 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     channels: guarded(channelRepository(context, wrapping)),
     inbound: guarded(inboundRepository(context)),
     senders: guarded(senderRepository(context)),
-    secrets: guarded(secretRepository(context, wrapping)),
-    attachments: guarded(attachmentRepository(context)),
+    secrets: guarded(secrets),
+    attachments: guarded(attachmentRepository(context, contents)),
+    attachmentStorage: guarded(attachmentStorage(context, contents, secrets)),
     exports: guarded(exportLog(context)),
     webhooks: guarded(webhookRepository(context, wrapping)),
     audit: guarded(audit),
@@ -247,5 +254,5 @@ export const openPlatformStore = <Types extends AnyRecordTypes>(
     },
     close: () => client.close(),
   });
-  return { platform, records, context, meter, contractOf };
+  return { platform, records, context, contents, meter, contractOf };
 };

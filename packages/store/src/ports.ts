@@ -11,6 +11,7 @@ import type { ApprovalRepository } from './approval/port.ts';
 import type { ArticleRepository } from './article/repository.ts';
 import type { SearchMissRepository } from './article/search-misses.ts';
 import type { AttachmentRepository } from './attachment/port.ts';
+import type { AttachmentStorage } from './attachment/storage-port.ts';
 import type { SealRepository } from './audit/seal-port.ts';
 import type { AuditGrantRepository } from './audit-grant/port.ts';
 import type { CalendarRepository } from './calendar/port.ts';
@@ -218,6 +219,7 @@ export interface PlatformStore {
   inbound: InboundRepository;
   senders: SenderRepository;
   attachments: AttachmentRepository;
+  attachmentStorage: AttachmentStorage;
   webhooks: WebhookRepository;
   exports: ExportLog;
   audit: AuditRepository;

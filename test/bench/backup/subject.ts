@@ -41,24 +41,27 @@ const backupAndRestore: Part<World> = async ({ stack: { ready, dir, masterKey },
       ['--import', reportMemory, join(rootOf(), 'packages/cli/bin/perennial.mjs'), command, ours],
       env,
     );
-  const mongo = (tool: string, ...args: string[]): Promise<Run> =>
-    timed(join(tools, tool), ['--quiet', `--uri=${ready.mongodb}`, `--archive=${theirs}`, ...args]);
+  const mongo = (tool: string, archive: string, ...args: string[]): Promise<Run> =>
+    timed(join(tools, tool), ['--quiet', `--uri=${ready.mongodb}`, `--archive=${archive}`, ...args]);
   const pairs: Record<'backup' | 'restore', { ours: Run; theirs: Run }[]> = { backup: [], restore: [] };
+  const gzipped = join(dir, 'mongodump.archive.gz');
+  const withGzip: { ratio: number; seconds: number }[] = [];
   for (let rep = 1; rep <= reps; rep += 1) {
     // Alternating, so that neither always meets the cache as the other has left it.
     const pair = async (a: () => Promise<Run>, b: () => Promise<Run>) =>
       rep % 2 === 1 ? { ours: await a(), theirs: await b() } : { theirs: await b(), ours: await a() };
     await rm(ours, { force: true });
-    pairs.backup.push(
-      await pair(
-        () => perennial('backup'),
-        () => mongo('mongodump'),
-      ),
+    const dumps = await pair(
+      () => perennial('backup'),
+      () => mongo('mongodump', theirs),
     );
+    pairs.backup.push(dumps);
+    const { seconds } = await mongo('mongodump', gzipped, '--gzip');
+    withGzip.push({ ratio: dumps.ours.seconds / seconds, seconds });
     pairs.restore.push(
       await pair(
         () => perennial('restore'),
-        () => mongo('mongorestore', '--drop'),
+        () => mongo('mongorestore', theirs, '--drop'),
       ),
     );
     say(`backup and restore: ${rep} of ${reps}`);
@@ -88,6 +91,17 @@ const backupAndRestore: Part<World> = async ({ stack: { ready, dir, masterKey },
         { op: '<', target: 300 },
       ),
     ]),
+    resultOf(
+      'backup_gzip_ratio',
+      withGzip.map(({ ratio }) => ratio),
+      'x',
+    ),
+    resultOf(
+      'backup_gzip_baseline_time',
+      withGzip.map(({ seconds }) => seconds),
+      's',
+    ),
+    resultOf('backup_gzip_baseline_size', [(await stat(gzipped)).size / 1e6], 'MB'),
     resultOf('backup_size', [(await stat(ours)).size / 1e6], 'MB'),
     resultOf('backup_baseline_size', [(await stat(theirs)).size / 1e6], 'MB'),
   ];

@@ -127,6 +127,7 @@ export const screensOf = ({
           (tab) => `/admin?tab=${tab}`,
         ),
       ),
+      ...pages('/admin?tab=retention'),
       above('/admin?tab=keys', '#content button[data-variant=filled]'),
     ],
   ],

@@ -17,6 +17,7 @@ export const modulePeriodicGroups = {
   "health-check-plans": {"everyMs":60000},
   "problems": {"everyMs":60000,"offsetMs":45000},
   "protection": {"everyMs":60000,"offsetMs":30000},
+  "retention": {"everyMs":86400000,"offsetMs":72000000},
 } as const;
 
 export const modulePeriodicTasks = {
@@ -30,6 +31,7 @@ export const modulePeriodicTasks = {
   "sweepSilentAgents": "protection",
   "sweepProblems": "problems",
   "remindOfRegulations": "reminders",
+  "purgeExpiredData": "retention",
   "sweepSecurityReviews": "protection",
   "sweepSurveys": "reminders",
   "sweepTraining": "reminders",
@@ -80,6 +82,9 @@ export const permissions = {
   "site-security.write": ["engineer","lead"],
   "site-security.decide": ["engineer","lead","customer-owner"],
   "site-security.incident": ["agent","lead","engineer"],
+  "retention.read": ["lead","administrator","security-administrator"],
+  "retention.manage": ["administrator"],
+  "retention.hold": ["administrator","security-administrator"],
   "site.test": ["engineer","lead","administrator"],
   "statement.submit": ["customer-owner","lead","project-manager","administrator"],
   "survey.read": ["agent","lead","engineer","customer","qa","project-manager","customer-owner","administrator","auditor"],

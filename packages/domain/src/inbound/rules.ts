@@ -79,6 +79,9 @@ export type InboundDraft = {
   adoption?: Adoption;
 };
 
+/** The file name under which a mail is stored as it arrived. */
+export const originalMailName = 'original.eml';
+
 export const triageReasons = [
   'unknownSender',
   'severalCustomers',

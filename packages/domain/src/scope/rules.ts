@@ -75,3 +75,9 @@ export const ruleActor = ({ no, name }: { no: string; name: string }): Actor => 
 });
 
 export const isRule = ({ id }: { id: string }): boolean => id.startsWith(rulePrefix);
+
+/**
+ * Whose key seals what belongs to no tenant: the failure of a task that the worker could not even begin, which the SDK
+ * encodes without a context, and workflows whose ids are not made by `ids.ts`. No tenant can be called this.
+ */
+export const houseTenant = '_house';

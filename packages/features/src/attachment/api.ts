@@ -50,8 +50,9 @@ export const routes: Routes = (app, { store }) => {
   });
   const find = async (c: Context<AppEnv>, sha256: string) => {
     const file = await store.attachments.get(c.var.scope, sha256);
-    if (!file) throw missing();
-    return file;
+    if (file) return file;
+    const removedAt = await store.retention.removedAt(c.var.scope.tenant, sha256);
+    throw removedAt ? notFound(msg('attachment.purged', { date: removedAt.slice(0, 10) })) : missing();
   };
   const send = (
     c: Context<AppEnv>,

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type Role, systemActor } from '@perennial/domain/scope/rules';
-import { houseTenant } from '@perennial/temporal/codec/codec';
+import { houseTenant, type Role, systemActor } from '@perennial/domain/scope/rules';
 import type { TenantKey } from '@perennial/temporal/codec/keys';
 import { sealPayload } from '@perennial/temporal/codec/seal';
 import { fromWire, toWire, type WirePayload } from '@perennial/temporal/codec/wire';

@@ -16,6 +16,7 @@ import { commands as monitorCommands } from '../monitor/cli.ts';
 import { commands as problemCommands } from '../problem/cli.ts';
 import { commands as productCommands } from '../product/cli.ts';
 import { commands as regulationCommands } from '../regulation/cli.ts';
+import { commands as retentionCommands } from '../retention/cli.ts';
 import { commands as securityReviewCommands } from '../security-review/cli.ts';
 import { commands as siteTestCommands } from '../site-test/cli.ts';
 import { commands as statementCommands } from '../statement/cli.ts';
@@ -41,6 +42,7 @@ export const commands = [
   problemCommands,
   productCommands,
   regulationCommands,
+  retentionCommands,
   securityReviewCommands,
   siteTestCommands,
   statementCommands,

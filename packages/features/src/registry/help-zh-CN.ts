@@ -16,6 +16,7 @@ import { help as monitorHelp } from '../monitor/messages/zh-CN.ts';
 import { help as problemHelp } from '../problem/messages/zh-CN.ts';
 import { help as productHelp } from '../product/messages/zh-CN.ts';
 import { help as regulationHelp } from '../regulation/messages/zh-CN.ts';
+import { help as retentionHelp } from '../retention/messages/zh-CN.ts';
 import { help as securityReviewHelp } from '../security-review/messages/zh-CN.ts';
 import { help as siteTestHelp } from '../site-test/messages/zh-CN.ts';
 import { help as statementHelp } from '../statement/messages/zh-CN.ts';
@@ -41,6 +42,7 @@ export const help = {
   ...problemHelp,
   ...productHelp,
   ...regulationHelp,
+  ...retentionHelp,
   ...securityReviewHelp,
   ...siteTestHelp,
   ...statementHelp,

@@ -13,6 +13,7 @@ import { jobs as healthCheckJobs } from '../health-check/jobs.ts';
 import { jobs as monitorJobs } from '../monitor/jobs.ts';
 import { jobs as problemJobs } from '../problem/jobs.ts';
 import { jobs as regulationJobs } from '../regulation/jobs.ts';
+import { jobs as retentionJobs } from '../retention/jobs.ts';
 import { jobs as securityReviewJobs } from '../security-review/jobs.ts';
 import { jobs as siteTestJobs } from '../site-test/jobs.ts';
 import { jobs as surveyJobs } from '../survey/jobs.ts';
@@ -33,6 +34,7 @@ export const jobs = [
   monitorJobs,
   problemJobs,
   regulationJobs,
+  retentionJobs,
   securityReviewJobs,
   siteTestJobs,
   surveyJobs,

@@ -6,7 +6,7 @@
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import type { FileHandle } from 'node:fs/promises';
 import { promisify } from 'node:util';
-import { constants, zstdCompress, zstdDecompress } from 'node:zlib';
+import { constants, zstdCompressSync, zstdDecompress } from 'node:zlib';
 import { type MasterKey, masterKeyId, ringOf } from '@perennial/store/master-key/ring';
 import { z } from 'zod';
 import { OperatorFailure } from '../failure.ts';
@@ -41,10 +41,10 @@ const keyIdBytes = 12;
 const [saltBytes, checkBytes, tagBytes] = [16, 16, 16];
 /** MongoDB's batches have at most 16 MB. */
 const maxFrameBytes = 32 << 20;
-const compress = promisify(zstdCompress);
 const decompress = promisify(zstdDecompress);
 /** Fewer, larger output buffers than the default 16 KB. */
 const chunkSize = 1 << 16;
+const maxPendingFrames = 3;
 
 const keysOf = (masterKey: Uint8Array, salt: Uint8Array): { key: Buffer; check: Buffer } => {
   const bytes = Buffer.from(hkdfSync('sha256', masterKey, salt, 'perennial backup', 32 + checkBytes));
@@ -59,18 +59,14 @@ const uint32 = (value: number, length = 4): Buffer => {
 
 export type ArchiveWriter = { add(frame: Frame, payload?: Buffer): Promise<void>; end(): Promise<void> };
 
-/** `add` returns once the previous frame is written, so that reading and compressing overlap. */
+/** Frames are written in the order of the calls. `add` waits only if too many are pending. */
 export const writeArchive = async (file: FileHandle, masterKey: Uint8Array): Promise<ArchiveWriter> => {
   const salt = randomBytes(saltBytes);
   const { key, check } = keysOf(masterKey, salt);
   await file.writeFile(Buffer.concat([Buffer.from(magic + version + masterKeyId(masterKey)), salt, check]));
   let position = 0;
-  const write = async (frame: Frame, payload: Buffer): Promise<void> => {
+  const write = async (frame: Frame, compressed: Buffer): Promise<void> => {
     const description = Buffer.from(JSON.stringify(frame));
-    const compressed = await compress(payload, {
-      chunkSize,
-      params: { [constants.ZSTD_c_compressionLevel]: 1 },
-    });
     const cipher = createCipheriv('aes-256-gcm', key, uint32(position++, 12));
     const body = [uint32(description.length), description, compressed].map((part) => cipher.update(part));
     body.push(cipher.final(), cipher.getAuthTag());
@@ -78,12 +74,19 @@ export const writeArchive = async (file: FileHandle, masterKey: Uint8Array): Pro
   };
   const collect = bufferCollector();
   let writing = Promise.resolve();
+  const pending: Promise<void>[] = [];
   const add: ArchiveWriter['add'] = async (frame, payload = Buffer.alloc(0)) => {
-    await writing;
     collect(payload.length);
-    writing = write(frame, payload);
-    // A failure is thrown by the next call.
+    // Not in the thread pool: buffers that wait there survive into the old generation, and the resulting full garbage
+    // collections cost more than the compression.
+    const compressed = zstdCompressSync(payload, {
+      chunkSize,
+      params: { [constants.ZSTD_c_compressionLevel]: 1 },
+    });
+    writing = writing.then(() => write(frame, compressed));
+    // A failure is thrown by a later call.
     void Promise.allSettled([writing]);
+    if (pending.push(writing) > maxPendingFrames) await pending.shift();
   };
   return {
     add,

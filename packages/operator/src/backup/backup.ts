@@ -1,6 +1,7 @@
 import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import type { DumpResult } from '@perennial/store/backup/dump';
 import { dumpStore } from '@perennial/store/backup/dump';
 import { activeMasterKey } from '@perennial/store/backup/master-key';
 import { OperatorFailure } from '../failure.ts';
@@ -15,10 +16,9 @@ import {
 } from './installation.ts';
 import { copyTemporal } from './temporal-file.ts';
 
-export type BackupResult = {
+export type BackupResult = DumpResult & {
   file: string;
   takenAt: string;
-  documents: number;
   temporal: boolean;
   bytes: number;
 };
@@ -48,7 +48,7 @@ const writeBackup = async (
   const archive = await writeArchive(file, await activeMasterKey(uri, masterKey));
   const inFolder = (name: string): boolean => dir !== undefined && existsSync(join(dir, name));
   let takenAt = '';
-  const documents = await dumpStore(
+  const dumped = await dumpStore(
     { uri, masterKey },
     {
       manifest: (store) => {
@@ -69,7 +69,7 @@ const writeBackup = async (
   }
   if (inFolder('demo.json')) await addFile(archive, 'demo.json', join(dir ?? '', 'demo.json'));
   await archive.end();
-  return { takenAt, documents, temporal, bytes: (await file.stat()).size };
+  return { takenAt, ...dumped, temporal, bytes: (await file.stat()).size };
 };
 
 /** The file appears under its name only when it is complete. */

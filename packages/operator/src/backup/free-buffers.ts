@@ -1,6 +1,7 @@
 import { collectGarbage } from '@perennial/service-kit/collect-garbage';
 
-const everyBytes = 4 << 20;
+/** If it were less, buffers in use would survive two collections, and then need a full one. */
+const everyBytes = 8 << 20;
 
 /**
  * Buffers lie outside the JavaScript heap, so V8 lets about 100 MB of dead ones pile up and then runs a full collection.

@@ -5,10 +5,25 @@ import type { RestoreResult } from './restore.ts';
 export const section = (heading: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : ['', heading, ...items.map((item) => `  ${item}`)];
 
-export const backupLines = ({ file, documents, temporal, bytes }: BackupResult): string[] => [
+export const damagedLines = (damaged: BackupResult['damaged']): string[] =>
+  section(
+    'Attachments that could not be read:',
+    damaged.map(({ id, error }) => `${id.split('/')[0]}: ${error}`),
+  );
+
+export const backupLines = ({
+  file,
+  documents,
+  temporal,
+  bytes,
+  deleted,
+  damaged,
+}: BackupResult): string[] => [
   `Wrote ${file} (${(bytes / 1e6).toFixed(1)} MB): ${documents} documents${temporal ? ' and the local Temporal database' : ''}.`,
   ...(temporal ? [] : ['Temporal is not included; back up its database separately.']),
   'The backup cannot be restored without the master key. Keep that key and the audit anchors in another place.',
+  ...section('Files that were deleted during the backup, and are not in it:', deleted),
+  ...damagedLines(damaged),
 ];
 
 export const restoreLines = (result: RestoreResult): string[] => [
@@ -32,6 +47,11 @@ export const restoreLines = (result: RestoreResult): string[] => [
   ...section('Warnings:', result.warnings),
   ...section('Next:', [
     'Start Perennial, then run `perennial reconcile`.',
+    ...(result.hasBucket
+      ? [
+          'The attachments were restored into MongoDB. Run `perennial storage move --to s3`, then `perennial storage clean`.',
+        ]
+      : []),
     ...result.auditBehind.map(
       (tenant) =>
         `A security administrator of ${tenant} must run \`perennial audit restored --reason TEXT\`; until then, no new events are signed into its audit log.`,

@@ -4,6 +4,7 @@ import { redact } from '@perennial/devstack/redact';
 import { serverFreeBytes } from '@perennial/store/local/free-space';
 import { serverHost } from '@perennial/store/local/server-host';
 import { locateTarget, type TargetOptions } from '../target.ts';
+import { checkBucket } from './bucket.ts';
 import { checkDisk, freeBytesAt } from './disk.ts';
 import { type Finding, failed, messageOf, unknown } from './finding.ts';
 import { checkKernel, checkOpenFiles, checkPdf, orOwnKernel } from './host.ts';
@@ -84,6 +85,7 @@ export const diagnose = async (
     ),
     'open-files': after('the store', store, () => serverHost(uri).then(checkOpenFiles)),
     'kernel': after('the store', store, () => serverHost(uri).then(checkKernel)).then(orOwnKernel),
+    'bucket': after('the store', store, () => checkBucket(uri, masterKey)),
     'backup': after('the store', store, () => checkBackup(uri, now())),
   };
   // Last, because loading the browser blocks this process, and the other checks have timeouts.

@@ -8,7 +8,7 @@ import { writeJson } from '@perennial/devstack/process/files';
 import { Connection } from '@temporalio/client';
 import { type BackupResult, backup, pathFor } from '../backup/backup.ts';
 import { failedAs, findInstallation, type RunOptions, withStore } from '../backup/installation.ts';
-import { section } from '../backup/report.ts';
+import { damagedLines, section } from '../backup/report.ts';
 import { OperatorFailure } from '../failure.ts';
 import { reconcileCommand } from '../reconcile/command.ts';
 import { locateTarget } from '../target.ts';
@@ -96,8 +96,9 @@ export const moveOut = async (
   return { ...result, dir };
 };
 
-export const moveOutLines = ({ file, documents, dir }: MovedOut): string[] => [
+export const moveOutLines = ({ file, documents, dir, damaged }: MovedOut): string[] => [
   `Wrote ${file}: ${documents} documents. \`perennial up\` no longer starts in ${dir}.`,
+  ...damagedLines(damaged),
   ...section('Next, on the new installation:', [
     `1. Use the same PERENNIAL_MASTER_KEY and AUTH_SECRET. Unless you set them yourself, they are in master-key and auth-secret.json in ${dir}.`,
     '2. Run `perennial setup`, `perennial restore FILE` and `perennial reconcile`.',

@@ -1,3 +1,4 @@
+import { DomainError } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { AttachmentOwner, Rows } from '../core/collections.ts';
@@ -5,10 +6,32 @@ import type { StoreContext } from '../core/context.ts';
 import { sha256 } from '../core/hash.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Attachment, AttachmentRepository } from '../ports.ts';
+import { chunkBytes, writeChunks } from './chunks.ts';
+import { claimAttachments } from './claim.ts';
+import type { Contents } from './content.ts';
+import { documentTextType, moveAttachment } from './move.ts';
 import { isOwner, metaFor, ownerOf, ownersOf } from './owners.ts';
 
-/** Well below the 16 MB a document may have. */
-const chunkBytes = 4 * 1024 * 1024;
+/** After a failed upload, so that a burst of mail does not wait for one timeout after another. */
+const bucketPauseMs = 30_000;
+
+type Upload = (file: { _id: string; tenant: string }, bytes: Uint8Array) => Promise<string | undefined>;
+
+/** Returns no key if the file belongs in MongoDB. That includes an outage of the bucket, which must not delay a ticket. */
+const uploader = ({ now }: StoreContext, contents: Contents): Upload => {
+  let pausedUntil = 0;
+  return async (file, bytes) => {
+    if (now() < pausedUntil || (await contents.settings())?.target !== 's3') return undefined;
+    try {
+      return await contents.upload(file, bytes);
+    } catch (error) {
+      if (!(error instanceof DomainError)) throw error;
+      pausedUntil = now() + bucketPauseMs;
+      process.emitWarning(`failed to upload attachment ${file._id}; storing it in MongoDB. ${error.message}`);
+      return undefined;
+    }
+  };
+};
 
 /** A new owner is a change like any other; which owners there were before stands in the events before. */
 const writeAudit = (
@@ -39,25 +62,21 @@ const writeAudit = (
   ]);
 };
 
-export const putAttachment =
-  (store: StoreContext): AttachmentRepository['put'] =>
-  async (scope, { bytes, type, name }) => {
+export const putAttachment = (store: StoreContext, contents: Contents): AttachmentRepository['put'] => {
+  const upload = uploader(store, contents);
+  return async (scope, { bytes, type, name }) => {
     const { rows, transact, now } = store;
     const { tenant } = scope;
     const owner = ownerOf(scope);
     const hash = sha256(bytes);
     const _id = `${tenant}/${hash}`;
-    const known = await rows.attachments.findOne({ _id });
+    const [known] = await claimAttachments(store, tenant, [hash]);
+    const isText = type === documentTextType;
+    if (known?.objectKey && isText) await moveAttachment(store, contents, scope, known, bytes);
     if (known && isOwner(known, owner)) return metaFor(known, owner);
     const chunks = Math.ceil(bytes.length / chunkBytes);
-    const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    // The same bytes always land in the same chunks: a repeat after a crash writes over what is there.
-    for (let i = 0; i < chunks && !known; i += 1) {
-      const part = whole.subarray(i * chunkBytes, (i + 1) * chunkBytes);
-      await rows.chunks.replaceOne({ _id: `${_id}/${i}` }, { bytes: part }, { upsert: true });
-      // The driver copies each chunk twice, and V8 lets 64 MB of such copies pile up. Only notification exposes `gc`.
-      if (chunks > 1) globalThis.gc?.({ type: 'minor' });
-    }
+    const objectKey = known || isText ? undefined : await upload({ _id, tenant }, bytes);
+    if (!known && !objectKey) await writeChunks(rows, { _id, chunks }, bytes);
     const named = name === undefined ? {} : { name };
     return transact(async (session): Promise<Attachment> => {
       const first = await rows.attachments.findOne({ _id }, { session });
@@ -70,6 +89,7 @@ export const putAttachment =
             tenant,
             meta: { sha256: hash, bytes: bytes.length, type, ...named, createdAt: put.createdAt },
             chunks,
+            objectKey,
             owners: [put],
           };
       if (first) await rows.attachments.updateOne({ _id }, { $set: { owners: row.owners } }, { session });
@@ -78,3 +98,4 @@ export const putAttachment =
       return metaFor(row, owner);
     });
   };
+};

@@ -1,26 +1,22 @@
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { AttachmentRepository } from '../ports.ts';
+import { claimAttachments } from './claim.ts';
+import type { Contents } from './content.ts';
 import { mayName, metaFor, ownerOf } from './owners.ts';
 import { putAttachment } from './put.ts';
 
-export const attachmentRepository = (store: StoreContext): AttachmentRepository => {
+export const attachmentRepository = (store: StoreContext, contents: Contents): AttachmentRepository => {
   const { rows } = store;
-  const rowsOf = ({ tenant }: Scope, hashes: string[]) =>
-    rows.attachments.find({ _id: { $in: hashes.map((hash) => `${tenant}/${hash}`) } }).toArray();
+  const rowsOf = ({ tenant }: Scope, hashes: string[]) => claimAttachments(store, tenant, hashes);
   return {
-    put: putAttachment(store),
+    put: putAttachment(store, contents),
     async get(scope, hash) {
       const _id = `${scope.tenant}/${hash}`;
       const row = await rows.attachments.findOne({ _id });
       if (!row) return undefined;
-      const parts: Uint8Array[] = [];
-      for (let i = 0; i < row.chunks; i += 1) {
-        const chunk = await rows.chunks.findOne({ _id: `${_id}/${i}` }, { promoteBuffers: true });
-        if (!chunk) throw new Error(`attachment ${hash} lacks chunk ${i}`);
-        parts.push(chunk.bytes);
-      }
-      return { meta: metaFor(row, ownerOf(scope)), bytes: Buffer.concat(parts) };
+      const bytes = await contents.read(row);
+      return bytes && { meta: metaFor(row, ownerOf(scope)), bytes };
     },
     async describe(scope, hashes) {
       const found = hashes.length === 0 ? [] : await rowsOf(scope, hashes);

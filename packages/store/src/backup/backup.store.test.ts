@@ -71,6 +71,7 @@ beforeAll(async () => {
   await store.secrets.put(adm, { name: 'ERP', value: 'postgres://erp', reason: undefined });
   await store.migrations.open(adm, aMigration({ tenant }));
   await seal();
+  const writeDuring = new Set(['audit', 'events']);
   await dumpStore(
     { uri, masterKey },
     {
@@ -80,7 +81,7 @@ beforeAll(async () => {
       // Tickets are opened while the backup is between collections.
       documents: async (collection, bson) => {
         chunks.push({ collection, bson });
-        if (collection === 'audit' || collection === 'events') await openTicket();
+        if (writeDuring.delete(collection)) await openTicket();
       },
     },
   );
@@ -135,6 +136,7 @@ test('a restore reapplies later revocations and erasures, ends sessions and hold
   await store.erasures.ask(adm, person, 'asked for it');
   await store.erasures.confirm(sec, person);
   const { id: dataKey } = await store.dataKeys.rotate(adm, 'yearly');
+  await store.retention.placeHold(sec, 'lawsuit');
   const anchor = await seal();
 
   const report = await restore({ anchorOf: async () => anchor });
@@ -149,7 +151,9 @@ test('a restore reapplies later revocations and erasures, ends sessions and hold
     'key.revoked',
     'login.updated',
     'secret.deleted',
+    'retention.updated',
   ]);
+  expect((await store.retention.get(tenant)).hold?.reason).toBe('lawsuit');
   expect([await count('tickets'), await count('sessions'), await count('authSessions')]).toEqual([0, 0, 0]);
   expect((await store.keys.find(keys.revoked.secret))?.revokedAt).toBeDefined();
   // Missing without an audit event is damage, not a revocation.

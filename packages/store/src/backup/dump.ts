@@ -1,14 +1,21 @@
 /** Reads every collection of the store as of one instant, without decoding the documents. */
-import { setImmediate } from 'node:timers/promises';
-import mongoose, { type mongo } from 'mongoose';
+import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
+import { BSON } from 'mongodb';
+import type { mongo } from 'mongoose';
+import pLimit from 'p-limit';
+import { attachmentContents } from '../attachment/content.ts';
+import type { DamagedFile } from '../attachment/storage-port.ts';
 import { contextOf, withClient } from '../core/bulk-client.ts';
 import type { MasterKey } from '../master-key/ring.ts';
+import { keyRing } from '../secret/key-ring.ts';
+import { secretRepository } from '../secret/named.ts';
+import { wrapper } from '../secret/wrap.ts';
 import { formatOf } from '../set-up/format.ts';
+import { dumpAttachments, dumpParts, type FileDump } from './dump-files.ts';
 import { requireMasterKey } from './master-key.ts';
+import { documentsIn, forEachBatch } from './raw-batches.ts';
 import { withinSnapshotWindow } from './snapshot-window.ts';
 import { finishRestore, liveCollections } from './swap.ts';
-
-const { EJSON } = mongoose.mongo.BSON;
 
 /** `takenAt`: epoch ms. `definition`: the collection's options and indexes in Extended JSON. */
 export type StoreManifest = {
@@ -21,43 +28,67 @@ export type Definition = { options: mongo.Document; indexes: mongo.Document[] };
 
 export type DumpSink = {
   manifest(manifest: StoreManifest): Promise<void>;
-  /** `bson`: whole documents, concatenated. */
+  /** `bson`: whole documents, concatenated. Called concurrently for different collections. */
   documents(collection: string, bson: Buffer): Promise<void>;
 };
 
-/** Small batches become garbage while they are young, which keeps memory low. These collections have large documents. */
-const batchSizes: Record<string, number> = { chunks: 1, tiles: 20 };
+/** `deleted` and `damaged`: the files whose bytes are not in the backup. */
+export type DumpResult = { documents: number; deleted: string[]; damaged: DamagedFile[] };
 
-const describe = async (db: mongo.Db, name: string): Promise<StoreManifest['collections'][number]> => {
-  const collection = db.collection(name);
-  const indexes = (await collection.indexes()).filter((index) => index.name !== '_id_');
-  const definition: Definition = { options: await collection.options(), indexes };
-  return { name, definition: EJSON.stringify(definition) };
+/** The files in a snapshot. The rows of `attachments` are compressed, because there may be millions. */
+type FileList = { attachments: Buffer[]; parts: string[] };
+
+const collectionsAtOnce = 2;
+const attachmentChunk = /^[^/]+\/[0-9a-f]{64}\/\d+$/;
+
+const describe = async (db: mongo.Db, names: string[]): Promise<StoreManifest['collections']> => {
+  const listed = await db.listCollections({}, { nameOnly: false }).toArray();
+  return Promise.all(
+    names.map(async (name) => {
+      const indexes = (await db.collection(name).indexes()).filter((index) => index.name !== '_id_');
+      const definition: Definition = {
+        options: listed.find((one) => one.name === name)?.options ?? {},
+        indexes,
+      };
+      return { name, definition: BSON.EJSON.stringify(definition) };
+    }),
+  );
 };
 
-const dumpCollection = async (
-  collection: mongo.Collection,
-  session: mongo.ClientSession,
-  sink: DumpSink,
-): Promise<number> => {
-  const name = collection.collectionName;
-  const cursor = collection.find<Uint8Array>({}, { session, raw: true, batchSize: batchSizes[name] ?? 250 });
-  let count = 0;
-  for (let more = await cursor.hasNext(); more; ) {
-    const documents = cursor.readBufferedDocuments();
-    count += documents.length;
-    // The request for the next batch goes out first, so that the server works while this one is written.
-    const writing = setImmediate().then(() => sink.documents(name, Buffer.concat(documents)));
-    [more] = await Promise.all([cursor.hasNext(), writing]);
-  }
-  return count;
+/** Writes everything but the files, which could take longer than MongoDB keeps a snapshot. */
+const dumpSnapshot = async (db: mongo.Db, names: string[], { write }: FileDump): Promise<FileList> => {
+  const { cursor } = await db.command({
+    find: 'counters',
+    limit: 1,
+    singleBatch: true,
+    readConcern: { level: 'snapshot' },
+  });
+  if (!cursor.atClusterTime) throw new Error('MongoDB did not return the time of its snapshot.');
+  const readConcern = { level: 'snapshot', atClusterTime: cursor.atClusterTime };
+  const files: FileList = { attachments: [], parts: [] };
+  const dump = (name: string): Promise<void> => {
+    const find = { find: name, readConcern };
+    if (name === 'attachments')
+      return forEachBatch(db, find, async ({ bson }) => void files.attachments.push(zstdCompressSync(bson)));
+    if (name !== 'chunks') return forEachBatch(db, find, (batch) => write(name, batch));
+    // The index alone answers this query.
+    return forEachBatch(db, { ...find, projection: { _id: 1 }, hint: '_id_' }, async ({ bson }) => {
+      for (const document of documentsIn(bson)) {
+        const { _id } = BSON.deserialize(document);
+        if (!attachmentChunk.test(_id)) files.parts.push(_id);
+      }
+    });
+  };
+  const limit = pLimit(collectionsAtOnce);
+  await Promise.all(names.map((name) => limit(dump, name))).finally(() => limit.clearQueue());
+  return files;
 };
 
-/** Returns the number of documents. Writers are not blocked. */
+/** Writers are not blocked. */
 export const dumpStore = (
   { uri, masterKey }: { uri: string; masterKey: MasterKey },
   sink: DumpSink,
-): Promise<number> =>
+): Promise<DumpResult> =>
   withClient(uri, async (client) => {
     const db = client.db();
     await finishRestore(db);
@@ -66,14 +97,21 @@ export const dumpStore = (
     if (format === undefined) throw new Error(`The database "${db.databaseName}" is not a Perennial store.`);
     await requireMasterKey(store, masterKey);
     const names = await liveCollections(db);
-    const collections = await Promise.all(names.map((name) => describe(db, name)));
+    const collections = await describe(db, names);
     await sink.manifest({ format, takenAt: Date.now(), collections });
-    // The first read fixes the snapshot for all later ones, so collections are read one after another.
-    return withinSnapshotWindow(client, () =>
-      client.withSession({ snapshot: true }, async (session) => {
-        let documents = 0;
-        for (const name of names) documents += await dumpCollection(db.collection(name), session, sink);
-        return documents;
-      }),
-    );
+    let documents = 0;
+    const dump: FileDump = {
+      async write(collection, { bson, count }) {
+        documents += count;
+        if (count > 0) await sink.documents(collection, bson);
+      },
+      deleted: new Set(),
+      damaged: [],
+    };
+    const files = await withinSnapshotWindow(client, () => dumpSnapshot(db, names, dump));
+    const wrapping = wrapper(masterKey);
+    const contents = attachmentContents(store, keyRing(store, wrapping), secretRepository(store, wrapping));
+    await dumpParts(store.rows, files.parts, dump);
+    for (const rows of files.attachments) await dumpAttachments(contents, zstdDecompressSync(rows), dump);
+    return { documents, deleted: [...dump.deleted], damaged: dump.damaged };
   });

@@ -1,6 +1,7 @@
 /** Makes the staged backup safe to go live, with what the store that it replaces still knows. */
 import { DomainError } from '@perennial/domain/errors';
-import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { houseTenant, type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { storageSecret } from '../attachment/content.ts';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import { ofTenant } from '../audit/marker.ts';
@@ -27,6 +28,8 @@ export type RestoreReport = {
   held: { tenant: string; kind: RunKind; no: string }[];
   /** Tenants whose anchor is newer than the restored audit log. */
   auditBehind: string[];
+  /** Whether the installation has a bucket. The restored attachments are in MongoDB either way. */
+  hasBucket: boolean;
 };
 
 /** Sessions, half-finished sign-ins, and orders that a site's agent would otherwise carry out again. */
@@ -115,12 +118,51 @@ const keepCountersAndKeys = async ({ replaced, restored }: Sides): Promise<void>
     await restored.rows.dataKeys.updateOne({ _id }, { $setOnInsert: key }, { upsert: true });
 };
 
+/** The bucket belongs to the installation, not to the backup: a restored copy must not write to the original's bucket. */
+const keepBucket = async ({ replaced, restored }: Sides): Promise<boolean> => {
+  const filter = { tenant: houseTenant, name: storageSecret };
+  const current = await replaced.rows.secrets.findOne(filter);
+  await restored.rows.secrets.deleteOne(filter);
+  if (current) await restored.rows.secrets.insertOne(current);
+  return current !== null;
+};
+
+/** A later legal hold or period stays in force, or the next purge would delete what was just restored. */
+const keepRetention = async ({ replaced, restored }: Sides, scope: Scope): Promise<Reapplied[]> => {
+  const { tenant } = scope;
+  const { rows, transact, now } = restored;
+  const later = await replaced.rows.retention.findOne({ _id: tenant });
+  if (!later || later.rev <= ((await rows.retention.findOne({ _id: tenant }))?.rev ?? 0)) return [];
+  const action = 'retention.updated';
+  const noted = {
+    type: 'retention',
+    id: tenant,
+    action,
+    at: now(),
+    rev: later.rev,
+    record: later,
+    reason: 'Reapplied after a restore',
+  };
+  await transact(async (session) => {
+    await rows.retention.replaceOne({ _id: tenant }, later, { session, upsert: true });
+    await appendAudit(rows, session, [entryOf(scope, noted)]);
+  });
+  return [{ tenant, record: `retention/${tenant}`, action }];
+};
+
 export const prepareRestored = async (sides: Sides, options: PrepareOptions): Promise<RestoreReport> => {
   const { restored } = sides;
   const { rows, now } = restored;
   const { takenAt, masterKey } = options;
   const sessionsEnded = await rows.sessions.countDocuments({ revokedAt: { $exists: false } });
-  const report: RestoreReport = { sessionsEnded, reapplied: [], unknown: [], held: [], auditBehind: [] };
+  const report: RestoreReport = {
+    sessionsEnded,
+    reapplied: [],
+    unknown: [],
+    held: [],
+    auditBehind: [],
+    hasBucket: await keepBucket(sides),
+  };
   for (const name of transient) await restored.collection(name).deleteMany({});
   await rows.challenges.deleteMany({ usedBy: { $exists: false } });
   await keepCountersAndKeys(sides);
@@ -131,6 +173,7 @@ export const prepareRestored = async (sides: Sides, options: PrepareOptions): Pr
     // Erasures first: they look up the person's addresses in logins that the next step deletes.
     const erasures = await reapplyErasures(sides, scope);
     report.reapplied.push(...erasures.reapplied, ...(await reapplyAccess(sides, scope)));
+    report.reapplied.push(...(await keepRetention(sides, scope)));
     const review = doubt === undefined ? [] : await toReview(restored, tenant);
     if (doubt !== undefined && (review.length > 0 || (await rows.registers.findOne({ tenant }))))
       report.unknown.push({ tenant, why: doubt, review });

@@ -1,4 +1,5 @@
-import mongoose, { type mongo } from 'mongoose';
+import { MongoClient } from 'mongodb';
+import type { mongo } from 'mongoose';
 import { failWritesOnClose } from './fail-writes-on-close.ts';
 
 const againMs = 250;
@@ -7,7 +8,7 @@ const againMs = 250;
  * If its first connection fails, the driver rejects every later call with "topology is closed". This client keeps
  * reconnecting, so that a process can start while MongoDB is down.
  */
-class ReconnectingClient extends mongoose.mongo.MongoClient {
+class ReconnectingClient extends MongoClient {
   #closed = false;
   #again: NodeJS.Timeout | undefined;
   readonly #ports = new Set<number>();

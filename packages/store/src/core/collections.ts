@@ -282,6 +282,19 @@ export type Rows = Record<RecordCollection, RecordRow> &
       meta: Attachment;
       chunks: number;
       owners?: AttachmentOwner[];
+      /** Set if the bytes are in the bucket instead of `chunks`. */
+      objectKey?: string | undefined;
+      /** Of an original mail: when a caller last named it, and its ticket. Retention reads both. */
+      claimedAt?: number;
+      ticket?: string;
+    };
+    /** By tenant. `periods`: days for each kind of data. */
+    retention: {
+      _id: string;
+      tenant: string;
+      rev: number;
+      periods: Partial<Record<string, number>>;
+      hold?: { reason: string; by: string; at: number };
     };
     chunks: { _id: string; bytes: Buffer };
     /** `{tenant}/{stream}/{seq}`. */
@@ -408,6 +421,7 @@ export const collectionsOf = (db: mongo.Db): Collections => ({
   senderLinks: db.collection('senderLinks'),
   secrets: db.collection('secrets'),
   attachments: db.collection('attachments'),
+  retention: db.collection('retention'),
   chunks: db.collection('chunks'),
   audit: db.collection('audit'),
   chatTurns: db.collection('chatTurns'),

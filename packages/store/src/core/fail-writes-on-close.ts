@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { Socket } from 'node:net';
 import { memberOf } from '@perennial/domain/input/salvage';
-import mongoose from 'mongoose';
+import { MongoNetworkError } from 'mongodb';
 
 const created = 'net.client.socket';
 
@@ -18,10 +18,7 @@ export const failWritesOnClose = (isStore: (port: number) => boolean): (() => vo
       if (socket.remotePort === undefined || !isStore(socket.remotePort)) return;
       socket.once('close', () => {
         if (socket.listenerCount('drain') > 0)
-          socket.emit(
-            'error',
-            new mongoose.mongo.MongoNetworkError('the connection was closed under a write'),
-          );
+          socket.emit('error', new MongoNetworkError('the connection was closed under a write'));
       });
     });
   };

@@ -2,12 +2,15 @@
 import { perRecordType } from '@perennial/domain/record/layout';
 import type { mongo } from 'mongoose';
 import { indexesOf } from '../record/row.ts';
+import { hasCode } from './bulk-client.ts';
 import type { Rows } from './collections.ts';
 
 type Index = [
   Record<string, 1 | -1>,
   { partialFilterExpression?: object; sparse?: boolean; unique?: boolean; expireAfterSeconds?: number }?,
 ];
+
+const indexNotFound = 27;
 
 /** For `leaseRowsFairly`. */
 const fairQueue = { state: 1, tenant: 1, dueAt: 1, _id: 1 } as const;
@@ -147,8 +150,8 @@ const indexes: Record<keyof Rows, Index[]> = {
     [{ tokenHash: 1 }, { sparse: true }],
   ],
   monitorTemplates: [[{ tenant: 1 }]],
-  monitorResults: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
-  monitorRollUps: [[{ expiresAt: 1 }, { expireAfterSeconds: 0 }]],
+  monitorResults: [[{ tenant: 1, expiresAt: 1 }]],
+  monitorRollUps: [[{ tenant: 1, expiresAt: 1 }]],
   monitorStates: [[{ tenant: 1, site: 1, monitor: 1, to: 1 }]],
   monitoredSites: [[{ 'review.dueAt': 1 }, { sparse: true }]],
   outages: [[{ 'tenant': 1, 'outage.site': 1, 'outage.to': 1 }]],
@@ -168,7 +171,8 @@ const indexes: Record<keyof Rows, Index[]> = {
   ],
   senderLinks: [[{ tenant: 1 }]],
   secrets: [[{ tenant: 1 }]],
-  attachments: [[{ tenant: 1 }]],
+  attachments: [[{ tenant: 1 }], [{ objectKey: 1 }, { sparse: true }]],
+  retention: [],
   chunks: [],
   audit: [
     [{ tenant: 1, stream: 1, seq: 1 }],
@@ -215,4 +219,12 @@ export const ensureCollections = async (db: mongo.Db): Promise<void> => {
       else if (!present.has(name)) await db.createCollection(name);
     }),
   );
+  // Before format 7, TTL indexes expired these. The retention task does it now, so that a legal hold can stop it.
+  for (const name of ['monitorResults', 'monitorRollUps'])
+    await db
+      .collection(name)
+      .dropIndex('expiresAt_1')
+      .catch((error: unknown) => {
+        if (!hasCode(error, indexNotFound)) throw error;
+      });
 };

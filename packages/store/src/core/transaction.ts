@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import mongoose, { type mongo } from 'mongoose';
+import { MongoServerError } from 'mongodb';
+import type { mongo } from 'mongoose';
 import { CommitUnknown, hasLabel, isOutage } from './outage.ts';
 
 export type Session = mongo.ClientSession;
@@ -10,7 +11,7 @@ export type Transact = <T>(work: (session: Session) => Promise<T>, budgetMs?: nu
 const defaultBudgetMs = 8_000;
 
 const isAborted = (e: unknown): boolean =>
-  e instanceof mongoose.mongo.MongoServerError && e.hasErrorLabel('TransientTransactionError');
+  e instanceof MongoServerError && e.hasErrorLabel('TransientTransactionError');
 
 /** Whether another transaction won a conflict, so that this one can be retried from its start. */
 export const isConflict = (e: unknown): boolean =>

@@ -254,6 +254,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   },
   secrets: { none: 'values are wrapped and never read here; names are not of persons' },
   attachments: texts,
+  retention: texts,
   chunks: { none: 'bytes are not searched' },
   audit: { none: 'its personal values are a step of their own' },
   importedTickets: ids,

@@ -67,6 +67,13 @@ export const inboundRepository = (context: StoreContext): InboundRepository => {
           { session, ignoreUndefined: true },
         );
         if (matchedCount === 0) return (await rows.inbound.findOne({ _id }, { session }))?.message ?? done;
+        // The message expires, but retention must still know the ticket of its original.
+        if (done.original && ticket)
+          await rows.attachments.updateOne(
+            { _id: `${tenant}/${done.original.sha256}` },
+            { $set: { ticket } },
+            { session },
+          );
         await queueDeliveries(rows, session, answers);
         if (quoted && ticket) await queueForIndex(rows, session, [{ tenant, kind: 'ticket', no: ticket }]);
         return done;

@@ -5,8 +5,8 @@ import { withClient } from '../core/bulk-client.ts';
 import type { StoreContext } from '../core/context.ts';
 import { ensureCollections } from '../core/indexes.ts';
 import { restartSweeps } from '../erasure/restart-sweeps.ts';
+import { linkOriginals } from '../inbound/link-originals.ts';
 import { backfillJobs } from '../job/backfill.ts';
-import { recountAll } from '../recalculation/recount.ts';
 import { StoreNotUsable } from './not-usable.ts';
 
 /**
@@ -45,8 +45,11 @@ export const setUp = async (uri: string, context: StoreContext): Promise<void> =
   await withClient(uri, (client) => ensureCollections(client.db()));
   await ensureArchiveIndex(context);
   if (format < 7) {
+    // Loaded only here: its calendars and schemas would slow down the start of every backup.
+    const { recountAll } = await import('../recalculation/recount.ts');
     await recountAll(context);
     await restartSweeps(context);
+    await linkOriginals(context);
   }
   const backfilled = await backfillJobs(context);
   await context.rows.storeInfo.updateOne(

@@ -1,4 +1,5 @@
 import type { TicketEvent } from '@perennial/domain/audit/rules';
+import { claimAttachments } from '../attachment/claim.ts';
 import { metaFor, ownerOf } from '../attachment/owners.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
@@ -16,9 +17,7 @@ export const ticketImportRepository = (store: StoreContext): TicketImportReposit
 
   const attachments: TicketImportRepository['attachments'] = async (scope, hashes) => {
     if (hashes.length === 0) return new Map();
-    const found = await rows.attachments
-      .find({ _id: { $in: hashes.map((hash) => `${scope.tenant}/${hash}`) } })
-      .toArray();
+    const found = await claimAttachments(store, scope.tenant, hashes);
     return new Map(found.map((row) => [row.meta.sha256, metaFor(row, ownerOf(scope))]));
   };
 

@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
+import { houseTenant } from '@perennial/domain/scope/rules';
 import type { Payload, SerializationContext } from '@temporalio/common';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ticketWorkflowId } from '../ids.ts';
-import { encryptingCodec, houseTenant } from './codec.ts';
+import { encryptingCodec } from './codec.ts';
 import { type KeyRing, MissingKeyError, PayloadRefusedError, type TenantKey } from './keys.ts';
 import { sealedWith } from './seal.ts';
 

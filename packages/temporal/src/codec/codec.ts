@@ -1,13 +1,8 @@
+import { houseTenant } from '@perennial/domain/scope/rules';
 import type { Payload, PayloadCodec, SerializationContext } from '@temporalio/common';
 import { parseWorkflowId } from '../ids.ts';
 import { type KeyRing, MissingKeyError, PayloadRefusedError, type TenantKey } from './keys.ts';
 import { openPayload, sealedWith, sealPayload } from './seal.ts';
-
-/**
- * Whose key seals what belongs to no tenant: the failure of a task that the worker could not even begin, which the SDK
- * encodes without a context, and workflows whose ids are not made by `ids.ts`. No tenant can be called this.
- */
-export const houseTenant = '_house';
 
 /** Whether what this key has sealed may be read for the tenant. */
 export const serves = (key: TenantKey, tenant: string): boolean =>

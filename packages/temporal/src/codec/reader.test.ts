@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import { houseTenant } from '@perennial/domain/scope/rules';
 import type { Payload } from '@temporalio/common';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { houseTenant } from './codec.ts';
 import { MissingKeyError, type TenantKey } from './keys.ts';
 import { keysFor, openWith } from './reader.ts';
 import { sealPayload } from './seal.ts';

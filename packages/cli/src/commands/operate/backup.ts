@@ -1,23 +1,29 @@
-import type { AddCommands } from '@perennial/cli-kit/cli';
+import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
 import { failure } from '@perennial/cli-kit/failure';
 import { t } from '@perennial/cli-kit/language';
 import { dataCommand } from './stack.ts';
 
+export const runOptions = (cli: Cli) => ({
+  data: cli.flags.data,
+  cwd: cli.cwd,
+  signal: cli.signal,
+  log: (line: string) => cli.err(`${line}\n`),
+});
+
+export const failIfDamaged = ({ damaged }: { damaged: readonly unknown[] }): void => {
+  if (damaged.length > 0) throw failure(t('operate.damagedFiles', { count: damaged.length }));
+};
+
 /** Backup, restore and reconcile. Each loads its implementation only when it runs. */
 export const addBackup: AddCommands = (program, cli) => {
-  const common = () => ({
-    data: cli.flags.data,
-    cwd: cli.cwd,
-    signal: cli.signal,
-    log: (line: string) => cli.err(`${line}\n`),
-  });
-
   dataCommand(program, 'backup')
     .argument('[file]')
     .action(async (file) => {
       const { backup } = await import('@perennial/operator/backup/backup');
       const { backupLines } = await import('@perennial/operator/backup/report');
-      cli.printResult(await backup({ ...common(), file }), (result) => backupLines(result).join('\n'));
+      const result = await backup({ ...runOptions(cli), file });
+      cli.printResult(result, () => backupLines(result).join('\n'));
+      failIfDamaged(result);
     });
 
   dataCommand(program, 'restore')
@@ -32,7 +38,7 @@ export const addBackup: AddCommands = (program, cli) => {
         const answer = await cli.line(t('operate.confirmRestore', { takenAt }));
         if (!/^y(es)?$/i.test(answer.trim())) throw failure(t('operate.notRestored'));
       };
-      cli.printResult(await restore({ ...common(), file, keepTemporal, confirm }), (result) =>
+      cli.printResult(await restore({ ...runOptions(cli), file, keepTemporal, confirm }), (result) =>
         restoreLines(result).join('\n'),
       );
     });
@@ -41,7 +47,9 @@ export const addBackup: AddCommands = (program, cli) => {
     .argument('[file]')
     .action(async (file) => {
       const { moveOut, moveOutLines } = await import('@perennial/operator/move/move-out');
-      cli.printResult(await moveOut({ ...common(), file }), (result) => moveOutLines(result).join('\n'));
+      cli.printResult(await moveOut({ ...runOptions(cli), file }), (result) =>
+        moveOutLines(result).join('\n'),
+      );
     });
 
   dataCommand(program, 'reconcile')
@@ -49,7 +57,7 @@ export const addBackup: AddCommands = (program, cli) => {
     .option('--vendor <id>')
     .action(async ({ dryRun = false, vendor }) => {
       const { reconcileCommand, reconcileLines } = await import('@perennial/operator/reconcile/command');
-      cli.printResult(await reconcileCommand({ ...common(), dryRun, tenant: vendor }), (result) =>
+      cli.printResult(await reconcileCommand({ ...runOptions(cli), dryRun, tenant: vendor }), (result) =>
         reconcileLines(result).join('\n'),
       );
     });

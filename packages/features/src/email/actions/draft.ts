@@ -6,6 +6,7 @@ import { release } from '@perennial/channels/email/release';
 import { tokenIn } from '@perennial/channels/email/trace';
 import { isVerified, type ResolveTxt } from '@perennial/channels/email/verify';
 import type { InboundDraft } from '@perennial/domain/inbound/rules';
+import { originalMailName } from '@perennial/domain/inbound/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { type MessageAttachment, maxAttachments } from '@perennial/domain/ticket/message/rules';
 import { mailMessages } from '@perennial/messages/mail';
@@ -138,7 +139,7 @@ export const draftOfMail = async (deps: MailDeps, arrival: Arrival): Promise<Inb
   const [verified, { attachments, leftOut }, original] = await Promise.all([
     isRequest && verify(deps, arrival, mail),
     storeFiles(deps, tenant, isRequest && !arrival.fault ? mail : { ...mail, files: [] }),
-    storeFile(store, tenant, { bytes: raw, name: 'original.eml' }),
+    storeFile(store, tenant, { bytes: raw, name: originalMailName }),
   ]);
   const t = mailMessages(/\p{sc=Han}/u.test(subject + mail.text) ? 'zh-CN' : 'en');
   const notes = [

@@ -32,7 +32,7 @@ type Writes = {
     | 'monitoredSites']: mongo.AnyBulkWriteOperation<Rows[N]>[];
 };
 
-/** MongoDB expires rows by the real clock, whatever the store's. */
+/** By the real clock, so that results with past dates are not purged at once. */
 const after = (ms: number): Date => new Date(Date.now() + ms);
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { documentPage } from '@perennial/documents/page/page';
 import { vendorOf } from '@perennial/domain/scope/rules';
+import { isDamaged } from '@perennial/store/attachment/content';
 import type { BundleFile } from '../../audit/bundle/tiles.ts';
 import type { StoredFile } from '../../audit/bundle/write.ts';
 import { indexDocument, type Listed } from './index-page.ts';
@@ -80,7 +81,15 @@ export const contentsOf = async (of: ExportedYear): Promise<Contents> => {
     stored: [...attached].map(([path, sha256]) => ({
       path,
       sha256,
-      read: async () => (await store.attachments.get(vendorOf(scope), sha256))?.bytes,
+      read: async () => {
+        try {
+          return (await store.attachments.get(vendorOf(scope), sha256))?.bytes;
+        } catch (error) {
+          // The download has begun. The manifest lists the file, so the verifier fails and names it.
+          if (isDamaged(error)) return undefined;
+          throw error;
+        }
+      },
     })),
     manifestHash: hash('sha256', manifestFile.bytes),
   };

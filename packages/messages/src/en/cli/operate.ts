@@ -3,6 +3,8 @@ export const operate = {
   'operate.failed': 'failed: {checks}',
   'operate.notChecked': 'not checked: {checks}',
   'operate.confirmRestore': 'Replace the current data with the backup of {takenAt}? [y/N]',
+  'operate.secretAccessKey': 'Secret access key: ',
+  'operate.damagedFiles': 'Missing or corrupted attachments: {count}. Restore them from an earlier backup.',
   'operate.notRestored': 'Nothing was restored.',
   'operate.invitation': 'Open it in a browser to set a password. It works once, until {time}',
   'operate.noInvitation':

@@ -138,6 +138,7 @@ export const admin = {
   'system.temporalUnreachable': 'Temporal is unreachable.',
   'form.removeRow': 'Remove {list} {n}',
   'adminTab.groups': 'Support groups',
+  'adminTab.retention': 'Data retention',
   'adminTab.synonyms': 'Search synonyms',
   'adminTab.rotas': 'On-call rotas',
   'adminTab.customers': 'Customers',

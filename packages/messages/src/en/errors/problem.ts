@@ -36,6 +36,7 @@ export const problem = {
   'problem.audit.nothingLost': 'No audit events are missing',
   'problem.security.reviewed': 'The event is already reviewed',
   'problem.limit.rate': 'Too many requests',
+  'problem.attachment.damaged': 'Attachment damaged',
   'problem.store.unavailable': 'Store unavailable',
   'problem.flow.unavailable': 'Workflow service unavailable',
   'problem.flow.notStarted': 'The workflow has not started yet',

@@ -7,6 +7,8 @@ export const setup = {
   'about.vendor': 'What customers see, how people sign in, and how approvals work. Every change is audited.',
   'about.people': 'Your staff and your customers’ users, with their accounts and roles.',
   'about.groups': 'A new ticket goes to the group that supports its module.',
+  'about.retention':
+    'Expired data is purged once a day. Tickets, signed records and the audit trail are never purged.',
   'about.synonyms': 'Search and the chat treat the terms of a group as the same. Changes apply at once.',
   'about.rotas': 'Who is on call. A contract can escalate to a rota.',
   'about.calendars': 'The working hours and public holidays that SLA clocks count.',

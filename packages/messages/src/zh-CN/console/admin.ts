@@ -139,6 +139,7 @@ export const admin = {
   'system.temporalUnreachable': '无法连接 Temporal。',
   'form.removeRow': '删除{list}第 {n} 项',
   'adminTab.groups': '维护组',
+  'adminTab.retention': '数据保留',
   'adminTab.synonyms': '搜索同义词',
   'adminTab.rotas': '值班表',
   'adminTab.customers': '客户',

@@ -39,6 +39,7 @@ export const problem = {
   'problem.audit.nothingLost': '审计日志没有缺失',
   'problem.security.reviewed': '该事件已复核',
   'problem.limit.rate': '请求过于频繁',
+  'problem.attachment.damaged': '附件已损坏',
   'problem.store.unavailable': '数据库暂不可用',
   'problem.flow.unavailable': '工作流服务暂不可用',
   'problem.flow.notStarted': '工作流尚未启动',

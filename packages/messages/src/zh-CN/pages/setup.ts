@@ -10,6 +10,7 @@ export const setup = {
   'about.vendor': '客户门户、登录方式和审批规则。每次修改都会记入审计日志。',
   'about.people': '本公司员工和客户用户，以及各自的账号与角色。',
   'about.groups': '新工单会转给负责该模块的维护组。',
+  'about.retention': '系统每天清理一次到期数据。工单、已签署的记录和审计日志不在清理范围内。',
   'about.synonyms': '搜索和在线客服会把同一组的词语视为同义，修改后立即生效。',
   'about.rotas': '安排轮流值班。合同的上报规则可以通知当班人员。',
   'about.calendars': 'SLA 计时所依据的工作时间和法定节假日。',

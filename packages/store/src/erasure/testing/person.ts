@@ -263,6 +263,11 @@ export const seedPerson = async (store: Store, rows: Collections): Promise<void>
     mail,
     { ...mail, from: { ...from, address: 'other@acme.example' }, text: said },
   ]);
+  await store.attachments.put(scopeOf('adm'), {
+    bytes: Buffer.from('a photo'),
+    type: 'image/png',
+    name: said,
+  });
   await seedRest(rows);
 };
 

@@ -7,6 +7,7 @@ import { setupMessages } from '@perennial/messages/setup';
 import {
   IconActivityHeartbeat,
   IconAdjustments,
+  IconArchive,
   IconArrowsExchange,
   IconBuilding,
   IconCalendar,
@@ -50,6 +51,7 @@ import {
   Sites,
   Synonyms,
 } from '../register/index.ts';
+import { RetentionSettings } from '../retention/index.ts';
 import { Secrets } from '../secret/index.ts';
 import { System } from '../system/index.ts';
 import { VendorSettings } from '../vendor/index.ts';
@@ -78,6 +80,7 @@ const parts: Record<AdminTab, Part> = {
   webhooks: ['integrations', 'register.read', IconWebhook, Webhooks],
   synonyms: ['operations', 'register.read', IconSearch, Synonyms],
   deliveries: ['operations', 'delivery.read', IconMailForward, Deliveries],
+  retention: ['operations', 'retention.read', IconArchive, RetentionSettings],
   audit: ['operations', 'audit.read', IconHistory, Audit],
   system: ['operations', 'system.read', IconActivityHeartbeat, System],
   start: ['operations', 'person.manage', IconChecklist, FirstRun],

@@ -18,6 +18,7 @@ export const adminTabs = [
   'webhooks',
   'deliveries',
   'synonyms',
+  'retention',
   'audit',
   'system',
   'start',

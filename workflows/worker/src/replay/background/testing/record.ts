@@ -38,8 +38,10 @@ const approval = {
   policy: { id: 'quarterly-report' },
   workflow: { id: 'approval/north/A-1001' },
 };
+/** Retention was added after the groups lost their own workflow types. */
+const groupWorkflows = Object.keys(periodicGroups).filter((group) => group !== 'retention');
 const inputs: Record<string, unknown[]> = {
-  ...Object.fromEntries([...Object.keys(periodicGroups), periodicWorkflow].map((type) => [type, []])),
+  ...Object.fromEntries([...groupWorkflows, periodicWorkflow].map((type) => [type, []])),
   'diagnosis': [{ ...site, module: 'inventory' }],
   'erp-query': [{ ...site, queries: [] }],
   'erp-query-local': [{ ...site, queries: [] }, 500],

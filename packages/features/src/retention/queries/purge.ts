@@ -1,0 +1,88 @@
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { chunkIds } from '@perennial/store/attachment/chunks';
+import type { Contents } from '@perennial/store/attachment/content';
+import { storageEntry } from '@perennial/store/attachment/move';
+import { appendAudit } from '@perennial/store/audit/append';
+import { entryOf } from '@perennial/store/audit/entry';
+import type { StoreContext } from '@perennial/store/core/context';
+import type { Session } from '@perennial/store/core/transaction';
+import { type Expired, expiredData, isClaimed, kindOf } from './expired.ts';
+
+type Batch = { collection: Expired['collection']; ids: string[] };
+type Removed = { count: number; objectKeys: string[] };
+
+async function* removableBatches(items: AsyncIterable<Expired>): AsyncGenerator<Batch> {
+  let batch: Batch | undefined;
+  for await (const { collection, id, isProtected } of items) {
+    if (isProtected) continue;
+    const maxSize = collection === 'attachments' ? 20 : 2_000;
+    if (batch && (batch.collection !== collection || batch.ids.length >= maxSize)) {
+      yield batch;
+      batch = undefined;
+    }
+    batch ??= { collection, ids: [] };
+    batch.ids.push(id);
+  }
+  if (batch) yield batch;
+}
+
+const remove = async (
+  { rows, now }: StoreContext,
+  session: Session,
+  scope: Scope,
+  { collection, ids }: Batch,
+): Promise<Removed> => {
+  const filter = { _id: { $in: ids } };
+  if (collection !== 'attachments') {
+    // A bounce may have dead-lettered a delivery meanwhile.
+    const { deletedCount } =
+      collection === 'deliveries'
+        ? await rows.deliveries.deleteMany({ ...filter, state: 'sent' }, { session })
+        : await rows[collection].deleteMany(filter, { session });
+    return { count: deletedCount, objectKeys: [] };
+  }
+  const files = (await rows.attachments.find(filter, { session }).toArray()).filter(
+    (row) => !isClaimed(row, now()),
+  );
+  await rows.attachments.deleteMany({ _id: { $in: files.map(({ _id }) => _id) } }, { session });
+  await rows.chunks.deleteMany({ _id: { $in: files.flatMap(chunkIds) } }, { session });
+  await appendAudit(
+    rows,
+    session,
+    files.map((row) => storageEntry(scope, row, null, now())),
+  );
+  return { count: files.length, objectKeys: files.flatMap(({ objectKey }) => objectKey ?? []) };
+};
+
+/**
+ * Stops as soon as the periods change or a hold is placed. Each batch appends to the same audit stream as those changes,
+ * so the transactions conflict, and no batch commits after a hold.
+ */
+export const purge = async (context: StoreContext, contents: Contents, tenant: string): Promise<void> => {
+  const { rows, transact, now } = context;
+  const scope: Scope = { tenant, actor: systemActor, requestId: 'retention' };
+  const settings = await rows.retention.findOne({ _id: tenant });
+  if (settings?.hold) return;
+  for await (const batch of removableBatches(expiredData(context, tenant, settings?.periods ?? {}))) {
+    const removed = await transact(async (session) => {
+      if ((await rows.retention.findOne({ _id: tenant }, { session }))?.rev !== settings?.rev)
+        return undefined;
+      const result = await remove(context, session, scope, batch);
+      const changes = [{ path: `/removed/${kindOf[batch.collection]}`, old: null, new: result.count }];
+      const noted = {
+        type: 'retention',
+        id: tenant,
+        action: 'retention.purged',
+        at: now(),
+        rev: settings?.rev,
+        record: batch,
+        changes,
+      };
+      await appendAudit(rows, session, [entryOf(scope, noted)]);
+      return result;
+    });
+    if (!removed) return;
+    // After the commit: a failure leaves an unused object for `perennial storage clean`, never a row without its bytes.
+    for (const key of removed.objectKeys) await (await contents.connection()).bucket.remove(key);
+  }
+};
