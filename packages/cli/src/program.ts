@@ -21,6 +21,7 @@ import { addAccess } from './commands/identity/matrix.ts';
 import { addKeys } from './commands/key/index.ts';
 import { addMigrations } from './commands/migration/index.ts';
 import { addBackup } from './commands/operate/backup.ts';
+import { addQualify } from './commands/operate/qualify.ts';
 import { addRotateKeys } from './commands/operate/rotate-keys.ts';
 import { addStack } from './commands/operate/stack.ts';
 import { addStorage } from './commands/operate/storage.ts';
@@ -48,6 +49,7 @@ const featuresWith = (services: readonly AddCommands[]): AddCommands[] => [
   addBackup,
   addRotateKeys,
   addStorage,
+  addQualify,
   addTickets,
   addBoard,
   addSearch,

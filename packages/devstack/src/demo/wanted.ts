@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import { tenantsIn } from '@perennial/store/local/tenants';
 import { demoTenant } from './seed.ts';
 
@@ -13,6 +14,6 @@ export const whyNoDemo = async (
   if (existsSync(join(dir, 'demo.json'))) return undefined;
   const tenants = await tenantsIn(mongodb);
   // A first start that was interrupted leaves the demo's registers without demo.json.
-  const real = tenants.filter((tenant) => tenant !== demoTenant);
+  const real = tenants.filter((tenant) => tenant !== demoTenant && !isScratchTenant(tenant));
   return real.length === 0 ? undefined : `the store holds the vendor ${real.join(', ')}`;
 };

@@ -39,7 +39,7 @@ export const pathFor = async (given: string | undefined, cwd: string): Promise<s
   return file;
 };
 
-const writeBackup = async (
+export const writeBackup = async (
   { dir, masterKey, authSecret, temporalFile }: Installation,
   uri: string,
   { draft, signal }: { draft: string; signal: AbortSignal },

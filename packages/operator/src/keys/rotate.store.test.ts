@@ -150,6 +150,8 @@ test.each(['the rotated store', 'an empty store'])(
       readAll,
     } = await anInstallation();
     const values = await readAll(store);
+    await store.dataKeys.active('_house');
+    await seal();
     const { file } = await backup(before);
     const { files } = await rotateKeys(before);
     const current = folderKey();

@@ -1,6 +1,7 @@
 /** Makes the staged backup safe to go live, with what the store that it replaces still knows. */
 import { DomainError } from '@perennial/domain/errors';
 import { houseTenant, type Scope, systemActor } from '@perennial/domain/scope/rules';
+import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import { storageSecret } from '../attachment/content.ts';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
@@ -169,7 +170,7 @@ export const prepareRestored = async (sides: Sides, options: PrepareOptions): Pr
 
   for (const tenant of await rows.audit.distinct('tenant')) {
     const scope: Scope = { tenant, actor: systemActor, requestId: 'restore' };
-    const doubt = await doubtAbout(sides, tenant, options);
+    const doubt = isScratchTenant(tenant) ? undefined : await doubtAbout(sides, tenant, options);
     // Erasures first: they look up the person's addresses in logins that the next step deletes.
     const erasures = await reapplyErasures(sides, scope);
     report.reapplied.push(...erasures.reapplied, ...(await reapplyAccess(sides, scope)));

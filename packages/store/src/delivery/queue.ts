@@ -1,4 +1,5 @@
 import { traced } from '@perennial/domain/trace/context';
+import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Delivery } from './port.ts';
@@ -11,6 +12,7 @@ export const queueDeliveries = async (
 ): Promise<number> => {
   let queued = 0;
   for (const { id: _id, nextAttemptAt: dueAt, ...rest } of deliveries) {
+    if (isScratchTenant(rest.tenant)) continue;
     // Not a caught duplicate-key error, which would abort the caller's transaction.
     if (await rows.deliveries.findOne({ _id }, { session })) continue;
     await rows.deliveries.insertOne({ _id, dueAt, ...rest, ...traced() }, { session });

@@ -1,3 +1,4 @@
+import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import type { StoreContext } from '../core/context.ts';
 import type { DigestRepository } from './port.ts';
 
@@ -11,7 +12,7 @@ export const digestRepository = ({ rows }: StoreContext): DigestRepository => ({
         .limit(1)
         .toArray();
       if (!next) return found;
-      found.push(next.tenant);
+      if (!isScratchTenant(next.tenant)) found.push(next.tenant);
       last = next.tenant;
     }
   },

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { verifierText } from '@perennial/domain/audit/note';
 import { DomainError } from '@perennial/domain/errors';
+import { isRealVendor } from '@perennial/domain/vendor/scratch';
 import { fileAnchors, memoryAnchors } from '../audit/anchors.ts';
 import { rotateSealKey, sealKey } from '../audit/seal-key.ts';
 import { sealRepository } from '../audit/seal-repository.ts';
@@ -42,7 +43,7 @@ const restoredTenants = async (
   };
   try {
     const lost: string[] = [];
-    for (const tenant of await context.rows.sealKeys.distinct('tenant')) {
+    for (const tenant of (await context.rows.sealKeys.distinct('tenant')).filter(isRealVendor)) {
       const note = await (shared ?? folder).newest(tenant);
       if (note !== undefined && (await isLost(tenant, note))) lost.push(tenant);
     }
@@ -78,7 +79,7 @@ export const rotateStoreKeys = (
     const rotation = masterKey?.id ?? (await signingRotationId(context));
     const skipped = await restoredTenants(context, uri, options);
     const signingKeys: KeyRotation['signingKeys'] = [];
-    for (const tenant of await context.rows.sealKeys.distinct('tenant')) {
+    for (const tenant of (await context.rows.sealKeys.distinct('tenant')).filter(isRealVendor)) {
       if (skipped.includes(tenant)) continue;
       log(`Rotating the audit signing key of ${tenant}`);
       signal.throwIfAborted();

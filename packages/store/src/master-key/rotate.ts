@@ -1,5 +1,6 @@
 /** Moves a store to a new master key while its services run. Every step can be repeated. */
 import { setTimeout as wait } from 'node:timers/promises';
+import { isRealVendor } from '@perennial/domain/vendor/scratch';
 import { appendAudit } from '../audit/append.ts';
 import { type Cause, entryOf } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -55,14 +56,14 @@ const waitForProcesses = async (
   }
 };
 
-/** Writes the change together with an event in every tenant's log. `write` returns false if another run came first. */
+/** Writes the change together with an event in every vendor's log. `write` returns false if another run came first. */
 const withAuditEvents = async (
   { rows, transact, now }: StoreContext,
   { by, reason }: RotationOptions,
   { action, from, to }: { action: string; from: string; to: string },
   write: (session: Session) => Promise<boolean>,
 ): Promise<void> => {
-  const tenants = await rows.audit.distinct('tenant');
+  const tenants = (await rows.audit.distinct('tenant')).filter(isRealVendor);
   const changes = [{ path: '/id', old: from, new: to }];
   const noted = { type: 'master-key', id: 'store', action, at: now(), record: { id: to }, changes, reason };
   await transact(async (session) => {

@@ -3,6 +3,7 @@ import { lastEndedPeriod } from '@perennial/domain/contract/periods';
 import { periodOf } from '@perennial/domain/entitlement/period';
 import { reviewGate, reviewNumber } from '@perennial/domain/quarterly-report/review';
 import type { Scope } from '@perennial/domain/scope/rules';
+import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import { endOf } from '../contract/effective.ts';
@@ -68,6 +69,7 @@ export const reportReview = (
       }
       for await (const { tenant, id, contract } of rows.contracts.find({ latest: true })) {
         if (found.length >= limit) break;
+        if (isScratchTenant(tenant)) continue;
         // A quarter in which the term ends early is reported once the whole quarter is over.
         const quarter = lastEndedPeriod({ ...contract, to: '9997-12-31' }, 'quarter', at);
         if (!quarter || quarter.from > contract.to) continue;

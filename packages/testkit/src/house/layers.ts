@@ -59,6 +59,8 @@ const above: Record<string, Layer> = {
   // Commands that need the store or local processes, not the HTTP API.
   'operator': {
     packages: [
+      'client',
+      'documents',
       'domain',
       ...shared,
       'features',

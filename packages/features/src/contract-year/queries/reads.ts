@@ -8,6 +8,7 @@ import type { VersionPlan } from '@perennial/domain/register/schema';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { isScratchTenant } from '@perennial/domain/vendor/scratch';
 import { equal, placesOf } from '@perennial/store/archive-index/find';
 import { pageSize } from '@perennial/store/archive-index/row';
 import type { StoreContext } from '@perennial/store/core/context';
@@ -127,7 +128,8 @@ export const yearReads = ({ rows, now }: StoreContext) => {
         'contract.timeZone': 1,
       };
       const found = await rows.contracts.find({ latest: true }, { projection }).toArray();
-      return found.map(({ tenant, id, version, contract: { from, to, timeZone } }) => ({
+      const real = found.filter(({ tenant }) => !isScratchTenant(tenant));
+      return real.map(({ tenant, id, version, contract: { from, to, timeZone } }) => ({
         tenant,
         id,
         version,

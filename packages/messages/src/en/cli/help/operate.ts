@@ -25,6 +25,11 @@ export const operate = {
   'rotate-keys --only': 'rotate only one kind of key',
   'rotate-keys --data':
     'data folder of a local stack (default: use MONGODB_URI and PERENNIAL_MASTER_KEY=NEW,OLD)',
+  'qualify': 'test this installation in a scratch vendor, and write a report for your validation',
+  'qualify --out': 'folder for the report; it needs room for a temporary backup',
+  'qualify --data':
+    'data folder of a local stack (default: use MONGODB_URI, PERENNIAL_MASTER_KEY and TEMPORAL_ADDRESS)',
+  'qualify.after': 'Exit codes: 0 passed, 1 a check failed, 6 no check failed but one could not run',
   'init --data': 'data folder of a local stack (default: use MONGODB_URI and PERENNIAL_MASTER_KEY if set)',
   'init --vendor': 'vendor ID, e.g. huaxin',
   'init --name': 'vendor name',
