@@ -104,3 +104,10 @@ test.each([{}, { hold: 'customer' }, { assignee: 'nobody' }, { notify: ['nobody'
     expect((await addRule('Invalid', ['opened'], actions)).status).toBe(422);
   },
 );
+
+test('the 51st enabled rule is refused with the limit', async () => {
+  for (let i = 0; i < 50; i += 1) await addRule(`Rule ${i}`, ['opened'], { tags: ['many'] });
+  const { status, json } = await addRule('One more', ['opened'], { tags: ['many'] });
+  expect(status).toBe(422);
+  expect(json.errors).toMatchObject([{ code: 'tooMany', message: expect.stringContaining('50') }]);
+});

@@ -2,11 +2,11 @@ import type { AddCommands, Cli } from '@perennial/cli-kit/cli';
 import { failure } from '@perennial/cli-kit/failure';
 import { locale } from '@perennial/cli-kit/language';
 import { choice } from '@perennial/cli-kit/options/common';
+import { formatTime } from '@perennial/cli-kit/output/format';
 import { table } from '@perennial/cli-kit/output/table';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { inboxMessages } from './messages.ts';
 import { inboxViews, maxItems } from './rules.ts';
-import { formatTime } from '@perennial/cli-kit/output/format';
 
 const snoozeRecord = async (
   cli: Cli,

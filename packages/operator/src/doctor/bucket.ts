@@ -1,15 +1,13 @@
 import { DomainError } from '@perennial/domain/errors';
+import { parseMasterKey } from '@perennial/store/master-key/ring';
 import { type Finding, failed, ok } from './finding.ts';
 import { withStore } from './store.ts';
-import { parseMasterKey } from '@perennial/store/master-key/ring';
 
 /** Only reads, so it does not test the permission to write. `key`: a value of PERENNIAL_MASTER_KEY. */
 export const checkBucket = async (uri: string, key: string | undefined): Promise<Finding> => {
   const masterKey = parseMasterKey(key);
   try {
-    const sample = await withStore({ uri, masterKey }, (store) =>
-      store.attachmentStorage.sample(),
-    );
+    const sample = await withStore({ uri, masterKey }, (store) => store.attachmentStorage.sample());
     if (!sample) return ok('none; attachments are in MongoDB');
     const [damaged] = sample.damaged;
     if (damaged)
