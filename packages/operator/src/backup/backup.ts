@@ -3,6 +3,7 @@ import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { DumpResult } from '@perennial/store/backup/dump';
 import { dumpStore } from '@perennial/store/backup/dump';
+import { recordBackup } from '@perennial/store/backup/last-backup';
 import { activeMasterKey } from '@perennial/store/backup/master-key';
 import { OperatorFailure } from '../failure.ts';
 import { type ArchiveWriter, type FileName, writeArchive } from './archive.ts';
@@ -86,11 +87,15 @@ export const backup = async (options: RunOptions & { file?: string | undefined }
     failedAs('The backup', 'name a file in a writable folder'),
   );
   try {
-    const result = await withStore(installation, options, (uri) =>
-      writeBackup(installation, uri, { draft, signal: options.signal }),
-    ).catch(failedAs('The backup', 'fix the cause and try again; no backup was written'));
-    await rename(join(draft, 'backup'), file);
-    return { file, ...result };
+    return await withStore(installation, options, async (uri) => {
+      const result = await writeBackup(installation, uri, { draft, signal: options.signal });
+      await rename(join(draft, 'backup'), file);
+      // An account that may only read can still take a backup.
+      await recordBackup(uri, Date.parse(result.takenAt)).catch((error: unknown) =>
+        options.log(`Failed to record the backup's time, so doctor will not report it: ${error}`),
+      );
+      return { file, ...result };
+    }).catch(failedAs('The backup', 'fix the cause and try again; no backup was written'));
   } finally {
     await rm(draft, { recursive: true, force: true });
   }

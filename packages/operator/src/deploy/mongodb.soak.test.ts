@@ -5,6 +5,7 @@ import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ensureProgram } from '@perennial/devstack/programs';
 import { setUpStore } from '@perennial/devstack/setup-remote';
+import { lastBackupAt } from '@perennial/store/backup/last-backup';
 import { withClient } from '@perennial/store/core/bulk-client';
 import { serverHost } from '@perennial/store/local/server-host';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -80,6 +81,7 @@ test("under a soft limit of 1,024 files, Perennial's account backs up and restor
     AUDIT_ANCHORS: 'anchors',
   };
   const options = { cwd: folder, env, file: 'a.backup', log: () => {}, signal: new AbortController().signal };
-  const { documents } = await backup(options);
+  const { documents, takenAt } = await backup(options);
+  expect(await lastBackupAt(uri)).toBe(Date.parse(takenAt));
   expect(await restore(options)).toMatchObject({ documents });
 });
