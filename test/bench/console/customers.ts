@@ -32,6 +32,8 @@ const seed = async (store: Store, tickets: number, customers: number): Promise<v
   );
   await store.registers.put(scope, 'sites', sites, undefined);
   for (const year of years) await stepYear({ store, now: Date.now, consoleUrl: '' }, year);
+  // No worker finishes these jobs, so the relay would keep restarting them.
+  for (const year of years) await store.jobs.setDue('contract-year', year, Date.now() + 86_400_000);
   await seedTickets(store, tickets, {
     maxOpen: tickets / 100,
     edit: (record) => {

@@ -81,6 +81,8 @@ export const seedTickets = async (
           record: edit(record),
           events: [event],
           archive,
+          // Otherwise every old P1 would start a paging workflow during the measurement.
+          untold: true,
         });
       }),
     );
