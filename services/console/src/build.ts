@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { chmod, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { hashOfSources } from '@perennial/service-kit/built-once';
 import { environment } from './env.ts';
 
@@ -20,12 +20,17 @@ const sources = [
   'services/console/src/build.ts',
 ];
 
-/** Compresses at build time, so that the host can serve the `.gz` files as they are. */
+/** The highest quality, 11, is much slower for little gain. */
+const brotli = { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } };
+
+/** Compresses at build time. Browsers accept Brotli only over HTTPS and on localhost, so gzip stays. */
 const compress = async (folder: string): Promise<void> => {
   for (const name of await readdir(folder))
     if (/\.(js|css|svg)$/.test(name)) {
       const file = join(folder, name);
-      await writeFile(`${file}.gz`, gzipSync(await readFile(file), { level: 9 }));
+      const bytes = await readFile(file);
+      await writeFile(`${file}.gz`, gzipSync(bytes, { level: 9 }));
+      await writeFile(`${file}.br`, brotliCompressSync(bytes, brotli));
     }
 };
 
