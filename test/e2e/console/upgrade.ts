@@ -26,7 +26,7 @@ export const upgradeJourneys = (its: Its): void => {
     await start.click();
     await page.waitForURL(/U-\d+/);
     const no = page.url().split('/').at(-1) ?? '';
-    const gate = page.getByRole('link', { name: `${no}.plan.1` });
+    const gate = page.getByRole('link', { name: 'View approval' });
     await gate.waitFor({ timeout: 90_000 });
     await readAsProjectManager(its(), no);
 
