@@ -205,11 +205,13 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     await Promise.all(started.map((child) => awaitReady(child, signal)));
     await hooks.prepare?.(addresses, temporal ?? temporalOf(addresses));
     signal.throwIfAborted();
+    // With the folder's key file beside a given key, the services would encrypt with the folder's.
+    const givenKey = options.serviceEnv?.PERENNIAL_MASTER_KEY || env.PERENNIAL_MASTER_KEY;
     const shared = {
       ...serviceEnv(addresses, !temporal, given),
       ...consoleProxyEnv(addresses, env),
       PERENNIAL_MASTER_KEY: env.PERENNIAL_MASTER_KEY || masterKeyOf(place.dir),
-      ...(env.PERENNIAL_MASTER_KEY ? {} : { PERENNIAL_MASTER_KEY_FILE: masterKeyFile(place.dir) }),
+      ...(givenKey ? {} : { PERENNIAL_MASTER_KEY_FILE: masterKeyFile(place.dir) }),
       AUDIT_ANCHORS: anchors,
       PERENNIAL_PRIVATE_FOLDER: place.dir,
       AUDIT_SEALER:
