@@ -1,3 +1,4 @@
+/** Which installation an operator command works on: a local data folder, or what environment variables name. */
 import { join, resolve } from 'node:path';
 import {
   type Environment,

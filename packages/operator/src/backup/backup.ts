@@ -10,9 +10,9 @@ import { type ArchiveWriter, type FileName, writeArchive } from './archive.ts';
 import {
   failedAs,
   findInstallation,
-  hasStore,
   type Installation,
   type RunOptions,
+  requireStore,
   withStore,
 } from './installation.ts';
 import { copyTemporal } from './temporal-file.ts';
@@ -76,11 +76,7 @@ export const writeBackup = async (
 /** The file appears under its name only when it is complete. */
 export const backup = async (options: RunOptions & { file?: string | undefined }): Promise<BackupResult> => {
   const installation = findInstallation(options);
-  if (!hasStore(installation))
-    throw new OperatorFailure(
-      `There is no store in ${installation.dir}`,
-      'name a data folder with --data, or set MONGODB_URI',
-    );
+  requireStore(installation);
   const file = await pathFor(options.file, options.cwd);
   const draft = `${file}.partial-${process.pid}`;
   await mkdir(draft, { recursive: true, mode: 0o700 }).catch(

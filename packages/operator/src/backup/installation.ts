@@ -52,6 +52,14 @@ export const findInstallation = (options: TargetOptions): Installation => {
 export const hasStore = ({ dir, mongodb }: Installation): boolean =>
   mongodb !== undefined || storeFolders.some((folder) => existsSync(join(dir ?? '', folder)));
 
+export const requireStore = (installation: Installation): void => {
+  if (!hasStore(installation))
+    throw new OperatorFailure(
+      `There is no store in ${installation.dir}`,
+      'name a data folder with --data, or set MONGODB_URI',
+    );
+};
+
 /** For `catch`: a failure without a remedy of its own gets this one instead of a stack trace. */
 export const failedAs =
   (what: string, remedy: string) =>

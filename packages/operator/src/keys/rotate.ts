@@ -2,8 +2,13 @@
 import { environment } from '@perennial/devstack/env';
 import { masterKeyFile } from '@perennial/devstack/master-key';
 import { type KeyKind, type KeyRotation, rotateStoreKeys } from '@perennial/store/master-key/rotate-keys';
-import { failedAs, findInstallation, hasStore, type RunOptions, withStore } from '../backup/installation.ts';
-import { OperatorFailure } from '../failure.ts';
+import {
+  failedAs,
+  findInstallation,
+  type RunOptions,
+  requireStore,
+  withStore,
+} from '../backup/installation.ts';
 import { operatorScope } from '../vendor/with-store.ts';
 import { createNextKey, promoteNextKey, retiredKeyFile } from './key-files.ts';
 
@@ -17,11 +22,7 @@ export type RotateResult = KeyRotation & {
 export const rotateKeys = async (options: RotateOptions): Promise<RotateResult> => {
   const { reason, only, log, signal, env = environment } = options;
   const installation = findInstallation(options);
-  if (!hasStore(installation))
-    throw new OperatorFailure(
-      `There is no store in ${installation.dir}`,
-      'name a data folder with --data, or set MONGODB_URI',
-    );
+  requireStore(installation);
   const dir = only === 'signing' ? undefined : installation.keyFolder;
   const anchors = { folder: installation.anchors, uri: env.AUDIT_ANCHORS_URI };
   return withStore(installation, options, async (uri): Promise<RotateResult> => {

@@ -23,7 +23,7 @@ import { Machine } from './run/machine.ts';
 import { type Activities, activitiesFor } from './run/proxies.ts';
 import { deadlineTimer } from './run/timer.ts';
 import type { TicketState } from './state.ts';
-import { projectionOf } from './writes.ts';
+import { isArchived, projectionOf } from './writes.ts';
 
 /** A run continues as new after this many history events, or earlier if the server suggests it. */
 const historyLimit = 1_500;
@@ -67,8 +67,6 @@ export async function ticket(input: TicketInput): Promise<TicketRecord> {
   await condition(allHandlersFinished);
   return machine.state.record;
 }
-
-const isArchived = ({ milestones }: TicketRecord): boolean => milestones.archivedAt !== undefined;
 
 const isHistoryLong = (): boolean => {
   const { historyLength, continueAsNewSuggested } = workflowInfo();

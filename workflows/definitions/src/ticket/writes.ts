@@ -1,4 +1,6 @@
 /** Tracks which of a ticket's events are in the store. */
+
+import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { Projection } from './activities.ts';
 import type { ReducerEvent, TicketState, WriteEvent } from './state.ts';
 
@@ -13,10 +15,12 @@ const types: ReadonlySet<string> = new Set<WriteEvent['type']>([
 
 export const isWriteEvent = (what: ReducerEvent): what is WriteEvent => types.has(what.type);
 
+export const isArchived = ({ milestones }: TicketRecord): boolean => milestones.archivedAt !== undefined;
+
 export const projectionOf = ({ record, events, handedOver = [] }: TicketState): Projection => ({
   record,
   events: [...handedOver, ...events],
-  archive: record.milestones.archivedAt !== undefined,
+  archive: isArchived(record),
 });
 
 /** A caller can confirm only events that were handed over. */

@@ -2,6 +2,7 @@ import type { AddCommands } from '@perennial/cli-kit/cli';
 import { CliFailure, exitCode, failure } from '@perennial/cli-kit/failure';
 import { locale, t } from '@perennial/cli-kit/language';
 import { joined, labelled, lines } from '@perennial/cli-kit/output/format';
+import { runOptions } from './backup.ts';
 import { dataCommand } from './stack.ts';
 
 export const addQualify: AddCommands = (program, cli) => {
@@ -10,11 +11,9 @@ export const addQualify: AddCommands = (program, cli) => {
     .action(async ({ out }) => {
       const { qualify } = await import('@perennial/operator/qualify/qualify');
       const text = (await import('@perennial/messages/qualify')).qualifyMessages(locale());
-      const { cwd, signal, flags } = cli;
-      const log = (line: string): void => cli.err(`${line}\n`);
-      const report = await qualify(
-        { data: flags.data, intake: flags.intake, cwd, signal, log, out },
-        ({ no, name, result, error }) => log(labelled(`${no} ${text(name)}`, text(result), error)),
+      const options = { ...runOptions(cli), intake: cli.flags.intake, out };
+      const report = await qualify(options, ({ no, name, result, error }) =>
+        options.log(labelled(`${no} ${text(name)}`, text(result), error)),
       );
       cli.printResult(report, ({ no, result, files }) => lines(labelled(no, text(result)), ...files));
       const checks = joined(', ', ...report.checks.map(({ no, result }) => result === report.result && no));

@@ -5,6 +5,7 @@ import { t } from '@perennial/cli-kit/language';
 import { withRequiredReason } from '@perennial/cli-kit/options/reason';
 import { lines, paragraphs } from '@perennial/cli-kit/output/format';
 import type { RotateResult } from '@perennial/operator/keys/rotate';
+import { runOptions } from './backup.ts';
 import { dataCommand } from './stack.ts';
 
 const rotationText = ({ masterKey, files, signingKeys }: RotateResult): string =>
@@ -27,9 +28,7 @@ export const addRotateKeys: AddCommands = (program, cli) => {
     .action(async (options) => {
       const { reason } = await withRequiredReason(cli, options);
       const { rotateKeys } = await import('@perennial/operator/keys/rotate');
-      const { cwd, signal, flags } = cli;
-      const log = (line: string): void => cli.err(`${line}\n`);
-      const result = await rotateKeys({ data: flags.data, cwd, signal, log, reason, only: options.only });
+      const result = await rotateKeys({ ...runOptions(cli), reason, only: options.only });
       cli.printResult(result, rotationText);
       const [values, vendors] = [result.masterKey?.unreadable.join(', '), result.skipped.join(', ')];
       if (values || vendors)
