@@ -167,6 +167,13 @@ test('an obligation has a named owner, and links to its prefilled form when its 
   expect(new Set(services.flatMap((one) => one.obligations.map(({ owner }) => owner)))).toEqual(
     new Set([item.owner]),
   );
+
+  // The years are cached, but a change shows in the next response.
+  await t.store.contractYears.update(t.system, 'acme-2026.2026', (year) => ({
+    action: 'updated',
+    record: { ...year, obligations: year.obligations.map((one) => ({ ...one, owner: 'ann' })) },
+  }));
+  expect(await about('lei', 'acme-2026.2026', 'view=team&days=60')).toMatchObject([{ owner: 'ann' }]);
 });
 
 test('a customer has no team view, and cannot ask for another customer', async () => {

@@ -14,8 +14,8 @@ import { z } from 'zod';
 import type { Routes } from '../api-deps.ts';
 import type { Reading } from '../hooks.ts';
 import { entrySchema } from '../lookup/model.ts';
-import { type Item, inboxItems } from './queries/items.ts';
-import { inboxViews, maxItems, maxSnoozeDays, snoozeEnd, urgencies } from './rules.ts';
+import { inboxItems, itemView } from './queries/items.ts';
+import { firstPage, inboxViews, maxItems, maxSnoozeDays, snoozeEnd, urgencies } from './rules.ts';
 
 const maxDays = 366;
 
@@ -53,12 +53,10 @@ const itemSchema = model('InboxItem', {
 
 const key = z.string().min(1).max(500);
 
-const findItem = async (reading: Reading, wanted: string): Promise<Item> => {
-  const found = (await inboxItems(reading, { view: 'mine', days: maxDays })).find(
-    (item) => item.key === wanted,
-  );
-  if (!found) throw notFound(msg('inbox.itemNotFound'));
-  return found;
+const findItem = async (reading: Reading, wanted: string): Promise<ReturnType<typeof itemView>> => {
+  for (const item of await inboxItems(reading, { view: 'mine', days: maxDays }))
+    if (item.key === wanted) return itemView(item);
+  throw notFound(msg('inbox.itemNotFound'));
 };
 
 export const routes: Routes = (app, { store, now }) => {
@@ -75,11 +73,8 @@ export const routes: Routes = (app, { store, now }) => {
       const { limit, ...filter } = readQuery();
       if (['team', 'open'].includes(filter.view) && !may(c.var.scope, 'inbox.team'))
         throw new DomainError('auth.forbidden', refusalOf(c.var.scope, 'inbox.team'));
-      const all = await inboxItems(readingOf(c), filter);
-      const snoozed = all.filter((item) => item.snoozedUntil);
-      const items = filter.view === 'snoozed' ? snoozed : all.filter((item) => !item.snoozedUntil);
-      const urgent = items.filter((item) => item.urgency === 'urgent').length;
-      return respond({ items: items.slice(0, limit), total: items.length, urgent, snoozed: snoozed.length });
+      const page = firstPage(await inboxItems(readingOf(c), filter), filter.view, limit);
+      return respond({ ...page, items: page.items.map(itemView) });
     },
   });
   route(app, {

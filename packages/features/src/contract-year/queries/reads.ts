@@ -19,6 +19,7 @@ import { ticketKey } from '@perennial/store/ticket/row';
 import type { mongo } from 'mongoose';
 import type { PortfolioQuery } from '../model.ts';
 import type { ContractYear } from '../rules.ts';
+import { pendingReader } from './pending.ts';
 
 export type YearHead = Omit<ContractYear, 'obligations'>;
 
@@ -67,30 +68,7 @@ export const yearReads = ({ rows, now }: StoreContext) => {
     /** Who owns the obligations for which neither the contract nor a site names anybody: the first active lead. */
     defaultOwner,
 
-    /** The tenant's open years, each with only the pending obligations that are due by `through`. */
-    dueBy: (tenant: string, customer: string | undefined, through: string) =>
-      rows.contractYears
-        .find({
-          tenant,
-          isOpen: true,
-          ...(customer && { 'contract-year.customer': customer }),
-          'contract-year.summary.next.dueOn': { $lte: through },
-        })
-        .project<Pick<ContractYear, 'id' | 'customer' | 'contract' | 'timeZone' | 'obligations'>>({
-          id: '$contract-year.id',
-          customer: 1,
-          contract: 1,
-          timeZone: '$contract-year.timeZone',
-          obligations: {
-            $filter: {
-              input: '$contract-year.obligations',
-              cond: {
-                $and: [{ $lte: ['$$this.dueOn', through] }, { $in: ['$$this.state', ['open', 'overdue']] }],
-              },
-            },
-          },
-        })
-        .toArray(),
+    pending: pendingReader(rows),
 
     /** Every year that the scope may read and that matches, in no order. */
     async portfolio(

@@ -13,7 +13,8 @@ import type { RecordRepository } from '@perennial/store/record/repository';
 import type { Reading, WorkQuery } from '../../hooks.ts';
 import { allRecordTypes } from '../../record-types.ts';
 import { hooks } from '../../registry/hooks.ts';
-import { byUrgency, type InboxView, snoozeEnd, type Urgency, urgencyOf } from '../rules.ts';
+import type { Ranked } from '../rules.ts';
+import { type InboxView, snoozeEnd, urgencyOf } from '../rules.ts';
 import { platformWork } from './platform-work.ts';
 
 export type InboxFilter = {
@@ -24,7 +25,12 @@ export type InboxFilter = {
   owner?: string | undefined;
 };
 
-export type Item = Work & { key: string; urgency: Urgency; snoozedUntil?: number };
+type Assignment = { owner: string | undefined; isMine: boolean; isForCustomer: boolean };
+
+/** Refers to its work: an inbox can have thousands of items, and only one page of them needs to be copied. */
+export type Item = Ranked & { work: Work; assignment: Assignment; snoozedUntil: number | undefined };
+
+export const itemView = ({ work, assignment, ...item }: Item) => ({ ...work, ...assignment, ...item });
 
 const customerPermissions = new Set<Action | undefined>(
   accessMatrix.filter(({ roles }) => roles.every(isCustomerRole)).map(({ action }) => action),
@@ -51,38 +57,49 @@ const recordWork = ({ store, scope, locale, customer }: WorkQuery): Promise<Work
 const personalActions: readonly TaskAction[] = ['attend', 'answer', 'read', 'learn'];
 
 /** Work whose owner has left, or is an API key, goes to everybody who may do it. */
-const assign = async ({ store, scope }: Reading, all: Work[]): Promise<Work[]> => {
+const assigner = async ({ store, scope }: Reading, all: Work[]): Promise<(work: Work) => Assignment> => {
   const me = scope.actor.id;
-  const shared = all.filter(({ action, owner }) => owner === me || !personalActions.includes(action));
-  const people = await store.registers.getMany(vendorOf(scope), 'people', [
-    ...new Set(shared.flatMap(({ owner }) => owner ?? [])),
-  ]);
-  const permissions = new Set(shared.map(({ permission }) => permission));
+  const owners = [...new Set(all.map(({ owner }) => owner))].filter((owner) => owner !== undefined);
+  const people = await store.registers.getMany(vendorOf(scope), 'people', owners);
+  const permissions = new Set(all.map(({ permission }) => permission));
   const held = new Set([...permissions].filter((permission) => permission && may(scope, permission)));
-  return shared.map((work) => {
+  return (work) => {
     const person = people.get(work.owner ?? '');
     const owner = work.owner === me || (person && !person.deactivatedAt) ? work.owner : undefined;
     return {
-      ...work,
       owner,
       isMine: work.isMine ?? (owner ? owner === me : held.has(work.permission)),
       isForCustomer:
         work.isForCustomer ??
         (owner ? person?.customer !== undefined : customerPermissions.has(work.permission)),
     };
-  });
+  };
 };
 
-const isInView = ({ action, isMine, isForCustomer }: Work, view: InboxView): boolean => {
+const isInView = ({ action }: Work, { isMine, isForCustomer }: Assignment, view: InboxView): boolean => {
   if (view === 'open') return true;
-  return action !== 'wait' && (view === 'team' ? !isForCustomer : isMine === true);
+  return action !== 'wait' && (view === 'team' ? !isForCustomer : isMine);
 };
 
-/** Most urgent first. `mine` and `snoozed` both return all of the caller's items, with `snoozedUntil` on some. */
+const keyOf = ({ kind, no, action, part }: Work, { owner }: Assignment): string =>
+  [kind, no, action, part, owner].filter(Boolean).join('/');
+
+/** Detects a repeated key. A record's tasks come one after another, so only that record's keys are kept. */
+const repeatDetector = (): ((no: string, key: string) => boolean) => {
+  let record = { no: '', keys: new Set<string>() };
+  return (no, key) => {
+    if (record.no !== no) record = { no, keys: new Set() };
+    if (record.keys.has(key)) return true;
+    record.keys.add(key);
+    return false;
+  };
+};
+
+/** In no order, and made one at a time. `mine` and `snoozed` both return all of the caller's items, some snoozed. */
 export const inboxItems = async (
   reading: Reading,
   { view, days, site, owner, ...filter }: InboxFilter,
-): Promise<Item[]> => {
+): Promise<Iterable<Item>> => {
   const { store, scope, now } = reading;
   const person = view === 'mine' || view === 'snoozed' ? scope.actor.id : undefined;
   const through = dateAt('Asia/Shanghai', now + days * dayMs);
@@ -93,18 +110,37 @@ export const inboxItems = async (
     ...recordWork(query),
     ...hooks.flatMap((one) => one.work?.(query) ?? []),
   ]);
-  const items = new Map<string, Item>();
-  for (const work of await assign(reading, found.flat())) {
-    if (!isInView(work, view) || (site && work.site !== site) || (owner && work.owner !== owner)) continue;
+  const all = found
+    .flat()
+    .filter((work) => work.owner === scope.actor.id || !personalActions.includes(work.action));
+  const assign = await assigner(reading, all);
+  const itemOf = (work: Work): Item | undefined => {
+    const { action, level } = work;
+    const assignment = assign(work);
+    if (
+      !isInView(work, assignment, view) ||
+      (site && work.site !== site) ||
+      (owner && assignment.owner !== owner)
+    )
+      return undefined;
     const dueAt = work.dueAt ?? (work.dueOn ? startOfDay(work.dueOn) + dayMs - 1 : undefined);
     const isFarOff = work.recurs && dueAt !== undefined && dueAt > startOfDay(through) + dayMs;
-    const isOver = work.action === 'attend' && dueAt !== undefined && dueAt + dayMs < now;
-    const key = [work.kind, work.no, work.action, work.part, work.owner].filter(Boolean).join('/');
+    const isOver = action === 'attend' && dueAt !== undefined && dueAt + dayMs < now;
+    const key = keyOf(work, assignment);
     const mark = marks?.get(key);
-    if (isFarOff || isOver || (mark && mark.until === undefined)) continue;
-    const snoozedUntil = mark?.until === undefined ? 0 : snoozeEnd(mark.at, mark.until, dueAt);
-    const urgency = urgencyOf({ action: work.action, level: work.level, dueAt }, now);
-    items.set(key, { ...work, key, dueAt, urgency, ...(snoozedUntil > now && { snoozedUntil }) });
-  }
-  return [...items.values()].sort(byUrgency);
+    if (isFarOff || isOver || (mark && mark.until === undefined)) return undefined;
+    const wakesAt = mark?.until === undefined ? 0 : snoozeEnd(mark.at, mark.until, dueAt);
+    const snoozedUntil = wakesAt > now ? wakesAt : undefined;
+    const urgency = urgencyOf({ action, level, dueAt }, now);
+    return { work, assignment, key, action, level, dueAt, urgency, snoozedUntil };
+  };
+  return {
+    *[Symbol.iterator]() {
+      const isRepeat = repeatDetector();
+      for (const work of all) {
+        const item = itemOf(work);
+        if (item && !isRepeat(work.no, item.key)) yield item;
+      }
+    },
+  };
 };
