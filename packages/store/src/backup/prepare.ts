@@ -1,9 +1,8 @@
-/** Makes the staged backup safe to go live, with what the store that it replaces still knows. */
-import { DomainError } from '@perennial/domain/errors';
 import { houseTenant, type Scope, systemActor } from '@perennial/domain/scope/rules';
-import { isScratchTenant } from '@perennial/domain/vendor/scratch';
+import { isRealVendor } from '@perennial/domain/vendor/scratch';
 import { storageSecret } from '../attachment/content.ts';
 import { appendAudit } from '../audit/append.ts';
+import { coversAnchor } from '../audit/covers-anchor.ts';
 import { entryOf } from '../audit/entry.ts';
 import { ofTenant } from '../audit/marker.ts';
 import { sealRepository } from '../audit/seal-repository.ts';
@@ -36,7 +35,6 @@ export type RestoreReport = {
 /** Sessions, half-finished sign-ins, and orders that a site's agent would otherwise carry out again. */
 const transient = ['sessions', 'authSessions', 'authVerifications', 'ceremonies', 'agentTasks'];
 
-/** Whether the store's log holds everything that the anchor covers, or names its loss. */
 const reaches = async (
   side: Side,
   tenant: string,
@@ -45,13 +43,7 @@ const reaches = async (
 ): Promise<boolean> => {
   if (!(await side.rows.sealKeys.findOne({ _id: tenant }))) return false;
   const seals = sealRepository(side);
-  try {
-    return (await seals.standing(tenant, await seals.key(tenant, masterKey), anchor)) !== 'lost';
-  } catch (e) {
-    // The anchor was signed with another key.
-    if (e instanceof DomainError && e.code === 'request.invalid') return false;
-    throw e;
-  }
+  return coversAnchor(seals, tenant, await seals.key(tenant, masterKey), anchor);
 };
 
 /** Why the replaced store may not know all later changes, if so. */
@@ -170,7 +162,7 @@ export const prepareRestored = async (sides: Sides, options: PrepareOptions): Pr
 
   for (const tenant of await rows.audit.distinct('tenant')) {
     const scope: Scope = { tenant, actor: systemActor, requestId: 'restore' };
-    const doubt = isScratchTenant(tenant) ? undefined : await doubtAbout(sides, tenant, options);
+    const doubt = isRealVendor(tenant) ? await doubtAbout(sides, tenant, options) : undefined;
     // Erasures first: they look up the person's addresses in logins that the next step deletes.
     const erasures = await reapplyErasures(sides, scope);
     report.reapplied.push(...erasures.reapplied, ...(await reapplyAccess(sides, scope)));
@@ -185,7 +177,7 @@ export const prepareRestored = async (sides: Sides, options: PrepareOptions): Pr
         review: erasures.unknown.map((person) => `erasure of ${person}`),
       });
     for (const run of await holdRuns(restored, scope, takenAt)) report.held.push(run);
-    const anchor = await options.anchorOf(tenant);
+    const anchor = isRealVendor(tenant) ? await options.anchorOf(tenant) : undefined;
     if (anchor !== undefined && !(await reaches(restored, tenant, anchor, masterKey)))
       report.auditBehind.push(tenant);
     const record = {

@@ -1,9 +1,9 @@
 /** Rotates the master key, then every tenant's audit signing key, so that the old master key never wraps a new one. */
 import { randomUUID } from 'node:crypto';
 import { verifierText } from '@perennial/domain/audit/note';
-import { DomainError } from '@perennial/domain/errors';
 import { isRealVendor } from '@perennial/domain/vendor/scratch';
 import { fileAnchors, memoryAnchors } from '../audit/anchors.ts';
+import { coversAnchor } from '../audit/covers-anchor.ts';
 import { rotateSealKey, sealKey } from '../audit/seal-key.ts';
 import { sealRepository } from '../audit/seal-repository.ts';
 import { sharedAnchors } from '../audit/shared-anchors.ts';
@@ -32,20 +32,12 @@ const restoredTenants = async (
   const folder = anchors.folder === undefined ? memoryAnchors() : fileAnchors(anchors.folder);
   const shared = anchors.uri ? sharedAnchors(anchors.uri, uri, folder) : undefined;
   const seals = sealRepository(context);
-  const isLost = async (tenant: string, note: string): Promise<boolean> => {
-    try {
-      return (await seals.standing(tenant, await seals.key(tenant, ring), note)) === 'lost';
-    } catch (e) {
-      // Signed by a key that this store does not have.
-      if (e instanceof DomainError && e.code === 'request.invalid') return true;
-      throw e;
-    }
-  };
   try {
     const lost: string[] = [];
     for (const tenant of (await context.rows.sealKeys.distinct('tenant')).filter(isRealVendor)) {
       const note = await (shared ?? folder).newest(tenant);
-      if (note !== undefined && (await isLost(tenant, note))) lost.push(tenant);
+      if (note !== undefined && !(await coversAnchor(seals, tenant, await seals.key(tenant, ring), note)))
+        lost.push(tenant);
     }
     return lost;
   } finally {

@@ -1,6 +1,6 @@
 /** Appends audit events to their tenant's log and signs a checkpoint, at most 2 s after they were written. */
 import { randomUUID } from 'node:crypto';
-import { isScratchTenant } from '@perennial/domain/vendor/scratch';
+import { isRealVendor } from '@perennial/domain/vendor/scratch';
 import type { Logger } from '@perennial/service-kit/logger';
 import { type Poller, poll } from '@perennial/service-kit/poll';
 import { type Anchors, memoryAnchors } from '@perennial/store/audit/anchors';
@@ -39,8 +39,7 @@ export const sealOnce = async (
       if (watch && !(await watch.isWhole(tenant, key))) continue;
       const { sealed, held } = await seals.seal(tenant, key, { holder, leaseMs });
       const note = held ? undefined : await seals.sign(tenant, key);
-      // A scratch vendor has nobody who could acknowledge a restore.
-      if (note !== undefined && !isScratchTenant(tenant)) await anchors?.keep(tenant, note);
+      if (note !== undefined && isRealVendor(tenant)) await anchors?.keep(tenant, note);
       total += sealed;
     } catch (err) {
       logger.error({ err, tenant }, 'failed to seal the audit log; will retry');

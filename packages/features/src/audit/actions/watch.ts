@@ -1,8 +1,8 @@
-/** Detects a store that was restored from an older backup, before new events are sealed in place of the lost ones. */
-import { DomainError } from '@perennial/domain/errors';
 import { systemActor } from '@perennial/domain/scope/rules';
+import { isRealVendor } from '@perennial/domain/vendor/scratch';
 import type { Logger } from '@perennial/service-kit/logger';
 import type { Anchors } from '@perennial/store/audit/anchors';
+import { coversAnchor } from '@perennial/store/audit/covers-anchor';
 import type { SealKey } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 
@@ -23,19 +23,11 @@ export type Watch = {
 
 export const createWatch = ({ seals, securityEvents, anchors, logger }: WatchDeps): Watch => {
   const reported = new Set<string>();
-  const isHeld = async (tenant: string, key: SealKey, note: string): Promise<boolean> => {
-    try {
-      return (await seals.standing(tenant, key, note)) !== 'lost';
-    } catch (e) {
-      // The checkpoint belongs to another log, e.g. because the tenant's key was lost with the store.
-      if (e instanceof DomainError && e.code === 'request.invalid') return false;
-      throw e;
-    }
-  };
   return {
     async isWhole(tenant, key) {
-      const note = await anchors.newest(tenant);
-      if (note === undefined || (await isHeld(tenant, key, note))) {
+      // 0.1.0 also kept an anchor for the system tenant.
+      const note = isRealVendor(tenant) ? await anchors.newest(tenant) : undefined;
+      if (note === undefined || (await coversAnchor(seals, tenant, key, note))) {
         reported.delete(tenant);
         return true;
       }
