@@ -47,9 +47,9 @@ export const addBackup: AddCommands = (program, cli) => {
     .argument('[file]')
     .action(async (file) => {
       const { moveOut, moveOutLines } = await import('@perennial/operator/move/move-out');
-      cli.printResult(await moveOut({ ...runOptions(cli), file }), (result) =>
-        moveOutLines(result).join('\n'),
-      );
+      const result = await moveOut({ ...runOptions(cli), file });
+      cli.printResult(result, () => moveOutLines(result).join('\n'));
+      failIfDamaged(result);
     });
 
   dataCommand(program, 'reconcile')
