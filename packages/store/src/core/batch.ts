@@ -78,6 +78,18 @@ export const batchedWrites = <In, Out>(
   return queue(firstTryMs, queue(secondTryMs, separately));
 };
 
+/** Puts writes of the same record in separate transactions, because each builds on the previous one. */
+export const inRounds = <T>(writes: T[], keyOf: (write: T) => string): T[][] => {
+  const rounds: Map<string, T>[] = [];
+  for (const write of writes) {
+    const key = keyOf(write);
+    const free = rounds.find((round) => !round.has(key));
+    if (free) free.set(key, write);
+    else rounds.push(new Map([[key, write]]));
+  }
+  return rounds.map((round) => [...round.values()]);
+};
+
 /** Identical reads in one batch are sent once. */
 export const sharedRead = <Key, Out>(read: (key: Key) => Promise<Out>) =>
   batched<Key, Out>(async (keys) => {

@@ -3,6 +3,7 @@ import type { FlowEvent } from '@perennial/domain/flow/rules';
 import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
+import type { Heads } from '../audit/heads.ts';
 import { headId, readHeads } from '../audit/heads.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
@@ -35,8 +36,7 @@ const isAsNew = (row: FlowRow, old: FlowRow): boolean =>
 export type Flushing = { session: Session; isNewest: boolean; missing: readonly FlowEvent<string>[] };
 
 export type FlowFlush<R extends FlowRow> = {
-  collection: mongo.Collection<R>;
-  row: mongo.OptionalUnlessRequiredId<R> & R;
+  row: R;
   of: FlowRef;
   record: unknown;
   /** Events not yet confirmed as written, ascending by seq. */
@@ -69,36 +69,67 @@ const after = (
   names: [...told.names, ...missing.flatMap((event) => onceOf(event) ?? [])].slice(-remembered),
 });
 
-/** Writes the row, events and notifications in one transaction. A stale flush only adds missing events. */
-export const flushFlow = <R extends FlowRow>(
+/** Compares a flush with the stored row. A stale flush only adds missing events. */
+const changeOf = <R extends FlowRow>(flush: FlowFlush<R>, old: R | undefined, heads: Heads) => {
+  const { row, of, events, contiguous, onceOf } = flush;
+  requireSameRecord(`${of.type} ${row._id}`, old?.record, row.record);
+  // A stream has no gaps, so all events up to its head are stored. Duplicates can put the head beyond the run's seq.
+  const reached = Math.min(heads.get(headId(streamOf(of)))?.seq ?? 0, row.seq);
+  if (contiguous) requireContiguous(`${of.type} ${row._id}`, old?.seq ?? reached, { record: row, events });
+  const told = old?.told ?? { seq: reached, names: [] };
+  const missing = events.filter(isMissing(told, old?.told && onceOf));
+  const isNewest = !old || isAsNew(row, old);
+  const next: R = {
+    ...(isNewest ? row : old),
+    ...(onceOf && { told: after(told, missing, onceOf) }),
+    ...(old?.restoreHold && { restoreHold: old.restoreHold }),
+  };
+  return { flush, next, missing, isNewest };
+};
+
+/** Writes the rows, events and notifications of different runs in one transaction. */
+export const flushFlows = <R extends FlowRow>(
   { rows, transact }: StoreContext,
-  { collection, row, of, record, events, cause, deliveries, contiguous, onceOf, also }: FlowFlush<R>,
+  collection: mongo.Collection<R>,
+  flushes: FlowFlush<R>[],
+  budgetMs?: number,
 ): Promise<void> =>
   transact(async (session) => {
-    const byId = { _id: row._id } as mongo.Filter<R>;
-    const stream = streamOf(of);
-    const old = await collection.findOne(byId, { session });
-    requireSameRecord(`${of.type} ${row._id}`, old?.record, row.record);
-    const heads = await readHeads(rows, session, [stream]);
-    // A stream has no gaps, so all events up to its head are stored. Duplicates can put the head beyond the run's
-    // seq.
-    const reached = Math.min(heads.get(headId(stream))?.seq ?? 0, row.seq);
-    if (contiguous) requireContiguous(`${of.type} ${row._id}`, old?.seq ?? reached, { record: row, events });
-    const told = old?.told ?? { seq: reached, names: [] };
-    const missing = events.filter(isMissing(told, old?.told && onceOf));
-    const isNewest = !old || isAsNew(row, old);
-    const next = onceOf ? { ...row, told: after(told, missing, onceOf) } : row;
-    if (!old) await collection.insertOne(next, { session });
-    else if (isNewest) {
-      const { _id, ...set } = next;
-      await collection.replaceOne(byId, old.restoreHold ? { ...set, restoreHold: old.restoreHold } : set, {
-        session,
-      });
-    } else if (next.told) {
-      const set = { told: next.told };
-      await collection.updateOne(byId, { $set: set } as mongo.UpdateFilter<R>, { session });
-    }
-    await also?.({ session, isNewest, missing });
-    await appendAudit(rows, session, flowEntries(of, record, missing, cause), heads);
-    await queueDeliveries(rows, session, deliveries);
-  });
+    const byId = (_id: unknown) => ({ _id }) as mongo.Filter<R>;
+    const stored = await collection
+      .find<R>(byId({ $in: flushes.map(({ row }) => row._id) }), { session })
+      .toArray();
+    const heads = await readHeads(
+      rows,
+      session,
+      flushes.map(({ of }) => streamOf(of)),
+    );
+    const changes = flushes.map((flush) =>
+      changeOf(
+        flush,
+        stored.find(({ _id }) => _id === flush.row._id),
+        heads,
+      ),
+    );
+    await collection.bulkWrite(
+      changes.map(({ next }) => ({
+        replaceOne: { filter: byId(next._id), replacement: next, upsert: true },
+      })),
+      { session },
+    );
+    for (const { flush, isNewest, missing } of changes) await flush.also?.({ session, isNewest, missing });
+    const entries = changes.flatMap(({ flush: { of, record, cause }, missing }) =>
+      flowEntries(of, record, missing, cause),
+    );
+    await appendAudit(rows, session, entries, heads);
+    await queueDeliveries(
+      rows,
+      session,
+      flushes.flatMap(({ deliveries }) => deliveries),
+    );
+  }, budgetMs);
+
+export const flushFlow = <R extends FlowRow>(
+  store: StoreContext,
+  { collection, ...flush }: FlowFlush<R> & { collection: mongo.Collection<R> },
+): Promise<void> => flushFlows(store, collection, [flush]);

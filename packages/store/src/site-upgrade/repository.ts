@@ -1,11 +1,14 @@
 import { isWithinPeriod } from '@perennial/domain/access/period';
+import { traced } from '@perennial/domain/trace/context';
 import { onceOf, type SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
+import { batchedWrites, inRounds } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { textCursor } from '../core/cursor.ts';
+import { isOutage } from '../core/outage.ts';
 import { reach } from '../core/reach.ts';
 import { readPage } from '../core/read-page.ts';
 import type { Meter } from '../entitlement/meter.ts';
-import { flushFlow } from '../flow/flush.ts';
+import { type FlowFlush, flushFlows } from '../flow/flush.ts';
 import { readPlan } from '../flow/plans.ts';
 import { numberAllocator } from '../ticket/number.ts';
 import { upgradePlans } from '../upgrade/plans.ts';
@@ -18,6 +21,7 @@ import { noteInstalled } from './note-installed.ts';
 import { planSites } from './plan.ts';
 import type { SiteUpgradeRepository } from './port.ts';
 import { dataReadings } from './readings.ts';
+import type { SiteUpgradeRow } from './row.ts';
 import { refOf, rowOf, siteKey } from './row.ts';
 
 export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUpgradeRepository => {
@@ -31,6 +35,12 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
     const affected = await affectedAt(rows, record, plan.plan.release.product);
     return { plan, affected, no: `C-${await allocate(tenant)}` };
   };
+  // The sites of a wave take their steps together, so they can share transactions.
+  const write = batchedWrites<FlowFlush<SiteUpgradeRow>, null>(async (flushes, budgetMs) => {
+    for (const round of inRounds(flushes, ({ row }) => row._id))
+      await flushFlows(store, rows.siteUpgrades, round, budgetMs);
+    return flushes.map(() => null);
+  }, isOutage);
   return {
     plan: planSites(store),
     invariantRows: invariantRows(store),
@@ -38,14 +48,13 @@ export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUp
     claim: claimSite(store),
     async flush({ workflowId, runId, record, events, deliveries }) {
       const next = mayNeedEntry(record, events) ? await nextEntry(record) : undefined;
-      return flushFlow(store, {
-        collection: rows.siteUpgrades,
+      await write({
         row: rowOf(record),
         of: refOf(record),
         record,
         events,
         cause: { workflowId, runId },
-        deliveries,
+        deliveries: deliveries.map((delivery) => ({ ...traced(), ...delivery })),
         onceOf,
         also: async (flushing) => {
           await noteInstalled(rows, flushing, record, now());

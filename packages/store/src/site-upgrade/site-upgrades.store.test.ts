@@ -267,3 +267,16 @@ test('of two upgrades that want one site, one works there at a time', async () =
   await flush(ended({ ...record, begun: ['install'] }, 'done', 3), [at(3, 'done')]);
   expect(await store.siteUpgrades.claim(of(waiting))).toBeUndefined();
 });
+
+test('sites that write together are each stored once, and an invalid write fails alone', async () => {
+  const { get, trail, no, installedAt } = await planned(place('a', 1), place('b', 1), place('c', 1));
+  const [a, b, c] = await Promise.all(['a', 'b', 'c'].map(async (site) => ended(await get(site), 'done')));
+  const finish = (record) => flush(record, [at(2, 'done')]);
+  await Promise.all([a, b, a].map(finish));
+  const outcomes = await Promise.allSettled([{ ...a, customer: 'other' }, c].map(finish));
+  expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
+  for (const site of ['a', 'b', 'c']) {
+    expect(await trail(`site-upgrade/${no}/${site}`)).toEqual(['site-upgrade.planned', 'site-upgrade.done']);
+    expect(await installedAt(site)).toEqual(['1.1.0']);
+  }
+});

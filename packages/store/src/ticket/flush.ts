@@ -7,7 +7,7 @@ import { indexArchived } from '../archive-index/write.ts';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import { type Heads, headId, readHeads } from '../audit/heads.ts';
-import { batchedWrites } from '../core/batch.ts';
+import { batchedWrites, inRounds } from '../core/batch.ts';
 import type { StoreContext } from '../core/context.ts';
 import { isOutage } from '../core/outage.ts';
 import type { Session } from '../core/transaction.ts';
@@ -200,18 +200,6 @@ const writeAll = (
     });
   }, budgetMs);
 
-/** Puts flushes of the same ticket in separate transactions, because each builds on the previous one. */
-const inRounds = (flushes: TicketFlush[]): TicketFlush[][] => {
-  const rounds: Map<string, TicketFlush>[] = [];
-  for (const flush of flushes) {
-    const { workflowId } = flush;
-    const free = rounds.find((round) => !round.has(workflowId));
-    if (free) free.set(workflowId, flush);
-    else rounds.push(new Map([[workflowId, flush]]));
-  }
-  return rounds.map((round) => [...round.values()]);
-};
-
 /** Record and events of one flush, in one transaction. An older or repeated flush still adds the events that are missing. */
 export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
   const memory = flushCache();
@@ -227,7 +215,7 @@ export const flushTicket = (store: StoreContext, deps: TicketDeps) => {
   };
   const write = batchedWrites<TicketFlush, Promise<Outcome>>(async (flushes, budgetMs) => {
     const outcomes = new Map<TicketFlush, Outcome>();
-    for (const round of inRounds(flushes)) {
+    for (const round of inRounds(flushes, ({ workflowId }) => workflowId)) {
       const written = await writeRound(round, budgetMs);
       round.forEach((flush, i) => {
         const outcome = written[i];
