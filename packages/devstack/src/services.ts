@@ -17,12 +17,12 @@ export const copyArgs: readonly string[] = ['--max-semi-space-size=4', '--heap-g
 
 /** In the order of starting. */
 export const services: NodeProcess[] = [
-  // With V8's defaults, the garbage of a large ticket import doubles its memory. So small a young generation is
-  // collected often, and each collection would wait for helper threads that a busy machine has no core for.
+  // With V8's defaults, the garbage of a large ticket import doubles its memory. In a smaller young generation, the objects
+  // of concurrent requests survive, and cause full collections. A parallel one would wait for a free core.
   {
     name: 'intake',
     main: 'services/intake/src/main.ts',
-    nodeArgs: ['--max-semi-space-size=4', '--heap-growing-percent=25', '--no-parallel-scavenge'],
+    nodeArgs: ['--max-semi-space-size=16', '--heap-growing-percent=25', '--no-parallel-scavenge'],
   },
   // Mail passes through as bytes outside the heap, which only a collection frees.
   {

@@ -17,5 +17,5 @@ export type UseCaseDeps = {
   now: () => number;
   logger: Logger;
   /** Called after a workflow start was stored, so that a relay in this process need not wait for its next poll. */
-  wake: () => void;
+  wake: (openedTicketOf?: string) => void;
 };

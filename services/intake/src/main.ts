@@ -41,6 +41,7 @@ import { testSite, tryCheck } from '@perennial/temporal/try-check';
 import { listWorkers } from '@perennial/temporal/workers';
 import { createIntake, type IntakeOptions } from './app.ts';
 import { readSettings } from './env.ts';
+import { trackBursts } from './relay/bursts.ts';
 import { runJobRelay } from './relay/jobs.ts';
 import { runRelay } from './relay/relay.ts';
 import { startRow } from './relay/start-row.ts';
@@ -76,7 +77,9 @@ await checkAtStart(logger, {
   Temporal: () => checkNamespace({ connection, namespace }),
 });
 watchStore(logger, store);
+const bursts = trackBursts(Date.now);
 const relay = runRelay({
+  bursting: bursts.tenants,
   starts: store.starts,
   start: startRow(client, env.INTAKE_URL, { heartbeatMs: env.MIGRATION_HEARTBEAT_MS, displayOf }),
   isTransient,
@@ -152,7 +155,10 @@ const deps: IntakeOptions = {
     namespace,
     ...(env.TEMPORAL_UI_URL ? { temporalUi: env.TEMPORAL_UI_URL } : {}),
   },
-  wake: relay.wake,
+  wake: (tenant) => {
+    if (tenant !== undefined) bursts.add(tenant);
+    relay.wake();
+  },
   workers: () => listWorkers({ connection, namespace }),
   softChecks: { temporal: temporalCheck({ connection, namespace }) },
 };

@@ -54,8 +54,11 @@ export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
         (await rows.starts.findOne({ _id: { $gt: prefix, $lt: `${prefix}~` }, state: 'queued' })) !== null
       );
     },
-    async lease(now, leaseMs, limit) {
-      return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit)).map(startOf);
+    async lease(now, leaseMs, limit, except) {
+      const only = except?.tenants.length
+        ? { $nor: [{ tenant: { $in: except.tenants }, createdAt: { $gt: except.since } }] }
+        : {};
+      return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit, { only })).map(startOf);
     },
     async done(id) {
       await end(id);
