@@ -24,20 +24,18 @@ export const recordMeasured =
   async (tenant, no, all) => {
     if (all.length === 0) return;
     await transact(async (session) => {
-      const run = await rows.migrations.findOne({ _id: migrationKey(tenant, no) }, { session });
-      const ids = all.map((measured) => `${tenant}/${no}/${partOf(measured)}`);
-      const known = new Set(
-        (await rows.migrationMeasured.find({ _id: { $in: ids } }, { session }).toArray()).map(
-          (row) => row._id,
-        ),
+      const run = await rows.migrations.findOne(
+        { _id: migrationKey(tenant, no) },
+        { session, projection: { customer: 1 } },
       );
-      const written = all.map((measured, i) => ({ _id: ids[i] ?? '', row: { tenant, no, measured } }));
       await rows.migrationMeasured.bulkWrite(
-        written.map(({ _id, row }) =>
-          known.has(_id)
-            ? { replaceOne: { filter: { _id }, replacement: row } }
-            : { insertOne: { document: { _id, ...row } } },
-        ),
+        all.map((measured) => ({
+          replaceOne: {
+            filter: { _id: `${tenant}/${no}/${partOf(measured)}` },
+            replacement: { tenant, no, measured },
+            upsert: true,
+          },
+        })),
         { session },
       );
       await appendAudit(

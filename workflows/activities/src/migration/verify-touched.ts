@@ -27,8 +27,10 @@ export const verifyTouched =
         const jobs: VerifyTable[] = [];
         for (const { name: table } of batch)
           jobs.push(await verifyJobOf(run, table, { signal, beat: (rows) => beat({ table, rows }) }));
-        const verified = await verifyTouchedTables(jobs);
-        const counts = await countSmallTables(run, batch);
+        const [verified, counts] = await Promise.all([
+          verifyTouchedTables(jobs),
+          countSmallTables(run, batch),
+        ]);
         for (const [i, job] of jobs.entries()) {
           const checks = [
             ...(verified[i] ?? []),

@@ -20,11 +20,10 @@ export type Known<T> = { rev: number; whole: T };
 
 /** Size as UTF-8 JSON. */
 export const bytesOf = (value: unknown): number => {
-  let bytes = 0;
-  for (const sign of JSON.stringify(value) ?? '') {
-    const code = sign.codePointAt(0) ?? 0;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-  }
+  const text = JSON.stringify(value) ?? '';
+  let bytes = text.length;
+  for (const [run] of text.matchAll(/[\u0080-\uffff]+/g))
+    for (const character of run) bytes += character < '\u0800' ? 1 : 2;
   return bytes;
 };
 
