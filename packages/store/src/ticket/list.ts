@@ -7,7 +7,6 @@ import {
   type Asked,
   pageOf as indexPageOf,
   pageSize,
-  withoutReported,
   wordsOf,
 } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
@@ -21,6 +20,8 @@ import { ticketKey } from './row.ts';
 
 type Query = {
   tenant: string;
+  /** Narrows the read of open tickets. `tests` has it too. */
+  customer: string | undefined;
   tests: Test[];
   opened: Opened | undefined;
   states: readonly string[] | undefined;
@@ -37,6 +38,7 @@ const queryOf = (scope: Scope, f: TicketFilter): Query | undefined => {
   if (own.customer !== undefined && (tag ?? majorIncident) !== undefined) return undefined;
   return {
     tenant: own.tenant,
+    customer: own.customer ?? f.customer,
     opened: scope.period,
     states: f.state,
     custom: {
@@ -86,12 +88,13 @@ type Found = { number: number /** Of its last change; none once it is archived. 
 /** The range of numbers bounds the scan. */
 const openIn = async (
   { tickets }: StoreContext['rows'],
-  { tenant, tests, opened, states, custom }: Query,
+  { tenant, customer, tests, opened, states, custom }: Query,
   { from, to }: Window,
 ): Promise<Found[]> => {
   const found = await tickets
     .find({
       tenant,
+      ...(customer && { customer }),
       ...custom,
       ...(states ? { state: { $in: states } } : {}),
       number: { $gte: from, $lt: to },
@@ -107,23 +110,37 @@ const openIn = async (
     .map(({ number, position }) => ({ number, position }));
 };
 
+/** Stops at the page on which it has found the `want` newest. Reads only the columns that the query tests. */
 const archivedIn = async (
   { archive, archiveIndex }: StoreContext['rows'],
   { tenant, tests, opened, custom }: Query,
   { from, to }: Window,
+  want: number,
 ): Promise<number[]> => {
-  const pages = await archiveIndex
-    .find({ tenant, page: { $gte: indexPageOf(from), $lte: indexPageOf(to - 1) } })
-    .project<ArchiveIndexRow>(withoutReported)
-    .toArray();
-  const numbers = pages
-    .flatMap((page) => placesOf(page, tests, opened).map((place) => page.page * pageSize + place))
-    .filter((number) => from <= number && number < to);
-  if (Object.keys(custom).length === 0) return numbers;
-  const matching = new Set(
-    await archive.distinct('number', { tenant, ...custom, number: { $gte: from, $lt: to } }),
-  );
-  return numbers.filter((number) => matching.has(number));
+  const matching =
+    Object.keys(custom).length === 0
+      ? undefined
+      : new Set(await archive.distinct('number', { tenant, ...custom, number: { $gte: from, $lt: to } }));
+  const isTested = { $in: ['$$this.name', ['state', ...tests.map(({ of }) => of)]] };
+  const pages = archiveIndex
+    .find(
+      { tenant, page: { $gte: indexPageOf(from), $lte: indexPageOf(to - 1) } },
+      { sort: { page: -1 }, batchSize: 16 },
+    )
+    .project<ArchiveIndexRow>({
+      page: 1,
+      openedAt: 1,
+      columns: { $filter: { input: '$columns', cond: isTested } },
+    });
+  const found: number[] = [];
+  for await (const page of pages) {
+    const numbers = placesOf(page, tests, opened).map((place) => page.page * pageSize + place);
+    found.push(
+      ...numbers.filter((number) => from <= number && number < to && (matching?.has(number) ?? true)),
+    );
+    if (found.length >= want) break;
+  }
+  return found;
 };
 
 /** Searches the newest numbers first, widening the range by this factor each time. */
@@ -141,7 +158,7 @@ const search = async (
     const window = { from, to };
     // Open tickets first, so that one archived between the two queries is not missed.
     const open = await openIn(rows, query, window);
-    const old = openOnly ? [] : await archivedIn(rows, query, window);
+    const old = openOnly ? [] : await archivedIn(rows, query, window, want - found.length);
     const seen = new Set(open.map(({ number }) => number));
     const rest = old.filter((number) => !seen.has(number)).map((number) => ({ number }));
     found.push(...[...open, ...rest].sort((a, b) => b.number - a.number));

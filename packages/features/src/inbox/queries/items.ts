@@ -57,11 +57,19 @@ const recordWork = ({ store, scope, locale, customer }: WorkQuery): Promise<Work
 const personalActions: readonly TaskAction[] = ['attend', 'answer', 'read', 'learn'];
 
 /** Work whose owner has left, or is an API key, goes to everybody who may do it. */
-const assigner = async ({ store, scope }: Reading, all: Work[]): Promise<(work: Work) => Assignment> => {
+const assigner = async (
+  { store, scope }: Reading,
+  sources: Work[][],
+): Promise<(work: Work) => Assignment> => {
   const me = scope.actor.id;
-  const owners = [...new Set(all.map(({ owner }) => owner))].filter((owner) => owner !== undefined);
-  const people = await store.registers.getMany(vendorOf(scope), 'people', owners);
-  const permissions = new Set(all.map(({ permission }) => permission));
+  const owners = new Set<string>();
+  const permissions = new Set<Action | undefined>();
+  for (const source of sources)
+    for (const { owner, permission } of source) {
+      if (owner !== undefined) owners.add(owner);
+      permissions.add(permission);
+    }
+  const people = await store.registers.getMany(vendorOf(scope), 'people', [...owners]);
   const held = new Set([...permissions].filter((permission) => permission && may(scope, permission)));
   return (work) => {
     const person = people.get(work.owner ?? '');
@@ -82,7 +90,7 @@ const isInView = ({ action }: Work, { isMine, isForCustomer }: Assignment, view:
 };
 
 const keyOf = ({ kind, no, action, part }: Work, { owner }: Assignment): string =>
-  [kind, no, action, part, owner].filter(Boolean).join('/');
+  `${kind}/${no}/${action}${part ? `/${part}` : ''}${owner ? `/${owner}` : ''}`;
 
 /** Detects a repeated key. A record's tasks come one after another, so only that record's keys are kept. */
 const repeatDetector = (): ((no: string, key: string) => boolean) => {
@@ -110,12 +118,10 @@ export const inboxItems = async (
     ...recordWork(query),
     ...hooks.flatMap((one) => one.work?.(query) ?? []),
   ]);
-  const all = found
-    .flat()
-    .filter((work) => work.owner === scope.actor.id || !personalActions.includes(work.action));
-  const assign = await assigner(reading, all);
+  const assign = await assigner(reading, found);
   const itemOf = (work: Work): Item | undefined => {
     const { action, level } = work;
+    if (work.owner !== scope.actor.id && personalActions.includes(action)) return undefined;
     const assignment = assign(work);
     if (
       !isInView(work, assignment, view) ||
@@ -137,10 +143,11 @@ export const inboxItems = async (
   return {
     *[Symbol.iterator]() {
       const isRepeat = repeatDetector();
-      for (const work of all) {
-        const item = itemOf(work);
-        if (item && !isRepeat(work.no, item.key)) yield item;
-      }
+      for (const source of found)
+        for (const work of source) {
+          const item = itemOf(work);
+          if (item && !isRepeat(work.no, item.key)) yield item;
+        }
     },
   };
 };

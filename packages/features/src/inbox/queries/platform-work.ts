@@ -50,7 +50,12 @@ const tickets: Source = async (query) =>
     // The deadlines include internal ones.
     if (query.scope.customer !== undefined || (task.action === 'wait' && action)) return theirs;
     return [
-      { ...entry, ...task, part: ticket.level, ...(ticket.state !== 'resolved' && { level: ticket.level }) },
+      Object.assign(
+        entry,
+        task,
+        { part: ticket.level },
+        ticket.state !== 'resolved' && { level: ticket.level },
+      ),
     ];
   });
 
