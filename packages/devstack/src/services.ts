@@ -22,7 +22,7 @@ export const services: NodeProcess[] = [
   {
     name: 'intake',
     main: 'services/intake/src/main.ts',
-    nodeArgs: ['--max-semi-space-size=16', '--heap-growing-percent=25', '--no-parallel-scavenge'],
+    nodeArgs: ['--max-semi-space-size=8', '--heap-growing-percent=25', '--no-parallel-scavenge'],
   },
   // Mail passes through as bytes outside the heap, which only a collection frees.
   {
