@@ -162,7 +162,7 @@ test('tickets, approvals and contract years continue on a new installation', {
 
   const { running } = await temporalOf(production);
   await vi.waitFor(async () => expect(await running()).toEqual(expect.arrayContaining(workflows)), patiently);
-  await call(production, `tickets/${open.no}/messages`, { text: '已迁入', visibility: 'internal' });
+  await call(production, `tickets/${open.no}/updates`, { text: '已迁入', visibility: 'internal' });
   expect(await storedClocks(production)).toEqual(clocks);
   await call(production, `tickets/${held.no}/resume`, {});
   expect((await call(production, 'tickets', ticket)).no).toBe('T-1003');

@@ -88,6 +88,18 @@ test('settings reach the portal, and a missing signer is shown before and after 
   await page.getByText('400-820-1234').waitFor();
   await expectUsable();
 
+  await page.goto(url('/admin?tab=retention'));
+  await press('修改原始邮件的保留期限');
+  await fillIn(dialog, { 保留天数: '730' });
+  await press('预览影响');
+  await dialog.getByText('将删除 0 条').waitFor();
+  await expectUsable();
+  await save();
+  await press('启用保全');
+  await save();
+  for (const text of ['730 天', '法律保全中']) await page.getByText(text).waitFor();
+  await expectUsable();
+
   // The founder's document needs two colleagues, and there is one.
   const post = async (path: string, data: object) =>
     (await page.request.post(url(path), { data, headers: { Origin: new URL(page.url()).origin } })).json();

@@ -1,8 +1,15 @@
 import { expect, test } from 'vitest';
-import { inParts, joined, maxPayloadBytes, sinceOf } from './rules.ts';
+import { bytesOf, inParts, joined, maxPayloadBytes, sinceOf } from './rules.ts';
 
 const bytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 const items = (count: number, text: string) => Array.from({ length: count }, (_, i) => ({ i, text }));
+
+test.for(['', 'a\u007f\u0080', '\u07ff\u0800', '物料 é 📦', '\ud800'])(
+  'the size of %j is that of its UTF-8',
+  (text) => {
+    expect(bytesOf(text)).toBe(bytes(text));
+  },
+);
 
 test('a small record is not split', () => {
   const small = { record: { tables: items(10, 'x') }, events: [] };

@@ -22,6 +22,7 @@ export type Known<T> = { rev: number; whole: T };
 export const bytesOf = (value: unknown): number => {
   const text = JSON.stringify(value) ?? '';
   let bytes = text.length;
+  // Adds what `length` has not counted. It counts two of a surrogate pair's four bytes.
   for (const [run] of text.matchAll(/[\u0080-\uffff]+/g))
     for (const character of run) bytes += character < '\u0800' ? 1 : 2;
   return bytes;

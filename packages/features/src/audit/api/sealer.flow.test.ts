@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { createLogger } from '@perennial/service-kit/logger';
+import { memoryAnchors } from '@perennial/store/audit/anchors';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { openWorld, type World } from '../../testing/world.ts';
 import { runSealer, sealOnce } from '../actions/sealer.ts';
+import { createWatch } from '../actions/watch.ts';
 
 const master = randomBytes(32);
 const logger = createLogger('intake', 'silent');
@@ -66,4 +68,17 @@ test('a running sealer takes what comes, and is over when it is told to stop', a
   await world.store.securityEvents.record(world.scopeOf('agent'), { kind: 'denied', about: 'z' });
   expect(await seals.waiting()).toEqual(['north']);
   expect(await verified('north')).not.toHaveProperty('bad');
+});
+
+test('an anchor that the log does not cover stops a vendor, but not the system tenant', async () => {
+  const { seals } = world.store;
+  const { checkpoint } = await verified('south');
+  const anchors = { ...memoryAnchors(), newest: async () => checkpoint };
+  const watch = createWatch({ seals, anchors, logger });
+  const isWhole = async (tenant: string) => watch.isWhole(tenant, await seals.key(tenant, master));
+  expect([await isWhole('south'), await isWhole('north'), await isWhole('_house')]).toEqual([
+    true,
+    false,
+    true,
+  ]);
 });
