@@ -16,24 +16,18 @@ import type { RunHead, TicketHead } from './reads.ts';
 
 type Source = (query: WorkQuery) => Promise<Work[]>;
 
-const staffTask = ({
-  state,
-  assignee: owner,
-  pendingApproval,
-  unreadSince,
-  acceptedAt,
-  dueAt,
-}: TicketHead): Task => {
-  const ours = { owner, permission: 'command:updates' } as const;
+const staffTask = (ticket: TicketHead): Task => {
+  const { state, assignee: owner, pendingApproval, unreadSince, acceptedAt } = ticket;
+  const permission = 'command:updates';
   if (state === 'resolved') {
-    if (unreadSince) return { ...ours, action: 'reply' };
-    return { ...ours, action: acceptedAt ? 'close' : 'wait' };
+    if (unreadSince) return { owner, permission, action: 'reply' };
+    return { owner, permission, action: acceptedAt ? 'close' : 'wait' };
   }
-  const due = { dueAt: dueAt ?? undefined };
+  const dueAt = ticket.dueAt ?? undefined;
   if (state === 'approving' && !pendingApproval?.no)
-    return { ...due, action: 'approve', permission: 'command:approve' };
-  if (state === 'waiting' && dueAt === null) return { ...ours, action: 'wait' };
-  return { ...ours, ...due, action: owner ? 'handle' : 'take' };
+    return { dueAt, action: 'approve', permission: 'command:approve' };
+  if (state === 'waiting' && dueAt === undefined) return { owner, permission, action: 'wait' };
+  return { owner, permission, dueAt, action: owner ? 'handle' : 'take' };
 };
 
 const customerAction = ({ state, heldOn, acceptedAt }: TicketHead): TaskAction | undefined => {
