@@ -1,6 +1,3 @@
-import type { TaskAction } from '@perennial/domain/record/task';
-import type { Level } from '@perennial/domain/ticket/rules';
-
 /** `open` adds what waits for the customer, and work in progress that needs nobody now. */
 export const inboxViews = ['mine', 'snoozed', 'team', 'open'] as const;
 export type InboxView = (typeof inboxViews)[number];
@@ -15,7 +12,7 @@ export const maxItems = 1_000;
 const dayMs = 86_400_000;
 const warningMs = 15 * 60_000;
 
-type Timed = { action: TaskAction; level?: Level | undefined; dueAt?: number | undefined };
+type Timed = { action: string; level?: string | undefined; dueAt?: number | undefined };
 
 const isCritical = ({ level, action }: Timed): boolean => level === 'P1' || action === 'unblock';
 

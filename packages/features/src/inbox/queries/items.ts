@@ -30,7 +30,14 @@ type Assignment = { owner: string | undefined; isMine: boolean; isForCustomer: b
 /** Refers to its work: an inbox can have thousands of items, and only one page of them needs to be copied. */
 export type Item = Ranked & { work: Work; assignment: Assignment; snoozedUntil: number | undefined };
 
-export const itemView = ({ work, assignment, ...item }: Item) => ({ ...work, ...assignment, ...item });
+export const itemView = ({ work, assignment, key, dueAt, urgency, snoozedUntil }: Item) => ({
+  ...work,
+  ...assignment,
+  key,
+  dueAt,
+  urgency,
+  snoozedUntil,
+});
 
 const customerPermissions = new Set<Action | undefined>(
   accessMatrix.filter(({ roles }) => roles.every(isCustomerRole)).map(({ action }) => action),
