@@ -19,7 +19,7 @@ export type DelayedSignal = {
 
 /** Workflow starts and signals that are still to be sent. Rows are leased, so several relays can run. */
 export interface StartOutbox {
-  /** `except` leaves out the rows that these tenants have stored since that instant. */
+  /** `except` leaves out the starts of tickets that these tenants have opened since that instant. */
   lease(
     now: number,
     leaseMs: number,

@@ -15,6 +15,9 @@ const startOf = ({ _id, tenant, input, attempts, createdAt, traceparent }: Rows[
   ...(traceparent && { traceparent }),
 });
 
+/** Every other row names its kind. */
+const ticketStarts = { 'input.kind': { $exists: false } };
+
 export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
   const anyBefore = async (instant: number): Promise<boolean> => {
     const found = await rows.starts.findOne(
@@ -56,7 +59,7 @@ export const startOutbox = ({ rows, transact }: StoreContext): StartOutbox => {
     },
     async lease(now, leaseMs, limit, except) {
       const only = except?.tenants.length
-        ? { $nor: [{ tenant: { $in: except.tenants }, createdAt: { $gt: except.since } }] }
+        ? { $nor: [{ ...ticketStarts, tenant: { $in: except.tenants }, createdAt: { $gt: except.since } }] }
         : {};
       return (await leaseRowsFairly(rows.starts, transact, now, leaseMs, limit, { only })).map(startOf);
     },

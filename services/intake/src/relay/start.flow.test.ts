@@ -135,6 +135,14 @@ test('a burst defers its own starts until it ends, for two seconds at most', asy
   await open('in a short burst');
   burstOf('north');
   expect(await relay()).toBe(0);
+  await store.starts.signalLater({
+    tenant: 'north',
+    workflowId: 'w',
+    signal: 's',
+    args: [],
+    dueAt: clock.now,
+  });
+  expect(await relay(), 'a signal is not deferred').toBe(1);
   clock.now += 200;
   expect(await relay()).toBe(1);
 
