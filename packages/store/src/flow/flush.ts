@@ -3,8 +3,7 @@ import type { FlowEvent } from '@perennial/domain/flow/rules';
 import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
-import type { Heads } from '../audit/heads.ts';
-import { headId, readHeads } from '../audit/heads.ts';
+import { type Heads, headId, readHeads } from '../audit/heads.ts';
 import type { StoreContext } from '../core/context.ts';
 import type { Session } from '../core/transaction.ts';
 import type { Delivery } from '../delivery/port.ts';
@@ -111,12 +110,10 @@ export const flushFlows = <R extends FlowRow>(
         heads,
       ),
     );
-    await collection.bulkWrite(
-      changes.map(({ next }) => ({
-        replaceOne: { filter: byId(next._id), replacement: next, upsert: true },
-      })),
-      { session },
-    );
+    const writes = changes
+      .filter(({ isNewest, missing }) => isNewest || missing.length > 0)
+      .map(({ next }) => ({ replaceOne: { filter: byId(next._id), replacement: next, upsert: true } }));
+    if (writes.length > 0) await collection.bulkWrite(writes, { session });
     for (const { flush, isNewest, missing } of changes) await flush.also?.({ session, isNewest, missing });
     const entries = changes.flatMap(({ flush: { of, record, cause }, missing }) =>
       flowEntries(of, record, missing, cause),
