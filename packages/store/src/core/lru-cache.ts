@@ -25,3 +25,24 @@ export const cachedById = <T>(most: number, read: (ids: string[]) => Promise<Ent
     return held;
   };
 };
+
+export type Version = { id: string; version: number };
+
+const keyOf = ({ id, version }: Version): string => `${id}@${version}`;
+
+/**
+ * A cache for rows that change, for callers who know their current versions. `read` gets the ids of the others. A row
+ * that has changed again meanwhile is returned in its newer version.
+ */
+export const cachedByVersion = <T>(
+  most: number,
+  read: (ids: string[]) => Promise<(Version & { value: T })[]>,
+) => {
+  const cached = cachedById<T>(most, async (keys) => {
+    const rows = await read(keys.map((key) => key.slice(0, key.lastIndexOf('@'))));
+    return rows.map((row) => [keyOf(row), row.value]);
+  });
+  return async (versions: readonly Version[]): Promise<T[]> => [
+    ...(await cached(versions.map(keyOf))).values(),
+  ];
+};

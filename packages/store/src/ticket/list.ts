@@ -11,7 +11,7 @@ import {
 } from '../archive-index/row.ts';
 import type { StoreContext } from '../core/context.ts';
 import { numberCursor, pageOf } from '../core/cursor.ts';
-import { cachedById } from '../core/lru-cache.ts';
+import { cachedByVersion } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { TicketFilter } from '../ports.ts';
 import { counterOf, firstNumber, ticketNo } from './number.ts';
@@ -172,17 +172,16 @@ const search = async (
 const cacheSize = 2_000;
 
 const recordReader = ({ tickets, archive }: StoreContext['rows']) => {
-  const openAt = cachedById<TicketRecord>(cacheSize, async (versions) => {
-    const ids = versions.map((version) => version.slice(0, version.lastIndexOf('@')));
+  const openAt = cachedByVersion<TicketRecord>(cacheSize, async (ids) => {
     const rows = await tickets.find({ _id: { $in: ids } }).toArray();
-    return rows.map(({ _id, position, record }) => [`${_id}@${position}`, record] as const);
+    return rows.map(({ _id, position, record }) => ({ id: _id, version: position, value: record }));
   });
   return async (tenant: string, found: Found[]): Promise<TicketRecord[]> => {
     const idOf = (number: number): string => ticketKey(tenant, ticketNo(number));
     const versions = found.flatMap(({ number, position }) =>
-      position === undefined ? [] : [`${idOf(number)}@${position}`],
+      position === undefined ? [] : [{ id: idOf(number), version: position }],
     );
-    const open = [...(await openAt(versions)).values()];
+    const open = await openAt(versions);
     const records = new Map(open.map((record) => [record.number, record]));
     // Includes tickets archived since the search.
     const rest = found.flatMap(({ number }) => (records.has(number) ? [] : [idOf(number)]));

@@ -1,5 +1,5 @@
 import type { Collections } from '@perennial/store/core/collections';
-import { cachedById } from '@perennial/store/core/lru-cache';
+import { cachedByVersion, type Version } from '@perennial/store/core/lru-cache';
 import type { ContractYear } from '../rules.ts';
 
 /** A year with only its open and overdue obligations. */
@@ -7,18 +7,17 @@ export type PendingYear = Pick<ContractYear, 'id' | 'customer' | 'contract' | 't
 
 const cachedYears = 2_000;
 
-const revision = { $concat: ['$_id', '@', { $toString: '$contract-year.rev' }] };
-const idOf = (key: string): string => key.slice(0, key.lastIndexOf('@'));
+const revision = { id: '$_id', version: '$contract-year.rev' };
 
 /**
  * Reads the open years that have an obligation due by `through`. Every inbox request needs them all, and they rarely
  * change, so only their revisions are read each time. An unchanged year is returned as the same object.
  */
 export const pendingReader = ({ contractYears }: Collections) => {
-  const byRevision = cachedById<PendingYear>(cachedYears, async (keys) => {
+  const byRevision = cachedByVersion<PendingYear>(cachedYears, async (ids) => {
     const found = await contractYears
-      .find({ _id: { $in: keys.map(idOf) } })
-      .project<PendingYear & { key: string }>({
+      .find({ _id: { $in: ids } })
+      .project<PendingYear & { key: Version }>({
         key: revision,
         id: '$contract-year.id',
         customer: 1,
@@ -32,7 +31,7 @@ export const pendingReader = ({ contractYears }: Collections) => {
         },
       })
       .toArray();
-    return found.map((year) => [year.key, year]);
+    return found.map(({ key, ...value }) => ({ ...key, value }));
   });
   return async (tenant: string, customer: string | undefined, through: string): Promise<PendingYear[]> => {
     const $match = {
@@ -42,8 +41,8 @@ export const pendingReader = ({ contractYears }: Collections) => {
       'contract-year.summary.next.dueOn': { $lte: through },
     };
     const [found] = await contractYears
-      .aggregate<{ keys: string[] }>([{ $match }, { $group: { _id: null, keys: { $push: revision } } }])
+      .aggregate<{ keys: Version[] }>([{ $match }, { $group: { _id: null, keys: { $push: revision } } }])
       .toArray();
-    return [...(await byRevision(found?.keys ?? [])).values()];
+    return byRevision(found?.keys ?? []);
   };
 };
