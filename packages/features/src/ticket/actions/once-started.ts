@@ -36,20 +36,21 @@ export const onceStarted = async <T>(
   work: () => Promise<T>,
 ): Promise<T> => {
   const until = now() + patienceMs;
+  // The outbox is read before the attempt that decides: a start that is sent between the two must not look like an end.
+  let mayBeStarting = true;
   for (;;) {
-    // Read first: a start that is sent between the two calls must not look like an end.
-    const starting = await store.starts.pending(workflowId);
     try {
       return await work();
     } catch (e) {
       if (!isGone(e)) throw e;
-      if (!starting && !(await isOpen())) throw e;
-      if (!starting) throw workflowMissing(what, workflowId);
-      if (now() >= until)
-        throw new DomainError('flow.notStarted', msg('service.workflowStarting', { what }), {
-          retryAfterS: 2,
-        });
+      if (!mayBeStarting) throw (await isOpen()) ? workflowMissing(what, workflowId) : e;
     }
+    mayBeStarting = await store.starts.pending(workflowId);
+    if (!mayBeStarting) continue;
+    if (now() >= until)
+      throw new DomainError('flow.notStarted', msg('service.workflowStarting', { what }), {
+        retryAfterS: 2,
+      });
     await wait(100);
   }
 };
