@@ -28,16 +28,25 @@ export const keepAlive = (socket: WebSocket, pingMs = 10_000): void => {
   socket.on('error', () => socket.terminate()).once('close', () => clearInterval(timer));
 };
 
+/**
+ * A database sends a large result in pieces of 8 or 16 kB, and each message wakes every process on its way. After such a
+ * piece, the next ones are collected for a moment. Short queries and their results are not delayed.
+ */
+const bulk = { minBytes: 8_192, maxBytes: 262_144, collectMs: 4 };
+
 /** Behaves as a TCP socket does: it closes when the other side has, and a lost link looks like a closed connection. */
 export const byteStream = (socket: WebSocket): Duplex => {
   const send = (bytes: Buffer, done: () => void): void =>
     socket.send(bytes.subarray(0, messageBytes), (error) => {
       if (error) socket.terminate();
-      if (error || bytes.length <= messageBytes) done();
-      else send(bytes.subarray(messageBytes), done);
+      if (!error && bytes.length > messageBytes) send(bytes.subarray(messageBytes), done);
+      else if (bytes.length >= bulk.minBytes && bytes.length < bulk.maxBytes)
+        setTimeout(done, bulk.collectMs);
+      else done();
     });
   const stream = new Duplex({
     allowHalfOpen: false,
+    highWaterMark: 2 * bulk.maxBytes,
     read: () => socket.resume(),
     write: (bytes: Buffer, _, done) => send(bytes, done),
     writev: (pieces, done) => send(Buffer.concat(pieces.map(({ chunk }) => chunk)), done),
