@@ -12,8 +12,12 @@ import type { Addresses } from './ready.ts';
 
 export type NodeProcess = { name: PortName; main: string; nodeArgs?: readonly string[] };
 
-/** Rows go through a copy as bytes outside the heap: only a collection frees them. */
-export const copyArgs: readonly string[] = ['--max-semi-space-size=4', '--heap-growing-percent=25'];
+/** Rows go through a copy as bytes outside the heap: only a collection frees them. A parallel one would wait for a free core. */
+export const copyArgs: readonly string[] = [
+  '--max-semi-space-size=4',
+  '--heap-growing-percent=25',
+  '--no-parallel-scavenge',
+];
 
 /** In the order of starting. */
 export const services: NodeProcess[] = [

@@ -36,7 +36,7 @@ export type RowBatch = {
   each: (take: (row: SourceRow, index: number) => void) => void;
   row: (index: number) => SourceRow;
   /** The rows as valid UTF-8 COPY text, if available. Lets unchanged fields be copied as bytes. */
-  lines?: Lines;
+  lines?: () => Lines | undefined;
   /** The bytes of one row exactly as the source sent them, for the quarantine. */
   raw: (index: number) => Uint8Array;
   /** Why a row is malformed, e.g. too many fields. Absent for sources that cannot have such rows. */
@@ -48,9 +48,9 @@ export type RowFault = { rule: string; message: string };
 
 /**
  * Slow parts of a catalogue that a reader may leave out. `sizes`: the tables' `bytes`, which opens every table's files.
- * `objects`: the schema's `objects` and `features`.
+ * `objects`: the schema's `objects` and `features`. `features`: only these, and the objects of kind `definition`.
  */
-export type CatalogPart = 'sizes' | 'objects';
+export type CatalogPart = 'sizes' | 'objects' | 'features';
 
 export type SourcePort = {
   /** With `only`, other tables may be left out. */

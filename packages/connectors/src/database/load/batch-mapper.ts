@@ -30,7 +30,7 @@ export const batchMapper = ({ mapper, fields, sinks, asWritten, say }: BatchMapp
     say?.(batch, index, outcome);
   };
   return (batch: RowBatch, first: number): void => {
-    const lines = byLine && batch.lines;
+    const lines = byLine && batch.lines?.();
     if (lines && byLine) {
       byLine.begin(lines);
       for (let index = 0; index < batch.length; index++) {

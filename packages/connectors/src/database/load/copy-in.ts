@@ -9,7 +9,7 @@ export type CopyIn = {
 };
 
 /** Each message costs two packets and a wake-up of the server, however small it is. */
-const messageBytes = 262_144;
+const messageBytes = 131_072;
 
 /** Rows in COPY text format into `into`, for example `"s"."t" ("a", "b")`. An error ends it at the server, too. */
 export const copyIn = (client: pg.Client, into: string): CopyIn => {
@@ -19,17 +19,23 @@ export const copyIn = (client: pg.Client, into: string): CopyIn => {
   client.once('end', lost);
   stream.once('finish', () => resolve(stream.rowCount));
   stream.once('error', reject);
-  // Avoids an unhandled rejection; `write` and `end` report the error.
-  done.catch(() => undefined).finally(() => client.off('end', lost));
+  let hasFailed = false;
+  // `write` and `end` report the error.
+  done
+    .catch(() => {
+      hasFailed = true;
+    })
+    .finally(() => client.off('end', lost));
   let kept: Uint8Array[] = [];
   let size = 0;
   const send = async (): Promise<void> => {
     const bytes = kept.length === 1 ? kept[0] : Buffer.concat(kept);
     kept = [];
     size = 0;
-    if (stream.destroyed) await done;
-    if (bytes === undefined || bytes.length === 0 || stream.write(bytes)) return;
-    await Promise.race([new Promise<void>((drained) => stream.once('drain', () => drained())), done]);
+    if (hasFailed || stream.destroyed) await done;
+    if (bytes === undefined || bytes.length === 0) return;
+    // Nothing may be left queued: after a server error, the library would throw on it from an event handler.
+    await Promise.race([new Promise((written) => stream.write(bytes, written)), done]);
   };
   return {
     write: async (bytes) => {
@@ -39,7 +45,7 @@ export const copyIn = (client: pg.Client, into: string): CopyIn => {
     },
     end: async () => {
       if (kept.length > 0) await send();
-      stream.end();
+      if (!hasFailed) stream.end();
       return done;
     },
   };

@@ -17,6 +17,10 @@ type Piece = {
   asked: number;
   untouched: ColumnSource['untouched'];
   needs: readonly number[];
+  /** Results for one-byte values, such as flags, by that byte. Only if the column depends on nothing else. */
+  cache: (string | null | undefined)[] | undefined;
+  /** The current row's result, if it is in the cache. */
+  cached: string | null | undefined;
 };
 
 const piecesOf = (columns: readonly ColumnSource[]): Piece[] => {
@@ -24,8 +28,9 @@ const piecesOf = (columns: readonly ColumnSource[]): Piece[] => {
   for (const [column, { from = -1, untouched, needs }] of columns.entries()) {
     const last = pieces.at(-1);
     const asked = untouched === true ? -1 : column;
+    const cache = from !== -1 && needs.every((field) => field === from) ? new Array(256) : undefined;
     if (asked === -1 && last?.asked === -1 && last.to === from) last.to += 1;
-    else pieces.push({ from, to: from + 1, asked, untouched, needs });
+    else pieces.push({ from, to: from + 1, asked, untouched, needs, cache, cached: undefined });
   }
   return pieces;
 };
@@ -71,7 +76,7 @@ export class LineMapper {
     this.#text = '';
   }
 
-  /** Returns undefined if the row was copied verbatim. */
+  /** Returns undefined if the row was written without calling the mapper. */
   map(index: number, row: number): RowOutcome | undefined {
     this.#findFields(index);
     const outcome = this.#ask() ? this.#map(this.#row, this.#only) : undefined;
@@ -83,17 +88,25 @@ export class LineMapper {
       const piece = pieces[i];
       if (piece === undefined) break;
       const { from, to, asked } = piece;
-      const text =
-        outcome === undefined || asked === -1 || this.#only[asked] === 0
-          ? undefined
-          : (outcome.row[asked] ?? null);
-      // Most values come out as they went in.
-      if (text === undefined || (from !== -1 && text === this.#row[from]))
-        line.fields(bytes, this.#starts[from] ?? 0, this.#starts[to] ?? 0);
+      let text = piece.cached;
+      if (outcome !== undefined && asked !== -1 && this.#only[asked] === 1) {
+        text = outcome.row[asked] ?? null;
+        const byte = this.#onlyByteOf(piece);
+        if (piece.cache && byte !== undefined && outcome.notices.length === 0) piece.cache[byte] = text;
+        // Most values come out as they went in.
+        if (from !== -1 && text === this.#row[from]) text = undefined;
+      }
+      if (text === undefined) line.fields(bytes, this.#starts[from] ?? 0, this.#starts[to] ?? 0);
       else line.text(text);
     }
     this.#sink.end(row);
     return outcome;
+  }
+
+  #onlyByteOf({ from, to, cache }: Piece): number | undefined {
+    if (cache === undefined) return undefined;
+    const start = this.#starts[from] ?? 0;
+    return this.#starts[to] === start + 2 ? this.#lines.bytes[start] : undefined;
   }
 
   #findFields(index: number): void {
@@ -120,8 +133,11 @@ export class LineMapper {
       const piece = pieces[i];
       if (piece === undefined || piece.asked === -1) continue;
       const { untouched, from, to, asked, needs } = piece;
+      const byte = this.#onlyByteOf(piece);
+      piece.cached = byte === undefined ? undefined : piece.cache?.[byte];
       const passes =
-        typeof untouched === 'function' && untouched(bytes, starts[from] ?? 0, (starts[to] ?? 0) - 1);
+        piece.cached !== undefined ||
+        (typeof untouched === 'function' && untouched(bytes, starts[from] ?? 0, (starts[to] ?? 0) - 1));
       this.#only[asked] = passes ? 0 : 1;
       if (passes) continue;
       any = true;

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { claimChunk, ownerOf, releaseEarlier } from '../ledger/claim.ts';
 import { ruleTotals } from '../ledger/rule-totals.ts';
 import { Fenced } from '../ledger/settle.ts';
@@ -381,3 +381,61 @@ test('random tables, chunk sizes and faults: nothing is lost or doubled, and the
     { seed: 17, numRuns: 25 },
   );
 }, 60_000);
+
+test.each([
+  ['early', 'CHECK (id <> 1)', 1, 4],
+  ['last', 'CHECK (id <> 2000)', 1, 4],
+  ['everywhere', 'CHECK (id % 2000 <> 7)', 3, 4],
+  ['nowhere', '', 0, 3],
+])(
+  'a chunk is read twice only at the first refusal in a series: %s',
+  async (table, check, refused, reads) => {
+    await world.legacy.query(`CREATE TABLE ${table} (id int PRIMARY KEY, note text);
+    INSERT INTO ${table} SELECT i, repeat('合格', 500) FROM generate_series(1, 6000) i`);
+    await world.target.query(`CREATE TABLE ${table} (id int PRIMARY KEY ${check}, note text)`);
+    const copy = copyOf(table, ['id', 'note'], ['id'], 'copy', { rows: 2_000 });
+    const run = world.run();
+    expect(await world.plan(run, copy)).toBe(3);
+    const read = vi.fn(world.source.read);
+    const count = await world.lane(run, copy, { source: { ...world.source, read } });
+    expect(count).toMatchObject({ read: 6_000, quarantined: refused });
+    expect(read).toHaveBeenCalledTimes(reads);
+    expect(await targetRows(`SELECT count(*) FROM ${table}`)).toEqual([[`${6_000 - refused}`]]);
+    expect(await world.differences(run, copy)).toEqual({ [table]: [] });
+  },
+);
+
+test('a source that fails after its rows were sent leaves none of them behind', async () => {
+  await both('CREATE TABLE torn (id int, note text)');
+  await world.legacy.query("INSERT INTO torn SELECT i, repeat('x', 1000) FROM generate_series(1, 500) i");
+  const copy = copyOf('torn', ['id', 'note'], ['id'], 'copy');
+  const run = world.run();
+  await world.plan(run, copy);
+  const read = async function* (...args) {
+    yield* world.source.read(...args);
+    throw new Error('the source is gone');
+  };
+  const target = await world.connect();
+  await expect(world.lane(run, copy, { target, source: { ...world.source, read } })).rejects.toThrow(
+    'is gone',
+  );
+  await world.lane(run, copy, { target });
+  expect(await targetRows('SELECT count(*) FROM torn')).toEqual([['500']]);
+});
+
+test('a source that is slower than the statement timeout of the target is still copied', async () => {
+  await both('CREATE TABLE tardy (id int PRIMARY KEY)');
+  await world.legacy.query('INSERT INTO tardy SELECT generate_series(1, 50)');
+  const copy = copyOf('tardy', ['id'], ['id'], 'copy');
+  const run = world.run();
+  await world.plan(run, copy);
+  const target = await world.connect();
+  await target.query('SET statement_timeout = 1000');
+  const read = vi.fn(async function* (...args) {
+    if (read.mock.calls.length === 1) await world.legacy.query('SELECT pg_sleep(1.2)');
+    else await target.query('RESET statement_timeout');
+    yield* world.source.read(...args);
+  });
+  await world.lane(run, copy, { target, source: { ...world.source, read } });
+  expect(await targetRows('SELECT count(*) FROM tardy')).toEqual([['50']]);
+});

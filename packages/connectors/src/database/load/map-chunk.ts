@@ -4,6 +4,7 @@ import { english } from '@perennial/messages/message';
 import { loadHash } from '../checksum/bucket-sums.ts';
 import type { ChunkRange, ReadSpec, RowBatch, SourcePort, WriteSpec } from '../ports.ts';
 import { batchMapper } from './batch-mapper.ts';
+import type { LineSink } from './line-sink.ts';
 import { LineStore } from './line-store.ts';
 import { RuleCounts } from './rule-counts.ts';
 
@@ -15,12 +16,11 @@ export type RejectedRow = {
   reasons: { rule: string; column?: string; value?: string; message: string }[];
 };
 
-export type MappedChunk = {
-  read: number;
+export type MappedRange = { read: number; heldBack: RejectedRow[]; rules: RuleCounts };
+
+export type MappedChunk = MappedRange & {
   /** By target table. */
   stores: ReadonlyMap<string, LineStore>;
-  heldBack: RejectedRow[];
-  rules: RuleCounts;
   /** The source's bytes of a row that was mapped, should the target refuse it. */
   sourceOf: (row: number) => { raw: Uint8Array; row: SourceRow };
 };
@@ -46,33 +46,21 @@ export type MapChunk = {
   beat?: (rows: number) => void;
 };
 
-export const mapChunk = async ({
-  source,
-  spec,
-  range,
-  mapper,
-  writes,
-  buckets,
-  signal,
-  beat,
-}: MapChunk): Promise<MappedChunk> => {
-  const hash = await loadHash();
-  const stores = new Map(
-    writes.map(({ table, upsertKey }) => [
-      table,
-      new LineStore({ hash, keyColumns: upsertKey.length, buckets }),
-    ]),
-  );
+/** Maps the range into `sinks`. `onBatch` is awaited after each batch, with the number of its first row. */
+export const mapRange = async (
+  { source, spec, range, mapper, signal, beat }: MapChunk,
+  sinks: ReadonlyMap<string, LineSink>,
+  onBatch: (batch: RowBatch, first: number) => unknown,
+): Promise<MappedRange> => {
   const heldBack: RejectedRow[] = [];
   const rules = new RuleCounts();
-  const batches: { first: number; batch: RowBatch }[] = [];
   let read = 0;
   const hold = (batch: RowBatch, index: number, reasons: RejectedRow['reasons']): void =>
     void heldBack.push({ ordinal: read + index, raw: batch.raw(index), row: batch.row(index), reasons });
   const map = batchMapper({
     mapper,
     fields: spec.columns.length,
-    sinks: stores,
+    sinks,
     say: (batch, index, outcome) => {
       if (!('kind' in outcome)) return hold(batch, index, [outcome]);
       if (outcome.kind === 'written') return rules.noticed(outcome.notices);
@@ -81,16 +69,28 @@ export const mapChunk = async ({
     },
   });
   for await (const batch of source.read(spec, range, signal)) {
-    batches.push({ first: read, batch });
     map(batch, read);
+    await onBatch(batch, read);
     read += batch.length;
     beat?.(read);
   }
+  return { read, heldBack, rules };
+};
+
+/** Keeps the source's rows and the mapped lines in memory. */
+export const mapChunk = async (job: MapChunk): Promise<MappedChunk> => {
+  const { writes, buckets } = job;
+  const hash = await loadHash();
+  const stores = new Map(
+    writes.map(({ table, upsertKey }) => [
+      table,
+      new LineStore({ hash, keyColumns: upsertKey.length, buckets }),
+    ]),
+  );
+  const batches: { first: number; batch: RowBatch }[] = [];
   return {
-    read,
+    ...(await mapRange(job, stores, (batch, first) => batches.push({ first, batch }))),
     stores,
-    heldBack,
-    rules,
     sourceOf: (row) => {
       const found = batches.findLast(({ first }) => first <= row);
       if (found === undefined || row - found.first >= found.batch.length)

@@ -54,6 +54,7 @@ export const runLane = async (lane: RunLane): Promise<ChunkCount & { chunks: num
   await releaseEarlier(ledger, lane);
   const buckets = await bucketsOf(ledger, lane.run, lane.name);
   const met = new Set<string>();
+  const refusing = new Set<string>();
   let total = noRows;
   let chunks = 0;
   for (;;) {
@@ -77,7 +78,7 @@ export const runLane = async (lane: RunLane): Promise<ChunkCount & { chunks: num
     let count: ChunkCount;
     try {
       const load = () =>
-        loadChunk({ ...lane, buckets, met, claim, signal: unwanted, beat: () => beat(noRows) });
+        loadChunk({ ...lane, buckets, met, refusing, claim, signal: unwanted, beat: () => beat(noRows) });
       count = await interruptible({ client: target, by: ledger, signal: unwanted }, load);
     } catch (error) {
       if (error instanceof Fenced || lost.signal.aborted) return { ...total, chunks, fenced: true };

@@ -18,7 +18,7 @@ export class RowBlockWriter {
   readonly #size: number;
 
   /** Bytes after which a block is full; a row that is longer makes a block of its own. */
-  constructor(size = 256 * 1024) {
+  constructor(size = 96 * 1024) {
     this.#size = size;
     this.#bytes = Buffer.allocUnsafe(size + lastRowBytes);
   }

@@ -39,10 +39,7 @@ export const batchOf = ({ bytes, ends }: RowBlock, readers: readonly FieldReader
   const startOf = (index: number): number => (index === 0 ? 0 : (ends[index - 1] ?? 0));
   return {
     length: ends.length,
-    // Not kept: a batch lives until its chunk is committed.
-    get lines() {
-      return readers.length > 0 && readers.every(isVerbatim) ? linesOf({ bytes, ends }) : undefined;
-    },
+    lines: () => (readers.length > 0 && readers.every(isVerbatim) ? linesOf({ bytes, ends }) : undefined),
     each: (take) => {
       const text = bytes.toString('latin1');
       for (let i = 0; i < ends.length; i++) take(readRow(bytes, startOf(i), readers, text), i);

@@ -2,8 +2,8 @@ import type pg from 'pg';
 import { BlockQueue } from '../../block-queue.ts';
 import { type Lines, RowReader } from './row-reader.ts';
 
-/** The socket delivers a few kilobytes at a time; larger blocks amortise the per-block overhead. */
-const blockBytes = 131_072;
+/** The socket delivers up to 64 kB at a time. A block's text should stay under 128 kB, from where V8 allocates strings slowly. */
+const blockBytes = 49_152;
 
 type Parse = (bytes: Buffer) => void;
 const isParse = (listener: unknown): listener is Parse => typeof listener === 'function';

@@ -69,7 +69,7 @@ const batchOf = (lines: Lines, encoding: Encoding, decoder: StrictDecoder): RowB
   const raw = (index: number): Buffer => bytes.subarray(ends[index - 1] ?? 0, (ends[index] ?? 0) - 1);
   return {
     length: ends.length,
-    ...(clean ? { lines } : {}),
+    ...(clean ? { lines: () => lines } : {}),
     each: (take) => {
       const fieldsOf = clean ? fieldsOfText : (line: string) => fieldsOfBytes(line, decoder);
       const all = textLines(bytes.toString(clean ? 'utf8' : 'latin1'));
