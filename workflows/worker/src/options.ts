@@ -3,6 +3,7 @@ import type { PagingOptions } from '@perennial/activities/background/create';
 import type { StepDeps } from '@perennial/activities/migration/deps';
 import { type ConnectorHost, isSecretName } from '@perennial/connectors/ports';
 import type { Store } from '@perennial/features/store';
+import { cachedById } from '@perennial/store/core/lru-cache';
 import { versionedAs } from '@perennial/temporal/deployment';
 import type { DataConverter } from '@temporalio/common';
 import type { ActivityInterceptorsFactory, NativeConnection } from '@temporalio/worker';
@@ -49,9 +50,22 @@ const secretsOnly =
       ? resolveSecret(name, tenant)
       : Promise.reject(new Error(`this worker cannot read ${name}`));
 
+/** Every step needs its plan, and checking the hash of a large one each time would add seconds to the downtime. */
+const cachedPlans = ({ migrations }: Store): StepDeps['planOf'] => {
+  const cached = cachedById(4, async ([key = '']) => {
+    const [tenant = '', hash = ''] = key.split('/');
+    const stored = await migrations.plan(tenant, hash);
+    return stored ? [[key, stored.plan]] : [];
+  });
+  return async (tenant, hash) => {
+    const key = `${tenant}/${hash}`;
+    return (await cached([key])).get(key);
+  };
+};
+
 /** What the steps of a migration need. */
 export const stepDepsOf = ({ store, connectors, resolveConnection }: WorkerDeps): StepDeps => ({
-  planOf: async (tenant, hash) => (await store.migrations.plan(tenant, hash))?.plan,
+  planOf: cachedPlans(store),
   resolveSecret: resolveConnection ?? secretsOnly(connectors),
   reports: store.migrationReports,
 });

@@ -48,9 +48,13 @@ export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
         return passed();
       }),
     setSequences: (of) =>
-      step(skipping(of, 'sizes'), async (run) => {
-        const positions = await sourcePositions(run);
-        const done = await fenced(run.target, run.run, of.fence, () => advanceTarget(run, positions));
+      step(skipping(of, 'sizes', 'features'), async (run) => {
+        // The comparison needs both catalogues. Each is read while the other server works.
+        const [positions] = await Promise.all([sourcePositions(run), run.targetInfo()]);
+        const [done] = await Promise.all([
+          fenced(run.target, run.run, of.fence, () => advanceTarget(run, positions)),
+          run.sourceInfo(),
+        ]);
         const checks = [
           ...(await compareSequences(deps, of, run, positions)),
           ...(await grantApplication(deps, of, run)),

@@ -104,6 +104,7 @@ export const lastReverseRound = async (run: OpenRun, beats: Heartbeat): Promise<
 export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
   startReverse: (of) =>
     stepOfRun(deps, skipping(of, 'sizes', 'objects'), async (run) => {
+      await Promise.all([run.sourceInfo(), run.targetInfo()]);
       const way = await openReversePlan(run);
       const changes = await newChanges(run, way);
       try {

@@ -5,7 +5,8 @@ export const ident = (name: string): string => `"${name.replaceAll('"', '""')}"`
 
 /** A rehearsal of the schemas `public` and `sales` writes to `public_rehearsal_1` and `sales_rehearsal_1`. */
 const scratchPattern = '_rehearsal_[0-9]+$';
-const suffixOf = (schema: string): string => new RegExp(scratchPattern).exec(schema)?.[0] ?? '';
+const scratchSuffix = new RegExp(scratchPattern);
+const suffixOf = (schema: string): string => scratchSuffix.exec(schema)?.[0] ?? '';
 const without = (suffix: string, schema: string): string => schema.slice(0, schema.length - suffix.length);
 
 /** Where a table of a plan is. `schema` is the default schema, or its scratch copy: then every table is in a scratch copy. */

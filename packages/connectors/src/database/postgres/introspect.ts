@@ -190,7 +190,10 @@ const groupBy = (rows: (string | null)[][]): Map<string, (string | null)[][]> =>
 const besidesTables = async (
   client: pg.Client,
   { schema, of }: Query,
+  skip: readonly CatalogPart[],
 ): Promise<Pick<SchemaInfo, 'objects' | 'features'>> => {
+  if (skip.includes('objects')) return {};
+  if (skip.includes('features')) return { objects: await inventory(client, schema) };
   const { features, definitions } = await surveyCatalog(client, schema, (column) => of('a', column));
   return {
     objects: [...(await inventory(client, schema)), ...definitions],
@@ -239,7 +242,7 @@ export const introspect = async (
     version: about[0] ?? '',
     encoding: about[1] ?? '',
     ...(only || elsewhere.includes(schema) ? {} : { elsewhere }),
-    ...(only || skip.includes('objects') ? {} : await besidesTables(client, query)),
+    ...(only ? {} : await besidesTables(client, query, skip)),
     tables: tables.map(
       ([
         name,

@@ -113,7 +113,10 @@ class PostgresChangeLog implements ChangeLog {
         { owned: owned === 't', columns: names(columns), triggers: names(triggers) },
       ]),
     );
-    const working = await this.fingerprints();
+    const hasTriggers = [...states].some(([table, state]) =>
+      state.triggers.includes(triggerName(this.#name, table ?? '', 'row')),
+    );
+    const working: Fingerprints = hasTriggers ? await this.fingerprints() : new Map();
     const ddl = this.#tables.map((followed) =>
       this.#ddlOf(followed, states.get(followed.table), working.has(followed.table)),
     );
