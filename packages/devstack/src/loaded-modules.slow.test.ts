@@ -31,6 +31,7 @@ const rarelyUsed = [
   'undici',
   '@simplewebauthn/server',
   'kysely',
+  'mongoose',
 ];
 
 test.each(services.filter(({ name }) => name !== 'console'))(

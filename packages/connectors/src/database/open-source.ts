@@ -1,7 +1,6 @@
 import { textSettingsOf } from '@perennial/domain/migration/plan/encoding-of';
 import type { Source, SourceQuery } from '@perennial/domain/migration/plan/rules';
 import { isFileSource } from '@perennial/domain/migration/plan/source-kind';
-import { fileSource } from './files/source.ts';
 import { mysqlSource } from './mysql/source.ts';
 import type { SourcePort } from './ports.ts';
 import { postgresSource } from './postgres/source.ts';
@@ -23,7 +22,8 @@ const kinds = {
     ),
   mysql: (source, connectionString) =>
     mysqlSource({ connectionString, ...schemaOf(source), ...textSettingsOf(source) }),
-  files: (source, folder) => fileSource({ folder, ...encodingOf(source) }),
+  files: async (source, folder) =>
+    (await import('./files/source.ts')).fileSource({ folder, ...encodingOf(source) }),
   bacpac: async (_, path) => (await import('./bacpac/source.ts')).bacpacSource(path),
 } satisfies Record<Source['kind'], Open>;
 

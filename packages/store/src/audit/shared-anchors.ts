@@ -3,7 +3,7 @@
  * Issued numbers and copies of data keys are held in memory and synchronised in the background, so that opening a
  * ticket never waits for this database.
  */
-import mongoose from 'mongoose';
+import { type Collection, MongoClient } from 'mongodb';
 import { openClient } from '../core/client.ts';
 import type { Rows } from '../core/collections.ts';
 import { StoreNotUsable } from '../set-up/not-usable.ts';
@@ -28,7 +28,7 @@ export type SharedAnchors = Anchors & {
   close(): Promise<void>;
 };
 
-export const mirrorCollection = (client: mongoose.mongo.MongoClient): mongoose.mongo.Collection<Mirrored> =>
+export const mirrorCollection = (client: MongoClient): Collection<Mirrored> =>
   client.db().collection('anchorMirror');
 
 /** A write can become visible after one with a later time stamp. */
@@ -36,7 +36,7 @@ const overlapMs = 60_000;
 
 /** Parses the URI without connecting. */
 const databaseOf = (uri: string): string[] => {
-  const { hosts, srvHost, dbName } = new mongoose.mongo.MongoClient(uri).options;
+  const { hosts, srvHost, dbName } = new MongoClient(uri).options;
   return (srvHost ? [srvHost] : hosts).map((host) => `${host}/${dbName}`);
 };
 

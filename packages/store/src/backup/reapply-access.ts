@@ -4,7 +4,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Scope } from '@perennial/domain/scope/rules';
-import mongoose, { type mongo } from 'mongoose';
+import { ObjectId } from 'mongodb';
+import type { mongo } from 'mongoose';
 import { appendAudit } from '../audit/append.ts';
 import { entryOf } from '../audit/entry.ts';
 import type { Rows } from '../core/collections.ts';
@@ -53,7 +54,6 @@ const copyAccount = async (
   account: string,
   deleted: boolean,
 ) => {
-  const { ObjectId } = mongoose.mongo;
   const id = { $in: ObjectId.isValid(account) ? [account, new ObjectId(account)] : [account] };
   const parts: [string, mongo.Document][] = [
     ['authUsers', { _id: id }],

@@ -1,10 +1,12 @@
 /** Loads a backup into the staging collections. */
+
+import { BSON } from 'mongodb';
 import { DocumentSequence } from 'mongodb/lib/cmap/commands.js';
-import mongoose, { type mongo } from 'mongoose';
+import type { mongo } from 'mongoose';
 import type { Definition, StoreManifest } from './dump.ts';
 import { liveCollections, stagingPrefix } from './swap.ts';
 
-const { EJSON } = mongoose.mongo.BSON;
+const { EJSON } = BSON;
 
 export type Chunk = { collection: string; bson: Buffer };
 

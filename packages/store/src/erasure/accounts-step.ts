@@ -2,7 +2,8 @@
  * Deletes the person's sign-in accounts, including those that were begun and never got a login. Works on better-auth's
  * collections directly, because the worker has neither the library nor its secret.
  */
-import mongoose, { type mongo } from 'mongoose';
+import { ObjectId } from 'mongodb';
+import type { mongo } from 'mongoose';
 import type { Done, Work } from './work.ts';
 
 /** The collections that hold an account, and the field that names it. */
@@ -10,7 +11,6 @@ const parts = { authTwoFactors: 'userId', authSessions: 'userId', authAccounts: 
 
 export const removeAccounts = async ({ rows, session, row }: Work): Promise<Done> => {
   const { db } = rows.logins;
-  const { ObjectId } = mongoose.mongo;
   const ids: unknown[] = row.accounts.flatMap((id) => (ObjectId.isValid(id) ? [id, new ObjectId(id)] : [id]));
   for (const address of row.identifiers?.emails ?? []) {
     const email = address.toLowerCase();

@@ -1,7 +1,8 @@
 /** Copies a store that nobody writes to into an empty database, and verifies the copy. */
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import mongoose, { type mongo } from 'mongoose';
+import { BSON } from 'mongodb';
+import type { mongo } from 'mongoose';
 import { sealKey } from '../audit/seal-key.ts';
 import { verifyLog } from '../audit/verify-log.ts';
 import { contextOf, withClient } from '../core/bulk-client.ts';
@@ -10,7 +11,6 @@ import { collectionNames } from '../core/indexes.ts';
 export type CopyOptions = { from: string; to: string; masterKey: Uint8Array; signal: AbortSignal };
 export type CopyReport = { documents: number; auditEvents: number; warnings: string[] };
 
-const { BSON } = mongoose.mongo;
 const batchBytes = 4 << 20;
 
 /** Keeps each value's BSON type, which would otherwise be guessed again from a JavaScript number. */

@@ -1,6 +1,4 @@
-import mongoose from 'mongoose';
-
-const { MongoClient, MongoServerError } = mongoose.mongo;
+import { MongoClient, MongoServerError } from 'mongodb';
 
 const notYetInitialized = 94;
 

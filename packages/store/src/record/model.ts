@@ -1,9 +1,9 @@
 /** The mongoose models of the record types. */
 import type { RecordType } from '@perennial/domain/record/define';
-import mongoose, { type Model, type mongo, Schema } from 'mongoose';
+import type { Connection, Model, Schema as ModelSchema, Mongoose, mongo } from 'mongoose';
 import type { RecordRow } from './row.ts';
 
-const schemaOf = ({ name, indexes = [] }: RecordType): Schema<RecordRow> =>
+const schemaOf = ({ Schema }: Mongoose, { name, indexes = [] }: RecordType): ModelSchema<RecordRow> =>
   new Schema<RecordRow>(
     {
       _id: String,
@@ -17,16 +17,24 @@ const schemaOf = ({ name, indexes = [] }: RecordType): Schema<RecordRow> =>
     { autoCreate: false, autoIndex: false, bufferCommands: false, minimize: false, versionKey: false },
   );
 
+/** Loaded on first use, since some processes never read a record. */
+let loading: Promise<Mongoose> | undefined;
+
 export type ModelOf = (type: RecordType, collection: string) => Promise<Model<RecordRow>>;
 
 /** Models share the store's client, and so its transactions. Mongoose accepts only a client that has connected. */
 export const modelsOn = (client: mongo.MongoClient): ModelOf => {
-  const connection = new mongoose.Mongoose().createConnection();
+  let connection: Connection | undefined;
   return async (type, collection) => {
+    loading ??= import('mongoose').then((loaded) => loaded.default);
+    const mongoose = await loading;
+    connection ??= new mongoose.Mongoose().createConnection();
     if (!connection.db) await client.connect();
     // Another call may have got here first.
     if (!connection.db) connection.setClient(client);
     const known: Model<RecordRow> | undefined = connection.models[collection];
-    return known ?? connection.model<RecordRow, Model<RecordRow>>(collection, schemaOf(type), collection);
+    return (
+      known ?? connection.model<RecordRow, Model<RecordRow>>(collection, schemaOf(mongoose, type), collection)
+    );
   };
 };
