@@ -2,7 +2,7 @@
 import http, { type IncomingMessage, type ServerOptions } from 'node:http';
 import https from 'node:https';
 import type { Server } from 'node:net';
-import { type Duplex, pipeline } from 'node:stream';
+import { type Duplex, pipeline, Writable } from 'node:stream';
 
 export type Upgrades = {
   path: RegExp;
@@ -32,6 +32,22 @@ export const refuseUpgrade = (socket: Duplex, status: number): void => {
   socket.end(response, () => socket.destroy());
 };
 
+/**
+ * Frees each of a socket's buffers once it is written. A relay allocates little else, so only a full garbage collection
+ * would free them, every 64 MB, at twice the cost of the relaying itself.
+ */
+const passTo = (socket: Duplex): Writable =>
+  new Writable({
+    write: (bytes: Buffer, _, done) =>
+      void socket.write(bytes, (error) => {
+        const { buffer } = bytes;
+        // A part of a larger buffer may share it with others.
+        if (!error && buffer instanceof ArrayBuffer && buffer.byteLength === bytes.length) buffer.transfer(0);
+        done(error);
+      }),
+    final: (done) => void socket.end(done),
+  });
+
 /** Repeats the request to `to`. Bytes pass in both directions only once that has switched protocols. */
 export const forwardUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer, to: URL): void => {
   const headers = Object.entries(request.headers).filter(([name]) =>
@@ -48,7 +64,7 @@ export const forwardUpgrade = (request: IncomingMessage, socket: Duplex, head: B
     socket.write(upstreamHead);
     upstream.setTimeout(0).setNoDelay().write(head);
     // A failure destroys both sockets, which is how their other ends learn of it.
-    pipeline(socket, upstream, () => upstream.destroySoon());
-    pipeline(upstream, socket, () => socket.destroy());
+    pipeline(socket, passTo(upstream), () => upstream.destroy());
+    pipeline(upstream, passTo(socket), () => socket.destroy());
   });
 };

@@ -52,7 +52,15 @@ const connectDatabase = (
   { database: only, ...endpoint }: AgentEndpoint,
   log: LinkOptions['log'],
 ): void => {
-  const database = connect({ ...endpoint, noDelay: true, keepAlive: true, timeout: timeoutMs });
+  // Reading ahead would fetch the small pieces one by one that `byteStream` lets collect.
+  const unbuffered = { readableHighWaterMark: 1 };
+  const database = connect({
+    ...endpoint,
+    ...unbuffered,
+    noDelay: true,
+    keepAlive: true,
+    timeout: timeoutMs,
+  });
   const fail = (code: string): void => {
     database.destroy();
     socket.send(code, () => socket.close());

@@ -30,9 +30,10 @@ export const keepAlive = (socket: WebSocket, pingMs = 10_000): void => {
 
 /**
  * A database sends a large result in pieces of 8 or 16 kB, and each message wakes every process on its way. After such a
- * piece, the next ones are collected for a moment. Short queries and their results are not delayed.
+ * piece, the next ones are left to collect in the kernel for a moment. A read of `maxBytes` means that more is waiting.
+ * Short queries and their results are not delayed.
  */
-const bulk = { minBytes: 8_192, maxBytes: 262_144, collectMs: 4 };
+const bulk = { minBytes: 8_192, maxBytes: 65_536, collectMs: 4 };
 
 /** Behaves as a TCP socket does: it closes when the other side has, and a lost link looks like a closed connection. */
 export const byteStream = (socket: WebSocket): Duplex => {
@@ -46,7 +47,8 @@ export const byteStream = (socket: WebSocket): Duplex => {
     });
   const stream = new Duplex({
     allowHalfOpen: false,
-    highWaterMark: 2 * bulk.maxBytes,
+    readableHighWaterMark: messageBytes / 2,
+    writableHighWaterMark: bulk.minBytes,
     read: () => socket.resume(),
     write: (bytes: Buffer, _, done) => send(bytes, done),
     writev: (pieces, done) => send(Buffer.concat(pieces.map(({ chunk }) => chunk)), done),
