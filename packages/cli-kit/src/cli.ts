@@ -1,8 +1,7 @@
 /** What every command works with: the terminal, the global options, the API and ways to print its responses. */
 
 import type { Command } from '@commander-js/extra-typings';
-import type { GlobalFlags } from './http/api.ts';
-import { type Page, type Service, serviceOf } from './http/api.ts';
+import { type GlobalFlags, type Page, type Service, serviceOf } from './http/api.ts';
 import type { Reply } from './http/send.ts';
 import type { Io } from './io.ts';
 import { t } from './language.ts';

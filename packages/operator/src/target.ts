@@ -14,8 +14,7 @@ import { readJson } from '@perennial/devstack/process/files';
 import { type Ready, readReady } from '@perennial/devstack/ready';
 import { defaultAnchors } from '@perennial/intake/env';
 import { readKeyFiles } from '@perennial/store/master-key/file';
-import type { MasterKey } from '@perennial/store/master-key/ring';
-import { parseMasterKey } from '@perennial/store/master-key/ring';
+import { type MasterKey, parseMasterKey } from '@perennial/store/master-key/ring';
 import { OperatorFailure } from './failure.ts';
 
 export type Target = {

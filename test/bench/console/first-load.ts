@@ -1,5 +1,4 @@
-import type { Result } from '@perennial/testkit/bench/statistics';
-import { resultOf } from '@perennial/testkit/bench/statistics';
+import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import type { World } from './world.ts';
 

@@ -1,6 +1,5 @@
 /** Sites that are worked on side by side in short windows: whoever would run over is brought back in time. */
-import type { Scope } from '@perennial/domain/scope/rules';
-import { systemActor } from '@perennial/domain/scope/rules';
+import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import type { Part } from '../part.ts';
 import { stepEnds } from './histories.ts';

@@ -10,8 +10,7 @@ import {
   type Result,
 } from '@perennial/client/client';
 import type { Locale } from '@perennial/messages/translate';
-import type { ConnectionFlags } from '../connection/resolve.ts';
-import { connectionTo, type ServiceName } from '../connection/resolve.ts';
+import { type ConnectionFlags, connectionTo, type ServiceName } from '../connection/resolve.ts';
 import { usage } from '../failure.ts';
 import type { Io } from '../io.ts';
 import { locale, t } from '../language.ts';

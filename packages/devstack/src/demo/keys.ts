@@ -1,6 +1,5 @@
 /** The demo's API keys. Secrets are stored hashed, so they are kept beside the demo's data for the next start. */
-import type { Role } from '@perennial/domain/scope/rules';
-import { systemActor } from '@perennial/domain/scope/rules';
+import { type Role, systemActor } from '@perennial/domain/scope/rules';
 import type { Store } from '@perennial/features/store';
 import type { DemoKeyName } from '../ready.ts';
 

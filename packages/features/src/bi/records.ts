@@ -4,8 +4,13 @@ import { byOwnerField, labelsOf, pageAt, type RecordType } from '@perennial/doma
 import type { Scope } from '@perennial/domain/scope/rules';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
-import type { Dashboard, DashboardReport, MappingVersion, MetricMapping } from './rules.ts';
-import { maySee } from './rules.ts';
+import {
+  type Dashboard,
+  type DashboardReport,
+  type MappingVersion,
+  type MetricMapping,
+  maySee,
+} from './rules.ts';
 
 const named = (name: 'metric-mapping' | 'metric-mapping-version' | 'dashboard' | 'dashboard-report') => ({
   name,

@@ -1,8 +1,7 @@
 import { invalidField } from '@perennial/domain/errors';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { addAction } from '@perennial/feature-kit/record/actions';
-import type { View } from '@perennial/feature-kit/record/read-routes';
-import { addReadRoutes, findRecord, tagOf } from '@perennial/feature-kit/record/read-routes';
+import { addReadRoutes, findRecord, tagOf, type View } from '@perennial/feature-kit/record/read-routes';
 import { msg } from '@perennial/messages/message';
 import { instant, model } from '@perennial/service-kit/response';
 import { route } from '@perennial/service-kit/route';

@@ -1,7 +1,7 @@
 import type { Prevention } from '@perennial/domain/quarterly-report/prevention/rules';
 import { underOneContract } from '../evidence/one-contract.ts';
-import type { EvidenceSource } from '../evidence/source.ts';
 import {
+  type EvidenceSource,
   type FiguresQuery,
   type ServiceEvidence,
   untranslated,

@@ -1,6 +1,5 @@
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { fact, superseded } from '@perennial/feature-kit/gate/facts';
 import { msg } from '@perennial/messages/message';
 import type { IntakeDeps } from '../api-deps.ts';

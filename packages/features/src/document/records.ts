@@ -1,8 +1,7 @@
 import { byOwnerField, labelsOf, pageAt, type RecordType } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
-import type { ControlledDocument } from './rules.ts';
-import { effectiveOf, latestOf, shownOf } from './rules.ts';
+import { type ControlledDocument, effectiveOf, latestOf, shownOf } from './rules.ts';
 
 export const controlledDocument: RecordType<ControlledDocument> = {
   name: 'document',

@@ -1,6 +1,5 @@
 import type { Metering } from '@perennial/domain/entitlement/rules';
-import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf, pageAt } from '@perennial/domain/record/define';
+import { labelsOf, pageAt, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import type { DrillSettings } from '../backup-policy/model.ts';
 import { labels as en } from './messages/en.ts';

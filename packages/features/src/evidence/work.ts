@@ -7,8 +7,7 @@ import { spanOf } from '@perennial/domain/time/dates';
 import { inBoth } from '@perennial/messages/contract-year';
 import { monthsIn } from './months.ts';
 import { underOneContract } from './one-contract.ts';
-import type { EvidenceSource } from './source.ts';
-import { untranslated, withoutObligation } from './source.ts';
+import { type EvidenceSource, untranslated, withoutObligation } from './source.ts';
 
 /** The service desk's tickets are counted by month. A request for another service is a piece of its own. */
 const tickets: EvidenceSource = async (query) => {

@@ -1,5 +1,4 @@
-import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf } from '@perennial/domain/record/define';
+import { labelsOf, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';
 import type { ProductFile } from './model.ts';

@@ -1,6 +1,5 @@
 import type { Evidence } from '@perennial/domain/obligation/rules';
-import type { EvidenceSource } from '../evidence/source.ts';
-import { type ServiceEvidence, withoutObligation } from '../evidence/source.ts';
+import { type EvidenceSource, type ServiceEvidence, withoutObligation } from '../evidence/source.ts';
 
 const regulations: EvidenceSource = async ({ store, scope }) =>
   (await store.regulations.list(scope)).items.flatMap(({ id, title, completedAt: at }): Evidence | [] =>

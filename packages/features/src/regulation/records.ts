@@ -1,5 +1,4 @@
-import type { RecordType } from '@perennial/domain/record/define';
-import { pageAt } from '@perennial/domain/record/define';
+import { pageAt, type RecordType } from '@perennial/domain/record/define';
 import { startOfDay } from '@perennial/domain/time/china';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';

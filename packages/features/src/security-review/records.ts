@@ -1,5 +1,4 @@
-import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { labelsOf, pageAt } from '@perennial/domain/record/define';
+import { labelsOf, pageAt, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import type { Outcome } from '../drill/rules.ts';
 import { labels as en } from './messages/en.ts';
 import { labels as zhCN } from './messages/zh-CN.ts';

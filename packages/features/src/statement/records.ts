@@ -1,5 +1,4 @@
-import type { RecordType, StoredRecord } from '@perennial/domain/record/define';
-import { pageAt } from '@perennial/domain/record/define';
+import { pageAt, type RecordType, type StoredRecord } from '@perennial/domain/record/define';
 import type { z } from 'zod';
 import { texts as en } from './messages/en.ts';
 import { texts as zhCN } from './messages/zh-CN.ts';

@@ -16,8 +16,7 @@ import { advanceSurvey } from './actions/sweep.ts';
 import { linkRoutes, takeAnswer } from './api/link.ts';
 import { findContract, planRoutes, settingsOf } from './api/plans.ts';
 import { satisfactionSchema, surveySchema, surveyView, tag } from './api/responses.ts';
-import type { Survey } from './model.ts';
-import { answerBody, newSurvey } from './model.ts';
+import { answerBody, newSurvey, type Survey } from './model.ts';
 import { satisfactionSummary } from './queries/satisfaction.ts';
 
 const contract = z.string().min(1).max(100);

@@ -5,8 +5,14 @@ import { closed } from '@perennial/domain/input/closed';
 import { reasonIfChanged } from '@perennial/domain/reason/schema';
 import { registerId } from '@perennial/domain/register/id';
 import { z } from 'zod';
-import type { SurveyInvitation, SurveyKind } from './rules.ts';
-import { maxComment, maxRecipients, surveyIntervals, surveyKinds } from './rules.ts';
+import {
+  maxComment,
+  maxRecipients,
+  type SurveyInvitation,
+  type SurveyKind,
+  surveyIntervals,
+  surveyKinds,
+} from './rules.ts';
 
 export const surveySettings = z.object({
   people: distinct(registerId, maxRecipients).describe('Default: all of the customer’s people'),

@@ -1,8 +1,7 @@
 /** People who sign in, on a world whose clock is the real one: better-auth's own codes and cookies know no other. */
 import { randomBytes } from 'node:crypto';
 import { guardedFetch } from '@perennial/channels/guarded-fetch';
-import type { Role, Scope } from '@perennial/domain/scope/rules';
-import { systemActor } from '@perennial/domain/scope/rules';
+import { type Role, type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { createIntake } from '@perennial/intake/app';
 import type { App } from '@perennial/service-kit/app';
 import { createLogger } from '@perennial/service-kit/logger';

@@ -1,7 +1,6 @@
 /** The contract year's evidence from sessions, controlled documents and surveys. */
 
-import type { CustomerWork } from '../evidence/one-contract.ts';
-import { underOneContract } from '../evidence/one-contract.ts';
+import { type CustomerWork, underOneContract } from '../evidence/one-contract.ts';
 import type { EvidenceQuery, ServiceEvidence } from '../evidence/source.ts';
 import { both } from './messages.ts';
 

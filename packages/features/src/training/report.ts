@@ -2,8 +2,7 @@
 
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { textHash } from '@perennial/domain/hash/text';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import { heading, text as textCell } from '@perennial/feature-kit/report/cells';
 import {

@@ -1,8 +1,7 @@
 import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import type { DumpResult } from '@perennial/store/backup/dump';
-import { dumpStore } from '@perennial/store/backup/dump';
+import { type DumpResult, dumpStore } from '@perennial/store/backup/dump';
 import { recordBackup } from '@perennial/store/backup/last-backup';
 import { activeMasterKey } from '@perennial/store/backup/master-key';
 import { OperatorFailure } from '../failure.ts';

@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { DomainError } from '@perennial/domain/errors';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { houseTenant } from '@perennial/domain/scope/rules';
+import { houseTenant, type Scope } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import pLimit from 'p-limit';
 import { appendAudit } from '../audit/append.ts';

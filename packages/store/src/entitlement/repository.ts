@@ -1,8 +1,7 @@
 import { eachService } from '@perennial/domain/entitlement/each-service';
 import { grantedOf } from '@perennial/domain/entitlement/grants';
 import { freeOf } from '@perennial/domain/entitlement/open-counter';
-import type { Counter } from '@perennial/domain/entitlement/rules';
-import { serviceKeys } from '@perennial/domain/entitlement/rules';
+import { type Counter, serviceKeys } from '@perennial/domain/entitlement/rules';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
 import type { EntitlementRepository, EntitlementUse } from '../ports.ts';

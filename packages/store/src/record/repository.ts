@@ -8,8 +8,7 @@ import {
   type RecordType,
   type StoredRecord,
 } from '@perennial/domain/record/define';
-import type { RecordCollection } from '@perennial/domain/record/layout';
-import { perRecordType } from '@perennial/domain/record/layout';
+import { perRecordType, type RecordCollection } from '@perennial/domain/record/layout';
 import type { Edit } from '@perennial/domain/record/lifecycle';
 import type { RecordQuery } from '@perennial/domain/record/schema';
 import type { Scope } from '@perennial/domain/scope/rules';

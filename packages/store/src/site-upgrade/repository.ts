@@ -21,8 +21,7 @@ import { noteInstalled } from './note-installed.ts';
 import { planSites } from './plan.ts';
 import type { SiteUpgradeRepository } from './port.ts';
 import { dataReadings } from './readings.ts';
-import type { SiteUpgradeRow } from './row.ts';
-import { refOf, rowOf, siteKey } from './row.ts';
+import { refOf, rowOf, type SiteUpgradeRow, siteKey } from './row.ts';
 
 export const siteUpgradeRepository = (store: StoreContext, meter: Meter): SiteUpgradeRepository => {
   const { rows, now } = store;

@@ -22,8 +22,7 @@ import { type FlushCache, flushCache, type LastWrite } from './flush-cache.ts';
 import { positionAt } from './position.ts';
 import { queueRules } from './queue-rules.ts';
 import { restamp } from './restamp.ts';
-import type { TicketRow } from './row.ts';
-import { rowOf, ticketKey } from './row.ts';
+import { rowOf, type TicketRow, ticketKey } from './row.ts';
 import type { TicketDeps } from './ticket-deps.ts';
 import { eventRowOf, noticeRowOf } from './write-events.ts';
 

@@ -15,8 +15,7 @@ import { cachedByVersion } from '../core/lru-cache.ts';
 import { reach } from '../core/reach.ts';
 import type { TicketFilter } from '../ports.ts';
 import { counterOf, firstNumber, ticketNo } from './number.ts';
-import type { TicketRow } from './row.ts';
-import { ticketKey } from './row.ts';
+import { type TicketRow, ticketKey } from './row.ts';
 
 type Query = {
   tenant: string;

@@ -17,8 +17,7 @@ import type { KnownContracts } from './known-contracts.ts';
 import { positionAt } from './position.ts';
 import { queueRules } from './queue-rules.ts';
 import { restamp } from './restamp.ts';
-import type { TicketRow } from './row.ts';
-import { rowOf, ticketKey } from './row.ts';
+import { rowOf, type TicketRow, ticketKey } from './row.ts';
 import { eventRowOf, noticeRowOf } from './write-events.ts';
 
 /** Namespaced, so that a customer's idempotency keys cannot collide with the vendor's. */

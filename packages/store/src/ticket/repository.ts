@@ -16,8 +16,7 @@ import { openTicket, requestKey } from './open.ts';
 import { openAt, runsAt } from './open-at.ts';
 import { settled } from './position.ts';
 import { recoverOpening } from './recover-opening.ts';
-import type { TicketRow } from './row.ts';
-import { ticketKey } from './row.ts';
+import { type TicketRow, ticketKey } from './row.ts';
 import { sameOutage } from './same-outage.ts';
 import type { TicketDeps } from './ticket-deps.ts';
 

@@ -7,8 +7,7 @@ import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { type MailChannel, mailChannels } from '@perennial/features/email/actions/mailboxes';
 import type { Store } from '@perennial/features/store';
 import { mailMessages } from '@perennial/messages/mail';
-import type { MasterKey } from '@perennial/store/master-key/ring';
-import { ringOf } from '@perennial/store/master-key/ring';
+import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
 import { customerThreadOf, staffGrantOf } from './conversation.ts';
 
 export type ComposeDeps = {

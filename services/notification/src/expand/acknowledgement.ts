@@ -3,8 +3,7 @@ import { outageToken } from '@perennial/channels/email/trace';
 import type { Scope } from '@perennial/domain/scope/rules';
 import { takesOutageConfirmation } from '@perennial/domain/ticket/outage';
 import type { Store } from '@perennial/features/store';
-import type { MasterKey } from '@perennial/store/master-key/ring';
-import { ringOf } from '@perennial/store/master-key/ring';
+import { type MasterKey, ringOf } from '@perennial/store/master-key/ring';
 import type { NoticeRow } from '@perennial/store/ports';
 
 /** A program's mail is not acknowledged, because the program might answer that. */

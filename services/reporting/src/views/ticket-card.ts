@@ -1,7 +1,12 @@
 import type { CalendarLookup } from '@perennial/domain/calendar/hours';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
-import type { CommandName, Level, TicketStateName, TicketType } from '@perennial/domain/ticket/rules';
-import { nextCommands } from '@perennial/domain/ticket/rules';
+import {
+  type CommandName,
+  type Level,
+  nextCommands,
+  type TicketStateName,
+  type TicketType,
+} from '@perennial/domain/ticket/rules';
 import { type ClockChip, clockChip } from './clock-chip.ts';
 import { iso } from './instant.ts';
 

@@ -2,8 +2,7 @@ import type { MigrationRecordActivities } from '@perennial/definitions/migration
 import type { Delivery } from '@perennial/store/ports';
 import { checkRisk } from './check-risk.ts';
 import { draftGateApproval } from './draft-gate-approval.ts';
-import type { RecordDeps } from './project.ts';
-import { projectMigration } from './project.ts';
+import { projectMigration, type RecordDeps } from './project.ts';
 
 export type { Delivery };
 

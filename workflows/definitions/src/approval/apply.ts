@@ -9,8 +9,13 @@ import { refusals, type Signed } from '@perennial/domain/approval/rules';
 import { takeCommand } from './commands.ts';
 import { fireDeadlines } from './deadlines.ts';
 import { type Draft, draftOf } from './draft.ts';
-import type { ApprovalInput } from './state.ts';
-import { type ReducerEvent, type RefusedSignature, remembered, type WorkflowState } from './state.ts';
+import {
+  type ApprovalInput,
+  type ReducerEvent,
+  type RefusedSignature,
+  remembered,
+  type WorkflowState,
+} from './state.ts';
 
 /** A record that nobody has stored yet begins with its own request. */
 export const begin = ({ record }: ApprovalInput, workflow: { id: string; runId: string }): WorkflowState => {

@@ -1,8 +1,7 @@
 /** Upgrades or rolls back one site. An order or command can restart a site that has ended. */
 
 import { inParts, joined, type Part } from '@perennial/domain/flow/parts/rules';
-import type { SiteCommand } from '@perennial/domain/upgrade/site/commands/rules';
-import { siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
+import { type SiteCommand, siteCommands } from '@perennial/domain/upgrade/site/commands/rules';
 import { siteRefusals } from '@perennial/domain/upgrade/site/refusals/rules';
 import type { SiteUpgrade } from '@perennial/domain/upgrade/site/rules';
 import {

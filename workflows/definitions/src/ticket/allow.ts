@@ -3,8 +3,7 @@
  * reject.
  */
 import type { ErrorCode, ErrorDetails } from '@perennial/domain/errors';
-import type { Actor } from '@perennial/domain/scope/rules';
-import { isRule } from '@perennial/domain/scope/rules';
+import { type Actor, isRule } from '@perennial/domain/scope/rules';
 import type { AnyEnvelope, ListChange } from '@perennial/domain/ticket/commands/rules';
 import { lacksChangeRecord } from '@perennial/domain/ticket/record/rules';
 import {

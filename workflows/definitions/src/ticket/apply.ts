@@ -15,8 +15,7 @@ import { type Draft, draftOf } from './draft.ts';
 import { lastWritersAfter } from './last-writers.ts';
 import { trackPauses } from './pauses.ts';
 import { handlePlans } from './settle-clocks.ts';
-import type { WriteEvent } from './state.ts';
-import { type ReducerEvent, rememberedCommands, type TicketState } from './state.ts';
+import { type ReducerEvent, rememberedCommands, type TicketState, type WriteEvent } from './state.ts';
 import { handleChecks, handleRollback } from './verification.ts';
 import { applyWrite, isWriteEvent } from './writes.ts';
 

@@ -1,8 +1,7 @@
 /** Step 5 of a ticket: checks of all three kinds, and the rollback if one fails. */
 
 import type { Fix } from '@perennial/domain/ticket/record/rules';
-import type { CheckKind } from '@perennial/domain/ticket/rules';
-import { checkKinds } from '@perennial/domain/ticket/rules';
+import { type CheckKind, checkKinds } from '@perennial/domain/ticket/rules';
 import { syncClocks } from './clocks.ts';
 import type { Draft } from './draft.ts';
 import { beginExecution } from './signal-approval.ts';

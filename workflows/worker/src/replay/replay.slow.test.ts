@@ -9,8 +9,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { bundleWorkflows } from '../bundle.ts';
 import { fileNames, historyOf, type RecordedHistory, readHistories } from './testing/history-file.ts';
 import { paths } from './testing/paths/all.ts';
-import type { Mark } from './testing/story.ts';
-import { missingMark, storyOf } from './testing/story.ts';
+import { type Mark, missingMark, storyOf } from './testing/story.ts';
 
 const histories = readHistories();
 const stories = new Map([...histories].map(([name, history]) => [name, storyOf(history)]));

@@ -1,8 +1,7 @@
 import type { Command } from '@commander-js/extra-typings';
 import type { AddCommands } from '@perennial/cli-kit/cli';
 import { writeOut } from '@perennial/cli-kit/files/write';
-import type { BodyOf } from '@perennial/cli-kit/http/api';
-import { targetOf } from '@perennial/cli-kit/http/api';
+import { type BodyOf, targetOf } from '@perennial/cli-kit/http/api';
 import { open as openRequest } from '@perennial/cli-kit/http/send';
 import { t } from '@perennial/cli-kit/language';
 import { type BodyOptions, bodyOptions, required } from '@perennial/cli-kit/options/body';

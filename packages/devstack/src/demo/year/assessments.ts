@@ -9,8 +9,12 @@ import {
   submittedFrom,
 } from '@perennial/features/assessment/actions/draft';
 import { approvalOf } from '@perennial/features/assessment/actions/follow';
-import type { AssessmentKind, Finding, Topic } from '@perennial/features/assessment/rules';
-import { topicsOf } from '@perennial/features/assessment/rules';
+import {
+  type AssessmentKind,
+  type Finding,
+  type Topic,
+  topicsOf,
+} from '@perennial/features/assessment/rules';
 import type { YearSeed } from './past.ts';
 
 type Story = {

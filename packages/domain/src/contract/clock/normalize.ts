@@ -1,5 +1,4 @@
-import type { ClockGoal, EscalationStep } from '../../sla/policy/rules.ts';
-import { clockGoals } from '../../sla/policy/rules.ts';
+import { type ClockGoal, clockGoals, type EscalationStep } from '../../sla/policy/rules.ts';
 import { targetOf } from '../duration/target.ts';
 import { hoursOf } from '../hours/normalize.ts';
 import type { ClockPolicyOf, HoursRef } from '../rules.ts';

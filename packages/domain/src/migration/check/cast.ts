@@ -6,8 +6,7 @@ import { canonicalOf, otherOf } from '../value/canonical.ts';
 import { conversionOf, isSetToArray } from '../value/conversion.ts';
 import { isInterval } from '../value/interval.ts';
 import { Trace } from '../value/trace.ts';
-import type { Form, TypeForm } from './form.ts';
-import { longest } from './form.ts';
+import { type Form, longest, type TypeForm } from './form.ts';
 import { digitsOf, floatDigits, fractionOf, integerRange } from './numbers.ts';
 
 /**

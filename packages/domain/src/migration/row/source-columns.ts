@@ -1,6 +1,5 @@
 import { english, type Message, msg } from '@perennial/messages/message';
-import type { Evaluate } from '../expression/cell.ts';
-import { UnusablePlan } from '../expression/cell.ts';
+import { type Evaluate, UnusablePlan } from '../expression/cell.ts';
 import type { ApplyFixes } from '../rule/compile.ts';
 import type { ColumnInfo, TableInfo } from '../schema-info/rules.ts';
 import { hexOf } from '../value/binary.ts';

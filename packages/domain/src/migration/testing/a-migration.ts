@@ -1,6 +1,5 @@
 /** A small migration that has nothing wrong with it: what tests break, one thing at a time. */
-import type { PlanFacts, Right } from '../check/rules.ts';
-import { rights } from '../check/rules.ts';
+import { type PlanFacts, type Right, rights } from '../check/rules.ts';
 import type { ColumnPlan, Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { col, schema, table } from './schemas.ts';

@@ -1,5 +1,4 @@
-import type { ApprovalRecord, Refusal } from '@perennial/domain/approval/rules';
-import { refusals } from '@perennial/domain/approval/rules';
+import { type ApprovalRecord, type Refusal, refusals } from '@perennial/domain/approval/rules';
 import { concessionSubject } from '@perennial/domain/concession/schema';
 import { DomainError, notFound, refusedBy } from '@perennial/domain/errors';
 import type { Scope } from '@perennial/domain/scope/rules';

@@ -10,8 +10,7 @@ import { requireKnown } from '../../training/actions/references.ts';
 import type { DocumentEdit, NewDocument } from '../model.ts';
 import { textOf } from '../queries/content.ts';
 import { editDraft, firstRevision } from '../rules/steps.ts';
-import type { ControlledDocument, DocumentContent } from '../rules.ts';
-import { latestOf } from '../rules.ts';
+import { type ControlledDocument, type DocumentContent, latestOf } from '../rules.ts';
 
 type Deps = Pick<TrainingDeps, 'store' | 'now'>;
 type Body = Pick<DocumentContent, 'sha256' | 'file'> & { text?: string | undefined };

@@ -1,8 +1,7 @@
 /** Takes a submitted revision through its two signatures, and stores that it has taken effect. */
 import { policies } from '@perennial/domain/approval/policies';
 import type { Edit } from '@perennial/domain/record/lifecycle';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { followGate } from '@perennial/feature-kit/gate/follow';
 import type { Locale } from '@perennial/messages/translate';

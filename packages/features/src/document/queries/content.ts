@@ -1,8 +1,7 @@
 /** Reads the revisions of a controlled document, and their text or file. */
 
 import { notFound } from '@perennial/domain/errors';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 import type { TrainingStore } from '../../training/queries/facts.ts';

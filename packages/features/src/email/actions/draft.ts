@@ -5,8 +5,7 @@ import { type Mail, readEnvelope, readMail } from '@perennial/channels/email/rea
 import { release } from '@perennial/channels/email/release';
 import { tokenIn } from '@perennial/channels/email/trace';
 import { isVerified, type ResolveTxt } from '@perennial/channels/email/verify';
-import type { InboundDraft } from '@perennial/domain/inbound/rules';
-import { originalMailName } from '@perennial/domain/inbound/rules';
+import { type InboundDraft, originalMailName } from '@perennial/domain/inbound/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { type MessageAttachment, maxAttachments } from '@perennial/domain/ticket/message/rules';
 import { mailMessages } from '@perennial/messages/mail';

@@ -7,8 +7,7 @@ import type { InboundDraft } from '@perennial/domain/inbound/rules';
 import { isForwardSubject } from '@perennial/domain/inbound/subject';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import { everyItem } from '@perennial/store/every-item';
-import type { MasterKey } from '@perennial/store/master-key/ring';
-import { ticketByAnyKey } from '@perennial/store/master-key/ring';
+import { type MasterKey, ticketByAnyKey } from '@perennial/store/master-key/ring';
 import type { Delivery } from '@perennial/store/ports';
 import type { Store } from '../../store.ts';
 

@@ -13,8 +13,7 @@ import type { RecordRepository } from '@perennial/store/record/repository';
 import type { Reading, WorkQuery } from '../../hooks.ts';
 import { allRecordTypes } from '../../record-types.ts';
 import { hooks } from '../../registry/hooks.ts';
-import type { Ranked } from '../rules.ts';
-import { type InboxView, snoozeEnd, urgencyOf } from '../rules.ts';
+import { type InboxView, type Ranked, snoozeEnd, urgencyOf } from '../rules.ts';
 import { platformWork } from './platform-work.ts';
 
 export type InboxFilter = {

@@ -9,8 +9,7 @@ import { reasonText } from '@perennial/domain/reason/schema';
 import { msg } from '@perennial/messages/message';
 import { route } from '@perennial/service-kit/route';
 import { z } from 'zod';
-import type { AuthRoutes } from '../../identity/api/index.ts';
-import { resetSecondFactor } from '../../identity/api/index.ts';
+import { type AuthRoutes, resetSecondFactor } from '../../identity/api/index.ts';
 import { findLogin, findPerson, mailTo } from './find.ts';
 
 const account = z.string().max(64).optional();

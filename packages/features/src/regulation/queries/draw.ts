@@ -2,8 +2,7 @@ import { regulationWork } from '@perennial/domain/entitlement/service-of';
 import { appendAudit } from '@perennial/store/audit/append';
 import { entryOf } from '@perennial/store/audit/entry';
 import type { StoreContext } from '@perennial/store/core/context';
-import type { Meter } from '@perennial/store/entitlement/meter';
-import { holdingsOfRun } from '@perennial/store/entitlement/meter';
+import { holdingsOfRun, type Meter } from '@perennial/store/entitlement/meter';
 import type { DrawForRegulation } from './port.ts';
 
 export const drawForRegulation =

@@ -6,8 +6,7 @@ import { openTarget, shellOf, targetHostOf } from '@perennial/connectors/upgrade
 import type { Probe } from '@perennial/domain/probe/rules';
 import type { DatabaseEngine } from '@perennial/domain/site-data/rules';
 import { quote } from '@perennial/domain/site-data/scripts/bash';
-import type { TestResult } from '@perennial/domain/site-test/rules';
-import { agentSilentMs } from '@perennial/domain/site-test/rules';
+import { agentSilentMs, type TestResult } from '@perennial/domain/site-test/rules';
 import type { TargetRef } from '@perennial/domain/upgrade/target/rules';
 import { english } from '@perennial/messages/message';
 import { byOutcome, failed, passed, type Tested, type Trial } from './trial.ts';

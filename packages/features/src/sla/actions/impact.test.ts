@@ -3,8 +3,7 @@ import { day, hour, minute, opening, play } from '@perennial/definitions/ticket/
 import type { CalendarSpec } from '@perennial/domain/calendar/rules';
 import type { ContractTerms } from '@perennial/domain/contract/rules';
 import type { ClockPolicy } from '@perennial/domain/sla/policy/rules';
-import type { ATicket } from '@perennial/testkit/flow/a-ticket';
-import { aPolicy, someTerms } from '@perennial/testkit/flow/a-ticket';
+import { type ATicket, aPolicy, someTerms } from '@perennial/testkit/flow/a-ticket';
 import { aPlan } from '@perennial/testkit/flow/command';
 import { expect, test } from 'vitest';
 import { impactOf } from './impact.ts';

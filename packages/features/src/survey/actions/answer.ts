@@ -2,8 +2,7 @@
 import { personalKeyOf } from '@perennial/domain/access/personal';
 import { dayMs } from '@perennial/domain/calendar/dates';
 import { DomainError, invalidField } from '@perennial/domain/errors';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dayAt } from '@perennial/domain/time/china';
 import { msg } from '@perennial/messages/message';
 import { notify } from '@perennial/store/delivery/notify';

@@ -1,8 +1,7 @@
 /** The background job of surveys: sends the planned ones, reminds, follows up and closes. */
 
 import { dayMs } from '@perennial/domain/calendar/dates';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import type { UseCaseDeps } from '../../deps.ts';
 import type { TrainingDeps } from '../../training/actions/deps.ts';

@@ -4,8 +4,7 @@
  */
 import { DomainError, httpStatus, notFound } from '@perennial/domain/errors';
 import { textHash } from '@perennial/domain/hash/text';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { messagePage, pageHeaders } from '@perennial/feature-kit/http/link-page';
 import { localize } from '@perennial/messages/localize';
 import { msg } from '@perennial/messages/message';

@@ -1,8 +1,7 @@
 /** The releases and regulation changes that wait for a document or course to be updated. */
 import type { Affects } from '@perennial/domain/distribution/rules';
 import { releaseId } from '@perennial/domain/release/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { answerTo, type ControlledDocument } from '../../document/rules.ts';
 import type { Store } from '../../store.ts';
 import type { Course } from '../rules.ts';

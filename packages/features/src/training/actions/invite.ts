@@ -1,5 +1,4 @@
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { formatInstant } from '@perennial/i18n/format';
 import { notify } from '@perennial/store/delivery/notify';

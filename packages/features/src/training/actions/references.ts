@@ -2,8 +2,7 @@
 import { type Affects, type Audience, allCustomers } from '@perennial/domain/distribution/rules';
 import { type FieldFault, invalid } from '@perennial/domain/errors';
 import { releaseId } from '@perennial/domain/release/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { type Message, msg } from '@perennial/messages/message';
 import type { Store } from '../../store.ts';
 

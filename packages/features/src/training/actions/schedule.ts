@@ -1,8 +1,7 @@
 /** Plans, changes and cancels training sessions. */
 
 import { DomainError, invalid, invalidField } from '@perennial/domain/errors';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { Session } from '@perennial/store/core/transaction';
 import type { Draw } from '@perennial/store/entitlement/draws';

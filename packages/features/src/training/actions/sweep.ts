@@ -2,8 +2,7 @@
 
 import { dayMs } from '@perennial/domain/calendar/dates';
 import type { Person } from '@perennial/domain/register/schema';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { oneLine } from '@perennial/domain/text/rules';
 import { dayAt, startOfDay } from '@perennial/domain/time/china';
 import { dateAfter } from '@perennial/domain/time/duration';

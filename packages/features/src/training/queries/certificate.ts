@@ -1,5 +1,4 @@
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalText } from '@perennial/domain/signature/canonicalize';
 import type { Store } from '../../store.ts';
 import { standingsAt } from '../rules/competence.ts';

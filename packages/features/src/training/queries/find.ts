@@ -3,8 +3,7 @@ import { may } from '@perennial/domain/access/policy';
 import { notFound } from '@perennial/domain/errors';
 import type { TrainingRecord } from '@perennial/domain/people/roles';
 import type { Person } from '@perennial/domain/register/schema';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { msg } from '@perennial/messages/message';
 import type { TrainingStore } from './facts.ts';
 

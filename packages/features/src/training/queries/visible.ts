@@ -1,8 +1,7 @@
 /** What a customer's user may see of the vendor's documents and courses. Staff see everything. */
 import { may } from '@perennial/domain/access/policy';
 import { type Audience, coversCustomer, isInAudience } from '@perennial/domain/distribution/rules';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import type { ControlledDocument, DocumentRevision } from '../../document/rules.ts';
 import type { Store } from '../../store.ts';
 import type { Course } from '../rules.ts';

@@ -1,7 +1,6 @@
 /** A session as an iCalendar invitation (RFC 5546). A later `sequence` replaces the event in the calendar. */
 
-import type { Invitation } from '@perennial/domain/calendar/icalendar';
-import { escaped, fold } from '@perennial/domain/calendar/icalendar';
+import { escaped, fold, type Invitation } from '@perennial/domain/calendar/icalendar';
 import { oneLine } from '@perennial/domain/text/rules';
 import type { TrainingSession } from '../rules.ts';
 

@@ -2,8 +2,7 @@
 
 import { isWithin } from '@perennial/domain/attainment/in-period';
 import { textHash } from '@perennial/domain/hash/text';
-import type { Scope } from '@perennial/domain/scope/rules';
-import { vendorOf } from '@perennial/domain/scope/rules';
+import { type Scope, vendorOf } from '@perennial/domain/scope/rules';
 import { canonicalize } from '@perennial/domain/signature/canonicalize';
 import { everyItem } from '@perennial/store/every-item';
 import { changeView } from '../../change/api/index.ts';

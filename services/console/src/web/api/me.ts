@@ -1,7 +1,6 @@
 /** The signed-in user: name, roles and permissions. */
 
-import type { Me } from '@perennial/client/client';
-import { ApiError } from '@perennial/client/client';
+import { ApiError, type Me } from '@perennial/client/client';
 import type { Action } from '@perennial/domain/access/matrix';
 import { queryOptions, useSuspenseQuery } from '@tanstack/react-query';
 import { api } from './client.ts';

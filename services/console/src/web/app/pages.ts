@@ -1,6 +1,5 @@
 /** The console's pages, and how the menus of staff and customers group them. */
 import type { Action } from '@perennial/domain/access/matrix';
-import type { TablerIcon } from '@tabler/icons-react';
 import {
   IconActivity,
   IconBook,
@@ -13,6 +12,7 @@ import {
   IconSettings,
   IconShieldCheck,
   IconTicket,
+  type TablerIcon,
 } from '@tabler/icons-react';
 import type { Me } from '../api/me.ts';
 

@@ -1,7 +1,6 @@
 /** How lists of mixed records show each one's kind and number. */
 
 import type { RecordEntry } from '@perennial/client/client';
-import type { TablerIcon } from '@tabler/icons-react';
 import {
   IconAt,
   IconBook,
@@ -22,6 +21,7 @@ import {
   IconStethoscope,
   IconTicket,
   IconUser,
+  type TablerIcon,
 } from '@tabler/icons-react';
 
 const icons: Record<string, TablerIcon> = {

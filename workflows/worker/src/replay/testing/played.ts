@@ -10,8 +10,7 @@ import { startTicket } from '@perennial/temporal/start-ticket';
 import { type ATicket, aTicket } from '@perennial/testkit/flow/a-ticket';
 import { aCommand } from '@perennial/testkit/flow/command';
 import type { Queues, Stage } from './stage.ts';
-import type { Mark } from './story.ts';
-import { missingMark } from './story.ts';
+import { type Mark, missingMark } from './story.ts';
 
 type Over = Parameters<typeof aCommand>[2];
 

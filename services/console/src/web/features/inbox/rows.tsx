@@ -1,8 +1,7 @@
 import { Box, Group } from '@mantine/core';
 import type { InboxItem } from '@perennial/client/client';
 import { inboxMessages } from '@perennial/features/inbox/messages';
-import type { ReactNode } from 'react';
-import { useId } from 'react';
+import { type ReactNode, useId } from 'react';
 import { useNameOf } from '../../api/directory.ts';
 import { useMessages } from '../../i18n/hooks.ts';
 import { captionOf, KindIcon } from '../../parts/entry.tsx';

@@ -3,8 +3,7 @@
 import type { MigrationCommandName } from '@perennial/domain/migration/run/commands/rules';
 import type { Translate } from '../../i18n/hooks.ts';
 import { causedByField, causedByOf } from '../../parts/form/caused-by.ts';
-import type { Field } from '../../parts/form/fields.ts';
-import { type Form, given } from '../../parts/form/fields.ts';
+import { type Field, type Form, given } from '../../parts/form/fields.ts';
 
 export type RunCommand = Exclude<MigrationCommandName, 'retry' | 'accept-risk'>;
 

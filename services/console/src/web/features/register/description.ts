@@ -1,8 +1,7 @@
 /** What the generic register page needs to know about one register. */
 
 import type { RegisterName, RegisterRow } from '@perennial/domain/register/schema';
-import type { SetupTranslate } from '@perennial/messages/setup';
-import { setupMessages } from '@perennial/messages/setup';
+import { type SetupTranslate, setupMessages } from '@perennial/messages/setup';
 import type { Locale } from '@perennial/messages/translate';
 import type { ComponentType } from 'react';
 import { useNameOf } from '../../api/directory.ts';

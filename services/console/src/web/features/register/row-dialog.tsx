@@ -1,8 +1,7 @@
 /** The buttons that add and edit a row of any register. */
 import { Button, type ButtonProps } from '@mantine/core';
 import type { RegisterName } from '@perennial/domain/register/schema';
-import type { SetupTranslate } from '@perennial/messages/setup';
-import { setupMessages } from '@perennial/messages/setup';
+import { type SetupTranslate, setupMessages } from '@perennial/messages/setup';
 import { IconPlus } from '@tabler/icons-react';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';

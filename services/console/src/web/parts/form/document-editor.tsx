@@ -7,8 +7,7 @@ import { flushSync } from 'react-dom';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { changeDraft, type DocumentForm, openDraft } from './document-draft.ts';
 import { FieldGrid, unplacedFaults } from './field-grid.tsx';
-import type { Field } from './fields.ts';
-import { shownOf } from './fields.ts';
+import { type Field, shownOf } from './fields.ts';
 
 const lineHeight = 20;
 const sourceStyle = {

@@ -1,8 +1,7 @@
 /** Renders a form. Validation errors appear at their fields, and the input is kept. */
 
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
-import type { FieldError } from '@perennial/client/client';
-import { ApiError } from '@perennial/client/client';
+import { ApiError, type FieldError } from '@perennial/client/client';
 import { useIsMutating, useMutation } from '@tanstack/react-query';
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { problemOf } from '../../api/client.ts';

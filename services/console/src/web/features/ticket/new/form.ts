@@ -5,8 +5,7 @@ import { requestKinds } from '@perennial/domain/ticket/rules';
 import type { ReactNode } from 'react';
 import type { Translate } from '../../../i18n/hooks.ts';
 import { customInputs, customValues, typeChoices } from '../../../parts/form/custom-fields.ts';
-import type { Field, Values } from '../../../parts/form/fields.ts';
-import { type Choice, type Form, given } from '../../../parts/form/fields.ts';
+import { type Choice, type Field, type Form, given, type Values } from '../../../parts/form/fields.ts';
 
 type Options = {
   /** Set if the user reports for themselves, and not for a caller. */
