@@ -251,3 +251,19 @@ test('a block with bytes that are no UTF-8 goes row by row, and only the row wit
   expect(heldBack.map(({ ordinal, reasons }) => [ordinal, reasons[0]?.rule])).toEqual([[1, 'encoding']]);
   expect(Buffer.concat([...(stores.get('item')?.slice(0, 9) ?? [])]).toString()).toBe('1\ta\tc\n');
 });
+
+test.each([
+  ['a correction is counted each time', { id: 'r', action: 'fix', fix: 'upper' }],
+  [
+    'a rule on another column is applied each time',
+    { id: 'r', action: 'reject', unless: { null: from('name') } },
+  ],
+])('for a repeated one-byte value, %s', async (_, rule) => {
+  const columns = [
+    { to: 'id', value: from('id') },
+    { to: 'code', value: from('code'), rules: [rule] },
+  ];
+  const table = { name: 'items', from: 'legacy', to: 'item', columns };
+  const sent = [linesOf([null, 'n', null].map((name, i) => [`${i}`, 'a', name, null, null, null, null]))];
+  expect(await mapped(table, sent, false)).toEqual(await mapped(table, sent, true));
+});

@@ -25,6 +25,7 @@ const columns = [
   ['int unsigned', { type: 'integer', kind: 'integer' }, ['0', '4294967295']],
   ['int(4) zerofill', { type: 'bigint', kind: 'integer' }, ['7']],
   ['int', { type: 'integer', kind: 'integer', nullable: false }, ['-2147483648']],
+  ['tinyint(1)', { type: 'boolean', kind: 'boolean' }, ['0', '1', '2']],
   ['year', { type: 'smallint', kind: 'integer' }, ['0']],
   [
     'decimal(5,2)',
