@@ -14,7 +14,7 @@ export type NodeProcess = { name: PortName; main: string; nodeArgs?: readonly st
 
 /** Rows go through a copy as bytes outside the heap: only a collection frees them. A parallel one would wait for a free core. */
 export const copyArgs: readonly string[] = [
-  '--max-semi-space-size=4',
+  '--max-semi-space-size=2',
   '--heap-growing-percent=25',
   '--no-parallel-scavenge',
 ];

@@ -1,5 +1,8 @@
 import type pg from 'pg';
 import { BucketSums } from '../checksum/bucket-sums.ts';
+import { copyOut } from '../postgres/copy-text/copy-out.ts';
+import { decodeCopy } from '../postgres/copy-text/decode.ts';
+import { literal } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
 
 export type TableTotals = {
@@ -58,16 +61,16 @@ export const sumsOfTables = async (
   const all = new Map<string, Map<string, BucketSums>>();
   for (const [name, buckets] of finished)
     all.set(name ?? '', new Map(targets.get(name ?? '')?.map((to) => [to, new BucketSums(Number(buckets))])));
-  const rows = await textRows(
-    client,
-    'SELECT c.name, s.key, s.value FROM perennial.chunk c, jsonb_each_text(c.sums) s WHERE c.run = $1 AND c.name = ANY ($2)',
-    [run, [...all.keys()]],
-  );
-  for (const [name, to, text] of rows)
-    all
-      .get(name ?? '')
-      ?.get(to ?? '')
-      ?.addAll(BucketSums.fromBase64(text ?? ''));
+  // Streamed, since a chunk's sums take up to 44 kB and a table may have thousands of chunks.
+  const query = `SELECT c.name, s.key, s.value FROM perennial.chunk c, jsonb_each_text(c.sums) s
+    WHERE c.run = ${literal(run)} AND c.name = ANY (ARRAY[${[...all.keys()].map(literal).join(', ')}]::text[])`;
+  for await (const batch of decodeCopy(copyOut(client, query, new AbortController().signal), 'utf-8'))
+    batch.each(([name, to, text]) =>
+      all
+        .get(`${name}`)
+        ?.get(`${to}`)
+        ?.addAll(BucketSums.fromBase64(`${text ?? ''}`)),
+    );
   return all;
 };
 
