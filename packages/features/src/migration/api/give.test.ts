@@ -67,8 +67,14 @@ test('a run that has ended is over at once', async () => {
   expect(sent()).toBe(1);
 });
 
+test('a start that is sent just after the first attempt does not look like a lost workflow', async () => {
+  const { give, sent } = world([false], [gone(), undefined]);
+  expect(await give()).toBe(record);
+  expect(sent()).toBe(2);
+});
+
 test('an open run without a workflow is not reported as over', async () => {
-  const { give } = world([false], [gone()]);
+  const { give } = world([false], [gone(), gone()]);
   await expect(give()).rejects.toMatchObject({
     code: 'flow.notStarted',
     message: expect.stringContaining('perennial reconcile'),

@@ -36,17 +36,20 @@ export const onceStarted = async <T>(
   work: () => Promise<T>,
 ): Promise<T> => {
   const until = now() + patienceMs;
-  // The outbox is read before the attempt that decides: a start that is sent between the two must not look like an end.
-  let mayBeStarting = true;
+  let hasLeftOutbox = false;
   for (;;) {
     try {
       return await work();
     } catch (e) {
       if (!isGone(e)) throw e;
-      if (!mayBeStarting) throw (await isOpen()) ? workflowMissing(what, workflowId) : e;
+      if (!(await store.starts.pending(workflowId))) {
+        if (!(await isOpen())) throw e;
+        if (hasLeftOutbox) throw workflowMissing(what, workflowId);
+        // The start may have been sent since this attempt, so only the next one shows that the workflow is lost.
+        hasLeftOutbox = true;
+        continue;
+      }
     }
-    mayBeStarting = await store.starts.pending(workflowId);
-    if (!mayBeStarting) continue;
     if (now() >= until)
       throw new DomainError('flow.notStarted', msg('service.workflowStarting', { what }), {
         retryAfterS: 2,
