@@ -113,3 +113,13 @@ test.each(['source', 'target'] as const)(
     expect(await run.step('probe')).toEqual(['probe failed', expect.stringContaining('do not expire')]);
   },
 );
+
+test('reverse capture that starts after its cutover was undone installs nothing, and the next attempt does', async () => {
+  const { run, target } = await aRun();
+  const triggers = () => target.sql("SELECT count(*) FROM pg_trigger WHERE tgrelid = 'lot'::regclass");
+  expect(await run.step('freeze', 'stopReverse')).toEqual([]);
+  await expect(run.step('startReverse')).rejects.toThrow('was undone');
+  expect(await triggers()).toEqual(['0']);
+  expect(await run.stepWith('startReverse', { fence: 2 })).toEqual([]);
+  expect(await triggers()).toEqual(['2']);
+});

@@ -1,5 +1,6 @@
 /** After switchover: replicates the new system's writes to the old one, or at least records them. */
 
+import { createCutover, fenced, undoAttempt } from '@perennial/connectors/database/cutover/fence';
 import { allowEmptying } from '@perennial/connectors/database/cutover/freeze';
 import { switchListed } from '@perennial/connectors/database/cutover/suspend-triggers';
 import { CannotFollow } from '@perennial/connectors/database/delta/ports';
@@ -110,8 +111,12 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
       try {
         const [broken] = way.broken;
         if (broken) throw new CannotFollow(broken.reason);
-        await changes.begin();
-        await switchListed(run.target, run.run, 'ENABLE');
+        await createCutover(run.target);
+        // The freeze may reach its limit meanwhile. Capture that outlived the back-out would record the run's own writes.
+        await fenced(await run.connect(), run.run, of.fence, async () => {
+          await changes.begin();
+          await switchListed(run.target, run.run, 'ENABLE');
+        });
         // Test write access to the old system before the cutover relies on it.
         if (way.carried.length > 0) await (await oldSystem(run)).close();
         return passed({ counts: { carried: way.carried.length, listed: way.listed.length } });
@@ -142,6 +147,8 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
     }),
   stopReverse: (of) =>
     stepOfRun(deps, of, async (run) => {
+      await createCutover(run.target);
+      await undoAttempt(run.target, run.run, of.fence);
       const way = await openReversePlan(run, of.late);
       if (way.carried.length > 0) await (await oldSystem(run)).end();
       await (await newChanges(run, way)).end();
