@@ -3,7 +3,14 @@ import { startPostgres } from '@perennial/connectors/testing/postgres';
 import { type Result, resultOf } from '@perennial/testkit/bench/statistics';
 import pg from 'pg';
 import type { Say } from '../part.ts';
-import { type Product, phaseLine, phaseSeconds, startProduct, withoutCountdown } from './stack.ts';
+import {
+  type Product,
+  phaseLine,
+  phaseSeconds,
+  secondsLine,
+  startProduct,
+  withoutCountdown,
+} from './stack.ts';
 
 const rowsEach = 20;
 
@@ -32,7 +39,8 @@ const measure = async (product: Product, tables: number, say: Say) => {
   const draftS = (performance.now() - began) / 1_000;
   say(`${tables} tables: init and validate ${draftS.toFixed(1)} s`);
   const no = await product.start(withoutCountdown(await product.draft(...ends)));
-  await product.cutOver(no);
+  const inService = await product.cutOver(no);
+  say(`${tables} tables, downtime: ${secondsLine(await product.freezeSeconds(inService))}`);
   const run = await product.finish(no);
   if (run.tables.filter(({ written }) => written === rowsEach).length !== tables)
     throw new Error(`${no} has not written every row`);

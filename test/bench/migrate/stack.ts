@@ -18,6 +18,7 @@ import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openAside } from '@perennial/testkit/stack/aside';
+import { optionalTsToMs } from '@temporalio/common/lib/time.js';
 import { z } from 'zod';
 
 const cli = fileURLToPath(new URL('../../../packages/cli/bin/perennial.mjs', import.meta.url));
@@ -120,6 +121,19 @@ export const startProduct = async (connections: Record<string, string>) => {
         longest = Math.max(longest, historyLength);
       return longest;
     },
+    /** Seconds of each activity during the downtime, from its scheduling to its result. */
+    freezeSeconds: async ({ workflow, cutover }: MigrationRecord): Promise<[string, number][]> => {
+      const { events } = await aside.temporal.client.workflow.getHandle(workflow.id).fetchHistory();
+      const byId = new Map(events?.map((event) => [`${event.eventId}`, event]));
+      const { frozenAt = 0, downtimeMs = 0 } = cutover ?? {};
+      return [...byId.values()].flatMap(({ activityTaskCompletedEventAttributes: done, eventTime }) => {
+        const scheduled = byId.get(`${done?.scheduledEventId}`);
+        const name = scheduled?.activityTaskScheduledEventAttributes?.activityType?.name;
+        const [from, to] = [optionalTsToMs(scheduled?.eventTime), optionalTsToMs(eventTime)];
+        if (!name || !from || !to || from < frozenAt || to > frozenAt + downtimeMs) return [];
+        return [[name, (to - from) / 1_000]];
+      });
+    },
     /** Peak resident memory of the copy worker since it started, in MB. Linux only. */
     copyWorkerPeakMb: (): number => {
       const status = readFileSync(`/proc/${readReady(join(dir, 'stack'))?.pids.copyWorker}/status`, 'utf8');
@@ -143,7 +157,7 @@ export const phaseSeconds = ({ phases }: MigrationRecord): [string, number][] =>
     .filter(({ phase }) => !['approval', 'go-no-go', 'hypercare'].includes(phase))
     .map(({ phase, startedAt, endedAt = startedAt }) => [phase, (endedAt - startedAt) / 1_000]);
 
-export const phaseLine = (run: MigrationRecord): string =>
-  phaseSeconds(run)
-    .map(([phase, seconds]) => `${phase} ${seconds.toFixed(1)} s`)
-    .join(', ');
+export const secondsLine = (parts: readonly [string, number][]): string =>
+  parts.map(([name, seconds]) => `${name} ${seconds.toFixed(1)} s`).join(', ');
+
+export const phaseLine = (run: MigrationRecord): string => secondsLine(phaseSeconds(run));

@@ -6,7 +6,7 @@ import {
   type SequenceStates,
   stepOf,
 } from '@perennial/connectors/database/cutover/sequence-state';
-import { planSequences } from '@perennial/connectors/database/cutover/sequences';
+import { planSequences, usesIn } from '@perennial/connectors/database/cutover/sequences';
 import { qualified } from '@perennial/connectors/database/postgres/identifier';
 import { sequenceItems } from '@perennial/domain/migration/coverage/list';
 import type { SequencePosition } from '@perennial/domain/migration/coverage/rules';
@@ -90,7 +90,8 @@ const compare = async (run: OpenRun, { own, named }: SourcePositions, planned?: 
 /** Before the go/no-go: what the comparison would find after the sequences are set. Changes nothing. */
 export const trySequences = async (run: OpenRun): Promise<CheckResult[]> => {
   const source = await sourcePositions(run);
-  const { moved } = await planSequences(run.target, run.schema, writtenTables(run.plan), source);
+  const uses = await usesIn(run.target, run.schema, writtenTables(run.plan));
+  const moved = await planSequences(run.target, run.schema, uses, source);
   return (await compare(run, source, moved)).checks;
 };
 

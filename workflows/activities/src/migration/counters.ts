@@ -26,8 +26,8 @@ export const sourcePositions = async ({ plan, source }: OpenRun): Promise<Source
 };
 
 /** Before the cutover. Returns the target's columns that have a sequence. */
-export const advanceTarget = async (run: OpenRun, positions?: SourcePositions): Promise<string[]> =>
-  setSequences(run.target, run.schema, writtenTables(run.plan), positions ?? (await sourcePositions(run)));
+export const advanceTarget = async (run: OpenRun): Promise<string[]> =>
+  setSequences(run.target, run.schema, writtenTables(run.plan), await sourcePositions(run));
 
 /** Before users return to the old system, whose `tables` have received rows with the new system's numbers. */
 export const advanceSource = async (run: OpenRun, tables: readonly string[]): Promise<void> => {

@@ -1,6 +1,8 @@
 /** Steps of a cut-over. Each is fenced by its attempt: once that is undone, a step that comes late does nothing. */
 
 import { createCutover, fenced, undoAttempt } from '@perennial/connectors/database/cutover/fence';
+import { writeStates } from '@perennial/connectors/database/cutover/sequence-state';
+import { planSequences, readUses } from '@perennial/connectors/database/cutover/sequences';
 import { smokeCheck } from '@perennial/connectors/database/cutover/smoke';
 import type {
   CutoverRef,
@@ -12,7 +14,7 @@ import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
 import { english } from '@perennial/messages/message';
 import { grantApplication } from './application.ts';
 import { compareSequences } from './compare-sequences.ts';
-import { advanceTarget, sourcePositions } from './counters.ts';
+import { sourcePositions } from './counters.ts';
 import type { StepDeps } from './deps.ts';
 import { freezeLimitMs } from './freeze-limit.ts';
 import { loadName, skipping, stepOfRun, withoutSchemas } from './open-run.ts';
@@ -20,6 +22,7 @@ import { recordChecks } from './record-measured.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
 import { freezeSource, holdSource, switchBack, switchOver, undoSwitchOver } from './switch-over.ts';
+import { writtenTables } from './written-tables.ts';
 
 type CutoverSteps = Pick<
   MigrationStepActivities,
@@ -49,17 +52,21 @@ export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
       }),
     setSequences: (of) =>
       step(skipping(of, 'sizes', 'features'), async (run) => {
-        // The comparison needs both catalogues. Each is read while the other server works.
-        const [positions] = await Promise.all([sourcePositions(run), run.targetInfo()]);
-        const [done] = await Promise.all([
-          fenced(run.target, run.run, of.fence, () => advanceTarget(run, positions)),
-          run.sourceInfo(),
+        const { target, schema, plan } = run;
+        // The comparison needs both catalogues.
+        await Promise.all([run.sourceInfo(), run.targetInfo()]);
+        const [positions, uses] = await Promise.all([
+          sourcePositions(run),
+          readUses(target, schema, writtenTables(plan)),
         ]);
+        await fenced(target, run.run, of.fence, async () =>
+          writeStates(target, await planSequences(target, schema, uses, positions)),
+        );
         const checks = [
           ...(await compareSequences(deps, of, run, positions)),
           ...(await grantApplication(deps, of, run)),
         ];
-        const counts = { sequences: done.length };
+        const counts = { sequences: uses.length };
         return checks.length === 0 ? passed({ counts }) : stepResultOf(checks, { counts });
       }),
     flip: (of) => step(withoutSchemas(of), (run) => switchOver(run, of.fence)),

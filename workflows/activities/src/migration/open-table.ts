@@ -1,6 +1,7 @@
 import type { ReadSpec, WriteSpec } from '@perennial/connectors/database/ports';
 import { UnusablePlan } from '@perennial/domain/migration/expression/cell';
 import { lookupsOf } from '@perennial/domain/migration/expression/lookup';
+import { indexedBy } from '@perennial/domain/migration/indexed';
 import { modeOf } from '@perennial/domain/migration/plan/keyless';
 import type { Plan, TablePlan } from '@perennial/domain/migration/plan/rules';
 import { mapperOf, type TableMapper, type Writes } from '@perennial/domain/migration/row/mapper';
@@ -25,8 +26,10 @@ export type OpenTable = {
   keyMapper?: TableMapper;
 };
 
+const plansNamed = indexedBy<TablePlan>(({ name }) => [name]);
+
 export const tablePlanOf = (plan: Plan, name: string): TablePlan => {
-  const table = plan.tables.find((one) => one.name === name);
+  const [table] = plansNamed(plan.tables, name);
   if (table === undefined)
     throw ApplicationFailure.nonRetryable(english('run.planLacksTable', { name }), 'notFound');
   return table;

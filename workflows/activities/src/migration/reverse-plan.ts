@@ -139,6 +139,7 @@ export const newChanges = async (
     tables: followedOf([...carried, ...listed, ...broken.map(({ table }) => table)]),
     name: slotName(run.run),
     wholeRows: true,
+    idle: true,
   });
 };
 

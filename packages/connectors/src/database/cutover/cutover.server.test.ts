@@ -5,7 +5,8 @@ import { textRows } from '../postgres/session.ts';
 import { CopyWorld } from '../testing/copy-world.ts';
 import { CutoverUndone, createCutover, fenced, undoAttempt } from './fence.ts';
 import { flip, sideOf, unflip } from './flip.ts';
-import { setSequences } from './sequences.ts';
+import { writeStates } from './sequence-state.ts';
+import { planSequences, readUses, setSequences } from './sequences.ts';
 import { smokeCheck } from './smoke.ts';
 
 let world: CopyWorld;
@@ -129,4 +130,22 @@ test('a role that may do its work passes; one that may not, no row and an error 
   expect(await check('nobody', 'SELECT 1')).toMatchObject({ verdict: 'failed' });
   const { rows } = await target.query<{ count: string }>('SELECT count(*) FROM orders');
   expect(rows[0]?.count).toBe('1');
+});
+
+test.each([
+  ['empty', 'int', 1, [], '11'],
+  ['behind', 'int', 1, [3, 10], '11'],
+  ['ahead', 'int', 1, [3, 11], '12'],
+  ['other_series', 'int', 2, [13], '12'],
+  ['scaled', 'numeric(9, 2)', 1, [40], '41'],
+  ['not_a_number', 'numeric', 1, [40, 'NaN'], '41'],
+  ['descending', 'int', -1, [4, 10], '3'],
+])('the greatest values read ahead hide no number in use: %s', async (table, type, step, ids, next) => {
+  await target.query(`CREATE SEQUENCE ${table}_no INCREMENT ${step} MINVALUE 1 MAXVALUE 99;
+    CREATE TABLE ${table} (id ${type} PRIMARY KEY DEFAULT nextval('${table}_no'))`);
+  await target.query(`INSERT INTO ${table} SELECT unnest($1::${type}[])`, [ids]);
+  const counters = [{ table, column: 'id', last: '10', step: `${step}` }];
+  const uses = await readUses(target, 'public', [table]);
+  await writeStates(target, await planSequences(target, 'public', uses, { counters }));
+  expect((await target.query(`SELECT nextval('${table}_no')::text`)).rows).toEqual([{ nextval: next }]);
 });

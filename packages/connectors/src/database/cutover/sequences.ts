@@ -88,6 +88,30 @@ export const readCounters = async (
 /** The other system's positions: by the columns of this one, and by the names of its sequences. */
 export type Issued = { counters?: readonly Counter[]; named?: ReadonlyMap<string, Position> };
 
+/** The columns that use a sequence. `greatest`: a unique column's greatest value as it is printed; null if it has none. */
+export type SequenceUses = (Use & { greatest?: string | null })[];
+
+/** Needs nothing of the other system, so a cutover reads it while that one is being read. */
+export const readUses = async (
+  client: pg.Client,
+  schema: string,
+  tables: readonly string[],
+): Promise<SequenceUses> => {
+  const uses: SequenceUses = await usesIn(client, schema, tables);
+  for (const batch of inBatches(uses.filter(({ direct, unique }) => direct && unique))) {
+    const queries = batch.map(
+      ({ table, column }) => `(SELECT max(${ident(column)}) FROM ${qualified(schema, table)})`,
+    );
+    const [values = []] = await textRows(client, `SELECT ${queries.join(', ')}`);
+    for (const [i, use] of batch.entries()) use.greatest = values[i];
+  }
+  return uses;
+};
+
+/** Whether the column is known to hold no number that the sequence has yet to issue. */
+const isPassed = ({ greatest }: SequenceUses[number], { last, step }: SequenceState): boolean =>
+  greatest === null || (step > 0n && /^-?\d+$/.test(greatest ?? '') && BigInt(greatest ?? 0) <= last);
+
 /**
  * A query for the furthest stored number that the sequence has to pass. One that continues the other system's series
  * passes only numbers that would collide: another plant's even numbers, or last year's, do not move it.
@@ -109,10 +133,9 @@ const storedSql = (schema: string, use: Use, state: SequenceState, continues: bo
 export const planSequences = async (
   client: pg.Client,
   schema: string,
-  tables: readonly string[],
+  uses: SequenceUses,
   { counters = [], named = new Map() }: Issued,
-): Promise<{ columns: string[]; moved: SequenceStates }> => {
-  const uses = await usesIn(client, schema, tables);
+): Promise<SequenceStates> => {
   const byColumn = Map.groupBy(counters, columnKey);
   const links = Map.groupBy(
     [
@@ -138,7 +161,7 @@ export const planSequences = async (
     const state = states.get(use.sequence);
     const continues =
       byColumn.get(columnKey(use))?.some((counter) => stepOf(counter) === state?.step) === true;
-    return state ? storedSql(schema, use, state, continues) : [];
+    return state && !isPassed(use, state) ? storedSql(schema, use, state, continues) : [];
   });
   for (const batch of inBatches(queries))
     for (const [sequence, stored] of await textRows(client, batch.join(' UNION ALL '))) {
@@ -146,7 +169,7 @@ export const planSequences = async (
       if (sequence && stored && state)
         move(sequence, state, stepUpTo(state.last, BigInt(stored), state.step));
     }
-  return { columns: uses.map(({ table, column }) => `${table}.${column}`), moved };
+  return moved;
 };
 
 /** Lets the named sequences and those of these tables continue the other system's. Idempotent. Returns the columns. */
@@ -156,7 +179,7 @@ export const setSequences = async (
   tables: readonly string[],
   issued: Issued = {},
 ): Promise<string[]> => {
-  const { columns, moved } = await planSequences(client, schema, tables, issued);
-  await writeStates(client, moved);
-  return columns;
+  const uses = await usesIn(client, schema, tables);
+  await writeStates(client, await planSequences(client, schema, uses, issued));
+  return uses.map(({ table, column }) => `${table}.${column}`);
 };

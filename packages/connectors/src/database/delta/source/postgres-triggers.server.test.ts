@@ -113,3 +113,17 @@ test('keys of GBK bytes are told as text, and the rows are found again by them',
   expect(found.map(({ row }) => row[1]).toSorted()).toEqual(['1', '2', '3']);
   await Promise.all([changes.end(), source.close(), legacy.end()]);
 });
+
+test('every table of an idle database is captured, also in a session that acts as a replica', async () => {
+  const tables = Array.from({ length: 101 }, (_, i) => ({ table: `many${i}`, key: ['id'] }));
+  await admin.query(tables.map(({ table }) => `CREATE TABLE ${table} (id int PRIMARY KEY)`).join(';'));
+  const source = await postgresTriggers({ connectionString: server.url, tables, name: 'many', idle: true });
+  await source.begin();
+  const writes = tables.map(({ table }) => `INSERT INTO ${table} VALUES (1); TRUNCATE ${table}`);
+  await admin.query(`SET LOCAL session_replication_role = replica; ${writes.join(';')}`);
+  const { items } = await source.changes(1_000);
+  expect(items.map(({ table, op }) => `${table} ${op}`)).toEqual(
+    tables.flatMap(({ table }) => [`${table} insert`, `${table} truncate`]),
+  );
+  await source.end();
+});

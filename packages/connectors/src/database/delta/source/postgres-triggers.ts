@@ -65,11 +65,14 @@ const functionSql = (
 type Options = TriggerLogOptions & {
   /** Also captures keyless tables. Their changes carry the row instead of a key; see `wholeRowOf`. */
   wholeRows?: boolean;
+  /** Installs many tables' triggers in two sessions. For a database without users, who would meet twice the locks. */
+  idle?: boolean;
 };
 
 type ChangeLogOptions = Options & {
   schema: string;
   timeZone: string;
+  connect: () => Promise<pg.Client>;
   /**
    * For SQL_ASCII databases. Keys are logged as bytes, since JSON may mistake a trail byte for a backslash.
    */
@@ -82,6 +85,9 @@ const triggers = [
   ['row', 'INSERT OR UPDATE OR DELETE', 'ROW'],
   ['all', 'TRUNCATE', 'STATEMENT'],
 ] as const;
+
+/** Below this, a second session costs more than it saves. */
+const minTablesInParallel = 100;
 
 class PostgresChangeLog implements ChangeLog {
   readonly #client: pg.Client;
@@ -125,7 +131,19 @@ class PostgresChangeLog implements ChangeLog {
          key text NOT NULL, op char(1) NOT NULL, at timestamptz NOT NULL DEFAULT clock_timestamp())`,
     );
     // Creating a trigger waits for the table's writers, so that no change falls between the copy and the change log.
-    await alterPostgres(this.#client, ddl);
+    const inParallel = this.#options.idle && ddl.length >= minTablesInParallel;
+    await (inParallel ? this.#alterInParallel(ddl) : alterPostgres(this.#client, ddl));
+  }
+
+  async #alterInParallel(ddl: readonly TableDdl[]): Promise<void> {
+    const second = await this.#options.connect();
+    const half = Math.ceil(ddl.length / 2);
+    // Both must have ended before an error is reported, or the cleanup could overtake one.
+    const results = await Promise.allSettled([
+      alterPostgres(this.#client, ddl.slice(0, half)),
+      alterPostgres(second, ddl.slice(half)).finally(() => second.end()),
+    ]);
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
 
   fingerprints(): Promise<Fingerprints> {
@@ -218,16 +236,17 @@ class PostgresChangeLog implements ChangeLog {
     if (column !== undefined) throw new CannotFollow(english('capture.noColumn', { table, column }));
     const on = qualified(this.#schema, table);
     const statements = [functionSql(this.#schema, this.#name, followed, this.#options)];
+    const enabling: string[] = [];
     for (const [suffix, events, each] of triggers) {
       const name = triggerName(this.#name, table, suffix);
       if (!state.triggers.includes(name))
         statements.push(
           `CREATE TRIGGER ${ident(name)} AFTER ${events} ON ${on} FOR EACH ${each} EXECUTE PROCEDURE ${this.#functionOf(table)}`,
         );
-      // Otherwise session_replication_role = replica would bypass it.
-      if (state.owned && !isWorking)
-        statements.push(`ALTER TABLE ${on} ENABLE ALWAYS TRIGGER ${ident(name)}`);
+      enabling.push(`ENABLE ALWAYS TRIGGER ${ident(name)}`);
     }
+    // Otherwise session_replication_role = replica would bypass them.
+    if (state.owned && !isWorking) statements.push(`ALTER TABLE ${on} ${enabling.join(', ')}`);
     return { table, sql: statements.join(';') };
   }
 }
@@ -238,8 +257,14 @@ export const postgresTriggers = async (
 ): Promise<ChangeSource> => {
   const { connectionString, name, schema = 'public', timeZone = 'UTC', encoding = 'utf-8' } = options;
   checkName(name);
-  const client = await openSession({ connectionString, name: `perennial-${name}`, timeZone });
+  const connect = async (): Promise<pg.Client> => {
+    const session = await openSession({ connectionString, name: `perennial-${name}`, timeZone });
+    // The bodies are generated, and compiling each one takes a third of the time that creates it.
+    await session.query('SET check_function_bodies = off');
+    return session;
+  };
+  const client = await connect();
   const [about] = await textRows(client, 'SHOW server_encoding');
   const decoder = about?.[0] === 'SQL_ASCII' ? decoderOf(encoding) : undefined;
-  return triggerLog(new PostgresChangeLog(client, { ...options, schema, timeZone, decoder }));
+  return triggerLog(new PostgresChangeLog(client, { ...options, schema, timeZone, decoder, connect }));
 };
