@@ -47,7 +47,8 @@ export type RowBatch = {
 export type RowFault = { rule: string; message: string };
 
 /**
- * Slow parts of a catalogue that a reader may leave out. `sizes`: the tables' `bytes`, which opens every table's files.
+ * Slow parts of a catalogue that a reader may leave out. `sizes`: the tables' `bytes`, which opens every table's files,
+ * and up-to-date estimates of their `rows`.
  * `objects`: the schema's `objects` and `features`. `features`: only these, and the objects of kind `definition`.
  */
 export type CatalogPart = 'sizes' | 'objects' | 'features';

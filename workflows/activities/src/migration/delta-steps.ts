@@ -146,7 +146,7 @@ export const deltaSteps = (deps: StepDeps): DeltaSteps => ({
         : follow(run, () => withChanges(run, (following) => start(run, following)));
     }),
   applyDelta: (of) =>
-    stepOfRun(deps, of, (run, beats) =>
+    stepOfRun(deps, skipping(of, 'sizes', 'objects'), (run, beats) =>
       follow(run, async () => round(run, beats, await hasFailedInvariant(deps, of))),
     ),
   lastDelta: (of) =>

@@ -35,7 +35,7 @@ export const withoutSchemas = <Ref extends RunRef>(ref: Ref): Ref => ({
   skip: ['sizes'],
 });
 
-/** For a step inside the freeze. It still reads the current catalogues, but not the parts that it does not use. */
+/** For a step that is frequent or inside the freeze. It still reads the current catalogues, but not the parts that it does not use. */
 export const skipping = <Ref extends RunRef>(ref: Ref, ...skip: CatalogPart[]): Ref => ({ ...ref, skip });
 
 export const loadName = 'load';

@@ -12,6 +12,7 @@ import type pg from 'pg';
 import { isOwnObject } from '../own-objects.ts';
 import type { CatalogPart } from '../ports.ts';
 import { setupFault } from '../source-error.ts';
+import { cachedTables } from './catalog-cache.ts';
 import { surveyCatalog } from './features.ts';
 import { isOneOf, isUserSchema, literal, nameOf, nameSql, placeOf } from './identifier.ts';
 import { inventory, notOfExtension } from './inventory.ts';
@@ -201,6 +202,62 @@ const besidesTables = async (
   };
 };
 
+/** The version in `catalog-cache.ts` must cover whatever these queries read. */
+const readTables = async (client: pg.Client, query: Query, withSizes: boolean): Promise<TableInfo[]> => {
+  const of = async (sql: string) => groupBy(await textRows(client, sql));
+  const tables = (await textRows(client, tablesSql(query, withSizes))).filter(
+    ([name]) => !isOwnObject(name ?? ''),
+  );
+  const columns = await of(columnsSql(query));
+  const keys = await of(keysSql(query));
+  const foreign = await of(foreignSql(query));
+  return tables.map(
+    ([
+      name,
+      rows,
+      bytes,
+      children,
+      rewrites,
+      late,
+      view,
+      unlogged,
+      generatedIdentity,
+      noIdentity,
+    ]): TableInfo => {
+      const table = name ?? '';
+      const unique = (keys.get(table) ?? []).map(([, primary, list, isLate]) => ({
+        primary: primary === 't',
+        columns: names(list),
+        late: isLate === 't',
+      }));
+      const deferrable = unique.filter((k) => k.late).map((k) => k.columns);
+      return {
+        name: table,
+        ...(view === 't' ? { view: true } : {}),
+        ...(unlogged === 't' ? { unlogged: true } : {}),
+        ...(generatedIdentity === 't' ? { generatedReplicaIdentity: true } : {}),
+        ...(noIdentity === 't' ? { noReplicaIdentity: true } : {}),
+        columns: (columns.get(table) ?? []).map(columnOf),
+        primaryKey: unique.find((k) => k.primary)?.columns ?? [],
+        uniques: unique.filter((k) => !k.primary).map((k) => k.columns),
+        ...(deferrable.length > 0 ? { deferrable } : {}),
+        foreignKeys: (foreign.get(table) ?? []).map(
+          ([, to, from, references]): ForeignKey => ({
+            columns: names(from),
+            table: to ?? '',
+            references: names(references),
+          }),
+        ),
+        ...(typeof children === 'string' ? { children: names(children) } : {}),
+        ...(typeof rewrites === 'string' ? { rewrites: names(rewrites) } : {}),
+        ...(typeof late === 'string' ? { lateTriggers: names(late) } : {}),
+        rows: Number(rows),
+        ...(withSizes && { bytes: Number(bytes) }),
+      };
+    },
+  );
+};
+
 /** Tables and views of all schemas, or `only` these. Rejects where the default `schema` does not exist, naming those that do. */
 export const introspect = async (
   client: pg.Client,
@@ -228,65 +285,16 @@ export const introspect = async (
     ? isOneOf(schema, [...only, ...only.map((table) => nameOf(schema, { schema, table }))])
     : `${isUserSchema(schema)} AND ${notOfExtension('pg_class', 'c.oid')}`;
   const query = { of: ofServer, schema, wanted };
-  const of = async (sql: string) => groupBy(await textRows(client, sql));
   const withSizes = !skip.includes('sizes');
-  const tables = (await textRows(client, tablesSql(query, withSizes))).filter(
-    ([name]) => !isOwnObject(name ?? ''),
-  );
-  const elsewhere = [...new Set(tables.map(([name]) => placeOf(schema, name ?? '').schema))];
-  const columns = await of(columnsSql(query));
-  const keys = await of(keysSql(query));
-  const foreign = await of(foreignSql(query));
+  const read = () => readTables(client, query, withSizes);
+  const tables = await (only || withSizes ? read() : cachedTables(client, schema, read));
+  const elsewhere = [...new Set(tables.map(({ name }) => placeOf(schema, name).schema))];
   return {
     engine: 'postgres',
     version: about[0] ?? '',
     encoding: about[1] ?? '',
     ...(only || elsewhere.includes(schema) ? {} : { elsewhere }),
     ...(only ? {} : await besidesTables(client, query, skip)),
-    tables: tables.map(
-      ([
-        name,
-        rows,
-        bytes,
-        children,
-        rewrites,
-        late,
-        view,
-        unlogged,
-        generatedIdentity,
-        noIdentity,
-      ]): TableInfo => {
-        const table = name ?? '';
-        const unique = (keys.get(table) ?? []).map(([, primary, list, isLate]) => ({
-          primary: primary === 't',
-          columns: names(list),
-          late: isLate === 't',
-        }));
-        const deferrable = unique.filter((k) => k.late).map((k) => k.columns);
-        return {
-          name: table,
-          ...(view === 't' ? { view: true } : {}),
-          ...(unlogged === 't' ? { unlogged: true } : {}),
-          ...(generatedIdentity === 't' ? { generatedReplicaIdentity: true } : {}),
-          ...(noIdentity === 't' ? { noReplicaIdentity: true } : {}),
-          columns: (columns.get(table) ?? []).map(columnOf),
-          primaryKey: unique.find((k) => k.primary)?.columns ?? [],
-          uniques: unique.filter((k) => !k.primary).map((k) => k.columns),
-          ...(deferrable.length > 0 ? { deferrable } : {}),
-          foreignKeys: (foreign.get(table) ?? []).map(
-            ([, to, from, references]): ForeignKey => ({
-              columns: names(from),
-              table: to ?? '',
-              references: names(references),
-            }),
-          ),
-          ...(typeof children === 'string' ? { children: names(children) } : {}),
-          ...(typeof rewrites === 'string' ? { rewrites: names(rewrites) } : {}),
-          ...(typeof late === 'string' ? { lateTriggers: names(late) } : {}),
-          rows: Number(rows),
-          ...(withSizes && { bytes: Number(bytes) }),
-        };
-      },
-    ),
+    tables,
   };
 };
