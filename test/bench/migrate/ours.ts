@@ -97,7 +97,9 @@ export const migrateTable = async ({ source: from, target, mode, verify }: Job):
       ),
     );
     const loaded = performance.now();
-    const checks = verify ? await verifyTable({ ...shared, target: ledger, level: 'L1', merges: false }) : [];
+    const checks = verify
+      ? await verifyTable({ ...shared, target: ledger, connect: open, level: 'L1', merges: false })
+      : [];
     const ended = performance.now();
     return {
       loadS: (loaded - began) / 1000,

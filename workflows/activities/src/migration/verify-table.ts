@@ -22,6 +22,7 @@ export const verifyJobOf = async (run: OpenRun, name: string, watching: Watching
     spec,
     mapper,
     target: run.target,
+    connect: run.connect,
     schema: run.schema,
     writes,
     merges: collisions === 'merge',

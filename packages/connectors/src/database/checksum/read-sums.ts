@@ -19,11 +19,10 @@ export type ReadSums = {
   beat?: (rows: number) => void;
 };
 
+export type TableSums = { rows: number; sums: BucketSums };
+
 /** Reads the target table back and hashes it in the same way as the load did. */
-export const readSums = async (
-  client: pg.Client,
-  spec: ReadSums,
-): Promise<{ rows: number; sums: BucketSums }> => {
+export const readSums = async (client: pg.Client, spec: ReadSums): Promise<TableSums> => {
   const { schema, table, columns, keyColumns, buckets, where = 'true', signal, beat } = spec;
   const hash = await loadHash();
   const sums = new BucketSums(buckets);

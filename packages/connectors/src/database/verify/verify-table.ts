@@ -6,8 +6,10 @@ import { english, msg } from '@perennial/messages/message';
 import type pg from 'pg';
 import type { BucketSums } from '../checksum/bucket-sums.ts';
 import { type Difference, type FindDifferences, findDifferences } from '../checksum/find-differences.ts';
+import { readSumsInHalves } from '../checksum/read-halves.ts';
 import { readSums } from '../checksum/read-sums.ts';
 import { sumsOf, totalsOf } from '../ledger/totals.ts';
+import { inSnapshot } from '../ledger/transaction.ts';
 import type { ReadSpec, SourcePort, WriteSpec } from '../ports.ts';
 import { textRows } from '../postgres/session.ts';
 import { correctionsOf } from '../quarantine/corrections.ts';
@@ -22,6 +24,8 @@ export type VerifyTable = {
   spec: ReadSpec;
   mapper: RowMapper;
   target: pg.Client;
+  /** Opens another session of the target, to read a large table faster. */
+  connect?: () => Promise<pg.Client>;
   schema: string;
   writes: readonly [WriteSpec, ...WriteSpec[]];
   merges: boolean;
@@ -105,7 +109,7 @@ export type Sums = { totals: Totals; compared: Compared[] } | { notEnded: string
 
 /** Compares each target table with the ledger. Returns `notEnded` if the load is incomplete. */
 export const compareSums = async (job: VerifyTable): Promise<Sums> => {
-  const { run, name, target, schema, writes, signal, beat } = job;
+  const { run, name, target, connect, schema, writes, signal, beat } = job;
   const totals = (await totalsOf(target, run, [name]))[0];
   const tables = writes.map((write) => write.table);
   const sums = await sumsOf(target, run, name, tables);
@@ -121,7 +125,7 @@ export const compareSums = async (job: VerifyTable): Promise<Sums> => {
   for (const write of writes) {
     const expected = sums.get(write.table);
     if (expected === undefined) continue;
-    const actual = await readSums(target, {
+    const spec = {
       schema,
       shared: write.shared,
       table: write.table,
@@ -130,7 +134,8 @@ export const compareSums = async (job: VerifyTable): Promise<Sums> => {
       buckets: expected.sums.length,
       signal,
       ...(beat === undefined ? {} : { beat }),
-    });
+    };
+    const actual = await (connect ? readSumsInHalves(target, connect, spec) : readSums(target, spec));
     const differing = expected.differing(actual.sums);
     compared.push({ table: write.table, expected, rows: actual.rows, differing });
   }
@@ -269,4 +274,4 @@ export const checksFromSums = async (job: VerifyTable, sums: Sums): Promise<Chec
  * errors are thrown, since they say nothing about the data.
  */
 export const verifyTable = async (job: VerifyTable): Promise<CheckResult[]> =>
-  checksFromSums(job, await compareSums(job));
+  checksFromSums(job, await inSnapshot(job.target, () => compareSums(job)));

@@ -1,29 +1,12 @@
 /** Full verification of a table. Saves the result, so that `verifyTouched` need only read later writes. */
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
-import type pg from 'pg';
 import { settledUpTo } from '../delta/reverse/later-writes.ts';
 import { createLedger } from '../ledger/tables.ts';
 import { sumsOf } from '../ledger/totals.ts';
-import { inTransaction } from '../ledger/transaction.ts';
+import { inSnapshot, inTransaction } from '../ledger/transaction.ts';
 import { forgetVerified, laterRows, madeOf, saveVerified, type Untouched } from '../ledger/verified.ts';
 import { textRows } from '../postgres/session.ts';
 import { accountsCheck, checksFromSums, compareSums, type Sums, type VerifyTable } from './verify-table.ts';
-
-/**
- * Runs `work` in one snapshot. The rollback is not awaited, because an aborted COPY leaves the session
- * unresponsive.
- */
-const inSnapshot = async <T>(client: pg.Client, work: () => Promise<T>): Promise<T> => {
-  await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY');
-  try {
-    const result = await work();
-    await client.query('COMMIT');
-    return result;
-  } catch (error) {
-    void client.query('ROLLBACK').catch(() => undefined);
-    throw error;
-  }
-};
 
 type Proven = { since: string; tables: Map<string, Untouched> };
 
