@@ -86,7 +86,9 @@ test('databases from one template do not share their entries', async () => {
   const sessions = [];
   for (const name of ['one', 'other']) {
     await client.query(`CREATE DATABASE ${name}`);
-    sessions.push(await openSession({ connectionString: server.url.replace(/postgres$/, name), name: 'test' }));
+    sessions.push(
+      await openSession({ connectionString: server.url.replace(/postgres$/, name), name: 'test' }),
+    );
   }
   expect(await cached(sessions[0])).not.toBe(await cached(sessions[1]));
   await Promise.all(sessions.map((session) => session.end()));
