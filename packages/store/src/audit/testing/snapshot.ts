@@ -1,6 +1,9 @@
 import mongoose from 'mongoose';
 
-/** Backs up a whole database and returns a function that restores it. */
+/**
+ * Backs up a whole database and returns a function that restores it.
+ * The restore is one transaction, because running services keep writing, for example their heartbeats.
+ */
 export const snapshot = async (uri: string): Promise<() => Promise<void>> => {
   const client = new mongoose.mongo.MongoClient(uri);
   const db = client.db();
@@ -10,11 +13,14 @@ export const snapshot = async (uri: string): Promise<() => Promise<void>> => {
   const before = await Promise.all(
     names.map(async (name) => ({ name, rows: await db.collection(name).find().toArray() })),
   );
-  return async () => {
+  const putBack = async (session: mongoose.mongo.ClientSession): Promise<void> => {
     for (const { name, rows } of before) {
-      await db.collection(name).deleteMany({});
-      if (rows.length > 0) await db.collection(name).insertMany(rows);
+      await db.collection(name).deleteMany({}, { session });
+      if (rows.length > 0) await db.collection(name).insertMany(rows, { session });
     }
+  };
+  return async () => {
+    await client.withSession((session) => session.withTransaction(putBack));
     await client.close();
   };
 };
