@@ -75,6 +75,23 @@ test('a long table and 39 others: no history reaches 500 events', async () => {
   expect(Math.max(...lengths)).toBeLessThan(500);
 });
 
+test('a history that fills up inside the freeze continues as new only after the downtime', async () => {
+  const m = await world.open();
+  world.script.on(m.no, 'barrier', async () => {
+    const run = world.client.workflow.getHandle(m.workflowId);
+    while ((await run.describe()).historyLength <= 300) await run.signal('reflush');
+    return undefined;
+  });
+  await m.say('start', {});
+  await drive(m);
+  const runs = (await historiesOf(world.client, m.workflowId)).map(({ events }) =>
+    events.map((event) => event.activityTaskScheduledEventAttributes?.activityType.name),
+  );
+  const frozen = runs.findIndex((steps) => steps.includes('freeze'));
+  expect(runs[frozen]).toContain('smoke');
+  expect(runs.length).toBeGreaterThan(frozen + 1);
+});
+
 test('200 tables, long names, findings at each: no payload reaches 64 KB, and nothing is left out', async () => {
   const names = Array.from({ length: 200 }, (_, i) => `${i}-${'批'.repeat(58)}`);
   const findings = ['L0.held-back', 'L1.checksum'].map((id) => ({

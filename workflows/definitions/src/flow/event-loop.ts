@@ -48,6 +48,8 @@ export type Work<S, H> = {
   startDue: (leaving: boolean) => void;
   idle: () => boolean;
   isEnded: (state: S) => boolean;
+  /** Postpones continue-as-new, for a short stretch in which its delay would matter. */
+  isUrgent?: (state: S) => boolean;
   /** Computes what must be known before the next write. Returns undefined if nothing is needed. */
   plan?: (state: S) => Promise<H> | undefined;
   /** Writes the record and its events. Must be idempotent. */
@@ -119,12 +121,13 @@ export const eventLoop = <S extends Flushed<string>, H>(
     startDue,
     idle,
     isEnded,
+    isUrgent,
     plan,
     project,
   }: Work<S, H>): Promise<'ended' | 'full'> => {
     const isFull = (): boolean => {
       const { historyLength, continueAsNewSuggested } = workflowInfo();
-      return continueAsNewSuggested || historyLength >= historyLimit;
+      return (continueAsNewSuggested || historyLength >= historyLimit) && !isUrgent?.(state);
     };
     const mayContinueAsNew = (): boolean => isFull() && idle() && allHandlersFinished();
     const mayEnd = (): boolean => isEnded(state) && idle() && allHandlersFinished();

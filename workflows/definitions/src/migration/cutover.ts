@@ -2,7 +2,12 @@
  * The cutover is a saga. Each compensation is registered before its step, whose outcome may stay unknown.
  * Compensations run in reverse order; a failed one blocks the rest until a person intervenes.
  */
-import type { Compensation, Cutover, CutoverStep } from '@perennial/domain/migration/run/rules';
+import type {
+  Compensation,
+  Cutover,
+  CutoverStep,
+  MigrationRecord,
+} from '@perennial/domain/migration/run/rules';
 import { english } from '@perennial/messages/plain';
 import { gateOf } from '../flow/gates.ts';
 import { block, type Draft } from './draft.ts';
@@ -36,6 +41,10 @@ export const beginFreeze = (draft: Draft): void => {
   cutover.deadlineAt = now + record.terms.freezeMs;
   prepare(cutover, 'freeze');
 };
+
+/** From the freeze until the smoke checks pass or a back-out begins. The freeze's deadline bounds it. */
+export const isInDowntime = ({ cutover }: MigrationRecord): boolean =>
+  cutover?.frozenAt !== undefined && cutover.downtimeMs === undefined && !cutover.backOut;
 
 export const completeCutoverStep = ({ state: { record }, now, emit }: Draft, step: CutoverStep): void => {
   const { cutover } = record;
