@@ -118,3 +118,16 @@ test('on the load a check has the real tables and the real rights', async () => 
     expect.stringContaining('permission denied'),
   ]);
 });
+
+test('a reverse mapping that breaks after a passed check is found before the freeze, and again inside it', async () => {
+  const smoke = [{ id: 'one', sql: 'SELECT 1' }];
+  const cutover = { ...of, load: undefined, fence: 1 };
+  expect(await check(smoke, {}, 'load')).toEqual([]);
+  await target.query('ALTER TABLE t3 RENAME id TO other');
+  const before = await asActivity(() => steps.checkLoad({ ...of, load: 'load' }));
+  const inside = await asActivity(() => steps.startReverse(cutover));
+  expect([before.findings, inside.findings]).toMatchObject([
+    [{ id: expect.stringContaining('rollback'), table: 't3', evidence: expect.stringContaining('t3') }],
+    [{ id: expect.stringContaining('reverse'), evidence: expect.stringContaining('t3') }],
+  ]);
+});

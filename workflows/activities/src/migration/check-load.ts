@@ -15,7 +15,7 @@ import { advanceTarget } from './counters.ts';
 import { accountsOf } from './counts-of.ts';
 import type { StepDeps } from './deps.ts';
 import { rehearseLargeObjects } from './large-objects.ts';
-import { loadName, stepOfRun } from './open-run.ts';
+import { loadName, skipping, stepOfRun } from './open-run.ts';
 import { recordChecks } from './record-measured.ts';
 import { rehearseRollback } from './rehearse-rollback.ts';
 import type { OpenRun } from './run-context.ts';
@@ -53,7 +53,7 @@ const trySmokeChecks = async (run: OpenRun, isRehearsal: boolean): Promise<Check
 export const checkLoad =
   (deps: StepDeps): MigrationStepActivities['checkLoad'] =>
   (of) =>
-    stepOfRun(deps, of, async (run, beats) => {
+    stepOfRun(deps, skipping(of, 'sizes'), async (run, beats) => {
       const isRehearsal = of.load !== loadName;
       const before = new Set(isRehearsal ? (await accountsOf(run)).map((one) => JSON.stringify(one)) : []);
       if (isRehearsal) await catchUpRehearsal(run, beats);

@@ -25,9 +25,10 @@ export const sourcePositions = async ({ plan, source }: OpenRun): Promise<Source
   return { own, named, counters: carried(plan, own, 'target') };
 };
 
-/** Before the cutover. Returns the target's columns that have a sequence. */
-export const advanceTarget = async (run: OpenRun): Promise<string[]> =>
-  setSequences(run.target, run.schema, writtenTables(run.plan), await sourcePositions(run));
+/** Before the cutover. */
+export const advanceTarget = async (run: OpenRun): Promise<void> => {
+  await setSequences(run.target, run.schema, writtenTables(run.plan), await sourcePositions(run));
+};
 
 /** Before users return to the old system, whose `tables` have received rows with the new system's numbers. */
 export const advanceSource = async (run: OpenRun, tables: readonly string[]): Promise<void> => {

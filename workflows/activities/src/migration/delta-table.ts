@@ -38,7 +38,8 @@ const printsAlike = (from: ColumnInfo | undefined, to: ColumnInfo | undefined): 
   [from, to].every(({ type }) => !/zerofill|^(bpchar|character(?! varying))/.test(type));
 
 const targetKeyOf = (open: OpenTable, target: TableInfo | undefined): DeltaTable['keyOf'] => {
-  const { mapper, spec, writes, keyMapper, sourceTable } = open;
+  const { mapper, spec, writes, sourceTable } = open;
+  const keyMapper = open.keyMapper();
   const columnOf = (table: TableInfo | undefined, name: string | undefined) =>
     table?.columns.find((one) => one.name === name);
   const isAlike = spec.key.every((name, i) =>
@@ -73,7 +74,7 @@ export const canRepair = (plan: Plan, open: OpenTable): boolean => {
     spec.key.length > 0 &&
     main.upsertKey.length > 0 &&
     collisions !== 'merge' &&
-    (keepsKey(open) || open.keyMapper !== undefined) &&
+    (keepsKey(open) || open.keyMapper() !== undefined) &&
     parts.every((part) => parents[part.table]?.length === main.upsertKey.length) &&
     (main.shared !== undefined || !isShared(plan, table.to))
   );

@@ -22,8 +22,8 @@ export type OpenTable = {
   writes: readonly [WriteSpec, ...WriteSpec[]];
   collisions: 'merge' | 'quarantine';
   sourceTable: TableInfo;
-  /** Maps only the target key. Present if the source key alone determines it. */
-  keyMapper?: TableMapper;
+  /** Maps only the target key. Undefined unless the source key alone determines it. */
+  keyMapper: () => TableMapper | undefined;
 };
 
 const plansNamed = indexedBy<TablePlan>(({ name }) => [name]);
@@ -98,7 +98,10 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
   const [main, ...parts] = mapper.writes;
   const writes: [WriteSpec, ...WriteSpec[]] = [await writeOf(main)];
   for (const part of parts) writes.push(await writeOf(part));
-  const keyMapper = fitting({ ...shared, table: keyPlan(table, main.upsertKey) });
+  const keyMapper = (): TableMapper | undefined => {
+    const ofKey = fitting({ ...shared, table: keyPlan(table, main.upsertKey) });
+    return ofKey.sourceColumns.every((column) => key.includes(column)) ? ofKey : undefined;
+  };
   return {
     table,
     spec: {
@@ -113,6 +116,6 @@ export const openTable = async (run: OpenRun, name: string): Promise<OpenTable> 
     writes,
     collisions: table.mergeOn === undefined ? 'quarantine' : 'merge',
     sourceTable,
-    ...(keyMapper.sourceColumns.every((column) => key.includes(column)) ? { keyMapper } : {}),
+    keyMapper,
   };
 };

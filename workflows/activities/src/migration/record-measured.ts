@@ -55,10 +55,13 @@ export const recordChecks = (
 ): Promise<void> =>
   reports.note(tenant, no, [{ load, part, table: '', at: Date.now(), checks: checks.map(reportCheck) }]);
 
-type TableCheck = CheckResult & { table: string };
+export type TableCheck = CheckResult & { table: string };
 
-const tablesOf = async (run: OpenRun, load: string, results: readonly TableCheck[]): Promise<Measured[]> => {
-  const ledger = await ledgerOf(run, [...new Set(results.map(({ table }) => table))]);
+export const measuredTables = (
+  ledger: ReadonlyMap<string, Ledger>,
+  load: string,
+  results: readonly TableCheck[],
+): Measured[] => {
   const at = Date.now();
   return [...Map.groupBy(results, ({ table }) => table)].map(([table, checks]) => ({
     load,
@@ -69,6 +72,9 @@ const tablesOf = async (run: OpenRun, load: string, results: readonly TableCheck
     ...ledger.get(table),
   }));
 };
+
+const tablesOf = async (run: OpenRun, load: string, results: readonly TableCheck[]): Promise<Measured[]> =>
+  measuredTables(await ledgerOf(run, [...new Set(results.map(({ table }) => table))]), load, results);
 
 export const recordTables = async (
   { reports }: Pick<StepDeps, 'reports'>,

@@ -31,10 +31,11 @@ import { shareOf } from './mapping/shared-tables.ts';
 import { slotName } from './open-changes.ts';
 import { infoOf } from './open-table.ts';
 import type { OpenRun } from './run-context.ts';
+import { whileUnchanged } from './while-unchanged.ts';
 import { writtenTables } from './written-tables.ts';
 
-export type ReversePlan = {
-  carried: readonly ReverseTable[];
+export type ReversePlan<Carried = ReverseTable> = {
+  carried: readonly Carried[];
   listed: readonly FollowedTable[];
   /** Tables that the plan no longer fits, as after DDL on either side. */
   broken: readonly { table: FollowedTable; reason: string }[];
@@ -104,10 +105,14 @@ const reverseTable = async (
     : back;
 };
 
-/** `late`: the rollback window has closed, so writes are only recorded. */
-export const openReversePlan = async (run: OpenRun, late = false): Promise<ReversePlan> => {
+/** `keep` picks what the caller needs of each table that is replicated back. */
+const openTables = async <Carried>(
+  run: OpenRun,
+  late: boolean,
+  keep: (table: ReverseTable) => Carried,
+): Promise<ReversePlan<Carried>> => {
   const { tables: targets } = await run.targetInfo();
-  const carried: ReverseTable[] = [];
+  const carried: Carried[] = [];
   const listed: FollowedTable[] = [];
   const broken: ReversePlan['broken'][number][] = [];
   const shapes = await shapesOf(run.target, run.schema, writtenTables(run.plan));
@@ -117,7 +122,7 @@ export const openReversePlan = async (run: OpenRun, late = false): Promise<Rever
     try {
       followed = listedTables(run.plan, table, targets);
       if (late || listedBecause(run.plan, table) !== undefined) listed.push(...followed);
-      else carried.push(await reverseTable(run, table, shapes));
+      else carried.push(keep(await reverseTable(run, table, shapes)));
     } catch (error) {
       if (isUnavailable(error)) throw error;
       broken.push(...followed.map((one) => ({ table: one, reason: reasonOf(error) })));
@@ -126,10 +131,35 @@ export const openReversePlan = async (run: OpenRun, late = false): Promise<Rever
   return { carried, listed, broken };
 };
 
+/** `late`: the rollback window has closed, so writes are only recorded. */
+export const openReversePlan = (run: OpenRun, late = false): Promise<ReversePlan> =>
+  openTables(run, late, (table) => table);
+
+const capturedOf = ({ name, main, splits, mapper }: ReverseTable): FollowedTable => ({
+  name,
+  main: { table: main.table, key: mapper.key.noted },
+  splits,
+});
+
+const capturePlans = whileUnchanged<ReversePlan<FollowedTable>>();
+
+/**
+ * For starting and ending the capture. Every mapper is built, but none is kept: there may be thousands.
+ * The freeze reuses what the check before the go/no-go found.
+ */
+export const openCapturePlan = async (run: OpenRun, late = false): Promise<ReversePlan<FollowedTable>> => {
+  if (late) return openTables(run, late, capturedOf);
+  const cached = await capturePlans(run);
+  const way = cached.value ?? (await openTables(run, late, capturedOf));
+  // The reason may be outside the catalogues, such as a missing privilege.
+  if (way.broken.length === 0) cached.value = way;
+  return way;
+};
+
 /** Captures the new system with triggers, since an unread replication slot could fill a production disk. */
 export const newChanges = async (
   run: OpenRun,
-  { carried, listed, broken }: ReversePlan,
+  { carried, listed, broken }: ReversePlan<ReverseTable | FollowedTable>,
   connection = run.plan.target.connection,
 ): Promise<ChangeSource> => {
   await createLaterWrites(run.target);

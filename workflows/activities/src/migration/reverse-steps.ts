@@ -24,7 +24,7 @@ import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { dialectOf } from './open-changes.ts';
 import { skipping, stepOfRun } from './open-run.ts';
-import { newChanges, oldSystem, openReversePlan, waitingWrites } from './reverse-plan.ts';
+import { newChanges, oldSystem, openCapturePlan, openReversePlan, waitingWrites } from './reverse-plan.ts';
 import { reverseStalls, stalledChecks } from './reverse-stalls.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
@@ -106,7 +106,7 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
   startReverse: (of) =>
     stepOfRun(deps, skipping(of, 'sizes', 'objects'), async (run) => {
       await Promise.all([run.sourceInfo(), run.targetInfo()]);
-      const way = await openReversePlan(run);
+      const way = await openCapturePlan(run);
       const changes = await newChanges(run, way);
       try {
         const [broken] = way.broken;
@@ -142,14 +142,14 @@ export const reverseSteps = (deps: StepDeps): ReverseSteps => ({
       const until = await settledUpTo(run.target);
       const answer = await lastReverseRound(run, beats);
       await saveCaptureEnd(run.target, run.run, until);
-      if ((await openReversePlan(run)).carried.length > 0) await (await oldSystem(run)).end();
+      if ((await openCapturePlan(run)).carried.length > 0) await (await oldSystem(run)).end();
       return answer;
     }),
   stopReverse: (of) =>
     stepOfRun(deps, of, async (run) => {
       await createCutover(run.target);
       await undoAttempt(run.target, run.run, of.fence);
-      const way = await openReversePlan(run, of.late);
+      const way = await openCapturePlan(run, of.late);
       if (way.carried.length > 0) await (await oldSystem(run)).end();
       await (await newChanges(run, way)).end();
       await allowEmptying(run.target);

@@ -98,6 +98,9 @@ const longSteps: readonly StepName[] = [
 ];
 const roundSteps: readonly StepName[] = ['applyDelta', 'applyReverse', 'closeReverse', 'returnWrites'];
 
+/** Short steps that go to the copy worker all the same, because the steps before them have filled its catalogue cache. */
+const readsCatalogues: readonly StepName[] = ['setSequences', 'startReverse'];
+
 const optionsOf = (step: StepName): ActivityOptions => {
   if (step === 'profile' || step === 'compareAll') return slow;
   if (roundSteps.includes(step)) return rounds;
@@ -114,7 +117,7 @@ export const runStep = (
   const steps = proxyActivities<Steps>({
     ...options,
     heartbeatTimeout: options === short ? Math.min(heartbeatMs, shortHeartbeatTimeoutMs) : heartbeatMs,
-    taskQueue: options === short ? io : copy,
+    taskQueue: options === short && !readsCatalogues.includes(step) ? io : copy,
     // Do not wait for cancellation; the fence prevents any late effect.
     cancellationType: ActivityCancellationType.TRY_CANCEL,
     summary: markdownText(`${record.no} ${step} ${table}`, 120),

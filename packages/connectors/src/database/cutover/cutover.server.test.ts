@@ -139,6 +139,8 @@ test.each([
   ['other_series', 'int', 2, [13], '12'],
   ['scaled', 'numeric(9, 2)', 1, [40], '41'],
   ['not_a_number', 'numeric', 1, [40, 'NaN'], '41'],
+  ['own_series', 'int', 2, [14], '16'],
+  ['placeholder', 'int', 1, [40, 99], '41'],
   ['descending', 'int', -1, [4, 10], '3'],
 ])('the greatest values read ahead hide no number in use: %s', async (table, type, step, ids, next) => {
   await target.query(`CREATE SEQUENCE ${table}_no INCREMENT ${step} MINVALUE 1 MAXVALUE 99;

@@ -108,9 +108,17 @@ export const readUses = async (
   return uses;
 };
 
-/** Whether the column is known to hold no number that the sequence has yet to issue. */
-const isPassed = ({ greatest }: SequenceUses[number], { last, step }: SequenceState): boolean =>
-  greatest === null || (step > 0n && /^-?\d+$/.test(greatest ?? '') && BigInt(greatest ?? 0) <= last);
+/** The furthest stored number that the sequence has to pass, if the column's greatest value already tells it. */
+const knownFurthest = (
+  { greatest }: SequenceUses[number],
+  { last, step, max, cycles }: SequenceState,
+): bigint | undefined => {
+  if (greatest === null) return last;
+  if (greatest === undefined || step < 0n || !/^-?\d+$/.test(greatest)) return undefined;
+  const value = BigInt(greatest);
+  const isInSeries = !cycles && value <= max - step && (value - last) % step === 0n;
+  return value <= last || isInSeries ? value : undefined;
+};
 
 /**
  * A query for the furthest stored number that the sequence has to pass. One that continues the other system's series
@@ -157,12 +165,15 @@ export const planSequences = async (
       state,
       continuation(state, links.get(sequence)?.flatMap(({ positions }) => positions) ?? []),
     );
-  const queries = uses.flatMap((use) => {
+  const queries: string[] = [];
+  for (const use of uses) {
     const state = states.get(use.sequence);
-    const continues =
-      byColumn.get(columnKey(use))?.some((counter) => stepOf(counter) === state?.step) === true;
-    return state && !isPassed(use, state) ? storedSql(schema, use, state, continues) : [];
-  });
+    if (state === undefined) continue;
+    const furthest = knownFurthest(use, state);
+    const continues = (byColumn.get(columnKey(use)) ?? []).some((counter) => stepOf(counter) === state.step);
+    if (furthest === undefined) queries.push(...storedSql(schema, use, state, continues));
+    else move(use.sequence, state, stepUpTo(state.last, furthest, state.step));
+  }
   for (const batch of inBatches(queries))
     for (const [sequence, stored] of await textRows(client, batch.join(' UNION ALL '))) {
       const state = states.get(sequence ?? '');

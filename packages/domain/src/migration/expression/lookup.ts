@@ -38,8 +38,15 @@ const operandsOf = (expression: Expression): Expression[] => {
 };
 
 /** Every expression below and including those given. */
-export const allExpressions = (expressions: readonly Expression[]): Expression[] =>
-  expressions.flatMap((one) => [one, ...allExpressions(operandsOf(one))]);
+export const allExpressions = (expressions: readonly Expression[]): Expression[] => {
+  const all: Expression[] = [];
+  const visit = (one: Expression): void => {
+    all.push(one);
+    if (!('from' in one)) for (const operand of operandsOf(one)) visit(operand);
+  };
+  for (const one of expressions) visit(one);
+  return all;
+};
 
 export const expressionsOf = ({ columns, splits = [], rules = [] }: TablePlan): Expression[] => {
   const all = [...columns, ...splits.flatMap((split) => split.columns)];

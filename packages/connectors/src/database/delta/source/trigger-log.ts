@@ -3,7 +3,7 @@
  * and operation within the application's transaction. Confirmed entries are deleted by ID, never by range,
  * because commit order differs from ID order.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { CapturedTable, Change, ChangeSource, Fingerprints } from '../ports.ts';
 
 export type ChangeLogEntry = { id: string; table: string; key: readonly string[]; op: 'I' | 'U' | 'D' | 'T' };
@@ -43,7 +43,7 @@ export const checkName = (name: string): void => {
 /** Perennial's objects in the source share a prefix and fit every engine's identifier limit. */
 export const changeLogTable = (name: string): string => `perennial_change_${name}`;
 export const triggerName = (name: string, table: string, event: string): string =>
-  `perennial_${name}_${createHash('sha256').update(table).digest('hex').slice(0, 10)}_${event}`;
+  `perennial_${name}_${hash('sha256', table).slice(0, 10)}_${event}`;
 
 const keyOf = (json: string | null | undefined): string[] => {
   const key: unknown = JSON.parse(json ?? '[]');
