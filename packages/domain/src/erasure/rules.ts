@@ -82,8 +82,9 @@ export const retainedWhy: Record<RetainedKind, Retained['why']> = {
     'en': 'proof of who held which role and training when signing, by the opaque id alone',
   },
   'attachment-bytes': {
-    'zh-CN': '附件内容不被检索；请由工单所属方另行删除',
-    'en': 'the bytes of attachments are not searched; whoever owns the ticket judges them',
+    'zh-CN':
+      '本人的原始邮件及回复中的附件由每日清理任务删除；其他记录仍在使用的文件予以保留，且不检索文件内容',
+    'en': 'the daily purge deletes the original mails of the person and the files of their replies; files that other records use stay, and are not searched',
   },
   'workflow-histories': {
     'zh-CN': '流程引擎的历史在命名空间的保留期届满后自动删除',

@@ -3,7 +3,7 @@ import type { Rows } from '../core/collections.ts';
 import type { StoreContext } from '../core/context.ts';
 
 /**
- * Finds attachments that the caller may be about to refer to. Original mails among them are marked, so that a purge
+ * Finds attachments that the caller may be about to refer to. Those that a purge may delete are marked, so that one
  * that has already looked for references leaves them alone.
  */
 export const claimAttachments = async (
@@ -13,9 +13,10 @@ export const claimAttachments = async (
 ): Promise<Rows['attachments'][]> => {
   const filter = { _id: { $in: hashes.map((hash) => `${tenant}/${hash}`) } };
   const found = await rows.attachments.find(filter).toArray();
-  if (!found.some(({ meta }) => meta.name === originalMailName)) return found;
+  const purgeable = found.filter(({ meta, erased }) => erased || meta.name === originalMailName);
+  if (purgeable.length === 0) return found;
   await rows.attachments.updateMany(
-    { ...filter, 'meta.name': originalMailName },
+    { _id: { $in: purgeable.map(({ _id }) => _id) } },
     { $set: { claimedAt: now() } },
   );
   return rows.attachments.find(filter).toArray();

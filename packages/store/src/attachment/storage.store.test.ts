@@ -55,6 +55,13 @@ const urlOf = async (hash: string): Promise<string> =>
 const objectOf = async (hash: string) => Buffer.from(await (await fetch(await urlOf(hash))).bytes());
 const overwrite = async (hash: string, body: Buffer) => fetch(await urlOf(hash), { method: 'PUT', body });
 
+const erase = async () => {
+  await store.erasures.ask(scope, person, 'asked for it');
+  await store.erasures.confirm(scopeOf('sec'), person);
+  for (let job = await leaseErasure(store, Date.now(), 30_000); job; )
+    job = await store.erasures.page(job, 30_000);
+};
+
 const backUp = async (meanwhile = async (_collection: string) => {}) => {
   const chunks: Chunk[] = [];
   let manifest: StoreManifest;
@@ -181,10 +188,7 @@ test('an erasure removes the person from file names, and the files stay readable
   await seedPerson(store, rows);
   const { name } = await store.registers.get(scope, 'people', person);
   const hash = await put('a scan', { name: `${name} scan.txt` });
-  await store.erasures.ask(scope, person, 'asked for it');
-  await store.erasures.confirm(scopeOf('sec'), person);
-  for (let job = await leaseErasure(store, Date.now(), 30_000); job; )
-    job = await store.erasures.page(job, 30_000);
+  await erase();
   expect(JSON.stringify(await rows.attachments.find().toArray())).not.toContain(name);
   expect(String(await get(hash))).toBe('a scan');
 });
@@ -223,4 +227,18 @@ test('retention deletes the object of an expired original mail', async () => {
   aheadMs = 31 * 86_400_000;
   await store.retention.purge(tenant);
   expect([(await fetch(url)).status, await rows.attachments.countDocuments()]).toEqual([404, 0]);
+});
+
+test("after an erasure, the purge deletes the object of the person's mail", async () => {
+  await storage.move(scope, 's3');
+  await seedPerson(store, rows);
+  const sha256 = await put('From: quirina@acme.example', { name: 'original.eml' });
+  const url = await urlOf(sha256);
+  await rows.inbound.updateOne(
+    { 'message.from.address': 'quirina@acme.example' },
+    { $set: { 'message.original': { sha256 } } },
+  );
+  await erase();
+  await store.retention.purge(tenant);
+  expect([(await fetch(url)).status, await store.attachments.get(scope, sha256)]).toEqual([404, undefined]);
 });

@@ -287,6 +287,8 @@ export type Rows = Record<RecordCollection, RecordRow> &
       /** Of an original mail: when a caller last named it, and its ticket. Retention reads both. */
       claimedAt?: number;
       ticket?: string;
+      /** It came with an erased person's message. The purge deletes it, unless a record uses it. */
+      erased?: boolean;
     };
     /** By tenant. `periods`: days for each kind of data. */
     retention: {

@@ -67,6 +67,7 @@ const sweepPage = async <Row extends Swept>(
     done.set = { kept: { ...kept, [what]: (kept[what] ?? 0) + found } };
   }
   if (!('sweep' in treatment)) return done;
+  if ('before' in treatment) await treatment.before?.(page, work);
   const changes = changesOf(
     page.filter((row) => !isRetained(row)),
     treatment.sweep,

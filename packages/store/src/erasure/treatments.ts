@@ -8,13 +8,14 @@ import { perRecordType, type RecordCollection } from '@perennial/domain/record/l
 import { registers } from '@perennial/domain/register/schema';
 import type { Rows } from '../core/collections.ts';
 import type { RecordRow } from '../record/row.ts';
+import { markFilesOfEvents, markFilesOfMessages } from './files.ts';
 import type { Work } from './work.ts';
 
 type Mine = Pick<Work, 'terms' | 'pseudonym'> & { person: string };
 
 export type Treatment<Row> =
-  /** Answers the very same row where the person is not in it; undefined removes it. */
-  | { sweep: (row: Row, mine: Mine) => unknown }
+  /** `sweep` returns the same row if the person is not in it; undefined removes it. `before` gets each page first. */
+  | { sweep: (row: Row, mine: Mine) => unknown; before?: (page: Row[], work: Work) => Promise<void> }
   /** Stays, and is counted where it holds the person. */
   | { retain: RetainedKind; only?: (row: Row) => boolean }
   /** The rows that `only` selects stay, and the others are swept. */
@@ -58,12 +59,22 @@ const ofDelivery = {
   },
 };
 
+const isSentBy = (
+  { message: { from, sender } }: Rows['inbound'],
+  person: string,
+  terms: Work['terms'],
+): boolean => (sender?.person ?? from.identity?.person) === person || terms.isOne(from.address);
+
 /** The person's own messages keep only what recognises a repeat. */
 const ofInbound = {
+  before: (page: Rows['inbound'][], work: Work) =>
+    markFilesOfMessages(
+      page.filter((row) => isSentBy(row, work.row.person, work.terms)),
+      work,
+    ),
   sweep: (row: Rows['inbound'], { person, terms, pseudonym }: Mine) => {
-    const { tenant, id, channel, receivedAt, from, sender, ticket, outcome } = row.message;
-    const theirs = (sender?.person ?? from.identity?.person) === person || terms.isOne(from.address);
-    if (!theirs) return scrub(row, terms, pseudonym);
+    if (!isSentBy(row, person, terms)) return scrub(row, terms, pseudonym);
+    const { tenant, id, channel, receivedAt, ticket, outcome } = row.message;
     const emptied = {
       externalId: '',
       from: { address: '', verified: false },
@@ -154,7 +165,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   tickets: { none: 'open work: its workflow writes it again; swept in the archive, listed until then' },
   archive: texts,
   archiveIndex: ids,
-  events: ofEvent,
+  events: { ...ofEvent, before: markFilesOfEvents },
   requests: { none: 'a hash of the body, which goes by itself' },
   starts: { none: 'goes as soon as it is sent; its ticket or approval is open until then' },
   notices: ofEvent,
@@ -254,7 +265,7 @@ export const treatmentsOf = (recordTypes: Record<RecordCollection, RecordType>):
   secrets: { none: 'values are wrapped and never read here; names are not of persons' },
   attachments: texts,
   retention: texts,
-  chunks: { none: 'bytes are not searched' },
+  chunks: { none: 'bytes are not searched; the purge deletes the files of the person’s messages' },
   audit: { none: 'its personal values are a step of their own' },
   importedTickets: ids,
   searchIndexes: ids,

@@ -77,7 +77,10 @@ export const exemptFields: { readonly [name in Collection]?: { fields: readonly 
     fields: ['dueAt', 'lease', 'tracker', 'last', 'lastFailure', 'beat'],
     why: 'its lease and its latest results',
   },
-  attachments: { fields: ['claimedAt', 'ticket'], why: 'they only keep an original mail from being purged' },
+  attachments: {
+    fields: ['claimedAt', 'ticket', 'erased'],
+    why: 'they only guide the purge, which is audited',
+  },
   sourceUploads: { fields: ['file.received'], why: 'progress between the events of its start and its end' },
   sealKeys: { fields: ['signedSize'], why: 'a lock against signing during a rotation' },
   agents: { fields: ['seenAt', 'protocol'], why: 'as sessions' },

@@ -6,6 +6,8 @@ import { appendAudit } from '@perennial/store/audit/append';
 import { entryOf } from '@perennial/store/audit/entry';
 import type { StoreContext } from '@perennial/store/core/context';
 import type { Session } from '@perennial/store/core/transaction';
+import type { RetentionPeriods } from '../rules.ts';
+import { erasedFiles } from './erased-files.ts';
 import { type Expired, expiredData, isClaimed, kindOf } from './expired.ts';
 
 type Batch = { collection: Expired['collection']; ids: string[] };
@@ -24,6 +26,17 @@ async function* removableBatches(items: AsyncIterable<Expired>): AsyncGenerator<
     batch.ids.push(id);
   }
   if (batch) yield batch;
+}
+
+async function* dueBatches(
+  context: StoreContext,
+  tenant: string,
+  periods: RetentionPeriods,
+): AsyncGenerator<{ batch: Batch; kind: string }> {
+  for await (const batch of removableBatches(erasedFiles(context, tenant)))
+    yield { batch, kind: 'erasedFiles' };
+  for await (const batch of removableBatches(expiredData(context, tenant, periods)))
+    yield { batch, kind: kindOf[batch.collection] };
 }
 
 const remove = async (
@@ -63,12 +76,12 @@ export const purge = async (context: StoreContext, contents: Contents, tenant: s
   const scope: Scope = { tenant, actor: systemActor, requestId: 'retention' };
   const settings = await rows.retention.findOne({ _id: tenant });
   if (settings?.hold) return;
-  for await (const batch of removableBatches(expiredData(context, tenant, settings?.periods ?? {}))) {
+  for await (const { batch, kind } of dueBatches(context, tenant, settings?.periods ?? {})) {
     const removed = await transact(async (session) => {
       if ((await rows.retention.findOne({ _id: tenant }, { session }))?.rev !== settings?.rev)
         return undefined;
       const result = await remove(context, session, scope, batch);
-      const changes = [{ path: `/removed/${kindOf[batch.collection]}`, old: null, new: result.count }];
+      const changes = [{ path: `/removed/${kind}`, old: null, new: result.count }];
       const noted = {
         type: 'retention',
         id: tenant,

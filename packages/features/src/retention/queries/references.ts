@@ -34,8 +34,10 @@ const derived: Name[] = [
   'monitorStates',
 ];
 
-/** A message's link to its own original does not keep it. */
-const projections: Partial<Record<Name, mongo.Document>> = {
+type Projections = Partial<Record<Name, mongo.Document>>;
+
+/** A message's link to its own original does not keep it past its period. */
+const withoutOriginals: Projections = {
   events: { 'event.data.original': 0 },
   inbound: { 'message.attachments': 1 },
 };
@@ -45,6 +47,7 @@ async function* matchesIn(
   tenant: string,
   names: Name[],
   pattern: RegExp,
+  projections: Projections = withoutOriginals,
 ): AsyncGenerator<string> {
   for (const name of names) {
     const collection = rows[name] as unknown as mongo.Collection;
@@ -64,7 +67,11 @@ export const protectedTickets = async (rows: Collections, tenant: string): Promi
 };
 
 /** Yields the hashes that a ticket or any other record contains. */
-export const citedHashes = (rows: Collections, tenant: string): AsyncGenerator<string> => {
+export const citedHashes = (
+  rows: Collections,
+  tenant: string,
+  { withOriginals = false } = {},
+): AsyncGenerator<string> => {
   const names = (Object.keys(rows) as Name[]).filter((name) => !derived.includes(name));
-  return matchesIn(rows, tenant, names, /[0-9a-f]{64}(?![0-9a-f])/g);
+  return matchesIn(rows, tenant, names, /[0-9a-f]{64}(?![0-9a-f])/g, withOriginals ? {} : withoutOriginals);
 };

@@ -26,7 +26,7 @@ export interface RetentionRepository {
   /** The tenants that may have expired data. */
   tenants(): Promise<string[]>;
   purge(tenant: string): Promise<void>;
-  /** When an original mail was purged, in ISO 8601. */
+  /** When a file was purged, in ISO 8601. */
   removedAt(tenant: string, sha256: string): Promise<string | undefined>;
 }
 
@@ -79,9 +79,14 @@ export const retentionRepository = (context: StoreContext, contents: Contents): 
       }
       return counts;
     },
-    tenants: async () => [
-      ...new Set([...(await rows.retention.distinct('tenant')), ...(await rows.monitors.distinct('tenant'))]),
-    ],
+    async tenants() {
+      const lists = [
+        rows.retention.distinct('tenant'),
+        rows.monitors.distinct('tenant'),
+        rows.erasures.distinct('tenant'),
+      ];
+      return [...new Set((await Promise.all(lists)).flat())];
+    },
     purge: (tenant) => purge(context, contents, tenant),
     async removedAt(tenant, sha256) {
       const last = await rows.audit.findOne(

@@ -14,7 +14,8 @@ export const attachment = {
   'attachment.otherBucket':
     'Attachments missing or corrupted at the new location: {count}. Copy the objects there first.',
   'attachment.bucketInUse': 'The bucket is still in use.',
-  'attachment.purged': 'This original mail was deleted on {date}, after its retention period.',
+  'attachment.purged':
+    'This file was deleted on {date}, because its retention period had ended or its sender was erased.',
   'attachment.empty': 'Send the file as the request body.',
   'attachment.executable': 'Executable files ({type}) are not accepted. Put the file into an archive.',
 } as const;

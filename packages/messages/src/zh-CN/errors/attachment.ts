@@ -13,7 +13,7 @@ export const attachment = {
   'attachment.bucketTest': '从存储桶读回的测试对象与写入的内容不一致。',
   'attachment.otherBucket': '新位置有 {count} 个附件缺失或损坏，请先将对象复制过去。',
   'attachment.bucketInUse': '存储桶仍在使用中。',
-  'attachment.purged': '该原始邮件已超过保留期限，于 {date} 删除。',
+  'attachment.purged': '该文件已于 {date} 删除，原因是保留期限届满或发送人的个人信息已删除。',
   'attachment.empty': '请将文件作为请求体发送。',
   'attachment.executable': '不能上传可执行文件（{type}），请压缩后再上传。',
 } satisfies Translation<typeof en>;
