@@ -27,7 +27,7 @@ import type { Identity } from './process/identity.ts';
 import { runOnDemand } from './process/on-demand.ts';
 import { type PortClaims, portClaims } from './process/port-claims.ts';
 import { removeRegistry } from './process/registry.ts';
-import { shareProcess } from './process/shared.ts';
+import { compacted } from './process/shared.ts';
 import { ensureProgram } from './programs.ts';
 import { type Addresses, addressesOf, type Demo, type Ready, readyFile, writeReady } from './ready.ts';
 import { redact } from './redact.ts';
@@ -58,8 +58,8 @@ export type StackOptions = {
   disposable?: boolean;
   services: NodeProcess[];
   /**
-   * Saves memory: the console's process also serves the mail viewer and Temporal UI's proxy, and the copy worker runs only
-   * while a migration is open. `services` must include the console.
+   * Saves memory: the HTTP services, the mail viewer and Temporal UI's proxy share one process, and the copy worker runs only
+   * while a migration is open.
    */
   compact?: boolean;
   /** Given to services on top of the addresses, e.g. shorter intervals in tests. */
@@ -232,10 +232,8 @@ export const runStack = async (options: StackOptions): Promise<Stack> => {
     // `perennial promote` needs a poller on every queue, and an external Temporal may have no HTTP API.
     const canDefer = options.compact && !temporal && !env.WORKER_BUILD_ID;
     const deferred = specs.find(({ name }) => canDefer && name === 'copyWorker');
-    const running = specs
-      .filter((spec) => spec !== deferred)
-      .map((spec) => (options.compact && spec.name === 'console' ? shareProcess(spec, viewers) : spec))
-      .map(family.add);
+    const permanent = specs.filter((spec) => spec !== deferred);
+    const running = (options.compact ? compacted(permanent, viewers) : permanent).map(family.add);
     if (deferred)
       stopOnDemand = runOnDemand(family, deferred, {
         isNeeded: () => hasOpenMigration(ports, addresses.namespace),

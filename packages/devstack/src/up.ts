@@ -11,6 +11,7 @@ import { entryPoint, toolsRoot } from './here.ts';
 import { argumentsOf, OptionError, type StartOptions } from './options.ts';
 import { StartFailure } from './process/await-ready.ts';
 import { holder } from './process/claim.ts';
+import { compactEnv } from './process/shared.ts';
 import { logTail } from './process/supervised.ts';
 import { readReady } from './ready.ts';
 import { nodeEnv, services } from './services.ts';
@@ -70,7 +71,7 @@ const runInBackground = async (options: UpOptions, env: Environment, signal: Abo
   const log = openSync(file, 'w', 0o600);
   const args = ['--optimize-for-size', entryPoint('packages/devstack/src/start.ts'), ...argumentsOf(options)];
   const child = spawn(process.execPath, args, {
-    env: { ...nodeEnv(toolsRoot(env)), ...env },
+    env: { ...nodeEnv(toolsRoot(env)), ...compactEnv, ...env },
     detached: true,
     stdio: ['ignore', log, log],
   });

@@ -13,14 +13,17 @@ export const collectGarbage = (options: NodeJS.GCOptions): void => {
 const checkEveryMs = 15_000;
 /** A fifth of a core. */
 const quietCpuMs = checkEveryMs / 5;
+let timer: NodeJS.Timeout | undefined;
 
 /**
  * Returns the memory that loading the modules has left behind, up to 50 MB. V8 waits for a process that allocates almost
  * nothing, which one that polls never is. This blocks for a moment, so it waits until the process is quiet.
  */
 export const releaseStartUpMemory = (): void => {
+  // Services that share a process need one collection, after the last has started.
+  clearInterval(timer);
   let before = process.cpuUsage();
-  const timer = setInterval(() => {
+  timer = setInterval(() => {
     const { user, system } = process.cpuUsage(before);
     before = process.cpuUsage();
     if ((user + system) / 1_000 > quietCpuMs) return;

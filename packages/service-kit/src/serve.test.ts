@@ -23,8 +23,8 @@ afterEach(() => {
   script?.child.kill('SIGKILL');
 });
 
-const begin = async (env: Record<string, string>) => {
-  const started = startScript(service, { PORT: '0', DRAIN: '5000', ...env });
+const begin = async (env: Record<string, string>, code = service) => {
+  const started = startScript(code, { PORT: '0', DRAIN: '5000', ...env });
   script = started;
   await vi.waitFor(() => expect(started.said.out).toContain('listening'), 40_000);
   const port = /"port":(\d+)/.exec(started.said.out)?.[1];
@@ -60,4 +60,15 @@ test('a port that is taken ends the process with 1 and a line that names it', as
   const second = startScript(service, { PORT: `${port}`, DRAIN: '200' });
   expect(await second.ended).toBe(1);
   expect(second.said.out).toContain(`failed to listen on 127.0.0.1:${port}`);
+});
+
+test('a process with two services exits only when the slower one has stopped', async () => {
+  const quick =
+    "serve({ host: '127.0.0.1', port: 0, logger: createLogger('quick', 'silent'), fetch: () => new Response() });";
+  const { child, said, ended, address } = await begin({ GO: '1' }, `${service}\n${quick}`);
+  const slow = fetch(`${address}/slow`);
+  await vi.waitFor(() => expect(said.out).toContain('begun'), 40_000);
+  child.kill('SIGTERM');
+  expect([await (await slow).text(), await ended]).toEqual(['done', 0]);
+  expect(said.out).toContain('closed 2');
 });

@@ -2,7 +2,7 @@ import { serve as listen } from '@hono/node-server';
 import { type ProxyTrust, withClientAddress } from './client-address.ts';
 import { releaseStartUpMemory } from './collect-garbage.ts';
 import type { Logger } from './logger.ts';
-import { stopTracing } from './tracing.ts';
+import { onShutdown } from './shutdown.ts';
 import { acceptUpgrades, type Upgrades, upgradeOptions } from './upgrade.ts';
 
 export type ServeOptions = {
@@ -45,30 +45,20 @@ export const serve = ({
     process.exit(1);
   });
   releaseStartUpMemory();
-  let stopping = false;
-  const stop = (): void => {
-    if (stopping) return;
-    stopping = true;
+  onShutdown(async () => {
     onStopping?.();
     closeUpgraded?.();
-    const late = setTimeout(() => process.exit(0), drainMs + 3_000);
-    late.unref();
-    const cut = setTimeout(() => 'closeAllConnections' in server && server.closeAllConnections(), drainMs);
-    cut.unref();
-    server.close(() => {
-      [...closers, stopTracing]
-        .reduce((before, close) => before.then(close), Promise.resolve())
-        .then(
-          () => process.exit(0),
-          (err: unknown) => {
-            logger.error({ err }, 'failed to shut down cleanly');
-            process.exit(1);
-          },
-        );
-    });
+    setTimeout(() => process.exit(0), drainMs + 3_000).unref();
+    setTimeout(() => 'closeAllConnections' in server && server.closeAllConnections(), drainMs).unref();
+    const closed = new Promise((resolve) => server.close(resolve));
     if ('closeIdleConnections' in server) server.closeIdleConnections();
-  };
-  // A signal may arrive twice: from the service manager and from `perennial serve all`.
-  process.on('SIGTERM', stop);
-  process.once('SIGINT', stop);
+    await closed;
+    try {
+      for (const close of closers) await close();
+      return true;
+    } catch (err) {
+      logger.error({ err }, 'failed to shut down cleanly');
+      return false;
+    }
+  });
 };

@@ -3,7 +3,8 @@ import { linkPath } from '@perennial/domain/upgrade/agent/rules';
 import { withClientAddress } from '@perennial/service-kit/client-address';
 import { releaseStartUpMemory } from '@perennial/service-kit/collect-garbage';
 import { createLogger } from '@perennial/service-kit/logger';
-import { startTracing, stopTracing } from '@perennial/service-kit/tracing';
+import { onShutdown } from '@perennial/service-kit/shutdown';
+import { startTracing } from '@perennial/service-kit/tracing';
 import {
   acceptUpgrades,
   forwardUpgrade,
@@ -34,8 +35,10 @@ server.once('error', (error) => {
 });
 releaseStartUpMemory();
 // Live boards keep their connections open indefinitely.
-process.on('SIGTERM', () => {
+onShutdown(async () => {
   closeLinks();
-  server.close(() => stopTracing().then(() => process.exit(0)));
+  const closed = new Promise((resolve) => server.close(resolve));
   if ('closeAllConnections' in server) server.closeAllConnections();
+  await closed;
+  return true;
 });

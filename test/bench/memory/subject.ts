@@ -38,8 +38,9 @@ const measure =
         await wait(sampleEveryMs);
         totals.push(familyOf(pids.supervisor).reduce((sum, pid) => sum + proportionalMb(pid), 0));
       }
-      const each = Object.entries(pids).map(
-        ([process, pid]) => `${process} ${proportionalMb(pid).toFixed(0)}`,
+      const each = [...Map.groupBy(Object.entries(pids), ([, pid]) => pid)].map(
+        ([pid, programs]) =>
+          `${programs.map(([name]) => name).join(' + ')} ${proportionalMb(pid).toFixed(0)}`,
       );
       say(`${name}, in MB: ${each.join(', ')}`);
       return [resultOf(name, totals, 'MB', { op: '<=', target })];

@@ -53,7 +53,7 @@ const start = async (): Promise<Npm & { ready: Ready }> => {
 };
 
 const processes = (ready: Ready): Identity[] =>
-  Object.values(ready.pids).flatMap((pid) => identify(pid) ?? []);
+  [...new Set(Object.values(ready.pids))].flatMap((pid) => identify(pid) ?? []);
 
 /** Process ids of whoever takes activities from a queue. */
 const pollersOf = async ({ temporal: address, namespace }: Ready, name: string): Promise<number[]> => {
@@ -115,7 +115,8 @@ test('start, look, start again, stop; then once more with the same data, ended b
     ['agent', 'customer', 'customerBohai', 'engineer', 'lead', 'otherTenant'].sort(),
   );
   const running = processes(readReady(dir) ?? first.ready);
-  expect(running).toHaveLength(9);
+  expect(running).toHaveLength(6);
+  expect([pids.notification, pids.reporting, pids.console]).toEqual(Array(3).fill(pids.intake));
 
   const second = npm('start', '--port-base', `${base}`);
   expect(await second.exit).toBe(0);

@@ -5,7 +5,20 @@ import type { ChildSpec } from '../process/supervised.ts';
 import { daemonBinary } from '../setup/daemons.mjs';
 
 /** Time skipping is for tests, fairness for tenants; both are off in a server by default. */
-const dynamicConfig = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
+const features = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
+
+/** The defaults, 512 goroutines for each queue, are meant for a cluster. Here they would all wait for one SQLite connection. */
+const schedulerWorkers = Object.entries({
+  transfer: 32,
+  timer: 32,
+  visibility: 32,
+  memoryTimer: 16,
+  archival: 1,
+  Replication: 1,
+  ReplicationLowPriority: 1,
+}).map(([queue, count]) => `history.${queue}ProcessorSchedulerWorkerCount=${count}`);
+
+const dynamicConfig = [...features, ...schedulerWorkers];
 
 /**
  * A commit is synced once before it is answered, so a power cut takes no acknowledged history. A disposable server waits

@@ -19,8 +19,3 @@ const viewer = mailViewer(folder, values);
 sink.on('error', (error) => process.stderr.write(`${error.message}\n`));
 sink.listen(Number(values.smtp), '127.0.0.1');
 viewer.listen(Number(values.http), '127.0.0.1');
-process.once('SIGTERM', () => {
-  viewer.close();
-  viewer.closeAllConnections();
-  sink.close(() => process.exit(0));
-});

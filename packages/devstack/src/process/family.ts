@@ -4,7 +4,7 @@ import { writeRegistry } from './registry.ts';
 import { type ChildSpec, type Supervised, supervise } from './supervised.ts';
 
 export type Family = {
-  /** By name; `supervisor` is this process. */
+  /** By the name of each program; `supervisor` is this process. */
   pids: () => Record<string, number>;
   add: (spec: ChildSpec) => Supervised;
   /** Stops one child for good. */
@@ -16,6 +16,11 @@ export type Family = {
 
 /** What everybody else stands on, so it ends last. */
 const daemons = new Set(['temporal', 'store']);
+
+const pidsOf = ({ spec: { name, guests = [] }, identity }: Supervised): [string, number][] => {
+  const id = identity();
+  return id ? [name, ...guests].map((one) => [one, id.pid]) : [];
+};
 
 export const newFamily = (dir: string, detached: boolean): Family => {
   const children: Supervised[] = [];
@@ -37,7 +42,7 @@ export const newFamily = (dir: string, detached: boolean): Family => {
   return {
     pids: () => ({
       supervisor: process.pid,
-      ...Object.fromEntries(born().map(([name, id]) => [name, id.pid])),
+      ...Object.fromEntries(children.flatMap(pidsOf)),
     }),
     add: (spec) => {
       // The first birth happens inside `supervise`, before the child is in the list.

@@ -1,21 +1,52 @@
 import { entryPoint } from '../here.ts';
 import type { ChildSpec } from './supervised.ts';
 
+export type SharedProgram = { path: string; args: string[]; port?: string | undefined };
+
 const programIndex = ({ args }: ChildSpec): number => args.findIndex((arg) => !arg.startsWith('--'));
 
+const programOf = (spec: ChildSpec): SharedProgram => {
+  const [path = '', ...args] = spec.args.slice(programIndex(spec));
+  return { path, args, port: spec.env.PORT };
+};
+
 /**
- * Runs the Node programs `guests` in the process of `host`, with its name, flags, environment and log. The first one to
- * exit ends them all, so none of them may need an orderly shutdown.
+ * Runs the Node programs `guests` in the process of `host`, with its name, flags, log and environment, except `PORT`.
+ * A program must read its settings while it loads, and leave the exit to `onShutdown`.
  */
-export const shareProcess = (host: ChildSpec, guests: ChildSpec[]): ChildSpec => {
-  const all = [...guests, host];
+const shareProcess = (host: ChildSpec, guests: ChildSpec[]): ChildSpec => {
+  const all = [host, ...guests];
   return {
     ...host,
+    guests: guests.map(({ name }) => name),
     args: [
       ...host.args.slice(0, programIndex(host)),
+      // Notification needs it, and it costs the others nothing.
+      '--expose-gc',
       entryPoint('packages/devstack/src/process/shared-main.ts'),
-      ...all.map((spec) => JSON.stringify(spec.args.slice(programIndex(spec)))),
+      ...all.map((spec) => JSON.stringify(programOf(spec))),
     ],
+    readyWithinMs: all.reduce((sum, spec) => sum + spec.readyWithinMs, 0),
     ready: async () => (await Promise.all(all.map((spec) => spec.ready()))).every(Boolean),
   };
+};
+
+/** glibc would raise this threshold at the first large block that is freed, and then keep the memory of the start. */
+export const compactEnv = { MALLOC_MMAP_THRESHOLD_: '131072' };
+
+const httpServices = ['intake', 'notification', 'reporting', 'console'];
+
+/**
+ * Puts the HTTP services and the viewers into one process, where they load their common modules once. A process has only
+ * one tracer, so with tracing the viewers alone join the console.
+ */
+export const compacted = (services: ChildSpec[], viewers: ChildSpec[]): ChildSpec[] => {
+  const isTraced = services.some(({ env }) => env.OTEL_EXPORTER_OTLP_ENDPOINT);
+  const sharing = services.filter(({ name }) =>
+    isTraced ? name === 'console' : httpServices.includes(name),
+  );
+  const [host, ...guests] = [...sharing, ...viewers];
+  const alone = services.filter((spec) => !sharing.includes(spec));
+  const processes = host ? [shareProcess(host, guests), ...alone] : alone;
+  return processes.map((spec) => ({ ...spec, env: { ...compactEnv, ...spec.env } }));
 };

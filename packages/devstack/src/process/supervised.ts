@@ -16,6 +16,8 @@ import { type Identity, identify } from './identity.ts';
 
 export type ChildSpec = {
   name: string;
+  /** The names of the other programs that run in this process. */
+  guests?: string[];
   command: string;
   args: string[];
   env: Record<string, string>;

@@ -19,7 +19,3 @@ const front = temporalUiFront({
   },
 });
 front.listen(Number(values.http), '127.0.0.1');
-process.once('SIGTERM', () => {
-  front.closeAllConnections();
-  front.close(() => process.exit(0));
-});

@@ -82,6 +82,12 @@ export const bundle = async (root: string, out: string): Promise<Bundled> => {
       chunkFileNames: 'chunks/[name]-[hash].js',
       keepNames: true,
       comments: false,
+      // Only variables are shortened, so stack traces keep their lines and function names.
+      minify: {
+        compress: false,
+        mangle: { keepNames: { function: true, class: true } },
+        codegen: { removeWhitespace: false },
+      },
       // V8 keeps each source in memory, with two bytes per character if it contains a single Chinese one.
       charset: 'ascii',
     },
