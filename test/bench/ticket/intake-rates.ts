@@ -49,10 +49,13 @@ export const intakeRates: Part<World> = async (world, reps, say): Promise<Result
     await inTurns(0, ours(`warm-up-${round}`), bare(`warm-up-${round}`));
   const posts: number[] = [];
   const relays: number[] = [];
+  const limits: number[] = [];
   for (let rep = 0; rep < reps; rep += 1) {
     const rate = await inTurns(rep, ours(`${rep}`), bare(`${rep}`));
     posts.push(rate.ours.answered / rate.bare.answered);
     relays.push(rate.ours.begun / rate.bare.begun);
+    // As if accepting the tickets were followed by bare starts.
+    limits.push(1 / (rate.bare.begun / rate.ours.answered + 1));
     const [post_, start] = [rate.ours.answered.toFixed(0), rate.bare.answered.toFixed(0)];
     const [task, bareTask] = [rate.ours.begun.toFixed(0), rate.bare.begun.toFixed(0)];
     say(
@@ -62,5 +65,6 @@ export const intakeRates: Part<World> = async (world, reps, say): Promise<Result
   return [
     resultOf('post_ratio', posts, 'x', { op: '>=', target: 1 }),
     resultOf('relay_ratio', relays, 'x', { op: '>=', target: 0.85 }),
+    resultOf('post_and_bare_start_ratio', limits, 'x'),
   ];
 };

@@ -7,7 +7,7 @@ import { daemonBinary } from '../setup/daemons.mjs';
 /** Time skipping is for tests, fairness for tenants; both are off in a server by default. */
 const features = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
 
-/** The defaults, 512 goroutines for each queue, are meant for a cluster. Here they would all wait for one SQLite connection. */
+/** The defaults, 512 goroutines for each queue, are meant for a cluster. Here they would only take memory while they wait for SQLite. */
 const schedulerWorkers = Object.entries({
   transfer: 32,
   timer: 32,
@@ -18,7 +18,10 @@ const schedulerWorkers = Object.entries({
   ReplicationLowPriority: 1,
 }).map(([queue, count]) => `history.${queue}ProcessorSchedulerWorkerCount=${count}`);
 
-const dynamicConfig = [...features, ...schedulerWorkers];
+const dynamicConfig = (disposable: boolean): string[] => [
+  ...features,
+  ...(disposable ? [] : schedulerWorkers),
+];
 
 /**
  * A commit is synced once before it is answered, so a power cut takes no acknowledged history. A disposable server waits
@@ -59,7 +62,7 @@ export const temporalSpec = (
     `${ports.temporalHttp}`,
     '--metrics-port',
     `${ports.temporalMetrics}`,
-    ...dynamicConfig.flatMap((value) => ['--dynamic-config-value', value]),
+    ...dynamicConfig(disposable).flatMap((value) => ['--dynamic-config-value', value]),
   ],
   // Tests are short of CPU, not of memory.
   env: disposable ? { ...place.env, GOGC: '400' } : place.env,
