@@ -5,23 +5,7 @@ import type { ChildSpec } from '../process/supervised.ts';
 import { daemonBinary } from '../setup/daemons.mjs';
 
 /** Time skipping is for tests, fairness for tenants; both are off in a server by default. */
-const features = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
-
-/** The defaults, 512 goroutines for each queue, are meant for a cluster. Here they would only take memory while they wait for SQLite. */
-const schedulerWorkers = Object.entries({
-  transfer: 32,
-  timer: 32,
-  visibility: 32,
-  memoryTimer: 16,
-  archival: 1,
-  Replication: 1,
-  ReplicationLowPriority: 1,
-}).map(([queue, count]) => `history.${queue}ProcessorSchedulerWorkerCount=${count}`);
-
-const dynamicConfig = (disposable: boolean): string[] => [
-  ...features,
-  ...(disposable ? [] : schedulerWorkers),
-];
+const dynamicConfig = ['frontend.WorkflowTimeSkippingEnabled=true', 'matching.enableFairness=true'];
 
 /**
  * A commit is synced once before it is answered, so a power cut takes no acknowledged history. A disposable server waits
@@ -62,7 +46,7 @@ export const temporalSpec = (
     `${ports.temporalHttp}`,
     '--metrics-port',
     `${ports.temporalMetrics}`,
-    ...dynamicConfig(disposable).flatMap((value) => ['--dynamic-config-value', value]),
+    ...dynamicConfig.flatMap((value) => ['--dynamic-config-value', value]),
   ],
   // Tests are short of CPU, not of memory.
   env: disposable ? { ...place.env, GOGC: '400' } : place.env,
