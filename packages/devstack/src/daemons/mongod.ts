@@ -26,7 +26,6 @@ const localParameters = [
   // Most of the store's collections and indexes are rarely used, and each open one takes 100 kB.
   'wiredTigerFileHandleCloseMinimum=100',
   'wiredTigerFileHandleCloseIdleTime=30',
-  'tcmallocMaxTotalThreadCacheBytes=8388608',
   'tcmallocReleaseRate=10485760',
 ];
 

@@ -1,4 +1,5 @@
-const windowMs = 200;
+/** Concurrent openings commit together, so on a slow machine a burst has gaps, which must not end it. */
+const windowMs = 500;
 const minOpenings = 6;
 
 export type Bursts = { add: (tenant: string) => void; tenants: () => string[] };

@@ -143,7 +143,7 @@ test('a burst defers its own starts until it ends, for two seconds at most', asy
     dueAt: clock.now,
   });
   expect(await relay(), 'a signal is not deferred').toBe(1);
-  clock.now += 200;
+  clock.now += 500;
   expect(await relay()).toBe(1);
 
   await open('in a long burst');
