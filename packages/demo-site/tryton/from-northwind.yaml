@@ -66,6 +66,8 @@ exclude:
   - reason: Set up anew in Tryton
     tables: [Categories, CustomerDemographics, CustomerCustomerDemo]
     columns: [Products.CategoryID, Products.SupplierID, Products.ReorderLevel]
+  - reason: Tryton issues its own ids
+    sequences: [Products.ProductID, Suppliers.SupplierID]
   - reason: Prices belong to a company, which a new installation does not have yet
     columns: [Products.UnitPrice]
   - reason: Stock is counted at the go-live

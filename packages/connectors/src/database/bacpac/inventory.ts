@@ -31,7 +31,7 @@ const sequenceOf = (sequence: Element, tables: readonly Table[]): DatabaseObject
   step: String(sequenceOptions(sequence).step),
 });
 
-/** The export has no identity counters. They are linked to no column, so that reports list them as not carried over. */
+/** The export has no identity counters. They are linked to no column, so that a plan has to exclude them by name. */
 const identitiesOf = ({ name: table, columns }: Table): DatabaseObject[] =>
   columns
     .filter(({ properties }) => properties.IsIdentity === 'True')

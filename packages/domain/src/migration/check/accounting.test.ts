@@ -51,8 +51,9 @@ test('each table, column, sequence and large object that a plan leaves behind is
 
 test('the entry that the draft suggests accounts for all of it, once it has a reason', () => {
   const entry = /^# exclude:\n(# {2}.*\n)+/m.exec(text)?.[0].replaceAll(/^# /gm, '') ?? '';
-  expect(() => read(`${text}${entry}`)).toThrow(/reason/);
-  expect(found(read(`${text}${entry.replace('reason:', 'reason: archived')}`))).toEqual([]);
+  const readWith = (added: string) => read(text.replace(/^exclude:\n/m, added));
+  expect(() => readWith(entry)).toThrow(/reason/);
+  expect(found(readWith(entry.replace('reason:', 'reason: archived')))).toEqual([]);
 });
 
 test('a column that only a rule reads is not migrated', () => {
@@ -81,6 +82,24 @@ test('a sequence is carried only if both sides have it and the user may set it',
   expect(about([sequence])).toEqual([]);
   expect(about([])).toEqual(['error scope.sequenceMissing invoice_no']);
   expect(about([{ ...sequence, denied: true }])).toEqual(['error scope.sequenceRights invoice_no']);
+});
+
+test("a column's sequence that the target does not continue is excluded by name, which a draft does", () => {
+  const own = {
+    kind: 'sequence',
+    name: 'item_id_seq',
+    tables: ['item'],
+    columns: [{ table: 'item', column: 'id' }],
+    step: '1',
+  };
+  const from = { ...schema([keyed('item', 'name')]), objects: [own] };
+  const { exclude, ...plan } = read(draftPlan(from, target).text);
+  expect(exclude).toEqual([{ reason: expect.any(String), sequences: ['item_id_seq'] }]);
+  expect(found({ ...plan, exclude }, from)).toEqual([]);
+  const { exclude: _, ...explicit } = draftPlan(from, target).plan;
+  expect(found(explicit, from)).toEqual(['error scope.sequenceUnpaired item_id_seq']);
+  expect(found({ ...explicit, version: 1 }, from)).toEqual([]);
+  expect(draftPlan(from, { ...target, objects: [own] }).plan.exclude).toBeUndefined();
 });
 
 test('patterns become exclusions by name, a whole schema by its own', () => {

@@ -96,8 +96,8 @@ const tableItems = (context: Context): Item[] => {
 };
 
 const sequenceOutcome = (
-  { plan, isExcluded }: Context,
-  { name: sequence, tables, step, denied }: DatabaseObject,
+  { plan, isExcluded, readTables }: Context & { readTables: ReadonlySet<string> },
+  { name: sequence, tables, columns, step, denied }: DatabaseObject,
   pairs: readonly SequencePair[],
 ): Outcome => {
   if (isExcluded('sequences', sequence)) return 'excluded';
@@ -106,7 +106,17 @@ const sequenceOutcome = (
     if (listedAt >= 0)
       return planFinding('error', `/sequences/${listedAt}`, 'scope.sequenceMissing', { sequence });
     if (tables.length === 0) return planFinding('error', '/sequences', 'scope.sequence', { sequence });
-    return tables.every((table) => isExcluded('tables', table)) ? 'excluded' : 'notCarried';
+    const isUnused = columns
+      ? columns.every(
+          ({ table, column }) => isExcluded('tables', table) || isExcluded('columns', `${table}.${column}`),
+        )
+      : tables.every((table) => isExcluded('tables', table));
+    if (isUnused) return 'excluded';
+    // A table that is neither read nor excluded has an error of its own.
+    const isRead = tables.some((table) => readTables.has(table));
+    return plan.version === 1 || !isRead
+      ? 'notCarried'
+      : planFinding('error', '/exclude', 'scope.sequenceUnpaired', { sequence });
   }
   if (step === undefined && denied)
     return planFinding('warning', '/sequences', 'scope.sequenceUnread', { sequence });
@@ -122,7 +132,8 @@ export const sequenceItems = (
   source: SchemaInfo,
   target: SchemaInfo,
 ): (Item & { pairs: SequencePair[] })[] => {
-  const context = { plan, source, isExcluded: excluder(plan) };
+  const readTables = new Set(plan.tables.flatMap((table) => [...tablesRead(table)]));
+  const context = { plan, source, isExcluded: excluder(plan), readTables };
   const bySource = Map.groupBy(sequencePairs(plan, source, target), ({ from }) => from);
   return sequencesOf(source).map((sequence) => {
     const pairs = bySource.get(sequence) ?? [];

@@ -1,9 +1,10 @@
 /** What a draft says about the source's sequences, large objects and features. */
 import { english } from '@perennial/messages/message';
+import { columnsRead } from '../check/reads.ts';
 import { excluder, featureName, isFeatureExcluded } from '../coverage/exclusions.ts';
 import { sequencePairs, sequencesOf } from '../coverage/sequences.ts';
 import type { Exclusion, Plan, TablePlan } from '../plan/rules.ts';
-import type { Feature, SchemaInfo } from '../schema-info/rules.ts';
+import type { DatabaseObject, Feature, SchemaInfo } from '../schema-info/rules.ts';
 
 /** Sequences that continue in the target's sequence of the same name, because no column links them to one. */
 export const draftSequences = (tables: TablePlan[], source: SchemaInfo, target: SchemaInfo): string[] => {
@@ -17,6 +18,25 @@ export const draftSequences = (tables: TablePlan[], source: SchemaInfo, target: 
     )
     .map(({ name }) => name)
     .filter((name) => inTarget.has(name));
+};
+
+/** Excludes, for the signers to see, the sequences of drafted columns that no sequence of the target continues. */
+export const sequenceExclusions = (
+  plan: Pick<Plan, 'source' | 'tables' | 'sequences' | 'exclude'>,
+  source: SchemaInfo,
+  target: SchemaInfo,
+): Exclusion[] => {
+  const isExcluded = excluder(plan);
+  const paired = new Set(sequencePairs(plan, source, target).map(({ from }) => from.name));
+  const read = new Map(plan.tables.map((table) => [table.from, columnsRead(table)]));
+  // The author may yet map an open column to one that has a sequence.
+  const isDrafted = ({ tables, columns }: DatabaseObject): boolean =>
+    columns?.some(({ table, column }) => read.get(table)?.has(column)) ??
+    tables.some((table) => read.has(table));
+  const sequences = sequencesOf(source)
+    .filter((one) => isDrafted(one) && !paired.has(one.name) && !isExcluded('sequences', one.name))
+    .map(({ name }) => name);
+  return sequences.length === 0 ? [] : [{ reason: english('scope.sequenceUnpaired.reason'), sequences }];
 };
 
 /** A column of type `oid` may get its first large object during the run. */

@@ -9,7 +9,13 @@ import type { Plan, TablePlan } from '../plan/rules.ts';
 import type { SchemaInfo } from '../schema-info/rules.ts';
 import { draftApplication, readableTables } from './application.ts';
 import { compactTable } from './compact.ts';
-import { draftSequences, featureExclusions, openFeatures, usesLargeObjects } from './coverage.ts';
+import {
+  draftSequences,
+  featureExclusions,
+  openFeatures,
+  sequenceExclusions,
+  usesLargeObjects,
+} from './coverage.ts';
 import { draftExistingRows } from './existing-rows.ts';
 import { cutoverGates, type DraftOptions, frameOf, loadGates } from './frame.ts';
 import { exactMatches, matchNames, tablePrefix } from './names.ts';
@@ -116,6 +122,7 @@ export const draftPlan = (source: SchemaInfo, target: SchemaInfo, options: Draft
   const frame = frameOf(options, source, sides.zone);
   const exclude = [...(options.exclude ?? [])];
   exclude.push(...featureExclusions(openFeatures({ ...frame, exclude }, source)));
+  exclude.push(...sequenceExclusions({ ...frame, tables, sequences, exclude }, source, target));
   const application = draftApplication(tables, sides, options.appRole);
   const existing = draftExistingRows(tables, target);
   const outline: Plan = {

@@ -10,6 +10,11 @@ export const scope = {
   'scope.alsoMigrated.remedy': 'Remove one of the two entries.',
   'scope.notInSource': '{name} is excluded, but the source has no such object.',
   'scope.notInSource.remedy': 'Correct the name or remove the entry.',
+  'scope.sequenceUnpaired': 'No sequence of the target continues source sequence {sequence}.',
+  'scope.sequenceUnpaired.remedy':
+    'Copy its column unchanged to one that has a sequence, or add the sequence to `exclude` with a reason.',
+  'scope.sequenceUnpaired.reason':
+    'The target does not continue these counters. Any that it has start after the migrated values',
   'scope.sequenceMissing': 'Sequence {sequence} must exist in both the source and the target.',
   'scope.sequenceMissing.remedy': 'Create it in the target, or correct the name.',
   'scope.sequenceRights': 'The migration user may not read or set sequence {sequence}.',
