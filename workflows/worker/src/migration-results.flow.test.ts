@@ -208,8 +208,9 @@ test('headers and lines are migrated while users enter orders for new customers'
   const fresh = await postgres(`CREATE TABLE party (id serial PRIMARY KEY, name text);
     CREATE TABLE bill (no int PRIMARY KEY, party int REFERENCES party);
     CREATE TABLE line (id int PRIMARY KEY, bill int REFERENCES bill)`);
-  const { tables } = planOf(
+  const { tables, exclude } = planOf(
     planText(`
+exclude: [{ reason: The application numbers the lines, sequences: [sale_id_seq] }]
 tables:
   - { name: lines, from: sale, to: line, columns: [], otherColumns: same-name }
   - name: bills
@@ -220,7 +221,13 @@ tables:
   - { name: parties, from: party, to: party, columns: [{ to: id, value: { newId: [{ from: name }] } }], otherColumns: same-name }`),
   );
   const run = await open(old, fresh, {
-    edit: (draft) => ({ ...draft, tables, rehearsals: { count: 0 }, rollback: { strategy: 'truncate' } }),
+    edit: (draft) => ({
+      ...draft,
+      tables,
+      exclude,
+      rehearsals: { count: 0 },
+      rollback: { strategy: 'truncate' },
+    }),
   });
   let isOpen = true;
   const users = async (): Promise<void> => {
