@@ -6,8 +6,9 @@ export const countEffort = async (page: Page) => {
   await page.exposeFunction('countEffort', (kind: keyof typeof counts) => {
     counts[kind] += 1;
   });
+  // When the layout shifts under a click, Playwright stops it at the window and clicks again. Only the second one reaches the document.
   await page.addInitScript(`
-    addEventListener('pointerdown', () => countEffort('clicks'), true);
+    document.addEventListener('pointerdown', () => countEffort('clicks'), true);
     addEventListener('input', ({ target }) => /checkbox|radio/.test(target.type) || countEffort('fields'), true);
   `);
   return async (step: () => Promise<void>): Promise<typeof counts> => {
