@@ -107,6 +107,49 @@ test('the words with which a row was left out may be erased: the measurement is 
   expect((await store.migrationReports.sources(scope, no))?.faults).toEqual([]);
 });
 
+/** The table `items` as it is measured `laterMs` after the first time. */
+const itemsAgain = (laterMs, written) => {
+  const [, items] = someMeasured();
+  return { ...items, at: items.at + laterMs, rows: { ...items.rows, written } };
+};
+
+test('the latest measurement counts, whether it was stored alone or in a batch', async () => {
+  const { scope, no } = await opened();
+  const reports = store.migrationReports;
+  const before = await reports.measured(scope.tenant, no);
+  const other = { ...itemsAgain(1, 7), table: 'other' };
+  for (const [measured, asBatch] of [
+    [[itemsAgain(1, 1), other], true],
+    [[itemsAgain(2, 2)], false],
+    [[itemsAgain(3, 3)], true],
+    [[itemsAgain(4, 4), other], true],
+    [[itemsAgain(4, 5)], false],
+  ]) {
+    await reports.note(scope.tenant, no, measured, { asBatch });
+    const tables = await reports.measured(scope.tenant, no, 'table');
+    expect(tables.filter(({ load }) => load === 'load')).toEqual([measured[0], other]);
+    const sources = await reports.sources(scope, no);
+    expect(sources.measured).toHaveLength(before.length + 1);
+    expect(sources.measured).toContainEqual(measured[0]);
+    expect(sources.faults).toEqual([]);
+  }
+});
+
+test.each([
+  ['a count', { 'measured.batch.0.rows.written': 97 }, 1],
+  ['a time', { 'measured.batch.0.at': 0 }, 1],
+  ['an erased reason', { 'measured.batch.0.held.0.why': 'erased' }, 0],
+])('a batch is checked against the audit trail: %s', async (_name, $set, faults) => {
+  const { scope, no } = await opened();
+  await store.migrationReports.note(scope.tenant, no, [itemsAgain(1, 1)], { asBatch: true });
+  const { modifiedCount } = await client
+    .db()
+    .collection('migrationMeasured')
+    .updateOne({ tenant: scope.tenant, 'measured.part': 'batch' }, { $set });
+  expect(modifiedCount).toBe(1);
+  expect((await store.migrationReports.sources(scope, no)).faults).toHaveLength(faults);
+});
+
 test('the approval that let rows be left out is among the sources', async () => {
   const { scope, no } = await opened();
   const record = { ...signedLoad(), tenant: scope.tenant, no: `${no}.rows-1.1`, signatures: [] };

@@ -2,11 +2,17 @@ import type { Measured } from '@perennial/domain/migration/report/rules';
 import { appendAudit } from '../audit/append.ts';
 import type { Entry } from '../audit/entry.ts';
 import type { StoreContext } from '../core/context.ts';
+import { hashOf } from '../core/hash.ts';
 import { migrationKey } from '../migration/row.ts';
 import type { MigrationReportRepository } from './port.ts';
-import { measuredHash, measuredStream, partOf } from './row.ts';
+import { type MeasuredBatch, measuredHash, measuredStream, partOf, type StoredMeasured } from './row.ts';
 
-const entryOf = (tenant: string, no: string, measured: Measured, customer: string | undefined): Entry => ({
+const entryOf = (
+  tenant: string,
+  no: string,
+  measured: StoredMeasured,
+  customer: string | undefined,
+): Entry => ({
   tenant,
   ...(customer === undefined ? {} : { customer }),
   stream: measuredStream(no, measured),
@@ -18,21 +24,33 @@ const entryOf = (tenant: string, no: string, measured: Measured, customer: strin
   cause: {},
 });
 
-/** One transaction, however many tables: a cut-over waits for it. */
+/** Replaces an earlier batch of the same parts. Reading decides between it and other rows by their times. */
+const batchOf = ({ load, at }: Measured, batch: readonly Measured[]): MeasuredBatch => ({
+  load,
+  part: 'batch',
+  table: hashOf(batch.map(partOf)).slice(0, 16),
+  at,
+  checks: [],
+  batch: [...batch],
+});
+
+/** One transaction, however many tables. */
 export const recordMeasured =
   ({ rows, transact }: StoreContext): MigrationReportRepository['note'] =>
-  async (tenant, no, all) => {
-    if (all.length === 0) return;
+  async (tenant, no, measured, { asBatch = false } = {}) => {
+    const [first] = measured;
+    if (!first) return;
+    const all: readonly StoredMeasured[] = asBatch ? [batchOf(first, measured)] : measured;
     await transact(async (session) => {
       const run = await rows.migrations.findOne(
         { _id: migrationKey(tenant, no) },
         { session, projection: { customer: 1 } },
       );
       await rows.migrationMeasured.bulkWrite(
-        all.map((measured) => ({
+        all.map((one) => ({
           replaceOne: {
-            filter: { _id: `${tenant}/${no}/${partOf(measured)}` },
-            replacement: { tenant, no, measured },
+            filter: { _id: `${tenant}/${no}/${partOf(one)}` },
+            replacement: { tenant, no, measured: one },
             upsert: true,
           },
         })),
@@ -41,7 +59,7 @@ export const recordMeasured =
       await appendAudit(
         rows,
         session,
-        all.map((measured) => entryOf(tenant, no, measured, run?.customer)),
+        all.map((one) => entryOf(tenant, no, one, run?.customer)),
       );
     });
   };

@@ -18,8 +18,16 @@ export type ReportTrail = {
 };
 
 export interface MigrationReportRepository {
-  /** Stores measurements, replacing earlier ones of the same parts. */
-  note(tenant: string, no: string, measured: readonly Measured[]): Promise<void>;
+  /**
+   * Stores measurements, replacing earlier ones of the same parts. `asBatch` is for the freeze: it writes one row and one
+   * audit event for all of them, which must be of one load.
+   */
+  note(
+    tenant: string,
+    no: string,
+    measured: readonly Measured[],
+    options?: { asBatch: boolean },
+  ): Promise<void>;
   /** The stored measurements of all loads. Unlike `sources`, it does not check their integrity. */
   measured(tenant: string, no: string, part?: Measured['part']): Promise<Measured[]>;
   /**

@@ -5,7 +5,7 @@ import type { StoreContext } from '../core/context.ts';
 import type { AuditRepository } from '../ports.ts';
 import { recordMeasured } from './note.ts';
 import type { MigrationReportRepository } from './port.ts';
-import { readMeasured } from './read-measured.ts';
+import { latestOf, readStored } from './read-measured.ts';
 import { sealedOf, sealReport } from './seal.ts';
 import { reportSources, type SourceDeps } from './sources.ts';
 import { reportTrail } from './trail.ts';
@@ -16,7 +16,7 @@ export const migrationReportRepository = (context: StoreContext, deps: Deps): Mi
   const sources = reportSources(context, deps);
   return {
     note: recordMeasured(context),
-    measured: (tenant, no, part) => readMeasured(context, tenant, no, part),
+    measured: async (tenant, no, part) => latestOf(await readStored(context, tenant, no, part), part),
     sources,
     seal: sealReport(context),
     async read(scope, no) {

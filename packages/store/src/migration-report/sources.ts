@@ -15,7 +15,7 @@ import type {
   SignatureRepository,
 } from '../ports.ts';
 import type { MigrationReportRepository } from './port.ts';
-import { readMeasured } from './read-measured.ts';
+import { latestOf, readStored } from './read-measured.ts';
 import { measuredHash, measuredStream, partOf } from './row.ts';
 
 export type SourceDeps = {
@@ -106,16 +106,16 @@ const measuredOf = async (
   no: string,
   faults: Faults,
 ): Promise<Measured[]> => {
-  const found = await readMeasured(context, tenant, no);
-  return Promise.all(
-    found.map(async (measured) => {
+  const stored = await readStored(context, tenant, no);
+  await Promise.all(
+    stored.map(async (measured) => {
       const stream = measuredStream(no, measured);
       const [last] = await context.rows.audit.find({ tenant, stream }).sort({ seq: -1 }).limit(1).toArray();
       if (last?.event.record.hash !== measuredHash(measured))
         faults.add(`what was measured of ${partOf(measured)} is not what was recorded then`);
-      return measured;
     }),
   );
+  return latestOf(stored);
 };
 
 export const reportSources =

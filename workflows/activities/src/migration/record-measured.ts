@@ -4,7 +4,7 @@ import {
   createLaterWrites,
 } from '@perennial/connectors/database/delta/reverse/later-writes';
 import { ruleTotals } from '@perennial/connectors/database/ledger/rule-totals';
-import { totalsOf } from '@perennial/connectors/database/ledger/totals';
+import { type TableTotals, totalsOf } from '@perennial/connectors/database/ledger/totals';
 import { quarantinedByRule } from '@perennial/connectors/database/quarantine/by-rule';
 import type { Measured, ReportCheck } from '@perennial/domain/migration/report/rules';
 import type { CheckResult } from '@perennial/domain/migration/verdict/rules';
@@ -24,15 +24,15 @@ export const reportCheck = ({ level, id, verdict, evidence, summary }: CheckResu
 
 type Ledger = Pick<Measured, 'rows' | 'held' | 'rules'>;
 
-/** By table; omits tables that are not in the ledger. */
+/** For each table of `totals`. */
 export const ledgerOf = async (
   { target, run }: Pick<OpenRun, 'target' | 'run'>,
-  names?: readonly string[],
+  totals: readonly TableTotals[],
 ): Promise<Map<string, Ledger>> => {
   const held = Map.groupBy(await quarantinedByRule(target, run), ({ name }) => name);
   const rules = Map.groupBy(await ruleTotals(target, run), ({ name }) => name);
   return new Map(
-    (await totalsOf(target, run, names)).map(({ name, read, written, quarantined, merged }) => [
+    totals.map(({ name, read, written, quarantined, merged }) => [
       name,
       {
         rows: {
@@ -73,8 +73,10 @@ export const measuredTables = (
   }));
 };
 
-const tablesOf = async (run: OpenRun, load: string, results: readonly TableCheck[]): Promise<Measured[]> =>
-  measuredTables(await ledgerOf(run, [...new Set(results.map(({ table }) => table))]), load, results);
+const tablesOf = async (run: OpenRun, load: string, results: readonly TableCheck[]): Promise<Measured[]> => {
+  const totals = await totalsOf(run.target, run.run, [...new Set(results.map(({ table }) => table))]);
+  return measuredTables(await ledgerOf(run, totals), load, results);
+};
 
 export const recordTables = async (
   { reports }: Pick<StepDeps, 'reports'>,

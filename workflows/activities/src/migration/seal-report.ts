@@ -1,3 +1,4 @@
+import { totalsOf } from '@perennial/connectors/database/ledger/totals';
 import type { MigrationReportActivities, RunRef } from '@perennial/definitions/migration/activities';
 import { composeReport } from '@perennial/domain/migration/report/compose';
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
@@ -12,7 +13,7 @@ const tries = 4;
 /** Refreshes the counts, since rows may have been fixed or waived after the last check. */
 const measureAgain = (deps: StepDeps, scope: Scope, of: RunRef): Promise<void> =>
   withRun(deps, { ...of, load: loadName }, async (run) => {
-    const ledger = await ledgerOf(run);
+    const ledger = await ledgerOf(run, await totalsOf(run.target, run.run));
     const sources = await deps.reports.sources(scope, of.no);
     const known = sources?.measured ?? [];
     const changed = known.flatMap((measured) => {

@@ -45,11 +45,14 @@ export const verifyTouched =
   (deps: StepDeps): MigrationStepActivities['verifyTouched'] =>
   (of) =>
     stepOfRun(deps, skipping(of, 'sizes'), async (run, beats) => {
-      const totals = new Map((await totalsOf(run.target, run.run)).map((one) => [one.name, one]));
-      const ledger = await ledgerOf(run);
+      const all = await totalsOf(run.target, run.run);
+      const totals = new Map(all.map((one) => [one.name, one]));
+      const ledger = await ledgerOf(run, all);
       const verified: TableCheck[][] = [];
-      const recordLast = (): Promise<void> =>
-        deps.reports.note(of.tenant, of.no, measuredTables(ledger, loadName, verified.at(-1) ?? []));
+      const recordLast = (): Promise<void> => {
+        const measured = measuredTables(ledger, loadName, verified.at(-1) ?? []);
+        return deps.reports.note(of.tenant, of.no, measured, { asBatch: true });
+      };
       for (const batch of inBatches(run.plan.tables)) {
         const [, checks] = await Promise.all([recordLast(), verifyBatch(run, batch, totals, beats)]);
         verified.push(checks);

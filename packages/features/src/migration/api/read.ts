@@ -63,7 +63,7 @@ export const readRoutes: Routes = (app, { store, urls, migrations }) => {
       const record = await findRun(store, scope, c.req.param('no'));
       const [tickets, measured, heldUp = []] = await Promise.all([
         store.migrationIssues.list(scope, record.no),
-        store.migrationReports.measured(record.tenant, record.no),
+        store.migrationReports.measured(record.tenant, record.no, 'table'),
         migrations?.holdUps(record),
       ]);
       const ruleCounts = latestRuleCounts(measured);
