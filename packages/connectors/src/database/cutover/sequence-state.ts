@@ -14,16 +14,42 @@ export type SequenceState = Record<'last' | 'step' | 'start' | 'min' | 'max', bi
 /** By the sequences' SQL names. */
 export type SequenceStates = Map<string, SequenceState>;
 
+/** Name, id, `is_called` and `last_value` of each sequence. */
+const valuesSql = (names: readonly string[]): string =>
+  names
+    .map(
+      (name) => `SELECT ${literal(name)}::text AS name, tableoid AS id, is_called, last_value FROM ${name}`,
+    )
+    .join(' UNION ALL ');
+
+/** The same in half the time, since PostgreSQL 18. The function returns nulls where reading the sequence would fail. */
+const quickValuesSql = (names: readonly string[]): string => `
+  SELECT name, name::regclass::oid AS id, d.is_called, d.last_value
+  FROM unnest(ARRAY[${names.map(literal).join(', ')}]::text[]) name, pg_get_sequence_data(name::regclass) d`;
+
+/** One join for the batch: planning one for each sequence takes longer than reading it. */
+const statesSql = (values: string): string => `
+  SELECT s.name, s.is_called, p.cycle_option, s.last_value, p.increment, p.start_value, p.minimum_value, p.maximum_value
+  FROM (${values}) s, pg_sequence_parameters(s.id) p`;
+
+const readBatch = async (
+  client: pg.Client,
+  names: readonly string[],
+  isQuick: boolean,
+): Promise<(string | null)[][]> => {
+  if (isQuick) {
+    const rows = await textRows(client, statesSql(quickValuesSql(names)));
+    if (rows.every(([, isCalled]) => isCalled !== null)) return rows;
+  }
+  return textRows(client, statesSql(valuesSql(names)));
+};
+
 export const readStates = async (client: pg.Client, sequences: Iterable<string>): Promise<SequenceStates> => {
   const states: SequenceStates = new Map();
+  const [version] = await textRows(client, 'SHOW server_version_num');
+  const isQuick = Number(version?.[0]) >= 180_000;
   for (const batch of inBatches([...new Set(sequences)])) {
-    const values = batch.map(
-      (name) => `SELECT ${literal(name)}::text AS name, tableoid AS id, is_called, last_value FROM ${name}`,
-    );
-    // One join for the batch: planning one for each sequence takes longer than reading it.
-    const sql = `SELECT s.name, s.is_called, p.cycle_option, s.last_value, p.increment, p.start_value, p.minimum_value, p.maximum_value
-      FROM (${values.join(' UNION ALL ')}) s, pg_sequence_parameters(s.id) p`;
-    for (const [name, isCalled, cycles, ...numbers] of await textRows(client, sql)) {
+    for (const [name, isCalled, cycles, ...numbers] of await readBatch(client, batch, isQuick)) {
       const [value = 0n, step = 1n, start = 0n, min = 0n, max = 0n] = numbers.map((text) =>
         BigInt(text ?? 0),
       );

@@ -29,6 +29,10 @@ type Use = {
   writable: boolean;
 };
 
+/** Given a table, `pg_get_expr` opens it, which is slow for thousands. Only a generated column's expression needs it. */
+const defaultSql =
+  "pg_get_expr(f.adbin, CASE WHEN strpos(f.adbin::text, '{VAR ') > 0 THEN f.adrelid ELSE 0 END)";
+
 /** A column uses a sequence that it owns (serial, identity) or that its default calls. */
 const usesSql = (schema: string, tables: readonly string[]): string => `
   WITH used AS (
@@ -39,7 +43,7 @@ const usesSql = (schema: string, tables: readonly string[]): string => `
     JOIN pg_depend d ON d.classid = 'pg_attrdef'::regclass AND d.objid = f.oid AND d.refclassid = 'pg_class'::regclass
   )
   SELECT ${nameSql(schema)}, a.attname, sn.nspname, s.relname,
-         y.typcategory = 'N' AND coalesce(pg_get_expr(f.adbin, f.adrelid) ~ '^[(]?nextval[(].*::regclass[)]([)]::[a-z]+)?$', true),
+         y.typcategory = 'N' AND coalesce(${defaultSql} ~ '^[(]?nextval[(].*::regclass[)]([)]::[a-z]+)?$', true),
          has_table_privilege(s.oid, 'SELECT'), has_table_privilege(s.oid, 'UPDATE'),
          EXISTS (SELECT FROM pg_index i WHERE i.indrelid = c.oid AND i.indisunique AND i.indkey[0] = a.attnum AND i.indclass[1] IS NULL)
   FROM used u

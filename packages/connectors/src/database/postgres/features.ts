@@ -20,7 +20,7 @@ const otherObjectsSql = (schema: string): string => `
   SELECT o.classid::regclass, i.type, i.identity
   FROM (
     SELECT classid, objid FROM pg_depend WHERE objid >= 16384
-      AND classid = ANY (ARRAY(SELECT oid FROM pg_class WHERE oid < 16384 AND relname !~ $1))
+      AND classid IN (SELECT oid FROM pg_class WHERE oid < 16384 AND relname !~ $1)
     GROUP BY 1, 2 HAVING NOT bool_or(deptype IN ('e', 'i'))
   ) o, pg_identify_object(o.classid, o.objid, 0) i
   WHERE i.schema IS NULL OR ${isUserSchema(schema, 'i.schema')} ORDER BY 2, 3`;
@@ -39,11 +39,12 @@ const attributesSql = (schema: string, generated: string, identity: string): str
     SELECT objoid, NULL, 'SECURITY LABEL FOR ' || provider FROM pg_seclabel WHERE classoid = 'pg_class'::regclass GROUP BY objoid, provider
     UNION ALL
     SELECT a.attrelid, a.attname, CASE
-      WHEN a.attnum < 0 THEN CASE WHEN a.attname = 'oid' THEN 'WITH OIDS' END
+      WHEN a.attnum < 0 THEN 'WITH OIDS'
       WHEN ${generated} NOT IN ('', 's', 'v') THEN 'attgenerated ' || ${generated}
       WHEN ${identity} NOT IN ('', 'a', 'd') THEN 'attidentity ' || ${identity}
-      WHEN t.typtype NOT IN ('b', 'c', 'd', 'e', 'r', 'm', 'p') THEN 'typtype ' || t.typtype::text END
-    FROM pg_attribute a JOIN pg_type t ON t.oid = a.atttypid WHERE a.attrelid >= 16384
+      WHEN t.oid IS NOT NULL THEN 'typtype ' || t.typtype::text END
+    FROM pg_attribute a LEFT JOIN pg_type t ON t.oid = a.atttypid AND t.typtype NOT IN ('b', 'c', 'd', 'e', 'r', 'm', 'p')
+    WHERE a.attrelid >= 16384 AND NOT a.attisdropped AND (a.attnum > 0 OR a.attname = 'oid')
   ) f JOIN pg_class c ON c.oid = f.oid JOIN pg_namespace n ON n.oid = c.relnamespace
   WHERE f.detail IS NOT NULL AND ${isUserSchema(schema)} ORDER BY 1, 2, 3`;
 
