@@ -9,7 +9,7 @@ import { countSmallTables } from './count-small-tables.ts';
 import type { StepDeps } from './deps.ts';
 import type { Heartbeat } from './heartbeat.ts';
 import { copyLargeObjects } from './large-objects.ts';
-import { loadName, skipping, stepOfRun } from './open-run.ts';
+import { loadName, type RunRef, skipping, stepOfRun } from './open-run.ts';
 import { ledgerOf, measuredTables, type TableCheck } from './record-measured.ts';
 import type { OpenRun } from './run-context.ts';
 import { scopeChecks } from './scope.ts';
@@ -37,27 +37,38 @@ const verifyBatch = async (
   return results;
 };
 
-/**
- * Runs during downtime, so it only counts each table and reads the rows written since its full verification.
- * Each batch of tables is recorded while the next one is verified.
- */
+/** Each batch of tables is recorded while the next one is verified. */
+const verifyAll = async (
+  { reports }: StepDeps,
+  { tenant, no }: RunRef,
+  run: OpenRun,
+  beats: Heartbeat,
+): Promise<TableCheck[]> => {
+  const all = await totalsOf(run.target, run.run);
+  const totals = new Map(all.map((one) => [one.name, one]));
+  const ledger = await ledgerOf(run, all);
+  const verified: TableCheck[][] = [];
+  const recordLast = (): Promise<void> =>
+    reports.note(tenant, no, measuredTables(ledger, loadName, verified.at(-1) ?? []), { asBatch: true });
+  for (const batch of inBatches(run.plan.tables)) {
+    const [, checks] = await Promise.all([recordLast(), verifyBatch(run, batch, totals, beats)]);
+    verified.push(checks);
+  }
+  await recordLast();
+  return verified.flat();
+};
+
+/** Runs during downtime, so it only counts each table and reads the rows written since its full verification. */
 export const verifyTouched =
   (deps: StepDeps): MigrationStepActivities['verifyTouched'] =>
   (of) =>
     stepOfRun(deps, skipping(of, 'sizes'), async (run, beats) => {
-      const all = await totalsOf(run.target, run.run);
-      const totals = new Map(all.map((one) => [one.name, one]));
-      const ledger = await ledgerOf(run, all);
-      const verified: TableCheck[][] = [];
-      const recordLast = (): Promise<void> => {
-        const measured = measuredTables(ledger, loadName, verified.at(-1) ?? []);
-        return deps.reports.note(of.tenant, of.no, measured, { asBatch: true });
-      };
-      for (const batch of inBatches(run.plan.tables)) {
-        const [, checks] = await Promise.all([recordLast(), verifyBatch(run, batch, totals, beats)]);
-        verified.push(checks);
-      }
-      const [, scope] = await Promise.all([recordLast(), scopeChecks(deps, of, run)]);
+      // After this the scope check needs neither session, and can run while the tables are counted.
+      await Promise.all([run.sourceInfo(), run.targetInfo()]);
+      const [tables, scope] = await Promise.all([
+        verifyAll(deps, of, run, beats),
+        scopeChecks(deps, of, run),
+      ]);
       const largeObjects = await copyLargeObjects(deps, of, run, beats.signal);
-      return stepResultOf([...verified.flat(), ...largeObjects, ...scope]);
+      return stepResultOf([...tables, ...largeObjects, ...scope]);
     });
