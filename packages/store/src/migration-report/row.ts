@@ -29,8 +29,10 @@ export const reportStream = (no: string): string => `migration-report/${no}`;
 export const partOf = ({ load, part, table }: StoredMeasured): string =>
   [load, part, ...(table === '' ? [] : [table])].join('/');
 
+export const measuredPrefix = (no: string): string => `migration-measured/${no}/`;
+
 export const measuredStream = (no: string, measured: StoredMeasured): string =>
-  `migration-measured/${no}/${partOf(measured)}`;
+  `${measuredPrefix(no)}${partOf(measured)}`;
 
 /** Excludes a waiver's reason and author, so that erasing them does not change the hash. */
 const hashedOf = ({ held, ...measured }: StoredMeasured) => ({

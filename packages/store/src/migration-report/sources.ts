@@ -16,7 +16,7 @@ import type {
 } from '../ports.ts';
 import type { MigrationReportRepository } from './port.ts';
 import { latestOf, readStored } from './read-measured.ts';
-import { measuredHash, measuredStream, partOf } from './row.ts';
+import { measuredHash, measuredPrefix, measuredStream, partOf } from './row.ts';
 
 export type SourceDeps = {
   migrationIssues: Pick<MigrationIssueRepository, 'list'>;
@@ -100,6 +100,22 @@ const approvalsOf = async (
   return found;
 };
 
+/** The hash that the last event of each of the run's measurement streams has recorded. */
+const recordedHashes = async (
+  { rows }: StoreContext,
+  tenant: string,
+  no: string,
+): Promise<Map<string, string | undefined>> => {
+  const prefix = measuredPrefix(no);
+  // In byte order `0` follows the prefix's last character, `/`.
+  const stream = { $gte: prefix, $lt: `${prefix.slice(0, -1)}0` };
+  const events = await rows.audit
+    .find({ tenant, stream }, { projection: { stream: 1, 'event.record.hash': 1 } })
+    .sort({ stream: 1, seq: 1 })
+    .toArray();
+  return new Map(events.map((row) => [row.stream, row.event.record.hash]));
+};
+
 const measuredOf = async (
   context: StoreContext,
   tenant: string,
@@ -107,14 +123,10 @@ const measuredOf = async (
   faults: Faults,
 ): Promise<Measured[]> => {
   const stored = await readStored(context, tenant, no);
-  await Promise.all(
-    stored.map(async (measured) => {
-      const stream = measuredStream(no, measured);
-      const [last] = await context.rows.audit.find({ tenant, stream }).sort({ seq: -1 }).limit(1).toArray();
-      if (last?.event.record.hash !== measuredHash(measured))
-        faults.add(`what was measured of ${partOf(measured)} is not what was recorded then`);
-    }),
-  );
+  const recorded = await recordedHashes(context, tenant, no);
+  for (const measured of stored)
+    if (recorded.get(measuredStream(no, measured)) !== measuredHash(measured))
+      faults.add(`what was measured of ${partOf(measured)} is not what was recorded then`);
   return latestOf(stored);
 };
 
