@@ -32,8 +32,10 @@ const execute = async (connectionString: string, statements: readonly string[]):
   }
 };
 
-const measure = async (product: Product, tables: number, say: Say) => {
-  const ends = [`OLD_${tables}`, `NEW_${tables}`] as const;
+type Figures = Record<'draftS' | 'downtimeS' | 'runS', number>;
+
+const measure = async (product: Product, index: number, tables: number, say: Say): Promise<Figures> => {
+  const ends = [`OLD_${index}`, `NEW_${index}`] as const;
   const began = performance.now();
   await product.draftAndValidate(...ends);
   const draftS = (performance.now() - began) / 1_000;
@@ -52,15 +54,16 @@ const measure = async (product: Product, tables: number, say: Say) => {
   };
 };
 
-/** Once, whatever `--reps` says. */
-export const manyTables = async (many: number, say: Say): Promise<Result[]> => {
+/** One run of a tenth of the tables, then `reps` runs of all. Each has its own two databases. */
+export const manyTables = async (many: number, reps: number, say: Say): Promise<Result[]> => {
   const few = Math.round(many / 10);
+  const sizes = [few, ...Array.from({ length: reps }, () => many)];
   const server = await startPostgres(['-c', 'wal_level=logical']);
   try {
     const connections: Record<string, string> = {};
-    for (const tables of [few, many])
+    for (const [run, tables] of sizes.entries())
       for (const side of ['OLD', 'NEW']) {
-        const name = `${side}_${tables}`;
+        const name = `${side}_${run}`;
         const url = server.url.replace(/postgres$/, name.toLowerCase());
         const each = Array.from({ length: tables }, (_, i) =>
           side === 'OLD' ? `${ddlOf(i)}; ${rowsOf(i)}` : ddlOf(i),
@@ -71,13 +74,17 @@ export const manyTables = async (many: number, say: Say): Promise<Result[]> => {
       }
     const product = await startProduct(connections);
     try {
-      const [small, large] = [await measure(product, few, say), await measure(product, many, say)];
+      const small = await measure(product, 0, few, say);
+      const large: Figures[] = [];
+      for (let run = 1; run <= reps; run += 1) large.push(await measure(product, run, many, say));
+      const all = (figure: keyof Figures): number[] => large.map((one) => one[figure]);
+      const ratios = all('runS').map((seconds) => seconds / small.runS);
       return [
-        resultOf(`init_and_validate_${many}_tables`, [large.draftS], 's', { op: '<=', target: 60 }),
+        resultOf(`init_and_validate_${many}_tables`, all('draftS'), 's', { op: '<=', target: 60 }),
         resultOf(`run_${few}_tables`, [small.runS], 's'),
-        resultOf(`run_${many}_tables`, [large.runS], 's'),
-        resultOf(`downtime_${many}_tables`, [large.downtimeS], 's', { op: '<=', target: 10 }),
-        resultOf('run_ratio', [large.runS / small.runS], 'x', { op: '<=', target: 12 }),
+        resultOf(`run_${many}_tables`, all('runS'), 's'),
+        resultOf(`downtime_${many}_tables`, all('downtimeS'), 's', { op: '<=', target: 10 }),
+        resultOf('run_ratio', ratios, 'x', { op: '<=', target: 12 }),
         resultOf('longest_history', [await product.longestHistory()], 'events', { op: '<=', target: 999 }),
         resultOf(`worker_rss_${many}_tables`, [product.copyWorkerPeakMb()], 'MB', { op: '<=', target: 250 }),
       ];

@@ -18,14 +18,12 @@ import type { Plan } from '@perennial/domain/migration/plan/rules';
 import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import { systemActor } from '@perennial/domain/scope/rules';
 import { openAside } from '@perennial/testkit/stack/aside';
-import type { History } from '@temporalio/common/lib/proto-utils.js';
+import { historiesOf } from '@perennial/worker/testing/migration/histories';
 import { optionalTsToMs } from '@temporalio/common/lib/time.js';
 import { z } from 'zod';
 
 const cli = fileURLToPath(new URL('../../../packages/cli/bin/perennial.mjs', import.meta.url));
 const scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'bench' };
-
-type HistoryEvents = NonNullable<History['events']>;
 
 export type Product = Awaited<ReturnType<typeof startProduct>>;
 
@@ -79,13 +77,6 @@ export const startProduct = async (connections: Record<string, string>) => {
     }
   };
 
-  /** The history of the workflow's run that was open at `at`. */
-  const historyAt = async (id: string, at: number, runId?: string): Promise<HistoryEvents> => {
-    const events = (await aside.temporal.client.workflow.getHandle(id, runId).fetchHistory()).events ?? [];
-    const earlier = events[0]?.workflowExecutionStartedEventAttributes?.continuedExecutionRunId;
-    return earlier && (optionalTsToMs(events[0]?.eventTime) ?? 0) > at ? historyAt(id, at, earlier) : events;
-  };
-
   return {
     until,
     /** The agent of the site, with the site's id, calling the console as it does in production. */
@@ -134,7 +125,8 @@ export const startProduct = async (connections: Record<string, string>) => {
     /** Seconds of each activity during the downtime, from its scheduling to its result. */
     freezeSeconds: async ({ workflow, cutover }: MigrationRecord): Promise<[string, number][]> => {
       const { frozenAt = 0, downtimeMs = 0 } = cutover ?? {};
-      const events = await historyAt(workflow.id, frozenAt);
+      const runs = (await historiesOf(aside.temporal.client, workflow.id)).map(({ events }) => events ?? []);
+      const events = runs.findLast(([first]) => (optionalTsToMs(first?.eventTime) ?? 0) <= frozenAt) ?? [];
       const byId = new Map(events.map((event) => [`${event.eventId}`, event]));
       return [...byId.values()].flatMap(({ activityTaskCompletedEventAttributes: done, eventTime }) => {
         const scheduled = byId.get(`${done?.scheduledEventId}`);

@@ -98,7 +98,7 @@ export const migrateCases: Record<string, Part<Sizes>> = {
   agent: inWorld(throughAgent),
   memory: inWorld(memory),
   downtime: inWorld(downtime),
-  tables: ({ tables }, _, say) => manyTables(tables, say),
+  tables: ({ tables }, reps, say) => manyTables(tables, reps, say),
 };
 
 export const migrate = (reps: number, say: Say, sizes: Sizes): Promise<Measured> => {
