@@ -10,6 +10,9 @@ import type { World } from './world.ts';
 /** Of a fleet's sites, spread over its waves, the histories of so many are read. */
 const sampled = 20;
 
+/** The baseline's activities, per site and for the fleet. Fixed, so that its work does not shrink when an upgrade's does. */
+const baselineWork = { site: 24, fleet: 17 };
+
 const steps = new Set(['preflight', 'runStep', 'measureInvariants', 'verifySite']);
 
 const sample = (client: World['client'], { tenant, no, sites }: Upgraded): Promise<Site[]> =>
@@ -40,7 +43,7 @@ export const rollout =
       held.push(Number(await worker.ask('memory')));
       say(`rollout: after ${upgraded} sites ${memory.at(-1)?.toFixed(0)} MB, ${held.at(-1)} MB of them held`);
     };
-    // At the very first everything is slow; and it tells how much there is to do.
+    // Warms the worker up.
     const trial = await ours(few);
     await weigh(trial);
     const [site] = await sample(client, trial);
@@ -56,7 +59,7 @@ export const rollout =
         taskQueue: bareQueue,
         workflowId: id,
         workflowExecutionTimeout: '2h',
-        args: [waves, activities, Math.ceil(own / waves.length)],
+        args: [waves, baselineWork.site, Math.ceil(baselineWork.fleet / waves.length)],
       });
       return { seconds: (performance.now() - began) / 1_000, id };
     };
