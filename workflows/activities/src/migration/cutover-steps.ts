@@ -22,6 +22,7 @@ import { recordChecks } from './record-measured.ts';
 import type { OpenRun } from './run-context.ts';
 import { passed, stepResultOf } from './step-result.ts';
 import { freezeSource, holdSource, switchBack, switchOver, undoSwitchOver } from './switch-over.ts';
+import { targetSessions } from './target-sessions.ts';
 import { writtenTables } from './written-tables.ts';
 
 type CutoverSteps = Pick<
@@ -55,9 +56,10 @@ export const cutoverSteps = (deps: StepDeps): CutoverSteps => {
         const { target, schema, plan } = run;
         // The comparison needs both catalogues.
         await Promise.all([run.sourceInfo(), run.targetInfo()]);
+        const sessions = await targetSessions(run);
         const [positions, uses] = await Promise.all([
           sourcePositions(run),
-          readUses(target, schema, writtenTables(plan)),
+          readUses(sessions, schema, writtenTables(plan)),
         ]);
         await fenced(target, run.run, of.fence, async () =>
           writeStates(target, await planSequences(target, schema, uses, positions)),

@@ -27,3 +27,21 @@ test('batched counts include partitions and exclude child tables, and changes af
   const findings = (await run.step('verifyTouched')).join('\n');
   for (const text of ['4 rows', 'late_table', 'late_no']) expect(findings).toContain(text);
 });
+
+test('with enough tables for two sessions, each table keeps its own results', async () => {
+  const names = Array.from({ length: 101 }, (_, i) => `t${100 + i}`);
+  const tables = names.map(
+    (name, i) =>
+      `CREATE TABLE ${name} (id serial PRIMARY KEY, qty int); INSERT INTO ${name} VALUES (${i + 1}, 0)`,
+  );
+  const target = await aPostgres(server);
+  const run = await draftedRun(await aPostgres(server, tables.join(';')), target);
+  expect([...(await run.step('probe')), ...(await run.load())]).toEqual([]);
+  expect(await run.step('lastDelta', 'verifyTouched', 'setSequences')).toEqual([]);
+  const nextIds = await target.sql(`SELECT ${names.map((name) => `nextval('${name}_id_seq')`).join(', ')}`);
+  expect(nextIds).toEqual([names.map((_, i) => i + 2).join('|')]);
+
+  await target.sql('UPDATE t101 SET qty = 1; UPDATE t200 SET qty = 1');
+  const findings = (await run.step('verifyTouched')).join('\n');
+  expect([...new Set(findings.match(/\bt\d{3}\b/g))]).toEqual(['t101', 't200']);
+}, 180_000);

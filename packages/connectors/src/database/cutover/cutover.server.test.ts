@@ -147,7 +147,7 @@ test.each([
     CREATE TABLE ${table} (id ${type} PRIMARY KEY DEFAULT nextval('${table}_no'))`);
   await target.query(`INSERT INTO ${table} SELECT unnest($1::${type}[])`, [ids]);
   const counters = [{ table, column: 'id', last: '10', step: `${step}` }];
-  const uses = await readUses(target, 'public', [table]);
+  const uses = await readUses([target], 'public', [table]);
   await writeStates(target, await planSequences(target, 'public', uses, { counters }));
   expect((await target.query(`SELECT nextval('${table}_no')::text`)).rows).toEqual([{ nextval: next }]);
 });

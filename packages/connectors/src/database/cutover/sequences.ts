@@ -2,6 +2,7 @@
 import { columnKey } from '@perennial/domain/migration/coverage/sequences';
 import type pg from 'pg';
 import type { Counter, Position } from '../ports.ts';
+import { acrossSessions, type Sessions } from '../postgres/across-sessions.ts';
 import { ident, isOneOf, literal, nameSql, placeSql, qualified } from '../postgres/identifier.ts';
 import { textRows } from '../postgres/session.ts';
 import { inBatches } from '../target/run-ddl.ts';
@@ -95,20 +96,25 @@ export type Issued = { counters?: readonly Counter[]; named?: ReadonlyMap<string
 /** The columns that use a sequence. `greatest`: a unique column's greatest value as it is printed; null if it has none. */
 export type SequenceUses = (Use & { greatest?: string | null })[];
 
-/** Needs nothing of the other system, so a cutover reads it while that one is being read. */
-export const readUses = async (
-  client: pg.Client,
-  schema: string,
-  tables: readonly string[],
-): Promise<SequenceUses> => {
-  const uses: SequenceUses = await usesIn(client, schema, tables);
-  for (const batch of inBatches(uses.filter(({ direct, unique }) => direct && unique))) {
+const readGreatest = async (client: pg.Client, schema: string, uses: SequenceUses): Promise<void> => {
+  for (const batch of inBatches(uses)) {
     const queries = batch.map(
       ({ table, column }) => `(SELECT max(${ident(column)}) FROM ${qualified(schema, table)})`,
     );
     const [values = []] = await textRows(client, `SELECT ${queries.join(', ')}`);
     for (const [i, use] of batch.entries()) use.greatest = values[i];
   }
+};
+
+/** Needs nothing of the other system, so a cutover reads it while that one is being read. */
+export const readUses = async (
+  sessions: Sessions,
+  schema: string,
+  tables: readonly string[],
+): Promise<SequenceUses> => {
+  const uses: SequenceUses = await usesIn(sessions[0], schema, tables);
+  const keys = uses.filter(({ direct, unique }) => direct && unique);
+  await acrossSessions(sessions, keys, (client, share) => readGreatest(client, schema, share));
   return uses;
 };
 

@@ -30,7 +30,7 @@ const presentSql = `
               WHEN convalidated THEN 'valid' ELSE 'unvalidated' END AS state
   FROM pg_constraint c LEFT JOIN pg_index i ON i.indexrelid = c.conindid
   WHERE conrelid IN (SELECT * FROM tree) AND contype IN ('p', 'u', 'f', 'c', 'x') AND conislocal
-    AND pg_get_constraintdef(c.oid) NOT LIKE '% NOT ENFORCED'
+    AND (contype NOT IN ('f', 'c') OR pg_get_constraintdef(c.oid) NOT LIKE '% NOT ENFORCED')
   UNION ALL
   SELECT indrelid::regclass::text, r.relname::text, pg_get_indexdef(indexrelid), NULL, CASE WHEN indisvalid THEN 'valid' ELSE 'unenforced' END
   FROM pg_index JOIN pg_class r ON r.oid = indexrelid

@@ -10,13 +10,16 @@ import { laterRowsOfTables, tableFingerprints, verifiedOfTables } from '../ledge
 import { accountsCheck, type Compared, noneDiffers, sumsCheck, type VerifyTable } from './verify-table.ts';
 import { verifyWhole } from './verify-whole.ts';
 
+/** Needs no mapper, so a batch of jobs holds little memory. */
+export type TouchedJob = Omit<VerifyTable, 'mapper'>;
+
 /** `read`: rows written since the last whole verification. */
 type Touched = Compared & { name: string; read: number };
 
 /** The target tables that agree with the ledger. */
 const compareTouched = async (
-  { target, run, schema }: VerifyTable,
-  jobs: readonly VerifyTable[],
+  { target, run, schema }: TouchedJob,
+  jobs: readonly TouchedJob[],
 ): Promise<Touched[]> => {
   const targets = new Map(jobs.map(({ name, writes }) => [name, writes.map(({ table }) => table)]));
   const verified = await verifiedOfTables(target, run, [...targets.keys()]);
@@ -43,7 +46,7 @@ const compareTouched = async (
 
 /** The checks of a whole verification, and one that says what was read for them. Undefined if anything disagrees. */
 const checksOf = (
-  { writes, level }: VerifyTable,
+  { writes, level }: TouchedJob,
   touched: readonly Touched[],
   totals: TableTotals | undefined,
 ): CheckResult[] | undefined => {
@@ -61,22 +64,23 @@ const checksOf = (
 };
 
 /**
- * Verifies tables of one run with a few queries for all of them. A table is read in full if it was not verified before, or if it
- * differs, so that the rows are named.
+ * Verifies tables of one run with a few queries for all of them. Undefined for a table that has to be read in full, because
+ * it was not verified before or differs.
  */
-export const verifyTouchedTables = async (jobs: readonly VerifyTable[]): Promise<CheckResult[][]> => {
+export const verifyTouchedTables = async (
+  jobs: readonly TouchedJob[],
+  totals: ReadonlyMap<string, TableTotals>,
+): Promise<(CheckResult[] | undefined)[]> => {
   const [first] = jobs;
   if (!first) return [];
-  await createLedger(first.target);
   const touched = Map.groupBy(await compareTouched(first, jobs), ({ name }) => name);
-  const totals = await totalsOf(first.target, first.run, [...touched.keys()]);
-  const results: CheckResult[][] = [];
-  for (const job of jobs) {
-    const own = totals.find(({ name }) => name === job.name);
-    results.push(checksOf(job, touched.get(job.name) ?? [], own) ?? (await verifyWhole(job)));
-  }
-  return results;
+  return jobs.map((job) => checksOf(job, touched.get(job.name) ?? [], totals.get(job.name)));
 };
 
-export const verifyTouched = async (job: VerifyTable): Promise<CheckResult[]> =>
-  (await verifyTouchedTables([job])).flat();
+/** Reads the table in full if necessary, so that the differing rows are named. */
+export const verifyTouched = async (job: VerifyTable): Promise<CheckResult[]> => {
+  await createLedger(job.target);
+  const totals = await totalsOf(job.target, job.run, [job.name]);
+  const [checks] = await verifyTouchedTables([job], new Map(totals.map((one) => [one.name, one])));
+  return checks ?? verifyWhole(job);
+};

@@ -18,15 +18,16 @@ export type Part = { at: string[]; items: unknown[]; since?: number };
 /** The revision that the receiver already has. */
 export type Known<T> = { rev: number; whole: T };
 
-/** Size as UTF-8 JSON. */
-export const bytesOf = (value: unknown): number => {
-  const text = JSON.stringify(value) ?? '';
+const utf8Length = (text: string): number => {
   let bytes = text.length;
   // Adds what `length` has not counted. It counts two of a surrogate pair's four bytes.
   for (const [run] of text.matchAll(/[\u0080-\uffff]+/g))
     for (const character of run) bytes += character < '\u0800' ? 1 : 2;
   return bytes;
 };
+
+/** Size as UTF-8 JSON. */
+export const bytesOf = (value: unknown): number => utf8Length(JSON.stringify(value) ?? '');
 
 type Found = { at: string[]; items: unknown[]; bytes: number };
 
@@ -103,11 +104,12 @@ const minBytesForRefs = 2_000;
 
 /** Splits the longest lists and maps off a record that exceeds the payload limit. */
 export const inParts = <T extends object>(whole: T, known?: Known<T>): [T, ...Part[]] => {
+  const text = JSON.stringify(whole);
   // Fast path: a UTF-16 code unit takes at most three bytes.
-  if (JSON.stringify(whole).length * 3 <= maxPayloadBytes) return [whole];
-  let left = bytesOf(whole);
+  if (text.length * 3 <= maxPayloadBytes) return [whole];
+  let left = utf8Length(text);
   if (left <= maxPayloadBytes) return [whole];
-  const rest: T = JSON.parse(JSON.stringify(whole));
+  const rest: T = JSON.parse(text);
   const parts: Part[] = [];
   for (const { at, items, bytes } of listsIn(rest).sort((a, b) => b.bytes - a.bytes)) {
     // References are cheap, so large lists are split off even once the rest fits.

@@ -2,6 +2,7 @@ import { explained } from '@perennial/domain/migration/message';
 import type { Encoding } from '@perennial/domain/migration/plan/rules';
 import { english } from '@perennial/messages/message';
 import type pg from 'pg';
+import { acrossSessions, minTablesInParallel } from '../../postgres/across-sessions.ts';
 import type { TableDdl } from '../../postgres/alter-tables.ts';
 import { ident, literal, qualified } from '../../postgres/identifier.ts';
 import { names } from '../../postgres/names.ts';
@@ -86,9 +87,6 @@ const triggers = [
   ['all', 'TRUNCATE', 'STATEMENT'],
 ] as const;
 
-/** Below this, a second session costs more than it saves. */
-const minTablesInParallel = 100;
-
 class PostgresChangeLog implements ChangeLog {
   readonly #client: pg.Client;
   readonly #schema: string;
@@ -137,13 +135,7 @@ class PostgresChangeLog implements ChangeLog {
 
   async #alterInParallel(ddl: readonly TableDdl[]): Promise<void> {
     const second = await this.#options.connect();
-    const half = Math.ceil(ddl.length / 2);
-    // Both must have ended before an error is reported, or the cleanup could overtake one.
-    const results = await Promise.allSettled([
-      alterPostgres(this.#client, ddl.slice(0, half)),
-      alterPostgres(second, ddl.slice(half)).finally(() => second.end()),
-    ]);
-    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    await acrossSessions([this.#client, second], ddl, alterPostgres).finally(() => second.end());
   }
 
   fingerprints(): Promise<Fingerprints> {
