@@ -5,7 +5,7 @@ import { Context } from '@temporalio/activity';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { drive } from './testing/migration/drive.ts';
 import { historiesOf, historyLengths } from './testing/migration/histories.ts';
-import { type MigrationWorld, startMigrationWorld } from './testing/migration/world.ts';
+import { aPlan, type MigrationWorld, startMigrationWorld } from './testing/migration/world.ts';
 import { payloadsIn } from './testing/payloads-in.ts';
 
 vi.setConfig({ testTimeout: 400_000 });
@@ -90,6 +90,24 @@ test('a history that fills up inside the freeze continues as new only after the 
   const frozen = runs.findIndex((steps) => steps.includes('freeze'));
   expect(runs[frozen]).toContain('smoke');
   expect(runs.length).toBeGreaterThan(frozen + 1);
+});
+
+test('a history that fills up just before the freeze also continues as new only after the downtime', async () => {
+  const plan = aPlan();
+  const m = await world.open({ ...plan, cutover: { ...plan.cutover, countdownMs: 15_000 } });
+  await m.say('start', {});
+  await m.sign('load');
+  await m.sign('go-no-go');
+  await m.until('the go', () => m.record().approvals.at(-1)?.state === 'approved');
+  await m.cutover();
+  const run = world.client.workflow.getHandle(m.workflowId);
+  const { runId } = await run.describe();
+  while ((await run.describe()).historyLength <= 300 && !m.asked().includes('freeze'))
+    await run.signal('reflush');
+  await drive(m);
+  const { events } = await world.client.workflow.getHandle(m.workflowId, runId).fetchHistory();
+  const steps = events.map((event) => event.activityTaskScheduledEventAttributes?.activityType.name);
+  expect(steps).toContain('smoke');
 });
 
 test('200 tables, long names, findings at each: no payload reaches 64 KB, and nothing is left out', async () => {

@@ -42,9 +42,15 @@ export const beginFreeze = (draft: Draft): void => {
   prepare(cutover, 'freeze');
 };
 
-/** From the freeze until the smoke checks pass or a back-out begins. The freeze's deadline bounds it. */
-export const isInDowntime = ({ cutover }: MigrationRecord): boolean =>
-  cutover?.frozenAt !== undefined && cutover.downtimeMs === undefined && !cutover.backOut;
+/** A signal that meets a continue-as-new makes the worker replay the history, which takes seconds for a large run. */
+const freezeLeadMs = 60_000;
+
+/** From shortly before the freeze until the smoke checks pass or a back-out begins. The freeze's deadline bounds it. */
+export const isAroundDowntime = ({ cutover }: MigrationRecord, now: number): boolean =>
+  cutover !== undefined &&
+  now >= cutover.freezeAt - freezeLeadMs &&
+  cutover.downtimeMs === undefined &&
+  !cutover.backOut;
 
 export const completeCutoverStep = ({ state: { record }, now, emit }: Draft, step: CutoverStep): void => {
   const { cutover } = record;

@@ -29,7 +29,7 @@ import {
   recordQuery,
   reflushSignal,
 } from './contract.ts';
-import { isInDowntime } from './cutover.ts';
+import { isAroundDowntime } from './cutover.ts';
 import { nextDeadline } from './deadlines.ts';
 import { detailsOf } from './details.ts';
 import { projecting } from './project.ts';
@@ -94,7 +94,7 @@ const run = async (input: MigrationInput, outside: CancellationScope): Promise<M
     idle,
     isEnded: ({ record, tell, asking }) =>
       record.outcome !== undefined && tell.length === 0 && asking.length === 0,
-    isUrgent: ({ record }) => isInDowntime(record) && patched('one-run-per-freeze'),
+    isUrgent: ({ record }) => isAroundDowntime(record, Date.now()) && patched('one-run-per-freeze'),
     plan: ({ record }) => planPhase(record),
     project: projecting(records),
   });
