@@ -25,6 +25,8 @@ import { z } from 'zod';
 const cli = fileURLToPath(new URL('../../../packages/cli/bin/perennial.mjs', import.meta.url));
 const scope = { tenant: 'demo-vendor', actor: systemActor, requestId: 'bench' };
 
+const slowTaskMs = 200;
+
 export type Product = Awaited<ReturnType<typeof startProduct>>;
 
 /** `connections`: connection strings, by the names that plans give as `env:NAME`. */
@@ -63,8 +65,12 @@ export const startProduct = async (connections: Record<string, string>) => {
   ];
 
   /** Signs whatever is pending until `holds`. Rejects as soon as the run is blocked. */
-  const until = async (no: string, holds: (run: MigrationRecord) => boolean): Promise<MigrationRecord> => {
-    for (const signed = new Set<string>(); ; await sleep(500)) {
+  const until = async (
+    no: string,
+    holds: (run: MigrationRecord) => boolean,
+    everyMs = 500,
+  ): Promise<MigrationRecord> => {
+    for (const signed = new Set<string>(); ; await sleep(everyMs)) {
       const run = await aside.store.migrations.get(scope, no);
       if (!run) throw new Error(`${no} is not in the store`);
       if (run.blockers.length > 0) throw new Error(`${no} is blocked: ${JSON.stringify(run.blockers)}`);
@@ -103,7 +109,8 @@ export const startProduct = async (connections: Record<string, string>) => {
       await people.lead.call('POST', `/v1/migrations/${no}/cutover`, z.unknown(), {
         checklist: terms.checklist,
       });
-      return until(no, ({ phase }) => phase === 'hypercare');
+      // Reading a large record often would take CPU time from the freeze, which the workflow times itself.
+      return until(no, ({ phase }) => phase === 'hypercare', 3_000);
     },
     finish: async (no: string): Promise<MigrationRecord> => {
       await people.lead.call('POST', `/v1/migrations/${no}/finish-hypercare`, z.unknown(), {});
@@ -122,18 +129,19 @@ export const startProduct = async (connections: Record<string, string>) => {
         longest = Math.max(longest, historyLength);
       return longest;
     },
-    /** Seconds of each activity during the downtime, from its scheduling to its result. */
+    /** Seconds of each activity during the downtime, from its scheduling to its result, and of the slow workflow tasks. */
     freezeSeconds: async ({ workflow, cutover }: MigrationRecord): Promise<[string, number][]> => {
       const { frozenAt = 0, downtimeMs = 0 } = cutover ?? {};
       const runs = (await historiesOf(aside.temporal.client, workflow.id)).map(({ events }) => events ?? []);
       const events = runs.findLast(([first]) => (optionalTsToMs(first?.eventTime) ?? 0) <= frozenAt) ?? [];
       const byId = new Map(events.map((event) => [`${event.eventId}`, event]));
-      return [...byId.values()].flatMap(({ activityTaskCompletedEventAttributes: done, eventTime }) => {
+      return events.flatMap((event) => {
+        const done = event.activityTaskCompletedEventAttributes ?? event.workflowTaskCompletedEventAttributes;
         const scheduled = byId.get(`${done?.scheduledEventId}`);
         const name = scheduled?.activityTaskScheduledEventAttributes?.activityType?.name;
-        const [from, to] = [optionalTsToMs(scheduled?.eventTime), optionalTsToMs(eventTime)];
-        if (!name || !from || !to || from < frozenAt || to > frozenAt + downtimeMs) return [];
-        return [[name, (to - from) / 1_000]];
+        const [from, to] = [optionalTsToMs(scheduled?.eventTime), optionalTsToMs(event.eventTime)];
+        if (!from || !to || to < frozenAt || to > frozenAt + downtimeMs) return [];
+        return name || to - from >= slowTaskMs ? [[name ?? 'workflow task', (to - from) / 1_000]] : [];
       });
     },
     /** Peak resident memory of the copy worker since it started, in MB. Linux only. */
