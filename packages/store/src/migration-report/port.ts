@@ -26,7 +26,7 @@ export interface MigrationReportRepository {
     tenant: string,
     no: string,
     measured: readonly Measured[],
-    options?: { asBatch: boolean },
+    options?: { asBatch?: boolean },
   ): Promise<void>;
   /** The stored measurements of all loads. Unlike `sources`, it does not check their integrity. */
   measured(tenant: string, no: string, part?: Measured['part']): Promise<Measured[]>;
