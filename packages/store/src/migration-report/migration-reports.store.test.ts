@@ -150,6 +150,17 @@ test.each([
   expect((await store.migrationReports.sources(scope, no)).faults).toHaveLength(faults);
 });
 
+test('a deleted batch is a fault', async () => {
+  const { scope, no } = await opened();
+  await store.migrationReports.note(scope.tenant, no, [itemsAgain(1, 1)], { asBatch: true });
+  await client
+    .db()
+    .collection('migrationMeasured')
+    .deleteOne({ tenant: scope.tenant, 'measured.part': 'batch' });
+  const { faults } = await store.migrationReports.sources(scope, no);
+  expect(faults).toEqual([expect.stringContaining('load/batch/')]);
+});
+
 test('the approval that let rows be left out is among the sources', async () => {
   const { scope, no } = await opened();
   const record = { ...signedLoad(), tenant: scope.tenant, no: `${no}.rows-1.1`, signatures: [] };

@@ -127,6 +127,13 @@ const measuredOf = async (
   for (const measured of stored)
     if (recorded.get(measuredStream(no, measured)) !== measuredHash(measured))
       faults.add(`what was measured of ${partOf(measured)} is not what was recorded then`);
+  // Without its batch, a table would show its checks from before the freeze.
+  const present = new Set(stored.map(partOf));
+  for (const stream of recorded.keys()) {
+    const part = stream.slice(measuredPrefix(no).length);
+    if (part.split('/')[1] === 'batch' && !present.has(part))
+      faults.add(`what was measured of ${part} is not what was recorded then`);
+  }
   return latestOf(stored);
 };
 
