@@ -22,8 +22,10 @@ export const fillOperations = async (admin: string, name: string, tables: Tables
     }
     const role = ident(url.username);
     await client.query(
-      `CREATE ROLE ${role} LOGIN PASSWORD '${url.password}'; GRANT SELECT ON ALL TABLES IN SCHEMA public TO ${role}; ANALYZE`,
+      `CREATE ROLE ${role} LOGIN PASSWORD '${url.password}'; GRANT SELECT ON ALL TABLES IN SCHEMA public TO ${role}`,
     );
+    // Not in the transaction of the GRANT: autovacuum can lock a table and then wait for that transaction, a deadlock.
+    await client.query('ANALYZE');
   } finally {
     await client.end();
   }
