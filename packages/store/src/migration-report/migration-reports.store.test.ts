@@ -150,15 +150,18 @@ test.each([
   expect((await store.migrationReports.sources(scope, no)).faults).toHaveLength(faults);
 });
 
-test('a deleted batch is a fault', async () => {
+test.each([
+  ['load/batch/', { 'measured.part': 'batch' }],
+  ['load/table/items', { 'measured.table': 'items', 'measured.load': 'load' }],
+])('a deleted measurement is a fault: %s', async (part, filter) => {
   const { scope, no } = await opened();
   await store.migrationReports.note(scope.tenant, no, [itemsAgain(1, 1)], { asBatch: true });
   await client
     .db()
     .collection('migrationMeasured')
-    .deleteOne({ tenant: scope.tenant, 'measured.part': 'batch' });
+    .deleteOne({ tenant: scope.tenant, ...filter });
   const { faults } = await store.migrationReports.sources(scope, no);
-  expect(faults).toEqual([expect.stringContaining('load/batch/')]);
+  expect(faults).toEqual([expect.stringContaining(part)]);
 });
 
 test('the approval that let rows be left out is among the sources', async () => {

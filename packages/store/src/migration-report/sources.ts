@@ -16,7 +16,7 @@ import type {
 } from '../ports.ts';
 import type { MigrationReportRepository } from './port.ts';
 import { latestOf, readStored } from './read-measured.ts';
-import { measuredHash, measuredPrefix, measuredStream, partOf } from './row.ts';
+import { measuredHash, measuredPrefix, partOf } from './row.ts';
 
 export type SourceDeps = {
   migrationIssues: Pick<MigrationIssueRepository, 'list'>;
@@ -100,7 +100,7 @@ const approvalsOf = async (
   return found;
 };
 
-/** The hash that the last event of each of the run's measurement streams has recorded. */
+/** The hash that the last event of each of the run's measurement streams has recorded, by part. */
 const recordedHashes = async (
   { rows }: StoreContext,
   tenant: string,
@@ -113,7 +113,7 @@ const recordedHashes = async (
     .find({ tenant, stream }, { projection: { stream: 1, 'event.record.hash': 1 } })
     .sort({ stream: 1, seq: 1 })
     .toArray();
-  return new Map(events.map((row) => [row.stream, row.event.record.hash]));
+  return new Map(events.map((row) => [row.stream.slice(prefix.length), row.event.record.hash]));
 };
 
 const measuredOf = async (
@@ -124,16 +124,11 @@ const measuredOf = async (
 ): Promise<Measured[]> => {
   const stored = await readStored(context, tenant, no);
   const recorded = await recordedHashes(context, tenant, no);
-  for (const measured of stored)
-    if (recorded.get(measuredStream(no, measured)) !== measuredHash(measured))
-      faults.add(`what was measured of ${partOf(measured)} is not what was recorded then`);
-  // Without its batch, a table would show its checks from before the freeze.
-  const present = new Set(stored.map(partOf));
-  for (const stream of recorded.keys()) {
-    const part = stream.slice(measuredPrefix(no).length);
-    if (part.split('/')[1] === 'batch' && !present.has(part))
+  const found = new Map(stored.map((measured) => [partOf(measured), measuredHash(measured)]));
+  // Rows are replaced but never removed, so one that is only in the audit trail was deleted behind it.
+  for (const part of new Set([...found.keys(), ...recorded.keys()]))
+    if (found.get(part) !== recorded.get(part))
       faults.add(`what was measured of ${part} is not what was recorded then`);
-  }
   return latestOf(stored);
 };
 
