@@ -46,9 +46,11 @@ const readBatch = async (
 
 export const readStates = async (client: pg.Client, sequences: Iterable<string>): Promise<SequenceStates> => {
   const states: SequenceStates = new Map();
+  const batches = inBatches([...new Set(sequences)]);
+  if (batches.length === 0) return states;
   const [version] = await textRows(client, 'SHOW server_version_num');
   const isQuick = Number(version?.[0]) >= 180_000;
-  for (const batch of inBatches([...new Set(sequences)])) {
+  for (const batch of batches) {
     for (const [name, isCalled, cycles, ...numbers] of await readBatch(client, batch, isQuick)) {
       const [value = 0n, step = 1n, start = 0n, min = 0n, max = 0n] = numbers.map((text) =>
         BigInt(text ?? 0),

@@ -46,15 +46,16 @@ const functionSql = (
   const asNoted = (text: string) =>
     decoder === undefined ? text : `encode(convert_to(${text}, 'SQL_ASCII'), 'hex')`;
   const keyIn = (row: 'NEW' | 'OLD') => `json_build_array(${texts(row).map(asNoted).join(', ')})::text`;
-  const keepsKey = key.length === 0 ? 'false' : `${keyIn('NEW')} = ${keyIn('OLD')}`;
-  const note = (row: 'NEW' | 'OLD', op: ChangeLogEntry['op']) =>
-    `INSERT INTO ${notes} (name, key, op) VALUES (${literal(table)}, ${keyIn(row)}, '${op}');`;
+  const [newKey, oldKey] = [keyIn('NEW'), keyIn('OLD')];
+  const keepsKey = key.length === 0 ? 'false' : `${newKey} = ${oldKey}`;
+  const insert = `INSERT INTO ${notes} (name, key, op) VALUES (${literal(table)}`;
+  const note = (noted: string, op: ChangeLogEntry['op']) => `${insert}, ${noted}, '${op}');`;
   const body = `BEGIN
-      IF TG_OP = 'TRUNCATE' THEN INSERT INTO ${notes} (name, key, op) VALUES (${literal(table)}, '[]', 'T');
-      ELSIF TG_OP = 'INSERT' THEN ${note('NEW', 'I')}
-      ELSIF TG_OP = 'DELETE' THEN ${note('OLD', 'D')}
-      ELSIF ${keepsKey} THEN ${note('NEW', 'U')}
-      ELSE ${note('OLD', 'D')} ${note('NEW', 'I')}
+      IF TG_OP = 'TRUNCATE' THEN ${note("'[]'", 'T')}
+      ELSIF TG_OP = 'INSERT' THEN ${note(newKey, 'I')}
+      ELSIF TG_OP = 'DELETE' THEN ${note(oldKey, 'D')}
+      ELSIF ${keepsKey} THEN ${note(newKey, 'U')}
+      ELSE ${note(oldKey, 'D')} ${note(newKey, 'I')}
       END IF;
       RETURN NULL;
     END`;
