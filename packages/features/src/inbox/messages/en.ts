@@ -6,13 +6,13 @@ export const errors = {
 } as const;
 
 export const help = {
-  'inbox': 'List what needs you, most urgent first',
-  'inbox --view': 'Whose items; mine by default',
-  'inbox --customer': 'Only this customer',
-  'inbox --owner': "Only this person's, in the team view",
-  'inbox --limit': 'The most items to list',
-  'inbox --snooze': 'Hide the items of this record for a day; its clocks keep running',
-  'inbox --until': 'When the snooze ends, as an ISO 8601 time with an offset',
+  'inbox': 'list what needs you, most urgent first',
+  'inbox --view': 'whose items; mine by default',
+  'inbox --customer': 'only this customer',
+  'inbox --owner': "only this person's, in the team view",
+  'inbox --limit': 'the most items to list',
+  'inbox --snooze': 'hide the items of this record for a day; its clocks keep running',
+  'inbox --until': 'when the snooze ends, as an ISO 8601 time with an offset',
 } as const;
 
 export const texts = {
