@@ -83,8 +83,15 @@ export const changeJourneys = (its: Its): void => {
     await fillIn(page, { 'English release notes': 'Prints the new carrier', 'Reason': 'notes' });
     await page.getByRole('button', { name: 'Save draft' }).click();
     await fillIn(await openDialog(page, page.getByRole('button', { name: 'Publish' })), { Reason: 'tested' });
+    const read = () => aside.store.releases.get(scope, { product: 'udi', version: '2.0.0' });
+    await aside.store.releases.put(scope, { ...(await read()), from: '>=1.5.0' }, 'a colleague’s edit');
+    await dialog.locator('button[type=submit]').click();
+    await dialog.getByText('has changed since you opened it').waitFor();
+    expect(await read()).toMatchObject({ state: 'draft' });
+    await page.getByText('>=1.5.0').waitFor();
     await submit(dialog);
-    expect(await aside.store.releases.get(scope, { product: 'udi', version: '2.0.0' })).toMatchObject({
+    expect(await read()).toMatchObject({
+      from: '>=1.5.0',
       state: 'released',
       regulations: ['udi-4'],
       notes: { en: 'Prints the new carrier' },

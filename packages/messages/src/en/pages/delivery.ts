@@ -137,6 +137,8 @@ export const delivery = {
   'release.editTitle': 'Edit {id}',
   'release.draftHint': 'A draft can be edited until you publish it.',
   'release.saveDraft': 'Save draft',
+  'release.changed':
+    'Draft {id} has changed since you opened it. Close this dialog and read it before you publish.',
   'release.taken': 'Release {id} already exists.',
   'release.publish': 'Publish',
   'release.publishHint':

@@ -132,6 +132,7 @@ export const delivery = {
   'release.editTitle': '编辑 {id}',
   'release.draftHint': '草稿在发布前可以随时修改。',
   'release.saveDraft': '保存草稿',
+  'release.changed': '草稿 {id} 在您打开后已被修改。请关闭此对话框，查看最新内容后再发布。',
   'release.taken': '版本 {id} 已存在。',
   'release.publish': '发布',
   'release.publishHint': '发布后客户可见，可用于升级，且不能再修改。',

@@ -8,6 +8,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useMe } from '../../api/me.ts';
+import { readAgain } from '../../api/refetch.ts';
 import { useMessages, useT } from '../../i18n/hooks.ts';
 import { useAffectsFields } from '../../parts/affects.ts';
 import { BackLink } from '../../parts/back-link.tsx';
@@ -140,15 +141,15 @@ const Editor = ({ release: given }: { release?: Release }) => {
           const id = `${edited.product}@${edited.version}`;
           if (isNew() && (await client.fetchQuery(releasesQuery)).items.some((one) => releaseId(one) === id))
             throw new Error(d('release.taken', { id }));
-          return saveRelease(
+          const saved = await saveRelease(
             { ...edited, state: 'draft' },
             { reason, newSbom: sbom ? await storeFile(sbom) : undefined },
           );
+          // The release's page must not open with the draft as it was before.
+          await readAgain(client, ['releases']);
+          return saved;
         }}
-        onDone={(saved) => {
-          void client.invalidateQueries({ queryKey: ['releases'] });
-          void navigate({ to: '/releases/$id', params: { id: releaseId(saved) } });
-        }}
+        onDone={(saved) => void navigate({ to: '/releases/$id', params: { id: releaseId(saved) } })}
       />
     </Stack>
   );

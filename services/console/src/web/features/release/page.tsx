@@ -2,7 +2,7 @@
 import { Badge, Grid, Stack, Text } from '@mantine/core';
 import type { ReleaseDetail } from '@perennial/client/client';
 import { deliveryMessages } from '@perennial/messages/delivery';
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { getRouteApi } from '@tanstack/react-router';
 import { api, postForm } from '../../api/client.ts';
 import { useNameOf } from '../../api/directory.ts';
@@ -29,6 +29,13 @@ const Actions = ({ id, release }: Props) => {
   const t = useT();
   const d = useMessages(deliveryMessages);
   const { can } = useMe();
+  const client = useQueryClient();
+  // Publishing writes the whole release and is final, so an outdated page would undo a later edit for good.
+  const publish = async (reason?: string): Promise<unknown> => {
+    const current = await client.fetchQuery({ ...releaseQuery(id), staleTime: 0 });
+    if (JSON.stringify(current) !== JSON.stringify(release)) throw new Error(d('release.changed', { id }));
+    return saveRelease({ ...release, state: 'released' }, { reason });
+  };
   const step = (name: 'publish' | 'withdraw', send: (reason?: string) => Promise<unknown>) =>
     can('release.write') && (
       <DialogButton
@@ -51,7 +58,7 @@ const Actions = ({ id, release }: Props) => {
             {d('release.edit')}
           </ButtonLink>
         ) : null}
-        {step('publish', (reason) => saveRelease({ ...release, state: 'released' }, { reason }))}
+        {step('publish', publish)}
       </>
     );
   if (release.state === 'withdrawn') return null;
