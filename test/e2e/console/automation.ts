@@ -15,9 +15,9 @@ export const automationJourneys = (its: Its): void => {
     await page().getByRole('option', { name: option }).click();
   };
   const checkScreen = async (): Promise<void> => {
-    await page().waitForFunction(
-      'document.getAnimations().every(({ playState }) => playState !== "running")',
-    );
+    // Not `waitForFunction`: its second try calls `eval` in the page, which the content security policy forbids.
+    const isStill = 'document.getAnimations().every(({ playState }) => playState !== "running")';
+    await expect.poll(() => page().evaluate(isStill)).toBe(true);
     expect.soft(await barriersOn(page())).toEqual([]);
     expect.soft(await overflowOf(page())).toBe(0);
   };
