@@ -1,6 +1,6 @@
 /** Why a step at a site does not go on is there to be read within seconds, and gone once it does: real server, real store. */
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { siteSteps } from '@perennial/activities/site-upgrade/create';
@@ -27,8 +27,8 @@ vi.setConfig({ testTimeout: 170_000 });
 
 const tenant = freshName('north');
 const scope: Scope = { tenant, actor: systemActor, requestId: 'test' };
-/** Its pre-flight is under way until somebody writes the file `ready`. */
-const slow = 'until test -e ready; do sleep 0.1; done';
+/** Its pre-flight is under way until the site's folder is removed. */
+const slow = 'while test -d "$PWD"; do sleep 0.1; done';
 const plan = aPlan({ checks: [{ id: 'ready', probe: { kind: 'command', run: slow } }] });
 const sshKey = generateKeyPairSync('rsa', {
   modulusLength: 2048,
@@ -67,8 +67,6 @@ beforeAll(async () => {
   });
 });
 afterAll(async () => {
-  // What still runs at a site ends by itself.
-  await writeFile(join(home, 'ready'), '');
   for (const handle of started) await handle.terminate('seen');
   await workers?.stop();
   await store?.close();
