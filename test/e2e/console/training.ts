@@ -33,6 +33,10 @@ export const trainingJourneys = (its: Its): void => {
     await page.getByRole('link', { name: 'Open approval' }).waitFor();
 
     await visits.become('lead');
+    // The link is there before the approval is, so the page must ask again.
+    await page.route('**/v1/approvals/DOC-1002.review.2', (route) => route.fulfill({ status: 404 }), {
+      times: 1,
+    });
     await visits.open('/approvals/DOC-1002.review.2?lang=en');
     await page.getByRole('switch', { name: 'Show changes since revision 1' }).check();
     await page.locator('ins', { hasText: 'Lock' }).waitFor();

@@ -26,7 +26,7 @@ export const statusOf = (error: unknown): number | undefined => {
 };
 
 /** Only network and gateway errors are retried. */
-const mayPass = (error: unknown): boolean => [0, 502, 503, 504, undefined].includes(statusOf(error));
+export const mayPass = (error: unknown): boolean => [0, 502, 503, 504, undefined].includes(statusOf(error));
 
 // `navigator.onLine` says nothing about a service on the local network, so requests are never paused.
 const networkMode = 'always';

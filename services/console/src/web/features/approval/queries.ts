@@ -2,6 +2,7 @@
 import type { Approval, Body, Challenge, Passkey } from '@perennial/client/client';
 import { queryOptions, useQueryClient } from '@tanstack/react-query';
 import { api, fetchAllPages, postForm } from '../../api/client.ts';
+import { mayPass, statusOf } from '../../api/reporting.ts';
 
 export type { Approval, Challenge, Passkey };
 
@@ -11,6 +12,8 @@ export const approvalQuery = (no: string) =>
   queryOptions({
     queryKey: [...all, 'one', no],
     queryFn: ({ signal }) => api.get('/v1/approvals/{no}', { params: { no }, signal }),
+    // A record links to its approval a moment before the approval's workflow has stored it.
+    retry: (times, error) => times < 3 && (statusOf(error) === 404 || mayPass(error)),
   });
 
 /** All approvals of one ticket, run or change, oldest first. */
