@@ -28,6 +28,7 @@ export const changeJourneys = (its: Its): void => {
     await page.getByRole('button', { name: 'Create change' }).click();
     await submit(await openDialog(page, page.getByRole('button', { name: 'Request approval' })));
     const approval = `${page.url().split('/').at(-1)}.change.1`;
+    await eventually(async () => expect(await aside.store.approvals.get(scope, approval)).toBeDefined());
 
     const size = page.viewportSize() ?? { width: 1280, height: 720 };
     onTestFinished(() => page.setViewportSize(size));

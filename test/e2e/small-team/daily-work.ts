@@ -149,6 +149,6 @@ export const findByKeyboard = async ({ page, inspect }: World): Promise<void> =>
   }
   const timeline = page.getByRole('region', { name: '动态' });
   for (const no of ['T', 'HC', 'DR', 'TS', 'CU', 'M', 'U'])
-    expect(await timeline.textContent()).toContain(`${no}-1001`);
+    await expect.poll(() => timeline.textContent()).toContain(`${no}-1001`);
   await inspect('customer');
 };

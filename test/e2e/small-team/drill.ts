@@ -28,5 +28,5 @@ export const completeDrill = async (world: World): Promise<void> => {
   await sign(world, /^DR-\d+\.restore/, 'customer-owner');
   await sign(world, /^DR-\d+\.report/, 'lead', 'administrator');
   await page.getByRole('row', { name: /报告签署.*已批准/ }).waitFor();
-  expect((await world.call('GET', '/v1/drills')).items).toMatchObject([{ state: 'passed' }]);
+  await expect.poll(() => world.call('GET', '/v1/drills')).toMatchObject({ items: [{ state: 'passed' }] });
 };
