@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { AnyEnvelope } from '@perennial/domain/ticket/commands/rules';
 import type { Client } from '@temporalio/client';
 import { asDomainError } from './failures.ts';
@@ -11,6 +12,13 @@ const within = async <T>(client: Client, timeoutMs: number, call: () => Promise<
     throw asDomainError(e);
   }
 };
+
+/**
+ * An update id must stand for one argument. After a reload, the server takes a worker's late answer to an earlier attempt
+ * but records the retry's argument, and with another `handover` or `receivedAt` that history cannot be replayed.
+ */
+const updateIdOf = (envelope: AnyEnvelope): string =>
+  `${envelope.id}/${hash('sha256', JSON.stringify(envelope)).slice(0, 16)}`;
 
 /**
  * Gives a ticket a command and waits until it is applied. Unless the envelope has a `handover`, it is then also stored.
@@ -27,7 +35,10 @@ export const commandTicket = <Result = { seq: number; rev: number }>(
   within(client, timeoutMs, () =>
     client.workflow
       .getHandle(workflowId)
-      .executeUpdate<Result, [AnyEnvelope]>(envelope.name, { updateId: envelope.id, args: [envelope] }),
+      .executeUpdate<Result, [AnyEnvelope]>(envelope.name, {
+        updateId: updateIdOf(envelope),
+        args: [envelope],
+      }),
   );
 
 /** Waits until the workflow itself has stored the events that it handed to callers. */

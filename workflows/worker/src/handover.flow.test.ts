@@ -110,6 +110,24 @@ test('an update that arrives after its recovery is stored by the workflow', asyn
   expect(await t.activities()).toBe(1);
 });
 
+test('attempts with different arguments are different updates, and apply the command once', async () => {
+  const t = await open();
+  const command = note();
+  const offer = (until) => ({ ...command, handover: { until, storedSeq: 1 } });
+  const attempts = [
+    offer(1),
+    offer(Date.now() + timeout),
+    { ...command, receivedAt: command.receivedAt + 1 },
+  ];
+  for (const attempt of [...attempts, ...attempts])
+    expect(await t.sendPlain(attempt)).toMatchObject({ seq: 2 });
+  const { events } = await t.handle.fetchHistory();
+  expect(events.filter((e) => e.workflowExecutionUpdateAcceptedEventAttributes)).toHaveLength(
+    attempts.length,
+  );
+  expect(await t.kinds()).toEqual(['opened', 'update-posted']);
+});
+
 test('an expired offer is declined', async () => {
   const t = await open();
   expect(await t.sendPlain({ ...note(), handover: { until: 1, storedSeq: 1 } })).not.toHaveProperty(

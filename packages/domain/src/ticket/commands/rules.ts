@@ -149,7 +149,7 @@ export type Handover = {
 /** One command on its way to a ticket's workflow; it is the only argument of the update of the same name. */
 export type Envelope<N extends CommandName = CommandName> = Targeted & {
   name: N;
-  /** The update id: the Idempotency-Key of the request, or one made for it. */
+  /** The same in every attempt: the Idempotency-Key of the request, or one made for it. */
   id: string;
   actor: Actor;
   /** When intake received it; this instant decides met or breached. Epoch ms. */

@@ -99,7 +99,7 @@ describe('what the workflow is told', () => {
 });
 
 describe('Idempotency-Key', () => {
-  test('is the update id, apart for every command', async () => {
+  test('is the command id, apart for every command', async () => {
     await command('start', {}, 'k-1');
     await command('resume', {}, 'k-1');
     expect(world.given.map((g) => g.envelope.id)).toEqual(['start:k-1', 'resume:k-1']);
