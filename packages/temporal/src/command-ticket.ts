@@ -33,12 +33,10 @@ export const commandTicket = <Result = { seq: number; rev: number }>(
   timeoutMs = commandTimeoutMs,
 ): Promise<Result> =>
   within(client, timeoutMs, () =>
-    client.workflow
-      .getHandle(workflowId)
-      .executeUpdate<Result, [AnyEnvelope]>(envelope.name, {
-        updateId: updateIdOf(envelope),
-        args: [envelope],
-      }),
+    client.workflow.getHandle(workflowId).executeUpdate<Result, [AnyEnvelope]>(envelope.name, {
+      updateId: updateIdOf(envelope),
+      args: [envelope],
+    }),
   );
 
 /** Waits until the workflow itself has stored the events that it handed to callers. */
