@@ -23,7 +23,11 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
   // An upload reports its result later, when other cells may have changed.
   const latest = useRef(rows);
   latest.current = rows;
-  const set = (next: readonly Values[]): void => onChange(next.length === 0 ? '' : JSON.stringify(next));
+  const set = (next: Values[]): void => {
+    // A keystroke can come before the render of that result, and would drop the file.
+    latest.current = next;
+    onChange(next.length === 0 ? '' : JSON.stringify(next));
+  };
   const isAt = ({ path }: FieldError, i: number, column: Field): boolean =>
     `${path}/`.includes(`/${[field.name, i, column.name].join('.').replaceAll('.', '/')}/`);
   const elsewhere = faults.filter(
@@ -81,7 +85,7 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
               variant="subtle"
               color="gray"
               aria-label={t('form.removeRow', { list: field.label, n: i + 1 })}
-              onClick={() => set(rows.toSpliced(i, 1))}
+              onClick={() => set(latest.current.toSpliced(i, 1))}
             >
               <IconX size={16} stroke={1.75} />
             </ActionIcon>
@@ -92,7 +96,9 @@ export const RowsInput = ({ field, value, faults = [], onChange, Cell }: Props) 
             size="xs"
             variant="default"
             leftSection={<IconPlus size={16} stroke={1.75} />}
-            onClick={() => set([...rows, { ...initialValues(field.columns), [rowKey]: crypto.randomUUID() }])}
+            onClick={() =>
+              set([...latest.current, { ...initialValues(field.columns), [rowKey]: crypto.randomUUID() }])
+            }
           >
             {field.add}
           </Button>
