@@ -164,6 +164,21 @@ test.each([
   expect(faults).toEqual([expect.stringContaining(part)]);
 });
 
+test('a measurement that is written while the sources are read is no fault', async () => {
+  const { scope, no } = await opened();
+  let isWriting = true;
+  const write = async () => {
+    for (let i = 1; i <= 30; i += 1) await store.migrationReports.note(scope.tenant, no, [itemsAgain(i, i)]);
+  };
+  const writing = write().finally(() => {
+    isWriting = false;
+  });
+  const faults = [];
+  while (isWriting) faults.push(...(await store.migrationReports.sources(scope, no)).faults);
+  await writing;
+  expect(faults).toEqual([]);
+});
+
 test('the approval that let rows be left out is among the sources', async () => {
   const { scope, no } = await opened();
   const record = { ...signedLoad(), tenant: scope.tenant, no: `${no}.rows-1.1`, signatures: [] };

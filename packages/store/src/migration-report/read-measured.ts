@@ -1,5 +1,6 @@
 import type { Measured } from '@perennial/domain/migration/report/rules';
 import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
 import { partOf, type StoredMeasured } from './row.ts';
 
 /** Returns the rows of all loads, including those that a later one has superseded. */
@@ -7,10 +8,10 @@ export const readStored = async (
   { rows }: StoreContext,
   tenant: string,
   no: string,
-  part?: Measured['part'],
+  { part, session }: { part?: Measured['part']; session?: Session },
 ): Promise<StoredMeasured[]> => {
   const ofPart = part && { $or: [{ 'measured.part': part }, { 'measured.batch.part': part }] };
-  const found = await rows.migrationMeasured.find({ tenant, no, ...ofPart }).toArray();
+  const found = await rows.migrationMeasured.find({ tenant, no, ...ofPart }, { session }).toArray();
   return found.map(({ measured }) => measured);
 };
 

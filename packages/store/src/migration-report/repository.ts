@@ -16,7 +16,7 @@ export const migrationReportRepository = (context: StoreContext, deps: Deps): Mi
   const sources = reportSources(context, deps);
   return {
     note: recordMeasured(context),
-    measured: async (tenant, no, part) => latestOf(await readStored(context, tenant, no, part), part),
+    measured: async (tenant, no, part) => latestOf(await readStored(context, tenant, no, { part }), part),
     sources,
     seal: sealReport(context),
     async read(scope, no) {

@@ -8,6 +8,7 @@ import type { Measured } from '@perennial/domain/migration/report/rules';
 import { isKind, runEventOf } from '@perennial/domain/migration/report/trail';
 import type { Scope } from '@perennial/domain/scope/rules';
 import type { StoreContext } from '../core/context.ts';
+import type { Session } from '../core/transaction.ts';
 import type {
   ApprovalRepository,
   MigrationIssueRepository,
@@ -105,12 +106,13 @@ const recordedHashes = async (
   { rows }: StoreContext,
   tenant: string,
   no: string,
+  session: Session,
 ): Promise<Map<string, string | undefined>> => {
   const prefix = measuredPrefix(no);
   // In byte order `0` follows the prefix's last character, `/`.
   const stream = { $gte: prefix, $lt: `${prefix.slice(0, -1)}0` };
   const events = await rows.audit
-    .find({ tenant, stream }, { projection: { stream: 1, 'event.record.hash': 1 } })
+    .find({ tenant, stream }, { projection: { stream: 1, 'event.record.hash': 1 }, session })
     .sort({ stream: 1, seq: 1 })
     .toArray();
   return new Map(events.map((row) => [row.stream.slice(prefix.length), row.event.record.hash]));
@@ -122,8 +124,11 @@ const measuredOf = async (
   no: string,
   faults: Faults,
 ): Promise<Measured[]> => {
-  const stored = await readStored(context, tenant, no);
-  const recorded = await recordedHashes(context, tenant, no);
+  // One snapshot, so that a measurement that a running migration writes meanwhile is not taken for a fault.
+  const { stored, recorded } = await context.transact(async (session) => ({
+    stored: await readStored(context, tenant, no, { session }),
+    recorded: await recordedHashes(context, tenant, no, session),
+  }));
   const found = new Map(stored.map((measured) => [partOf(measured), measuredHash(measured)]));
   // Rows are replaced but never removed, so one that is only in the audit trail was deleted behind it.
   for (const part of new Set([...found.keys(), ...recorded.keys()]))
