@@ -110,8 +110,11 @@ test(`${faults} kills (seed ${seed}): nothing is lost, nothing happens twice`, {
       ).toHaveLength(1);
     expect(await store.audit.verify(scope.tenant, `ticket/${no}`)).toEqual({ events: kinds.length });
     const history = await temporal.client.workflow.getHandle(`ticket/${scope.tenant}/${no}`).fetchHistory();
-    const updates = history.events?.filter((e) => e.workflowExecutionUpdateCompletedEventAttributes).length;
-    expect(updates).toBe(steps().length);
+    // A retry is an update of its own, whose id begins with its command's.
+    const commands = history.events?.flatMap(
+      (e) => e.workflowExecutionUpdateCompletedEventAttributes?.meta?.updateId?.split('/')[0] ?? [],
+    );
+    expect([...new Set(commands)].map((id) => id.split(':')[0])).toEqual(steps().map(([name]) => name));
   }
   const { items } = await store.tickets.list(scope, { limit: 200 });
   expect(items.map((t) => t.no).sort()).toEqual([...answers, unattended].map((a) => a.no).sort());
