@@ -23,6 +23,7 @@ const sound = (): Evidence => {
     audited: [...events],
     auditError: undefined,
     delivered: [...events],
+    replays: ['T-1', 'T-2'].map((no) => ({ workflowId: `ticket/demo/${no}`, error: undefined })),
   };
 };
 
@@ -42,6 +43,8 @@ test.each<[string, (e: Evidence) => unknown, string]>([
   ['a gap in the audit log', (e) => e.audited.shift(), 'the audit log has events 2,'],
   ['a rewritten audit log', (e) => Object.assign(e, { auditError: 'bad root' }), 'bad root'],
   ['a lost notification', (e) => e.delivered.pop(), 'the webhook has events 1,'],
+  ['a broken history', (e) => Object.assign(e.replays[0], { error: 'Nondeterminism' }), 'failed to replay'],
+  ['a workflow that was not replayed', (e) => e.replays.pop(), 'not every workflow was replayed'],
   ['a 500', (e) => Object.assign(e.refusals[0], { status: 500 }), 'returned 500'],
   ['no Retry-After', (e) => Object.assign(e.refusals[0], { retryAfter: null }), 'Retry-After: null'],
   ['a 429 to an alert', (e) => Object.assign(e.refusals[0], { path: '/v1/hooks/alertmanager' }), '429'],

@@ -23,6 +23,8 @@ export type Evidence = {
   auditError: string | undefined;
   /** The events that the webhook receiver got, at least once. */
   delivered: { no: string; seq: number }[];
+  /** Each ticket's workflow, and why a restarted worker failed to replay it, if it did. */
+  replays: { workflowId: string; error: string | undefined }[];
 };
 
 const byTicket = <T extends { no: string }>(rows: T[]): ((no: string) => T[]) => {
@@ -45,6 +47,9 @@ export const check = (evidence: Evidence): string[] => {
   if (acks.length === 0 || unanswered.length === 0) found.push('Inconclusive: the load wrote too little');
   if (evidence.auditError !== undefined)
     found.push(`The audit log failed verification: ${evidence.auditError}`);
+  if (evidence.replays.length < tickets.length) found.push('Inconclusive: not every workflow was replayed');
+  for (const { workflowId, error } of evidence.replays)
+    if (error !== undefined) found.push(`${workflowId} failed to replay: ${error}`);
   for (const refusal of evidence.refusals.filter((one) => !isRetryable(one)))
     found.push(
       `${refusal.path} returned ${refusal.status} (Retry-After: ${refusal.retryAfter}): ${refusal.body}`,

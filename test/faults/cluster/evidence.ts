@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { type Db, MongoClient } from 'mongodb';
 import type { Evidence } from './check.ts';
 import type { Load } from './load.ts';
+import { replayAll } from './replay.ts';
 import type { Cluster } from './start.ts';
 import { until } from './until.ts';
 
@@ -60,12 +61,14 @@ export const collectEvidence = async (
     (error: Error) => say(error.message),
   );
   const read = (name: string) => db.collection(name).find().toArray();
+  const tickets = (await read('tickets')).map(({ record }) => record);
+  const workflowIds = tickets.map(({ tenant, no }) => `ticket/${tenant}/${no}`);
   return {
     acks: load.acks,
     refusals: load.refusals,
     unanswered: load.unanswered,
     responseMs,
-    tickets: (await read('tickets')).map(({ record: { no, openedAt } }) => ({ no, openedAt })),
+    tickets: tickets.map(({ no, openedAt }) => ({ no, openedAt })),
     events: (await read('events')).map(({ no, seq, event: { kind, at } }) => ({ no, seq, kind, at })),
     bookings: (await read('breaches')).map(({ ticket }) => ({ no: ticket })),
     delivered: [...webhookIds].flatMap((id) => {
@@ -73,5 +76,6 @@ export const collectEvidence = async (
       return no ? [{ no, seq: Number(seq) }] : [];
     }),
     ...(await readAudit(sources)),
+    replays: await replayAll(sources, workflowIds),
   };
 };

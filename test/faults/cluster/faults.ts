@@ -60,6 +60,11 @@ const pause =
     signal(cluster, name, 'SIGCONT');
   };
 
+export const restartWorkers = async (scene: Scene): Promise<void> => {
+  for (const name of ['worker-1', 'worker-2']) await kill(name)(scene);
+  await untilReady(scene.cluster, 'worker');
+};
+
 const killPrimary: Fault = async (scene) => {
   await kill((await primaryOf(scene.cluster)).name)(scene);
   return (await primaryOf(scene.cluster)).electedAt;
