@@ -34,7 +34,8 @@ const saveHistory = async ({ cluster }: Scene, connection: Connection, workflowI
   });
   await mkdir(folder, { recursive: true });
   await writeFile(join(folder, `${encodeURIComponent(workflowId)}.json`), JSON.stringify(history));
-  await writeFile(join(folder, 'master-key'), Buffer.from(cluster.masterKey).toString('base64'));
+  const key = Buffer.from(cluster.masterKey).toString('base64');
+  await writeFile(join(folder, 'master-key'), key, { mode: 0o600 });
 };
 
 /** Empties the workers' caches, and has each workflow replayed by a query. Saves the histories that fail. */
