@@ -1,6 +1,6 @@
 import { nextCode } from '@perennial/devstack/demo/login';
 import type { DemoPerson } from '@perennial/devstack/ready';
-import type { BrowserContext } from 'playwright-core';
+import type { BrowserContext, Page } from 'playwright-core';
 
 /** Password and code; the context keeps the cookie that intake sets, with whatever intake says of it. */
 export const signIn = async (context: BrowserContext, intake: string, person: DemoPerson): Promise<void> => {
@@ -11,4 +11,10 @@ export const signIn = async (context: BrowserContext, intake: string, person: De
   const { email, password } = person;
   await post('/auth/sign-in/email', { email, password });
   await post('/auth/two-factor/verify-totp', { code: await nextCode(person) });
+};
+
+/** Leaves the page first: on its next request it would go to the sign-in page, and interrupt the test's own navigation. */
+export const forgetSession = async (page: Page): Promise<void> => {
+  await page.goto('about:blank');
+  await page.context().clearCookies();
 };

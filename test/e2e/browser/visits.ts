@@ -3,7 +3,7 @@ import { nextCode } from '@perennial/devstack/demo/login';
 import type { DemoPerson, Ready } from '@perennial/devstack/ready';
 import type { Role } from '@perennial/domain/scope/rules';
 import type { Page } from 'playwright-core';
-import { signIn } from './sign-in.ts';
+import { forgetSession, signIn } from './sign-in.ts';
 
 export type Visits = {
   personOf: (role: Role) => DemoPerson;
@@ -26,9 +26,7 @@ export const visitsTo = ({ console: url, people }: Ready, page: Page): Visits =>
   return {
     personOf,
     become: async (role) => {
-      // A page left open would find itself signed out, and go to sign in while the next one is being opened.
-      await page.goto('about:blank');
-      await context.clearCookies();
+      await forgetSession(page);
       const known = sessions.get(role);
       if (known) return context.addCookies(known);
       await signIn(context, url, personOf(role));

@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { choose, openDialog, press, typeInto } from '../browser/keyboard.ts';
 import { barriersOn, overflowOf } from '../browser/look-over.ts';
+import { forgetSession } from '../browser/sign-in.ts';
 import { createTicket } from './records.ts';
 import type { Its } from './world.ts';
 
@@ -68,7 +69,7 @@ export const supportJourneys = (its: Its): void => {
     expect(
       (await page.request.put(`${origin}/v1/channels/erp`, { data, headers: { Origin: origin } })).ok(),
     ).toBe(true);
-    await page.context().clearCookies();
+    await forgetSession(page);
 
     await page.goto(url);
     const frame = page.frameLocator('iframe');

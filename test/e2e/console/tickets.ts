@@ -4,6 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { settleMs } from '@perennial/store/ticket/position';
 import { expect, test } from 'vitest';
 import { choose, closeDialog, hasFocus, openDialog, press, typeInto } from '../browser/keyboard.ts';
+import { forgetSession } from '../browser/sign-in.ts';
 import { createTicket, toResponded } from './records.ts';
 import { eventually, type Its } from './world.ts';
 
@@ -44,8 +45,7 @@ const openP1 = async (its: Its, site: string): Promise<string> => {
 export const ticketJourneys = (its: Its): void => {
   test('a visitor without a session is sent to sign in', async () => {
     const { desk, stack, visits } = its();
-    await desk.page.goto('about:blank');
-    await desk.page.context().clearCookies();
+    await forgetSession(desk.page);
     await desk.page.goto(`${stack.ready.console}/tickets?level=P1`);
     await desk.page.waitForURL(/\/sign-in\?next=/);
     await visits.become('agent');

@@ -10,6 +10,7 @@ import type { TestStack } from '@perennial/testkit/stack/start';
 import { Secret, TOTP } from 'otpauth';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { type Desk, openDesk } from '../browser/open.ts';
+import { forgetSession } from '../browser/sign-in.ts';
 import { sharedStack } from './stack.ts';
 
 let stack: TestStack;
@@ -181,7 +182,7 @@ test('invitation, password, authenticator app, passkey, and an approval signed w
   const asked = await requested('D-77');
 
   // Nobody is signed in: the page sends there, and comes back.
-  await page.context().clearCookies();
+  await forgetSession(page);
   await page.goto(`${stack.ready.intake}/auth/step-up/${asked}`);
   await page.getByRole('button', { name: 'Sign in with a passkey' }).click();
   await page.getByRole('heading', { name: 'Sign an approval' }).waitFor();

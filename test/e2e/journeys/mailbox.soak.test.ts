@@ -14,6 +14,7 @@ import { smtpFarSide } from '@perennial/testkit/channels/smtp-far-side';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { openDesk } from '../browser/open.ts';
+import { forgetSession } from '../browser/sign-in.ts';
 
 const [support, agent, customer] = [
   'support@vendor.example',
@@ -121,8 +122,7 @@ test.skipIf(!hasDovecot)('no request is dropped, hidden or misread', { timeout: 
   await perennial(`user add li-wei --name 李伟 --email ${agent}`);
   await perennial('user grant li-wei --role agent --expires +30d --reason joins');
   await perennial('user invite li-wei --reason joins');
-  await page.goto('about:blank');
-  await page.context().clearCookies();
+  await forgetSession(page);
   await accept((await mailTo(agent, '/accept')).text);
 
   const seen = new Set();

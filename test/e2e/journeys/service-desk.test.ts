@@ -9,6 +9,7 @@ import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { choose } from '../browser/keyboard.ts';
 import { openDesk } from '../browser/open.ts';
 import { pasteScreenshot } from '../browser/paste.ts';
+import { forgetSession } from '../browser/sign-in.ts';
 
 const title = '灭菌批次无法放行';
 
@@ -51,8 +52,7 @@ test('a ticket goes from the portal to closure, becomes an article, and both are
   };
   /** Returns a function that opens a page as this person. */
   const signUp = async (link: string) => {
-    await page.goto('about:blank');
-    await context.clearCookies();
+    await forgetSession(page);
     await acceptInvitation(page, link, 'correct horse battery');
     const cookies = await context.cookies();
     return async (path: string): Promise<void> => {

@@ -11,6 +11,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { acceptInvitation } from '../browser/accept-invitation.ts';
 import { barriersOn, clippedOn } from '../browser/look-over.ts';
 import { openDesk } from '../browser/open.ts';
+import { forgetSession } from '../browser/sign-in.ts';
 import { fillIn, submit } from '../console/setup.ts';
 
 const password = 'correct horse battery';
@@ -119,7 +120,7 @@ test('settings reach the portal, and a missing signer is shown before and after 
   await page.getByText('无人可签署：组长').waitFor();
   await expectUsable();
 
-  await page.context().clearCookies();
+  await forgetSession(page);
   await page.setViewportSize({ width: 390, height: 800 });
   await page.goto(link);
   for (const name of ['password', 'again']) await page.locator(`[name=${name}]`).fill(password);
