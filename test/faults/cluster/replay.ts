@@ -2,11 +2,12 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Connection } from '@temporalio/client';
+import pLimit from 'p-limit';
 import type { Evidence } from './check.ts';
 import { restartWorkers, type Scene } from './faults.ts';
 
 const namespace = 'default';
-const lanes = 8;
+const concurrency = 8;
 /** A query first waits up to 10 s for the worker that had cached the workflow. */
 const queryTimeoutMs = 30_000;
 
@@ -42,18 +43,14 @@ const saveHistory = async ({ cluster }: Scene, connection: Connection, workflowI
 export const replayAll = async (scene: Scene, workflowIds: string[]): Promise<Evidence['replays']> => {
   await restartWorkers(scene);
   const connection = await Connection.connect({ address: scene.cluster.temporal });
-  const replays: Evidence['replays'] = [];
-  const queue = workflowIds.values();
-  const lane = async (): Promise<void> => {
-    for (const workflowId of queue) {
-      const error = await query(connection, workflowId);
-      if (error !== undefined) await saveHistory(scene, connection, workflowId);
-      replays.push({ workflowId, error });
-    }
+  const limit = pLimit(concurrency);
+  const replay = async (workflowId: string): Promise<Evidence['replays'][number]> => {
+    const error = await query(connection, workflowId);
+    if (error !== undefined) await saveHistory(scene, connection, workflowId);
+    return { workflowId, error };
   };
   try {
-    await Promise.all(Array.from({ length: lanes }, lane));
-    return replays;
+    return await Promise.all(workflowIds.map((workflowId) => limit(replay, workflowId)));
   } finally {
     await connection.close();
   }
