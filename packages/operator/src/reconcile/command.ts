@@ -7,7 +7,7 @@ import { failedAs } from '../backup/installation.ts';
 import { section } from '../backup/report.ts';
 import { OperatorFailure } from '../failure.ts';
 import { resolveTarget, type TargetOptions } from '../target.ts';
-import { type Finding, type Reconciled, reconcile } from './reconcile.ts';
+import { type Finding, type Reconciled, reconcile } from '@perennial/features/recovery/reconcile';
 
 export const reconcileCommand = async (
   options: TargetOptions & { dryRun: boolean; log: (line: string) => void; tenant?: string | undefined },

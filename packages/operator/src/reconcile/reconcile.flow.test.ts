@@ -19,7 +19,7 @@ import { aCommand, agent, aPlan, aRecord } from '@perennial/testkit/flow/command
 import { freshName } from '@perennial/testkit/stack/fresh';
 import { type FlowWorld, startFlowWorld } from '@perennial/worker/testing/flow-world';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { reconcile } from './reconcile.ts';
+import { reconcile } from '@perennial/features/recovery/reconcile';
 
 let world: FlowWorld;
 beforeAll(async () => {

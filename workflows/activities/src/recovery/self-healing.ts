@@ -11,7 +11,7 @@ import {
   ticketProjector,
   upgradeProjector,
   type Versioned,
-} from './replay-projections.ts';
+} from '@perennial/features/recovery/replay-projections';
 
 /**
  * The store as activities use it. A projection that finds the store behind its workflow, as after a restore that nobody

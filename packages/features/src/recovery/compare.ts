@@ -5,7 +5,7 @@ import {
   pastProjections,
   replayProjections,
   type Versioned,
-} from '@perennial/activities/recovery/replay-projections';
+} from './replay-projections.ts';
 import { isSameRecord } from '@perennial/domain/flow/identity/rules';
 import { isGone } from '@perennial/temporal/failures';
 import type { History } from '@perennial/temporal/history';

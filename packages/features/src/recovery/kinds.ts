@@ -7,17 +7,18 @@ import {
   ticketProjector,
   upgradeProjector,
   type Versioned,
-} from '@perennial/activities/recovery/replay-projections';
+} from './replay-projections.ts';
 import { isClosed } from '@perennial/domain/approval/quorum/rules';
 import { type HeldRun, heldMessage } from '@perennial/domain/flow/restore-hold/rules';
 import { isOver } from '@perennial/domain/migration/run/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { isUpgradeOver } from '@perennial/domain/upgrade/run/rules';
-import type { Store } from '@perennial/features/store';
+import type { Store } from '../store.ts';
 import type { History } from '@perennial/temporal/history';
 import { type Reconciling, scopeOf } from './context.ts';
 import { renumberTicket } from './renumber.ts';
-import { type Restart, restartApproval, restartMigration, restartTicket, restartUpgrade } from './restart.ts';
+import { type Restart, restartApproval, restartTicket } from './restart.ts';
+import { restartMigration, restartUpgrade } from './restart-run.ts';
 
 export type Kind<R extends Versioned, P extends { record: R }> = {
   projector: Projector<R, P>;

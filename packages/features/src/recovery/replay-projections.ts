@@ -9,7 +9,7 @@ import type { MigrationEvent, MigrationRecord } from '@perennial/domain/migratio
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import type { UpgradeEvent, UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import type { Store } from '@perennial/features/store';
+import type { Store } from '../store.ts';
 import { requireSameRecord } from '@perennial/store/flow/conflicts';
 import type { Temporal } from '@perennial/temporal/connect';
 import { type History, readHistory } from '@perennial/temporal/history';

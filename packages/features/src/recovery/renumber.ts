@@ -2,7 +2,7 @@ import {
   replayProjections,
   type TicketProjection,
   ticketProjector,
-} from '@perennial/activities/recovery/replay-projections';
+} from './replay-projections.ts';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { ticketNo } from '@perennial/store/ticket/number';
 import type { History } from '@perennial/temporal/history';

@@ -4,19 +4,15 @@ import { type Outcome, outcomeSignal } from '@perennial/definitions/approval/con
 import { resumeState } from '@perennial/definitions/ticket/resume-state';
 import { mayNotExecute } from '@perennial/domain/approval/quorum/rules';
 import type { ApprovalRecord } from '@perennial/domain/approval/rules';
-import type { MigrationRecord } from '@perennial/domain/migration/run/rules';
 import type { TicketRecord } from '@perennial/domain/ticket/record/rules';
 import { lossRecordType } from '@perennial/domain/upgrade/loss/rules';
-import type { UpgradeRecord } from '@perennial/domain/upgrade/run/rules';
-import { termsOf } from '@perennial/features/sla/actions/targets';
-import { withoutSlaClocks } from '@perennial/features/ticket/actions/open-ticket';
+import { termsOf } from '../sla/actions/targets.ts';
+import { withoutSlaClocks } from '../ticket/actions/open-ticket.ts';
 import { everyItem } from '@perennial/store/every-item';
 import { vendorDisplays } from '@perennial/store/vendor-display';
 import { ticketWorkflowId } from '@perennial/temporal/ids';
 import { startApproval } from '@perennial/temporal/start-approval';
-import { startMigration } from '@perennial/temporal/start-migration';
 import { startTicket } from '@perennial/temporal/start-ticket';
-import { startUpgrade } from '@perennial/temporal/start-upgrade';
 import { type Reconciling, scopeOf } from './context.ts';
 
 export type Restart<R> = (context: Reconciling, record: R) => Promise<string | undefined>;
@@ -93,27 +89,4 @@ export const restartApproval: Restart<ApprovalRecord> = async (
     restart: true,
     ...(workflowId ? { parent: { workflowId } } : {}),
   });
-};
-
-const underWay = ({ phase }: { phase: string }): string =>
-  `it was in phase ${phase}, and only its workflow recorded the completed steps; check the site and open a new run`;
-
-export const restartMigration: Restart<MigrationRecord> = async (
-  { store, client, dryRun, intakeUrl, taskQueue },
-  record,
-) => {
-  if (record.phases.length > 0) return underWay(record);
-  const link = `${intakeUrl}/v1/migrations/${record.no}`;
-  const display = await vendorDisplays(store)(record.tenant);
-  if (!dryRun) await startMigration(client, { record, link, display, taskQueue, restart: true });
-};
-
-export const restartUpgrade: Restart<UpgradeRecord> = async (
-  { store, client, dryRun, intakeUrl, taskQueue },
-  record,
-) => {
-  if (record.phases.length > 0) return underWay(record);
-  const link = `${intakeUrl}/v1/upgrades/${record.no}`;
-  const display = await vendorDisplays(store)(record.tenant);
-  if (!dryRun) await startUpgrade(client, { record, link, display, taskQueue, restart: true });
 };

@@ -1,10 +1,10 @@
 import { type Scope, systemActor } from '@perennial/domain/scope/rules';
-import type { Store } from '@perennial/features/store';
-import type { Client } from '@temporalio/client';
+import type { Store } from '../store.ts';
+import type { Temporal } from '@perennial/temporal/connect';
 
 export type Reconciling = {
   store: Store;
-  client: Client;
+  client: Temporal['client'];
   /** Report what would be done, and change nothing. */
   dryRun: boolean;
   /** Base of the links shown in Temporal UI. */
